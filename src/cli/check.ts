@@ -13,7 +13,7 @@ import { ENGINE } from '../sim/run.ts'
 import { type CheckedClaim, findingsOf, inJson, inWords, isSilent } from './checkedClaim.ts'
 import { type Io, UsageError } from './io.ts'
 import { readOptions, readWhole } from './options.ts'
-import { tryAll } from './threads.ts'
+import { runAll } from './threads.ts'
 
 const RUNS = '50'
 const SEED = '1'
@@ -49,7 +49,7 @@ export async function check(args: readonly string[], io: Io): Promise<number> {
   // Each shard takes every so many runs, so that all have about as much to do.
   let count = 0
   const own = parts.map(({ trials }) => trials.filter(() => count++ % shard.of === shard.index - 1))
-  const outcomes = tryAll(own.flat(), io.cores)
+  const outcomes = runAll('tryTrial', own.flat(), io.cores)
   const progress = json ? undefined : io.progress
   showProgress(outcomes, progress, io.language)
 

@@ -4,7 +4,7 @@ import leaderElection from '../patterns/leader-election/pattern.ts'
 import * as subject from '../runs/subject.ts'
 import { trialsOf } from '../sim/check/trials.ts'
 import type { Outcome } from '../sim/check/tryOut.ts'
-import { tryAll } from './threads.ts'
+import { runAll } from './threads.ts'
 
 const here: Outcome = { findings: [], events: -1 }
 
@@ -18,16 +18,16 @@ const trials = trialsOf(subject.subjectOf(leaderElection, 500_000), 'raft', 25, 
 test('the same comes out on any number of threads, in the order of the runs', async () => {
   const { tryTrial } = await vi.importActual<typeof subject>('../runs/subject.ts')
   const alone = await Promise.all(trials.map(tryTrial))
-  expect(await Promise.all(tryAll(trials, 2))).toEqual(alone)
+  expect(await Promise.all(runAll('tryTrial', trials, 2))).toEqual(alone)
   expect(subject.tryTrial).not.toHaveBeenCalled()
 })
 
 test('one core, or few runs, need no thread', async () => {
-  expect(await Promise.all(tryAll(trials, 1))).toEqual(trials.map(() => here))
-  expect(await Promise.all(tryAll(trials.slice(0, 3), 8))).toEqual([here, here, here])
+  expect(await Promise.all(runAll('tryTrial', trials, 1))).toEqual(trials.map(() => here))
+  expect(await Promise.all(runAll('tryTrial', trials.slice(0, 3), 8))).toEqual([here, here, here])
 })
 
 test('what threads cannot do is done on the main thread', async () => {
   const strange = trials.map(({ run, claims }) => ({ run: { ...run, pattern: 'known-here-only' }, claims }))
-  expect(await Promise.all(tryAll(strange, 2))).toEqual(strange.map(() => here))
+  expect(await Promise.all(runAll('tryTrial', strange, 2))).toEqual(strange.map(() => here))
 })

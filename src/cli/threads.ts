@@ -1,63 +1,67 @@
-// Random runs on all cores. A run is decided by its value alone, so it is all the same who tries it, and when.
+// Jobs on all cores. A job is decided by its input alone, so it does not matter which thread runs it, or when.
+import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
-import { tryTrial } from '../runs/subject.ts'
-import type { Trial } from '../sim/check/trials.ts'
-import type { Outcome } from '../sim/check/tryOut.ts'
+import { createPool, type Runner } from '../runs/pool.ts'
+import { type InputOf, type Job, type JobName, type OutputOf, runJob } from './jobs.ts'
 
-/** Starting a thread takes as long as trying about so many runs. */
+/** Starting a thread takes as long as about so many simulations. */
 const WORTH_A_THREAD = 10
 
-interface Job {
-  readonly trial: Trial
-  done(outcome: Outcome): void
-  failed(error: unknown): void
+/** A pool for about `count` jobs of one name, on up to `cores` threads. Close it, or the process does not end. */
+export function threadsFor<Name extends JobName>(
+  name: Name,
+  count: number,
+  cores = 1,
+): Runner<InputOf<Name>, OutputOf<Name>> {
+  const threads = Math.min(cores, Math.floor(count / WORTH_A_THREAD))
+  const pool = threads < 2 ? createPool(1, mainThread) : createPool(threads, ownThread)
+  return { run: (input) => pool.run({ name, input }) as Promise<OutputOf<Name>>, close: pool.close }
 }
 
-/** What comes out of each trial, in their order; on up to `cores` threads. */
-export function tryAll(trials: readonly Trial[], cores = 1): Promise<Outcome>[] {
-  const waiting: Job[] = []
-  const outcomes = trials.map(
-    (trial) => new Promise<Outcome>((done, failed) => void waiting.push({ trial, done, failed })),
-  )
-  const threads = Math.min(cores, Math.floor(trials.length / WORTH_A_THREAD))
-  void workOff(waiting, threads < 2 ? 0 : threads)
-  return outcomes
+/** The job's result for each input, in their order. */
+export function runAll<Name extends JobName>(
+  name: Name,
+  inputs: readonly InputOf<Name>[],
+  cores = 1,
+): Promise<OutputOf<Name>>[] {
+  const pool = threadsFor(name, inputs.length, cores)
+  const results = inputs.map((input) => pool.run(input))
+  void Promise.allSettled(results).then(pool.close)
+  return results
 }
 
-// What no other thread has done is done here: there may be one core only, threads may not start, or one may break down.
-async function workOff(waiting: Job[], threads: number): Promise<void> {
-  await Promise.allSettled(Array.from({ length: threads }, () => workOnThread(waiting)))
-  for (const { trial, done, failed } of waiting) await tryTrial(trial).then(done, failed)
+function mainThread(): Runner<Job, unknown> {
+  return { run: runJob, close: () => {} }
 }
 
-/** Takes one job after the other; is over when none waits, or when the thread breaks down, which leaves its job. */
-function workOnThread(waiting: Job[]): Promise<void> {
-  return new Promise((resolve) => {
-    const worker = startThread()
-    let job: Job | undefined
-    const next = () => {
-      job = waiting.shift()
-      if (job) worker.postMessage(job.trial)
-      else void worker.terminate()
-    }
-    worker.on('message', (outcome: Outcome) => {
-      job?.done(outcome)
-      next()
-    })
-    // Its end follows.
-    worker.on('error', () => {})
-    worker.on('exit', () => {
-      if (job) waiting.push(job)
-      resolve()
-    })
-    next()
-  })
+/** Where the thread does not start or breaks down, the main thread does its work. */
+function ownThread(): Runner<Job, unknown> {
+  let worker: Worker | undefined
+  let isBroken = false
+  const breakDown = () => {
+    isBroken = true
+  }
+  return {
+    async run(job) {
+      if (isBroken) return runJob(job)
+      try {
+        worker ??= startThread().on('error', breakDown)
+        worker.postMessage(job)
+        const [result] = await once(worker, 'message')
+        return result
+      } catch {
+        breakDown()
+        return runJob(job)
+      }
+    },
+    close: () => void worker?.terminate(),
+  }
 }
 
 // The build finds the thread's file by this very expression, and puts the built one in its place. Sources go through tsx,
 // which a thread does not inherit.
 function startThread(): Worker {
-  const file = new URL('./checkThread.ts', import.meta.url)
+  const file = new URL('./thread.ts', import.meta.url)
   if (!file.pathname.endsWith('.ts')) return new Worker(file)
   const source = `import('tsx/esm/api').then(({ register }) => { register(); return import(${JSON.stringify(file.href)}) })`
   return new Worker(source, { eval: true })

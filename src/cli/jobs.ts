@@ -1,0 +1,17 @@
+// The work that commands hand to threads, by name. Each job takes and returns plain values and depends on nothing else.
+import { tryTrial } from '../runs/subject.ts'
+
+const JOBS = { tryTrial }
+
+export type JobName = keyof typeof JOBS
+export type InputOf<Name extends JobName> = Parameters<(typeof JOBS)[Name]>[0]
+export type OutputOf<Name extends JobName> = Awaited<ReturnType<(typeof JOBS)[Name]>>
+
+export interface Job {
+  readonly name: JobName
+  readonly input: unknown
+}
+
+export function runJob({ name, input }: Job): Promise<unknown> {
+  return JOBS[name](input as never)
+}
