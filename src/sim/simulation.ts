@@ -2,6 +2,7 @@
 // so that editing the run's interventions goes on from just before the first difference, and that what was let go of
 // the trace can be made again.
 import { HELD, type Verdict } from './claim.ts'
+import type { Coverage } from './coverage.ts'
 import type { Intervention } from './intervention.ts'
 import { boundariesOf, firstDifference } from './interventions/boundaries.ts'
 import { faultsAt } from './interventions/faults.ts'
@@ -46,6 +47,8 @@ export interface Simulation {
   /** Goes back to make trace event `id` and all after it once more, the same again. */
   rewind(id: number): void
   verdicts(): readonly ClaimVerdict[]
+  /** The transitions taken up to `now`: the same object until a new one is taken. */
+  coverage(): Coverage
 }
 
 /** Starts a simulation of `run`; `settings` are its parameters with all defaults filled in. */
@@ -108,6 +111,7 @@ export function createSimulation(run: Run, model: Model, settings: Settings): Si
       advance(kernel.run.until, id - countOf(kernel))
     },
     verdicts: () => verdictsOf(kernel),
+    coverage: () => kernel.world.coverage,
   }
 }
 

@@ -19,4 +19,6 @@ export type Snapshot = Pick<AnyMachineSnapshot, 'value' | 'context' | 'status'>
 export interface Step {
   readonly snapshot: Snapshot
   readonly actions: readonly Action[]
+  /** The transitions it took, by their ids in the machine's statechart. A program has none. */
+  readonly transitions?: readonly number[]
 }

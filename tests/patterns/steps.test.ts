@@ -40,15 +40,15 @@ describe.each(patterns.map((pattern) => [pattern.card.id, pattern] as const))(
       // Where a variant promises nothing (fixed windows), nothing is tried.
       const runs = tried.length > 0 ? tried.map(({ run }) => run) : [defaultRun(pattern, variant)]
       for (const run of runs) {
-        const trace = (xstate: boolean) => {
+        const simulate = (xstate: boolean) => {
           Object.assign(by, { xstate, left: 0 })
           const simulation = createSimulation(run, subject.model, subject.settings(variant, run.parameters))
           simulation.advance(run.until, EVENTS)
-          return simulation.trace
+          return { trace: simulation.trace, coverage: simulation.coverage() }
         }
-        const own = trace(false)
+        const own = simulate(false)
         expect(by.left).toBe(0)
-        expect(trace(true)).toEqual(own)
+        expect(simulate(true)).toEqual(own)
         expect(by.left).toBeGreaterThan(0)
       }
     })

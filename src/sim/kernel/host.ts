@@ -1,9 +1,9 @@
 // Runs what a node is made of: an XState machine, stepped as a pure function, which hands back what it wants done; or a
 // program that does the same by itself. Leaves out `invoke`, `spawn` and promises: a node acts through effects and timers. Relies on how xstate keeps
 // a machine's definition, so xstate is pinned: host.test.ts compares what machines do here with createActor.
-import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate'
-import { initialTransition, transition } from 'xstate'
+import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, InspectionEvent } from 'xstate'
 import type { NodeInput, Role } from '../model.ts'
+import { transitionId } from '../picture/statechart.ts'
 import type { Json } from '../run.ts'
 import type { Action, MachineEvent, Snapshot, Step } from '../step.ts'
 import { createStepper, type Stepper } from './stepper.ts'
@@ -26,16 +26,14 @@ function stepperOf(machine: AnyStateMachine): Stepper {
 export function startMachine(machine: Role['machine'], input: unknown): Step {
   if ('step' in machine) return machine.start(input as NodeInput)
   stepperOf(machine)
-  const [snapshot, actions] = initialTransition(machine, input)
-  if (snapshot.status === 'error') throw snapshot.error
-  return { snapshot, actions: actions.flatMap(toAction) }
+  return byXState((scope) => machine.getInitialSnapshot(scope, input))
 }
 
 /** The next snapshot (the same reference where the event changes nothing) and what it wants done. */
 export function stepMachine(machine: Role['machine'], before: Snapshot, event: MachineEvent): Step {
   if ('step' in machine) return machine.step(before, event)
   const snapshot = before as AnyMachineSnapshot
-  return quickly(stepperOf(machine), snapshot, event) ?? thoroughly(machine, snapshot, event)
+  return quickly(stepperOf(machine), snapshot, event) ?? byXState((scope) => machine.transition(snapshot, event, scope))
 }
 
 function quickly(step: Stepper, snapshot: AnyMachineSnapshot, event: MachineEvent): Step | null {
@@ -47,9 +45,20 @@ function quickly(step: Stepper, snapshot: AnyMachineSnapshot, event: MachineEven
   }
 }
 
-function thoroughly(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: MachineEvent): Step {
-  const [next, actions] = transition(machine, snapshot, event)
-  return { snapshot: next, actions: actions.flatMap(toAction) }
+/** Like XState's pure `transition`, which does not say which transitions it took: only an actor's inspector learns that. */
+function byXState(step: (scope: AnyActorScope) => AnyMachineSnapshot): Step {
+  const actions: Action[] = []
+  const transitions: number[] = []
+  const inspect = (event: InspectionEvent) => {
+    if (event.type === '@xstate.microstep') transitions.push(...event._transitions.map(transitionId))
+  }
+  const scope = {
+    actionExecutor: (action: RawAction) => actions.push(...toAction(action)),
+    system: { _sendInspectionEvent: inspect },
+  }
+  const snapshot = step(scope as unknown as AnyActorScope)
+  if (snapshot.status === 'error') throw snapshot.error
+  return { snapshot, actions, transitions }
 }
 
 interface RawAction {

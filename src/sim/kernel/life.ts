@@ -1,11 +1,12 @@
 // A node's life: it hears things one at a time, its machine answers with effects, it crashes, restarts, pauses and
 // slows down. Simplified: handling takes no time on a healthy node; on a slow one, `slow x4` adds 3 times
 // the handling time to each thing it hears and stretches its work fourfold, while its clock and timers stay true.
+import { withTaken } from '../coverage.ts'
 import { handlingUs } from '../interventions/handling.ts'
 import { IN_FLIGHT_MAX } from '../limits.ts'
 import type { NodeInput } from '../model.ts'
 import { US_PER_MS } from '../run.ts'
-import type { MachineEvent } from '../step.ts'
+import type { MachineEvent, Step } from '../step.ts'
 import { monotonicTime, timeOfDay } from './clock.ts'
 import { contents, synced, unsyncedKeys } from './disk.ts'
 import { execute } from './effects.ts'
@@ -31,12 +32,17 @@ export function start(kernel: Kernel, node: NodeWorld): void {
     boot: node.life,
     random: node.random.uint32(),
   }
-  const { snapshot, actions } = guarded(node, () => startMachine(roleOf(kernel, node).machine, input))
+  const { snapshot, actions, transitions } = guarded(node, () => startMachine(roleOf(kernel, node).machine, input))
   const previous = node.status === 'up' ? null : node.status
   node.status = 'up'
   node.snapshot = snapshot
+  cover(kernel, node, transitions)
   show(kernel, node, previous)
   execute(kernel, node, actions)
+}
+
+function cover({ world }: Kernel, node: NodeWorld, transitions: Step['transitions']): void {
+  if (transitions) world.coverage = withTaken(world.coverage, node.role, transitions, world.now)
 }
 
 /** A message reaches its receiver: the machine hears it, unless the node is down. */
@@ -87,10 +93,11 @@ function answer(kernel: Kernel, node: NodeWorld, event: MachineEvent): void {
   const heard: MachineEvent = Object.assign({}, event, { now, elapsed, random: node.random.uint32() })
   const before = node.snapshot
   const { machine } = roleOf(kernel, node)
-  const { snapshot, actions: wanted } = guarded(node, () => stepMachine(machine, before, heard))
+  const { snapshot, actions: wanted, transitions } = guarded(node, () => stepMachine(machine, before, heard))
   if (isHeldUp(kernel, node, event, wanted)) return
   const actions = goes(machine, event, snapshot) ? [...wanted, ...LEAVING] : wanted
   node.snapshot = snapshot
+  cover(kernel, node, transitions)
   // What is to survive a crash is on the disk before anybody sees it: a crash must not take back what was shown.
   const forced = actions.findLastIndex((one) => one.type === 'effect' && one.name === 'sync') + 1
   if (forced > 0) return execute(kernel, node, [...actions.slice(0, forced), SHOW, ...actions.slice(forced)])

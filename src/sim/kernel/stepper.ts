@@ -51,6 +51,7 @@ interface Walk {
   wanted: Action[]
   /** What it said to itself and hears within the step. */
   raised: MachineEvent[]
+  readonly transitions: number[]
 }
 
 /** `most`: how many transitions one event may cause here. */
@@ -59,13 +60,21 @@ export function createStepper(machine: AnyStateMachine, most: number): Stepper {
   if (!stateOf) return () => null
   return (snapshot, event) => {
     const start = stateOf(snapshot)
-    const walk: Walk = { machine, state: start, context: snapshot.context, event, wanted: [], raised: [] }
+    const walk: Walk = {
+      machine,
+      state: start,
+      context: snapshot.context,
+      event,
+      wanted: [],
+      raised: [],
+      transitions: [],
+    }
     if (!isFinished(walk, most)) return null
-    const { state, context, wanted } = walk
-    if (state === start && context === snapshot.context) return { snapshot, actions: wanted }
+    const { state, context, wanted, transitions } = walk
+    if (state === start && context === snapshot.context) return { snapshot, actions: wanted, transitions }
     const next = { ...state.snapshot }
     next.context = context
-    return { snapshot: next, actions: wanted }
+    return { snapshot: next, actions: wanted, transitions }
   }
 }
 
@@ -95,7 +104,10 @@ function take(walk: Walk, { regions, machine }: Ways): boolean {
   for (let at = taken.length - 1; at >= 0; at--) actAll(walk, (taken[at] as Way).left)
   for (const { own } of taken) actAll(walk, own)
   for (const { entered } of taken) actAll(walk, entered)
-  for (const way of taken) walk.state = walk.state.after(way)
+  for (const way of taken) {
+    walk.state = walk.state.after(way)
+    walk.transitions.push(way.id)
+  }
   return taken.length > 0
 }
 

@@ -3,10 +3,13 @@
 // the state and the event's type, so each is worked out once. Known are states within states, regions side by side at the
 // top, and final states there; neither final states further in, nor histories, nor invoked actors.
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate'
+import { transitionId } from '../picture/statechart.ts'
 
 type Actions = AnyStateNode['entry']
 
 export interface Way {
+  /** The id of its transition in the statechart. */
+  readonly id: number
   readonly guard: AnyTransitionDefinition['guard']
   /** What is done in leaving states, on the way itself, and in entering states. */
   readonly left: Actions
@@ -137,13 +140,15 @@ function answersIn(transitions: AnyStateNode['transitions'], type: string): read
 
 function wayOf(from: AnyStateNode, transition: AnyTransitionDefinition): Way {
   const { guard, target, actions: own } = transition
+  const id = transitionId(transition)
   const goal = target?.[0]
-  if (!goal) return { guard, left: [], own: [...own], entered: [], end: null }
+  if (!goal) return { id, guard, left: [], own: [...own], entered: [], end: null }
   const around = kept(transition, goal)
   const inner: AnyStateNode[] = []
   for (let node = goal; node.type === 'compound'; inner.push(node)) node = node.initial.target[0] as AnyStateNode
   const entered = [...outwards(goal, around).reverse(), ...inner]
   return {
+    id,
     guard,
     left: outwards(from, around).flatMap(({ exit }) => exit),
     own: [...own],

@@ -1,5 +1,6 @@
 // The state of a simulation between two trace events: plain values that can be copied for a checkpoint.
 import type { Judgement } from '../claim.ts'
+import type { Coverage } from '../coverage.ts'
 import type { NodeSpec, Topology } from '../model.ts'
 import { type Random, randomStream, restoreStream } from '../random.ts'
 import type { Json } from '../run.ts'
@@ -118,6 +119,7 @@ export interface World {
   /** Trace events in the instant at `at` (µs), and in second `at`. */
   instant: { at: number; events: number }
   second: { at: number; events: number }
+  coverage: Coverage
   halted: boolean
 }
 
@@ -162,6 +164,7 @@ export function newWorld(topology: Topology, seed: number, monitors: unknown[], 
     violatedAt: {},
     instant: { at: -1, events: 0 },
     second: { at: -1, events: 0 },
+    coverage: {},
     halted: false,
   }
 }

@@ -50,6 +50,7 @@ export interface Statechart {
 export const UNNAMED = '…'
 
 const charts = new WeakMap<AnyStateMachine, Statechart>()
+const ids = new WeakMap<Definition, number>()
 
 /** Whether there is a statechart to draw: a node may run a program that has none. */
 export function hasStatechart(machine: Role['machine']): machine is AnyStateMachine {
@@ -61,10 +62,19 @@ export function statechartOf(machine: AnyStateMachine): Statechart {
   const known = charts.get(machine)
   if (known) return known
   const nodes = withInner(machine.root)
-  const transitions = nodes.flatMap(transitionsOf).map((one, id) => ({ ...one, id }))
+  const transitions = nodes.flatMap(transitionsOf).map(({ definition, ...one }, id) => {
+    if (definition) ids.set(definition, id)
+    return { ...one, id }
+  })
   const chart = { id: machine.id, states: nodes.map(stateOf), transitions }
   charts.set(machine, chart)
   return chart
+}
+
+/** The id that a transition of a machine has in its chart. */
+export function transitionId(definition: Definition): number {
+  statechartOf(definition.source.machine)
+  return ids.get(definition) as number
 }
 
 function withInner(node: AnyStateNode): AnyStateNode[] {
@@ -88,9 +98,10 @@ function stateOf(node: AnyStateNode): ChartState {
 }
 
 type Definition = AnyStateNode['always'] extends readonly (infer T)[] | undefined ? T : never
+type Unnumbered = Omit<ChartTransition, 'id'> & { readonly definition?: Definition }
 
 // XState keeps `on`, `after` and `onDone` under the machine events they answer; a history's default is a target only.
-function transitionsOf(node: AnyStateNode): Omit<ChartTransition, 'id'>[] {
+function transitionsOf(node: AnyStateNode): Unnumbered[] {
   if (node.type === 'history') return historyDefault(node)
   const heard = [...node.transitions].flatMap(([event, list]) => alternatives(node, triggerOf(event), list))
   return [...heard, ...alternatives(node, { kind: 'always' }, node.always ?? [])]
@@ -107,6 +118,7 @@ function transitionOf(node: AnyStateNode, trigger: Trigger, definition: Definiti
   // To itself without entering again: it stays.
   const stays = targets.length === 1 && targets[0] === source && !reenter
   return {
+    definition,
     source,
     targets: stays ? [] : targets,
     trigger,
@@ -117,7 +129,7 @@ function transitionOf(node: AnyStateNode, trigger: Trigger, definition: Definiti
   }
 }
 
-function historyDefault(node: AnyStateNode): Omit<ChartTransition, 'id'>[] {
+function historyDefault(node: AnyStateNode): Unnumbered[] {
   const { target } = node.config as { target?: string }
   const { parent } = node
   if (target === undefined || !parent) return []

@@ -1,0 +1,46 @@
+// Which transitions of a model's machines have been taken. The kernel records it beside the trace, which cannot tell:
+// it shows neither which guard held nor a transition that changes nothing.
+import type { Model } from './model.ts'
+import { hasStatechart, statechartOf } from './picture/statechart.ts'
+
+/** When each transition was first taken (µs), by its id in `statechartOf`. */
+export type RoleCoverage = Readonly<Record<number, number>>
+
+/** By role, from when its first node starts. Plain data that is never mutated; `{}` is nothing reached. */
+export type Coverage = Readonly<Record<string, RoleCoverage>>
+
+/** With `transitions` taken at `t`; the same object where none is new, as in nearly every step. */
+export function withTaken(coverage: Coverage, role: string, transitions: readonly number[], t: number): Coverage {
+  const before = coverage[role]
+  let after = before ?? {}
+  for (const id of transitions) if (after[id] === undefined) after = { ...after, [id]: t }
+  return after === before ? coverage : { ...coverage, [role]: after }
+}
+
+/** What either has reached, with the times of `a` where both have; `a` itself where `b` adds nothing. */
+export function mergeCoverage(a: Coverage, b: Coverage): Coverage {
+  let merged = a
+  for (const [role, taken] of Object.entries(b)) {
+    const known = a[role]
+    if (!known || Object.keys(taken).some((id) => !(id in known)))
+      merged = { ...merged, [role]: { ...taken, ...known } }
+  }
+  return merged
+}
+
+export interface CoverageCount {
+  readonly reached: number
+  readonly total: number
+}
+
+/** Counts the transitions of the roles that ran, so that those of other variants do not count as missed. */
+export function countCoverage({ roles }: Pick<Model, 'roles'>, coverage: Coverage): CoverageCount {
+  const count = { reached: 0, total: 0 }
+  for (const [role, { machine }] of Object.entries(roles)) {
+    const taken = coverage[role]
+    if (!taken || !hasStatechart(machine)) continue
+    count.reached += Object.keys(taken).length
+    count.total += statechartOf(machine).transitions.length
+  }
+  return count
+}
