@@ -50,14 +50,18 @@ function listing(pattern: Pattern) {
     situations: situations.map(({ id, title, variant, parameters: set, seed, untilMs, interventions }) => ({
       ...{ id, title, variant, parameters: set, seed, untilMs, interventions },
     })),
+    challenges: pattern.challenges.map(({ id, title, task, limits }) => ({
+      ...{ id, title, task, limits },
+      link: `#/${card.id}?challenge=${id}`,
+    })),
   }
 }
 
 function inWords(pattern: Pattern, language: Io['language']): string {
   const { card, variants, parameters, claims } = pattern
   const title = {
-    en: ['variants', 'parameters', 'claims', 'parts that open by their own name'],
-    fr: ['variantes', 'paramètres', 'promesses', 'parties qui s’ouvrent par leur propre nom'],
+    en: ['variants', 'parameters', 'claims', 'parts that open by their own name', 'challenges'],
+    fr: ['variantes', 'paramètres', 'promesses', 'parties qui s’ouvrent par leur propre nom', 'défis'],
   }[language]
   const range = (parameter: Pattern['parameters'][number]) => {
     if (parameter.kind === 'switch') return `${parameter.default ? 'on' : 'off'}  (on, off)`
@@ -76,6 +80,8 @@ function inWords(pattern: Pattern, language: Io['language']): string {
     `  ${title[2]}`,
     ...table(claims.map((claim) => [claim.id, claim.kind, claim.sentence[language]])),
     ...(card.parts ? [`  ${title[3]}`, ...table(card.parts.map((part) => [part.id, part.title[language]]))] : []),
+    `  ${title[4]}`,
+    ...table(pattern.challenges.map((challenge) => [challenge.id, challenge.title[language]])),
     '',
   ].join('\n')
 }

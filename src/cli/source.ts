@@ -55,6 +55,7 @@ async function readSource(source: string, io: Io): Promise<{ readonly draft: Dra
     parameters: Object.entries(run.parameters),
     lines: run.interventions.map(printIntervention),
     notes: run.notes?.map(fileNote),
+    challenge: run.challenge,
   }
   return { draft, madeWith: run.engine }
 }

@@ -4,6 +4,7 @@ import type { Model } from '../sim/model.ts'
 import type { ParameterValue, Run, Settings, Text } from '../sim/run.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import type { Captions } from './caption.ts'
+import type { Challenge } from './challenge.ts'
 import type { Chart } from './chart.ts'
 import { withUsualCaptions } from './common/captions.ts'
 import { usualCharts } from './common/charts.ts'
@@ -80,6 +81,8 @@ export interface Pattern extends Model {
   readonly parameters: readonly Parameter[]
   /** The first one opens on a first visit. */
   readonly situations: readonly Situation[]
+  /** From easy to hard. */
+  readonly challenges: readonly Challenge[]
   readonly roles: Readonly<Record<string, Role>>
   /** All messages that its roles send, by type. */
   readonly messages: Readonly<Record<string, MessageFace>>
@@ -108,6 +111,7 @@ type Definition = Omit<Pattern, 'messages' | 'situations' | keyof typeof USUAL |
 const USUAL = {
   operations: { request: { arguments: 'none', title: { en: 'Send a request', fr: 'Envoyer une requête' } } },
   workload: () => ({ next: () => ({ client: 'client', operation: { type: 'request' } }) }),
+  challenges: [],
   charts: () => [],
   metrics: () => ({}),
 } satisfies Partial<Pattern>

@@ -1,6 +1,7 @@
-// Runs to begin with: a pattern's plain run, those of its situations, and those of its walkthroughs' steps.
+// Runs to begin with: a pattern's plain run, those of its situations, challenges and walkthroughs' steps.
 import { parseLine } from '../sim/interventions/parse.ts'
 import { ENGINE, type Run, type Settings, US_PER_MS } from '../sim/run.ts'
+import type { Challenge } from './challenge.ts'
 import type { Pattern, Situation } from './definePattern.ts'
 import type { Step, Walkthrough } from './walkthrough.ts'
 
@@ -39,6 +40,14 @@ export function situationRun(pattern: Pattern, situation: Situation): Run {
     return parsed.intervention
   })
   return { ...defaultRun(pattern, variant), parameters, seed, until: untilMs * US_PER_MS, interventions }
+}
+
+const CHALLENGE_SEED = 101
+
+/** The run that a learner starts from. */
+export function challengeRun(pattern: Pattern, { id, title, setup }: Challenge): Run {
+  const usual = { parameters: {}, seed: CHALLENGE_SEED, interventions: [] }
+  return { ...situationRun(pattern, { id, title, summary: title, ...usual, ...setup }), challenge: id }
 }
 
 /** The run of step `at`. */

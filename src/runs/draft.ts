@@ -3,7 +3,7 @@
 
 import { formerDefaults, type Pattern } from '../patterns/definePattern.ts'
 import { notLoaded, unknownPattern } from '../patterns/loadPattern.ts'
-import { runOfCard, situationRun } from '../patterns/preparedRuns.ts'
+import { challengeRun, runOfCard, situationRun } from '../patterns/preparedRuns.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { parseLine } from '../sim/interventions/parse.ts'
 import { expected } from '../sim/interventions/problem.ts'
@@ -33,6 +33,8 @@ export interface Draft {
   readonly pattern: unknown
   /** The id of a prepared run: what is left out is as in that one. */
   readonly situation?: unknown
+  /** The id of the challenge that the run is an attempt at. Without a variant, what is left out is as in its setup. */
+  readonly challenge?: unknown
   readonly engine: unknown
   readonly variant: unknown
   readonly seed: unknown
@@ -90,7 +92,9 @@ function refuse(why: Text, where?: string): never {
 
 function takeRun(draft: Draft, pattern: Pattern): Run {
   const { engine = ENGINE, variant, seed, until } = draft
-  const plain = preparedRun(draft, pattern)
+  const challenge = takeNamed('challenge', draft.challenge, pattern.challenges)
+  // A run that was written out names its variant, and means the defaults by what it leaves out.
+  const plain = challenge && variant === undefined ? challengeRun(pattern, challenge) : preparedRun(draft, pattern)
   if (typeof engine !== 'string' || !/^[\w.-]{1,20}$/.test(engine)) refuse(refusals.notAnEngine, 'engine')
   const made = { engine, variant: variant === undefined ? plain.variant : text('variant', variant) }
   const given = Object.fromEntries(draft.parameters.map(([id, value]) => [id, takeParameter(id, value, pattern)]))
@@ -104,18 +108,27 @@ function takeRun(draft: Draft, pattern: Pattern): Run {
     until: until === undefined ? plain.until : takeUntil(until),
     interventions: draft.lines.length === 0 ? plain.interventions : takeLines(draft.lines, engine),
     ...takeNotes(draft.notes),
+    ...(challenge && { challenge: challenge.id }),
   }
 }
 
-function preparedRun({ pattern: card, situation }: Draft, pattern: Pattern): Run {
-  if (situation === undefined) return runOfCard(pattern, text('pattern', card))
-  const id = text('situation', situation)
-  const ids = pattern.situations.map((one) => one.id)
-  const found = pattern.situations[ids.indexOf(id)]
-  return found ? situationRun(pattern, found) : refuse(unknownName(SITUATION, id, ids), 'situation')
+function preparedRun(draft: Draft, pattern: Pattern): Run {
+  const situation = takeNamed('situation', draft.situation, pattern.situations)
+  return situation ? situationRun(pattern, situation) : runOfCard(pattern, text('pattern', draft.pattern))
 }
 
-const SITUATION: Text = { en: 'situation', fr: 'de situation' }
+const NAMED = { situation: { en: 'situation', fr: 'de situation' }, challenge: { en: 'challenge', fr: 'de défi' } }
+
+function takeNamed<T extends { readonly id: string }>(
+  field: keyof typeof NAMED,
+  given: unknown,
+  all: readonly T[],
+): T | undefined {
+  if (given === undefined) return undefined
+  const id = text(field, given)
+  const ids = all.map((one) => one.id)
+  return all[ids.indexOf(id)] ?? refuse(unknownName(NAMED[field], id, ids), field)
+}
 
 function text(field: string, value: unknown): string {
   return typeof value === 'string' ? value : refuse(refusals.notText(field), field)

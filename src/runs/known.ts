@@ -33,6 +33,7 @@ function leave(draft: Draft, where: string): { readonly rest: Draft; readonly na
   const [part, id] = [where.replace(/\..*$/s, ''), where.replace(/^[^.]*\./, '')]
   switch (part) {
     case 'situation':
+    case 'challenge':
     case 'engine':
     case 'variant':
     case 'seed':

@@ -332,7 +332,7 @@ describe('what is wrong is refused with the way on', () => {
 test('the published schema names the fields that files have, and the required ones', async () => {
   const schema = JSON.parse(await readFile('public/run.schema.json', 'utf8'))
   const run = { ...plain, interventions: lines('heal at 1s'), notes: [{ text: 'Look' }] }
-  const file = JSON.parse(writeRunFile(run, { parameters: { polite: false } }))
+  const file = JSON.parse(writeRunFile({ ...run, challenge: 'any' }, { parameters: { polite: false } }))
   expect(Object.keys(schema.properties).sort()).toEqual(Object.keys(file).sort())
   expect(schema.required).toEqual(['faultline', 'pattern'])
   expect(schema.additionalProperties).toBe(false)

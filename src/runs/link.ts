@@ -58,6 +58,7 @@ function writeReadable(run: Run, pattern: Pattern): string {
     seed: String(run.seed),
     until: printTime(run.until),
   })
+  if (run.challenge) query.append('challenge', run.challenge)
   const parameters = withoutDefaults(pattern, run)
   for (const [id, value] of Object.entries(parameters)) query.append(id, printParameter(value))
   for (const one of run.interventions) query.append('do', printIntervention(one))
@@ -131,7 +132,7 @@ function momentOf({ parts }: FoundLink): number | Text | null {
 }
 
 /** What a link says beside its parameters. */
-const NAMES = ['situation', 'engine', 'variant', 'seed', 'until', 'do', 'note', 'at', 'compare']
+const NAMES = ['situation', 'challenge', 'engine', 'variant', 'seed', 'until', 'do', 'note', 'at', 'compare']
 
 /** Where a name is strange, what was meant may be one of the link's own as well: `sed=42`. */
 function unknownName({ where }: Refusal, pattern: Pattern | undefined): Text | null {
@@ -159,6 +160,7 @@ async function draftOf({ id, parts }: FoundLink): Promise<Draft | { readonly why
   return {
     pattern: id,
     situation: all('situation')[0],
+    challenge: all('challenge')[0],
     engine: all('engine')[0],
     variant: all('variant')[0],
     seed: seed !== undefined && /^\d+$/.test(seed) ? Number(seed) : seed,

@@ -25,6 +25,7 @@ const FILE_FIELDS = [
   'until',
   'interventions',
   'notes',
+  'challenge',
   'compare',
 ]
 
@@ -41,6 +42,7 @@ export interface RunFile {
   /** One line each. */
   readonly interventions: readonly string[]
   readonly notes?: readonly FiledNote[]
+  readonly challenge?: string
 }
 
 /** The run as a file holds it. */
@@ -55,6 +57,7 @@ export function fileOf(run: Run): RunFile {
     until: run.until / US_PER_MS,
     interventions: run.interventions.map(printIntervention),
     ...(run.notes && { notes: run.notes.map(fileNote) }),
+    ...(run.challenge && { challenge: run.challenge }),
   }
 }
 
@@ -108,7 +111,7 @@ export function draftIn(file: Fields): Draft | { readonly why: Text } {
   if (!Array.isArray(compare)) return { why: refusals.notAComparison(String(compare)) }
   const untilUs = typeof until === 'number' ? Math.round(until * US_PER_MS) : until
   return {
-    ...{ pattern, engine, variant, seed, until: untilUs, notes },
+    ...{ pattern, engine, variant, seed, until: untilUs, notes, challenge: file.challenge },
     parameters: Object.entries(named),
     lines: interventions,
     compare: compare.map(String),

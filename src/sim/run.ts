@@ -32,6 +32,8 @@ export interface Run {
   readonly interventions: readonly Intervention[]
   /** What its makers say in it, for people: it decides nothing. */
   readonly notes?: readonly Note[]
+  /** The id of the challenge that it is an attempt at. Like the notes, it decides nothing. */
+  readonly challenge?: string
 }
 
 export interface Note {

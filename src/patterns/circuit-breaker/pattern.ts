@@ -5,6 +5,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { metrics } from './metrics.ts'
@@ -21,6 +22,7 @@ export default definePattern({
   card,
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [failingService, tenThreads],
   claims,

@@ -6,6 +6,7 @@ import { captions } from '../common/electionCaptions.ts'
 import { ids, linking } from '../common/topologies.ts'
 import { definePattern, type Variant } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { metrics } from './metrics.ts'
@@ -75,6 +76,7 @@ export default definePattern({
   roles,
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [oneLeaderOrTwo, whoLeadsNow],
   claims,

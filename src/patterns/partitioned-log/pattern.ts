@@ -3,6 +3,7 @@
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { metrics } from './metrics.ts'
@@ -27,6 +28,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [threeWordsFirst, acknowledgedAndLost, oneConsumerTooMany],
   claims,
