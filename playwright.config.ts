@@ -23,6 +23,8 @@ export default defineConfig({
     locale: 'en',
     // Half the machine's time would go into painting what moves; the specs that are about that ask for it.
     contextOptions: { reducedMotion: 'reduce' },
+    // Each test would download the whole page for offline use; offline.spec.ts allows it.
+    serviceWorkers: 'block',
     trace: 'off',
     launchOptions: { args: chromiumArgs, ...(executablePath && { executablePath }) },
   },

@@ -3,6 +3,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { lesson } from './build/lesson.ts'
 import { licences } from './build/licences.ts'
+import { offline } from './build/offline.ts'
 import { policy } from './build/policy.ts'
 import { sources } from './build/sources.ts'
 import { workerEntry, workerOutput } from './build/workerEntry.ts'
@@ -25,7 +26,7 @@ const notices = licences()
 export default defineConfig({
   base: './', // works from any folder of any static host
   appType: 'mpa', // one page, its places behind #: a wrong path is a 404, not the page again
-  plugins: [react(), lesson(), policy(), notices.page, sources()],
+  plugins: [react(), lesson(), policy(), notices.page, offline(), sources()],
   worker: {
     format: 'es',
     plugins: () => [lesson(), workerEntry(), notices.worker],

@@ -33,7 +33,7 @@ async function record(): Promise<void> {
       const { default: pattern } = await load()
       for (const walkthrough of pattern.walkthroughs ?? []) {
         const to = join(folder, `${pattern.card.id}-${walkthrough.id}.${lang}`)
-        const context = await browser.newContext({ viewport: SIZE, locale: lang })
+        const context = await browser.newContext({ viewport: SIZE, locale: lang, serviceWorkers: 'block' })
         const page = await context.newPage()
         await page.screencast.start({ path: `${to}.webm`, size: SIZE })
         const { cues, chapters, end } = await film(page, pattern, walkthrough, {

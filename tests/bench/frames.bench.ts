@@ -38,7 +38,11 @@ export async function measure(): Promise<Measured> {
   let bare = 0
   for (const [scene, address] of Object.entries(scenes)) {
     // The built page forbids what Playwright waits with.
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, bypassCSP: true })
+    const page = await browser.newPage({
+      viewport: { width: 1280, height: 720 },
+      bypassCSP: true,
+      serviceWorkers: 'block',
+    })
     if (address === null) await page.setContent(BARE)
     else await play(page, `${server.resolvedUrls?.local[0]}${address}`)
     const works = await worksOf(browser, page)

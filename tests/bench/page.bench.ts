@@ -33,7 +33,7 @@ function row(what: string, times: readonly number[]): object {
 }
 
 async function blank(browser: Browser): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en' })
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, locale: 'en', serviceWorkers: 'block' })
   page.setDefaultTimeout(PATIENCE.timeout)
   // What runs this file names functions with a helper that pages do not have.
   await page.addInitScript('globalThis.__name = (named) => named')

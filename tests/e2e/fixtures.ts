@@ -15,7 +15,8 @@ interface Fixtures {
 
 export const test = base.extend<Fixtures>({
   complaints: [
-    async ({ context }, use) => {
+    async ({ context, serviceWorkers }, use) => {
+      if (serviceWorkers === 'block') await hideServiceWorkers(context)
       const complaints: string[] = []
       listen(context, complaints)
       await use(complaints)
@@ -25,11 +26,17 @@ export const test = base.extend<Fixtures>({
   ],
   visitor: async ({ browser, contextOptions, complaints }, use) => {
     const context = await browser.newContext(contextOptions)
+    await hideServiceWorkers(context)
     listen(context, complaints)
     await use(await context.newPage())
     await context.close()
   },
 })
+
+/** As on plain http, where browsers have none. Playwright's own blocking warns on the console. */
+async function hideServiceWorkers(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'))
+}
 
 function listen(context: BrowserContext, complaints: string[]): void {
   context.on('console', (message) => {

@@ -5,7 +5,10 @@ import { useSession } from '../../session/run.ts'
 import type { Text } from '../../sim/run.ts'
 import type { LimitReached } from '../../sim/trace.ts'
 import { Icon, type IconName } from '../../view/icons.tsx'
+import { useDesk } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
+import { takeUpdate, useOfflineCopy } from '../offline/offlineCopy.ts'
+import { offlineWords } from '../offline/words.ts'
 import controls from '../parts/controls.module.css'
 import { tellLimit } from '../tell/tellLimit.ts'
 import { useCatalogue } from '../useCatalogue.ts'
@@ -55,7 +58,24 @@ export function Notices() {
           </button>
         </Notice>
       )}
+      <UpdateNotice />
     </section>
+  )
+}
+
+/** Offers a new version, but not in front of a class. */
+export function UpdateNotice() {
+  const text = useText()
+  const update = useOfflineCopy((copy) => copy.update)
+  const projected = useDesk((desk) => desk.projected)
+  if (!update || projected) return null
+  return (
+    <Notice icon="info" onDismiss={() => useOfflineCopy.setState({ update: null })}>
+      {text(offlineWords.updateReady)}{' '}
+      <button type="button" className={controls.link} onClick={() => takeUpdate(update)}>
+        {text(offlineWords.update)}
+      </button>
+    </Notice>
   )
 }
 

@@ -5,6 +5,7 @@ import { useDesk } from '../desk.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { Task } from '../notes/Task.tsx'
 import { Notices } from '../notices/Notices.tsx'
+import { useSaveOffline } from '../offline/useSaveOffline.ts'
 import { DropTarget } from '../open/DropTarget.tsx'
 import { later } from '../parts/later.tsx'
 import { Transport } from '../playback/Transport.tsx'
@@ -44,6 +45,7 @@ export function Studio() {
   const rightOpen = useDesk((desk) => desk.rightOpen)
   const projected = useDesk((desk) => desk.projected)
   useShortcuts()
+  useSaveOffline()
   if (projected && pattern && run)
     return (
       <>

@@ -2,6 +2,7 @@
 import { useSession } from '../../session/run.ts'
 import { openDialog } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
+import { UpdateNotice } from '../notices/Notices.tsx'
 import controls from '../parts/controls.module.css'
 import css from './Waiting.module.css'
 
@@ -48,6 +49,8 @@ export function Waiting({ bare = false }: Props) {
           </button>
         )}
       </div>
+      {/* The link may name a pattern that only the new version has. */}
+      <UpdateNotice />
     </main>
   )
 }

@@ -5,6 +5,7 @@ import { Icon } from '../../view/icons.tsx'
 import { openDialog, select, useDesk } from '../desk.ts'
 import { useMessages } from '../i18n/messages.ts'
 import { Notices } from '../notices/Notices.tsx'
+import { useSaveOffline } from '../offline/useSaveOffline.ts'
 import { DropTarget } from '../open/DropTarget.tsx'
 import controls from '../parts/controls.module.css'
 import { fetchAll } from '../parts/later.tsx'
@@ -14,6 +15,7 @@ import { Logo } from '../shell/Logo.tsx'
 import { ThemeSwitch } from '../shell/ThemeSwitch.tsx'
 import { useShortcuts } from '../useShortcuts.ts'
 import { Families } from './Families.tsx'
+import { Footer } from './Footer.tsx'
 import { Path } from './Path.tsx'
 import { Plans } from './Plans.tsx'
 import css from './Start.module.css'
@@ -23,6 +25,7 @@ export function Start() {
   const words = useStartWords()
   const dialog = useDesk((desk) => desk.dialog)
   useShortcuts()
+  useSaveOffline()
   useEffect(() => {
     // What lay on the desk belonged to the run that was open.
     select(null)
@@ -47,6 +50,7 @@ export function Start() {
         <Plans />
         <Families />
       </main>
+      <Footer />
       <Dialogs pattern={null} run={null} />
       <DropTarget />
     </div>

@@ -1,4 +1,5 @@
-// A lesson goes on where the network does not: opening its plan fetches all that its parts need.
+// A lesson goes on where the network does not: opening its plan fetches all that its parts need. That is all there is
+// on plain http, where the browser keeps no offline copy (app/offline).
 import { loadPattern } from '../../patterns/loadPattern.ts'
 import { useSession } from '../../session/run.ts'
 import { fetchAll } from '../parts/later.tsx'

@@ -10,6 +10,7 @@ import { Icon } from '../../view/icons.tsx'
 import { useDesk } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { Notices } from '../notices/Notices.tsx'
+import { useSaveOffline } from '../offline/useSaveOffline.ts'
 import controls from '../parts/controls.module.css'
 import { ProjectedStep } from '../projector/ProjectedStep.tsx'
 import { openProjector } from '../projector/projector.ts'
@@ -36,6 +37,7 @@ export function Player() {
   useEffect(() => follow(reducedMotion), [reducedMotion])
   useEffect(findSpeaker, [])
   useStoryKeys()
+  useSaveOffline()
   const walkthrough = walkthroughOf(pattern, place)
   if (!pattern || !place || !topology || !walkthrough) return null
   const step = walkthrough.steps[place.step]

@@ -1,0 +1,48 @@
+// Build plugin: writes the service worker beside the built page, with the list of files that it keeps for offline use.
+import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { build, type Plugin } from 'vite'
+import { type Manifest, SERVICE_WORKER } from '../src/offline/protocol.ts'
+
+/** What the page uses outside assets/. */
+const OTHER_FILES = ['favicon.svg', 'licences.txt']
+
+export function offline(): Plugin {
+  return { name: 'offline', apply: 'build', writeBundle: ({ dir = 'dist' }) => writeServiceWorker(dir) }
+}
+
+/** `folder` holds a built page. */
+export async function writeServiceWorker(folder: string): Promise<void> {
+  await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'warn',
+    build: {
+      outDir: folder,
+      emptyOutDir: false,
+      rolldownOptions: {
+        input: join(import.meta.dirname, '../src/offline/serviceWorker.ts'),
+        output: {
+          // Firefox 125 runs no module as a service worker.
+          format: 'iife',
+          entryFileNames: SERVICE_WORKER,
+          intro: `const MANIFEST = ${JSON.stringify(manifestOf(folder))};`,
+        },
+      },
+    },
+  })
+}
+
+function manifestOf(folder: string): Manifest {
+  const html = readFileSync(join(folder, 'index.html'), 'utf8')
+  const entry = /<script type="module"[^>]* src="\.\/([^"]+)"/.exec(html)?.[1]
+  if (entry === undefined) throw new Error(`index.html in ${folder} starts no script.`)
+  const paths = [...readdirSync(join(folder, 'assets')).map((name) => `assets/${name}`), ...OTHER_FILES].sort()
+  const files = Object.fromEntries(paths.map((path) => [path, `sha256-${sha256(readFileSync(join(folder, path)))}`]))
+  return { version: sha256(html + JSON.stringify(files)), entry, files }
+}
+
+function sha256(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('base64')
+}

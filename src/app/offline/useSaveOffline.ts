@@ -1,0 +1,14 @@
+// When the offline copy is downloaded: after all that the first screen needs, so as not to slow it down on a poor network.
+import { useEffect } from 'react'
+import { embed } from '../../session/address.ts'
+import { useSession } from '../../session/run.ts'
+import { fetchAll } from '../parts/later.tsx'
+import { keepOfflineCopy, useOfflineCopy } from './offlineCopy.ts'
+
+export function useSaveOffline(): void {
+  const isOpen = useSession(({ status, frontier }) => status === 'start' || status === 'failed' || frontier > 0)
+  useEffect(() => {
+    // Readers of a page that embeds one run have not asked for all the others.
+    if (isOpen && !embed && useOfflineCopy.getState().status !== 'unavailable') void fetchAll().then(keepOfflineCopy)
+  }, [isOpen])
+}

@@ -1,0 +1,15 @@
+// The foot of the start page: whether this browser can do without a network.
+import { useText } from '../i18n/messages.ts'
+import { useOfflineCopy } from '../offline/offlineCopy.ts'
+import { offlineWords } from '../offline/words.ts'
+import css from './Footer.module.css'
+
+export function Footer() {
+  const text = useText()
+  const status = useOfflineCopy((copy) => copy.status)
+  return (
+    <footer className={css.footer}>
+      <output>{text(offlineWords[status])}</output>
+    </footer>
+  )
+}
