@@ -18,6 +18,8 @@ export function captions(settings: Settings): Captions {
     if (!own || !was || own === was) return null
     const at = parting(was, own)
     if (at !== null) {
+      // It has just restarted: what it lacks was lost with its disk, not replaced by a leader.
+      if (event.changes.leader === null) return null
       const [lost, instead] = [termOf(entryAt(was, at)), entryAt(own, at)]
       return {
         node,

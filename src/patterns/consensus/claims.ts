@@ -20,8 +20,11 @@ const accessOf: AccessOf = ({ type, key: asked, value: written = null }, value) 
 }
 
 /** Without an entry of each leader's own term, members must stay who they are. */
+const majoritiesOverlap = (settings: Settings, interventions: readonly Intervention[]) =>
+  settings.leaderNoop === true || !interventions.some(changesMembers)
+
 const commitsSafely = (settings: Settings, interventions: readonly Intervention[]) =>
-  settings.commitOnlyOwnTerm === true && (settings.leaderNoop === true || !interventions.some(changesMembers))
+  settings.commitOnlyOwnTerm === true && majoritiesOverlap(settings, interventions)
 
 const changesMembers = (one: Intervention) => one.kind === 'do' && ['join', 'leave'].includes(one.action)
 
@@ -37,7 +40,7 @@ export const claims: readonly Claim[] = [
     assumes: DISKS,
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'lost-disk',
-    promised: () => true,
+    promised: (settings, _, interventions) => majoritiesOverlap(settings, interventions),
     monitor: () => oneLeaderPerTerm,
   },
   {
@@ -65,7 +68,7 @@ export const claims: readonly Claim[] = [
     assumes: DISKS,
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'lost-disk',
-    promised: () => true,
+    promised: (settings, _, interventions) => majoritiesOverlap(settings, interventions),
     monitor: () => logMatching,
   },
   {
@@ -105,13 +108,13 @@ export const claims: readonly Claim[] = [
       fr: 'Toutes les requêtes ont un ordre conforme au temps réel, où chacune prend effet une seule fois et où chaque lecture rend l’écriture qui la précède.',
     },
     assumes: {
-      en: 'As above; clients have sessions, and reads go through the log.',
+      en: 'As above; clients have sessions, and no leader answers a read from its memory alone.',
       fr: 'Comme ci-dessus ; les clients ont des sessions, et aucun leader ne répond à une lecture de sa seule mémoire.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'stale-read',
     promised: (settings, _, interventions) =>
-      commitsSafely(settings, interventions) && settings.sessions === true && settings.reads === 'log',
+      commitsSafely(settings, interventions) && settings.sessions === true && settings.reads !== 'memory',
     monitor: () => linearizable(accessOf),
   },
 ]

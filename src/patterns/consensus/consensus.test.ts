@@ -1,7 +1,9 @@
 // The paper's own figures, replayed to the letter (Ongaro and Ousterhout 2014), and what clients are told meanwhile.
 import { describe, expect, it } from 'vitest'
+import { promised } from '../../sim/promised.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
-import { situated, storyOf, tellOf } from '../common/testing.ts'
+import { captionsOf, situated, storyOf, tellOf } from '../common/testing.ts'
+import { BY_HAND } from './figures.ts'
 import { type Logs, nextLogs, termOf } from './logs.ts'
 import pattern from './pattern.ts'
 
@@ -98,6 +100,22 @@ describe('changes of members that cross (Ongaro 2015)', () => {
     expect(verdicts).toMatchObject({ 'leader-completeness': 'violated', 'state-machine-safety': 'violated' })
   })
 
+  it('the two majorities can each elect a leader in one term, so election safety is not promised', () => {
+    const { run, settings, verdicts } = tellOf(pattern, {
+      ...storyOf(pattern, 'changes-cross'),
+      interventions: [
+        ...(interventions ?? []),
+        'crash s3 at 1s',
+        'restart s3 at 1050ms',
+        'do s3 startElection at 1200ms',
+      ],
+    })
+    expect(verdicts['election-safety']).toBe('violated')
+    expect(
+      pattern.claims.filter((claim) => verdicts[claim.id] === 'violated' && promised(run, claim, settings)),
+    ).toEqual([])
+  })
+
   it('where each leader first commits an entry of its own term, s2 refuses', () => {
     const { trace, verdicts } = told(true)
     expect(votesFor(trace, 's1', 1000)).toMatchObject({ given: ['s5', 's5'] })
@@ -150,4 +168,51 @@ describe('a read, while an old leader does not know that it was replaced (disser
     ['majority', 'client2 ok 2'],
     ['log', 'client2 ok 2'],
   ])('from %s: %s', (reads, answer) => expect(read(reads)).toBe(answer))
+})
+
+// The refusal carries the follower's term, so it looks like the answer to a message of the current one.
+describe('a leader that is elected again, and hears the refusal of what it sent in an earlier term', () => {
+  const lateToS3 = [
+    'do s1 startElection at 100ms',
+    'reorder on s1->s3 from 200ms to 300ms',
+    'delay +1s on s1->s3 from 200ms to 300ms',
+  ]
+  const run = (reads: string, lines: readonly string[]) =>
+    tellOf(pattern, {
+      parameters: { ...BY_HAND, clients: 3, preVote: false, checkQuorum: false, reads },
+      interventions: [...lateToS3, ...lines],
+      untilMs: 2500,
+    })
+
+  it('does not count the follower as having entries that it never got', () => {
+    const { trace, verdicts } = run('log', [
+      ...['s2', 's4', 's5'].map((server) => `cut s1->${server} from 200ms to 300ms`),
+      ...[1, 2, 3, 4].map((value) => `ask client put x=${value} at 210ms`),
+      // s2 replaces those four entries: s1 leads term 3 with a shorter log than it had in term 1.
+      ...['do s2 startElection at 400ms', 'do s1 startElection at 600ms'],
+      ...['partition s1,s2 | s3,s4,s5 at 1500ms', 'ask client2 put x=5 at 1600ms', 'do s5 startElection at 1800ms'],
+    ])
+    expect(new Set(Object.values(verdicts))).toEqual(new Set(['held']))
+    expect(told(trace)).toEqual([])
+  })
+
+  it('does not take it as confirming later reads', () => {
+    const { trace, verdicts } = run('majority', [
+      ...[210, 220, 230].map((ms) => `ask client get key=x at ${ms}ms`),
+      // client2 learns of s5, where it writes later.
+      ...['do s5 startElection at 400ms', 'ask client2 put x=1 at 500ms', 'do s1 startElection at 700ms'],
+      // A read is waiting when the refusals come.
+      ...['s2', 's4', 's5'].map((server) => `cut s1->${server} from 1s to 1400ms`),
+      'ask client get key=x at 1100ms',
+      ...['partition s1,s2 | s3,s4,s5 at 1500ms', 'do s5 startElection at 1600ms', 'ask client2 put x=2 at 1800ms'],
+      'ask client3 get key=x at 2s',
+    ])
+    expect(verdicts.linearizable).toBe('held')
+    expect(told(trace).filter((one) => !one.startsWith('client '))).toEqual(['client2 ok', 'client2 ok'])
+  })
+})
+
+it('entries that went with a disk are not said to be deleted for a leader', () => {
+  expect(captionsOf(pattern, storyOf(pattern, 'begins-anew')).join()).not.toContain('deletes')
+  expect(captionsOf(pattern, storyOf(pattern, 'cut-off')).join()).toContain('deletes')
 })

@@ -33,8 +33,8 @@ export default definePattern({
       id: 'raft',
       title: { en: 'Raft', fr: 'Raft' },
       summary: {
-        en: 'One leader orders all requests in a log; what a majority has of it is never lost.',
-        fr: 'Un leader ordonne toutes les requêtes dans un journal ; ce qu’une majorité en a ne se perd jamais.',
+        en: 'One leader orders all requests in a log; what it has committed with a majority is never lost.',
+        fr: 'Un leader ordonne toutes les requêtes dans un journal ; ce qu’il a validé avec une majorité ne se perd jamais.',
       },
     },
   ],

@@ -26,7 +26,8 @@ export function reading(node: Reader, command: Command): Reaction<Reader> {
 
 /** A new leader knows what is committed once an entry of its own term is: until then, reads wait. */
 export function hearing(node: Reader, { from, message }: Received<AppendEntriesResponse>): Reaction<Reader> {
-  if (node.reads.length === 0) return {}
+  // A refusal may answer a message of an earlier term, whose rounds were counted separately.
+  if (node.reads.length === 0 || !message.success) return {}
   const heard = { ...node.heard, [from]: Math.max(node.heard[from] ?? 0, message.round ?? 0) }
   const isUpToDate = termAt(node.log, node.commitIndex) === node.term
   const isConfirmed = ({ round }: { readonly round: number }) => {

@@ -212,6 +212,9 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (!(from in context.progress.nextIndex)) return
     if (context.checkQuorum && !context.active.includes(from)) enqueue.assign({ active: [...context.active, from] })
     if (entries.hears) react(enqueue, entries.hears(context as Node, event))
+    // A late refusal of what it sent in an earlier term, when its log was longer. Taken at its word, the next message would
+    // follow an entry that neither has, and the follower would count as holding everything up to there.
+    if (message.nextIndex > lastEntry(context.log).lastLogIndex + 1) return
     const progress = withAnswer(context.progress, from, message)
     if (progress === context.progress) return
     enqueue.assign({ progress })
