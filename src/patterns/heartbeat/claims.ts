@@ -33,6 +33,7 @@ function isHeard({ doubtsItself, othersAsk, nodes }: Settings, variant: string, 
   if (pauses.some(({ node }) => node !== 'n1' || !doubtsItself)) return false
   const cuts = faults.filter((one) => one.kind === 'cut')
   if (cuts.length === 0) return true
+  if (cuts.some(({ link }) => link.a === '*' || link.b === '*')) return false
   const lines = new Set(cuts.map(({ link }) => [link.a, link.b].sort().join()))
   return (
     variant === 'swim' && othersAsk === true && Number(nodes) > 2 && lines.size === 1 && cuts.length === faults.length

@@ -1,5 +1,6 @@
 // When n1 takes whom for dead, against times reckoned by hand. It looks every 100 ms, so it finds out at the next full tenth.
 import { describe, expect, test } from 'vitest'
+import { promised } from '../../sim/promised.ts'
 import type { Settings } from '../../sim/run.ts'
 import { sent, situated, tellOf } from '../common/testing.ts'
 import pattern from './pattern.ts'
@@ -69,3 +70,16 @@ test.each(['fixed', 'phiAccrual'])(
     expect(accused(variant, asleep)).toEqual(['0 '])
   },
 )
+
+test.each([
+  ['n2->n1', 'held', true],
+  ['*->n1', 'violated', false],
+])('SWIM promises accuracy with one line cut, not with all of a node: %s', (link, verdict, isPromised) => {
+  const { run, settings, verdicts } = tellOf(pattern, {
+    variant: 'swim',
+    interventions: [`cut ${link} from 1s`],
+    untilMs: 8000,
+  })
+  expect(verdicts.accuracy).toBe(verdict)
+  expect(pattern.claims.every((claim) => promised(run, claim, settings))).toBe(isPromised)
+})
