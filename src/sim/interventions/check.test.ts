@@ -56,6 +56,7 @@ test.each([
   ['ask client constructor at 5s', 'There is no operation “constructor” here'],
   ['ask client echo x=1 at 5s', '“echo” takes no arguments'],
   ['ask client put at 5s', '“put” takes exactly one assignment, as in “put x=7”.'],
+  ['ask client put constructor=1 at 5s', 'The key “constructor” is reserved'],
   ['ask client put x=1 y=2 at 5s', '“put” takes exactly one assignment'],
   ['do n1 greetLater at 5s', '“n1” offers no action “greetLater”; it offers greetNow, loop, storm, fail.'],
   ['fail 60% at client from 5s', '“client” never answers with errors: name a node that can, n1, n2.'],

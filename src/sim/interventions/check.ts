@@ -107,7 +107,14 @@ function checkAsk(one: Extract<Intervention, { kind: 'ask' }>, scene: Scene): Te
   const known = Object.keys(operations)
   const form = known.includes(one.operation) ? operations[one.operation] : undefined
   if (!form) return objections.unknownOperation(one.operation, known, nearest(one.operation, known))
-  return checkArguments(one.operation, form, one.arguments)
+  const isStore = Object.values(operations).some((other) => other.arguments === 'assignment')
+  return checkArguments(one.operation, form, one.arguments) ?? (isStore ? checkKey(form, one.arguments) : undefined)
+}
+
+/** Stores keep their values in plain objects, where a key such as `constructor` would seem to have one already. */
+function checkKey(form: OperationForm, given: readonly AskArgument[]): Text | undefined {
+  const key = String(form.arguments === 'assignment' ? given[0]?.[0] : given.find(([name]) => name === 'key')?.[1])
+  return key in Object.prototype ? objections.reservedKey(key) : undefined
 }
 
 function checkArguments(operation: string, form: OperationForm, given: readonly AskArgument[]): Text | undefined {

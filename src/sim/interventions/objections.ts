@@ -155,3 +155,11 @@ export function argumentTwice(argument: string): Text {
     fr: `L’argument ${name.fr} est donné deux fois : gardez-en un.`,
   }
 }
+
+export function reservedKey(key: string): Text {
+  const name = quoted(key)
+  return {
+    en: `The key ${name.en} is reserved: choose another name.`,
+    fr: `La clé ${name.fr} est réservée : choisissez un autre nom.`,
+  }
+}
