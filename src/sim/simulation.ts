@@ -4,11 +4,11 @@
 import { HELD, type Verdict } from './claim.ts'
 import type { Coverage } from './coverage.ts'
 import type { Intervention } from './intervention.ts'
-import { boundariesOf, firstDifference } from './interventions/boundaries.ts'
+import { boundariesOf, doomedMessages, firstDifference } from './interventions/boundaries.ts'
 import { faultsAt } from './interventions/faults.ts'
 import { begun, firstAfter, goBack, guarded, proceed, sendingOf } from './kernel/course.ts'
 import { countOf, type Kernel } from './kernel/kernel.ts'
-import { linksOf } from './kernel/network.ts'
+import { channelsOf } from './kernel/network.ts'
 import { newWorld } from './kernel/world.ts'
 import type { Model, Topology } from './model.ts'
 import { concerns } from './promised.ts'
@@ -71,6 +71,7 @@ export function createSimulation(run: Run, model: Model, settings: Settings): Si
     const sentAt = (id: number) => sendingOf(course, id)
     const difference = Math.min(firstDifference(kernel.run.interventions, interventions, sentAt), until + 1)
     kernel.run = { ...kernel.run, interventions, until }
+    kernel.doomed = doomedMessages(interventions)
     course.boundaries = boundariesOf(interventions)
     course.next = firstAfter(course.boundaries, kernel.world.now)
     if (difference > reached.t) return reached.count
@@ -125,7 +126,7 @@ function createKernel(run: Run, model: Model, settings: Settings): Kernel {
     model,
     settings,
     topology,
-    links: linksOf(topology),
+    channels: channelsOf(topology),
     claims,
     monitors,
     workload: model.workload(settings, run.variant),
@@ -136,6 +137,7 @@ function createKernel(run: Run, model: Model, settings: Settings): Kernel {
       judgements,
     ),
     faults: faultsAt([], 0),
+    doomed: doomedMessages(run.interventions),
     trace: [],
     start: 0,
     cause: undefined,

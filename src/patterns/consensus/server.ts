@@ -6,7 +6,7 @@ import type { Json } from '../../sim/run.ts'
 import type { Request } from '../common/leaderClient.ts'
 import type { Entries } from '../common/raft/entries.ts'
 import { RAFT } from '../common/raft/faces.ts'
-import { isConsistent, termAt, upTo } from '../common/raft/log.ts'
+import { isConsistent, type Log, termAt, upTo } from '../common/raft/log.ts'
 import { raftMachine } from '../common/raft/machine.ts'
 import type { AppendEntries } from '../common/raft/messages.ts'
 import { committedIndex, replicatedIndex } from '../common/raft/progress.ts'
@@ -71,7 +71,10 @@ const entries: Entries<Server> = {
     if (snapshot) return installing(node, log, snapshot)
     const { prevLogIndex } = message
     const { now, acts = [] } = log === node.log ? {} : keeping(node, log, prevLogIndex, commands)
-    const committed = committing({ ...node, ...now }, Math.min(leaderCommit, prevLogIndex + commands.length))
+    const committed = committing(
+      now ? { ...node, ...now } : node,
+      Math.min(leaderCommit, prevLogIndex + commands.length),
+    )
     return { now: { ...now, ...committed.now }, acts: [...acts, ...(committed.acts ?? [])] }
   },
 
@@ -98,8 +101,8 @@ const entries: Entries<Server> = {
 
   hears: hearing,
 
-  advances: (node) => {
-    const { id, members, progress, log, term, commitOnlyOwnTerm } = node
+  advances: (node, progress) => {
+    const { id, members, log, term, commitOnlyOwnTerm } = node
     const isMember = members.includes(id)
     return committing(
       node,
@@ -117,13 +120,30 @@ function told(term: number, command: Entry): string {
   return `${term} ${key}${does === 'get' ? '?' : `=${does === 'put' ? value : '–'}`}`
 }
 
+// Most steps leave the log alone, and writing it out again would cost more than the step itself.
+const shownLogs = new WeakMap<readonly Entry[], readonly string[]>()
+
+/** Whatever changes `log` or `compacted` makes new `commands` as well (journal.ts). */
+function shownLog(commands: readonly Entry[], log: Log, compacted: number): readonly string[] {
+  const known = shownLogs.get(commands)
+  if (known) return known
+  const shown = commands.map((command, at) => told(termAt(log, compacted + at + 1), command))
+  shownLogs.set(commands, shown)
+  return shown
+}
+
 export const server: Role = {
   ...RAFT,
   title: { en: 'Server', fr: 'Serveur' },
   machine: raftMachine<Server>(start, entries),
   show: ({ term, votedFor, leader, votes, members, log, commands, compacted, commitIndex, store }: Server) => ({
-    ...{ term, votedFor, leader, votes, members, compacted },
-    log: commands.map((command, at) => told(termAt(log, compacted + at + 1), command)),
+    term,
+    votedFor,
+    leader,
+    votes,
+    members,
+    compacted,
+    log: shownLog(commands, log, compacted),
     committed: commitIndex,
     data: Object.entries(store.values).map(([key, value]) => `${key}=${value}`),
   }),

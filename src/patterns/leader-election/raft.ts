@@ -31,7 +31,7 @@ export const raftNode = raftMachine<RaftContext>((input) => ({ ...startVoter(inp
     return { now: { log, waiting: [...node.waiting, work] }, acts: forced(node, { log }) }
   },
   // Work is answered once its entry is committed (§5.3).
-  advances: ({ waiting, accepted, progress, log, term }) => {
+  advances: ({ waiting, accepted, log, term }, progress) => {
     if (waiting.length === 0) return {}
     const committed = committedIndex(progress, log, term)
     const ready = waiting.filter(({ index }) => index <= committed)

@@ -19,14 +19,10 @@ export const roles: Readonly<Record<string, Role>> = {
     title: node,
     machine: raftNode,
     actions,
-    show: ({ term, votedFor, log, leader, votes, accepted }: RaftContext) => ({
-      term,
-      votedFor,
-      ...lastEntry(log),
-      leader,
-      votes,
-      accepted,
-    }),
+    show: ({ term, votedFor, log, leader, votes, accepted }: RaftContext) => {
+      const { lastLogIndex, lastLogTerm } = lastEntry(log)
+      return { term, votedFor, lastLogIndex, lastLogTerm, leader, votes, accepted }
+    },
     states: RAFT.states,
     fields: {
       ...RAFT.fields,

@@ -13,9 +13,8 @@ export const votesSurviveRestart = atMostOne(voteIn)
 function voteIn(event: TraceEvent): readonly [voterAndTerm: string, candidate: string] | null {
   if (event.type !== 'message.sent') return null
   const { from, to, message } = event
-  const vote = `${from} ${message.term}`
-  if (message.type === 'RequestVote') return [vote, from]
-  if (message.type === 'RequestVoteResponse' && message.voteGranted === true) return [vote, to]
+  if (message.type === 'RequestVote') return [`${from} ${message.term}`, from]
+  if (message.type === 'RequestVoteResponse' && message.voteGranted === true) return [`${from} ${message.term}`, to]
   return null
 }
 

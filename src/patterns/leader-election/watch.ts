@@ -18,10 +18,14 @@ const NEW: Seat = { state: 'crashed', since: 0, paused: false, leader: null }
 
 /** The cluster after `event`; the same reference where the event does not touch it. */
 export function nextCluster(cluster: Cluster, event: TraceEvent, id: number): Cluster {
-  if (!('node' in event) || event.node === undefined || event.node === 'client') return cluster
+  if (!isAboutSeat(event) || event.node === 'client') return cluster
   const seat = cluster[event.node] ?? NEW
   const next = nextSeat(seat, event, id)
   return next === seat ? cluster : { ...cluster, [event.node]: next }
+}
+
+function isAboutSeat(event: TraceEvent): event is Extract<TraceEvent, { type: `node.${string}` }> {
+  return event.type.startsWith('node.')
 }
 
 function nextSeat(seat: Seat, event: TraceEvent, id: number): Seat {

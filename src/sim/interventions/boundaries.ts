@@ -68,6 +68,7 @@ function difference(
   return Math.min(byTime, ...changed.map(sentAt))
 }
 
-function doomedMessages(interventions: readonly Intervention[]): number[] {
+/** Ids of the messages that are dropped whenever they are sent. */
+export function doomedMessages(interventions: readonly Intervention[]): number[] {
   return interventions.flatMap((one) => (one.kind === 'dropMessage' && one.at === undefined ? [one.message] : []))
 }

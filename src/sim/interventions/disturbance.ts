@@ -27,13 +27,14 @@ export interface Disturbance {
   readonly last: Moment
   /** How much slower nodes and disks are now, onlookers' among them: what they begin takes so much longer to its end. */
   readonly slowness: Pick<Faults, 'slow' | 'diskSlow'>
-  /** By node that has something to force to its disk; null where it had. */
-  readonly buffered: Readonly<Record<string, Buffered | null>>
+  /** The nodes that have something to force to their disks. */
+  readonly buffered: readonly Buffered[]
   /** When the last thing that a fault held up is over, as far as is known (µs): until then, the fault is not over. */
   readonly heldUntil: number
 }
 
 interface Buffered {
+  readonly node: string
   /** When the node last did anything (µs): it may have begun to force it then, and while it does, it does nothing else. */
   readonly acted: number
   /** How long that would take, begun on a slow disk (µs); 0 where the disk was none. */
@@ -63,7 +64,7 @@ export const UNDISTURBED: Disturbance = {
   holdsUp: false,
   down: {},
   slowness: { slow: {}, diskSlow: {} },
-  buffered: {},
+  buffered: [],
   last: { t: 0, id: 0 },
   heldUntil: 0,
 }
@@ -111,10 +112,8 @@ export function followDisturbance({
         return afterAct(before, event.node, event.t, syncMs)
       case 'disk.synced':
         return afterForce(before, event.node, event.t)
-      case 'disk.failed': {
-        const { [event.node]: _, ...buffered } = before.buffered
-        return { ...before, buffered }
-      }
+      case 'disk.failed':
+        return withBuffered(before, event.node, null)
       case 'message.delayed':
       case 'work.delayed':
         return hold(before, event.due)
@@ -153,26 +152,29 @@ function longestHandling({ slowness }: Disturbance, slow: Faults['slow']): numbe
 
 // The trace does not tell when a forced write begins: with anything that a node does while something is in its buffer.
 function afterAct(before: Disturbance, node: string, t: number, syncMs: number, writes = false): Disturbance {
-  const known = before.buffered[node]
+  const known = bufferedAt(before, node)
   if (!known && !writes) return before
   const factor = before.slowness.diskSlow[node] ?? 1
   const until = factor > 1 ? t + syncUs(syncMs, factor) : known?.acted === t ? known.until : 0
   // Who only did something else has nothing under way that a fault holds up.
   if (known && known.until === until && (until === 0 || known.acted === t)) return before
-  return withBuffered(before, node, { acted: t, until })
+  return withBuffered(before, node, { node, acted: t, until })
 }
 
-// Written to the disk is often. Copies whose fields all stay in place are the quick ones: hence null, and never a field less.
+function bufferedAt({ buffered }: Disturbance, node: string): Buffered | undefined {
+  return buffered.find((one) => one.node === node)
+}
+
+// Runs twice for each forced write; naming the fields is several times as fast as spreading them.
 function withBuffered(before: Disturbance, node: string, its: Buffered | null): Disturbance {
-  const buffered: Record<string, Buffered | null> = { ...before.buffered }
-  buffered[node] = its
-  const after: { -readonly [Field in keyof Disturbance]: Disturbance[Field] } = { ...before }
-  after.buffered = buffered
-  return after
+  const { interventions, faults, holdsUp, down, slowness, last, heldUntil } = before
+  const buffered = before.buffered.filter((one) => one.node !== node)
+  if (its) buffered.push(its)
+  return { interventions, faults, holdsUp, down, slowness, buffered, last, heldUntil }
 }
 
 function afterForce(before: Disturbance, node: string, t: number): Disturbance {
-  const known = before.buffered[node]
+  const known = bufferedAt(before, node)
   if (!known) return before
   const after = withBuffered(before, node, null)
   return known.until > 0 ? hold(after, t) : after
@@ -181,7 +183,7 @@ function afterForce(before: Disturbance, node: string, t: number): Disturbance {
 type Life = NodeCrashed | NodeLife
 
 function afterLife(before: Disturbance, { type, node, t }: Life, id: number, matters: boolean): Disturbance {
-  const isLost = (type === 'node.crashed' || type === 'node.away') && before.buffered[node]
+  const isLost = (type === 'node.crashed' || type === 'node.away') && bufferedAt(before, node)
   const after = isLost ? withBuffered(before, node, null) : before
   if (!matters) return after
   const { [node]: _, ...up } = after.down
@@ -192,7 +194,7 @@ function afterLife(before: Disturbance, { type, node, t }: Life, id: number, mat
 /** From when on progress may be demanded (µs), given that all is calm. */
 export function calmFrom({ last, heldUntil, buffered }: Disturbance): number {
   let from = Math.max(last.t, heldUntil)
-  for (const node in buffered) from = Math.max(from, buffered[node]?.until ?? 0)
+  for (const { until } of buffered) from = Math.max(from, until)
   return from
 }
 

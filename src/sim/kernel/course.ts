@@ -122,7 +122,7 @@ function happen(kernel: Kernel, { seq, what }: Scheduled): void {
       return arrive(kernel, seq)
     case 'timer': {
       const node = nodeOf(kernel, what.node)
-      if (node.life !== what.life || node.timers[what.timer]?.set !== seq) return
+      if (node.life !== what.life || node.timers.get(what.timer)?.set !== seq) return
       return hear(kernel, node, { type: 'timer', timer: what.timer, set: seq })
     }
     default: {

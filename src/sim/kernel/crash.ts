@@ -36,7 +36,7 @@ function end(kernel: Kernel, node: NodeWorld, status: 'crashed' | 'away', told: 
     state: status,
     shown: {},
     shownOf: undefined,
-    timers: {},
+    timers: new Map(),
     inbox: [],
     busy: null,
     overslept: false,

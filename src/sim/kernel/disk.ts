@@ -41,6 +41,10 @@ export function sizeOf({ records }: Disk): number {
   return entriesIn(records).length
 }
 
+export function isSynced({ unsynced }: Disk): boolean {
+  return entriesIn(unsynced).length === 0
+}
+
 export function unsyncedKeys({ unsynced }: Disk): string[] {
   return [...entriesIn(unsynced)].sort((a, b) => a[1] - b[1]).map(([key]) => key)
 }
@@ -63,7 +67,7 @@ function settled(disk: Disk, left: (record: DiskRecord) => Json | undefined): Di
     records =
       value === undefined ? without(records, key) : put(records, key, { value, durable: value, place: record.place })
   }
-  return { ...disk, records, unsynced: EMPTY }
+  return { records, unsynced: EMPTY, places: disk.places }
 }
 
 interface Arrived {
@@ -117,8 +121,8 @@ export function corrupted(disk: Disk): { readonly disk: Disk; readonly key: stri
   if (!first) return null
   const [key, { value, durable: whole, place }] = first
   const damaged = damage(whole as Json)
-  const isSynced = lookUp(disk.unsynced, key) === undefined
-  const record = { value: isSynced ? damaged : value, durable: damaged, place }
+  const isForced = lookUp(disk.unsynced, key) === undefined
+  const record = { value: isForced ? damaged : value, durable: damaged, place }
   return { disk: { ...disk, records: put(disk.records, key, record) }, key }
 }
 

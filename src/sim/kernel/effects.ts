@@ -5,7 +5,7 @@ import type { MachineEvent } from '../step.ts'
 import type { Message, Outcome } from '../trace.ts'
 import { trueDuration, withRate } from './clock.ts'
 import { complete, crash, leave } from './crash.ts'
-import { afterCrash, erased, sizeOf, unsyncedKeys, written } from './disk.ts'
+import { afterCrash, erased, isSynced, sizeOf, written } from './disk.ts'
 import { timerName } from './host.ts'
 import { Halt, type Kernel, record, schedule } from './kernel.ts'
 import { send } from './network.ts'
@@ -18,9 +18,9 @@ export function execute(kernel: Kernel, node: NodeWorld, actions: readonly Deed[
   for (let index = 0; index < actions.length; index++) {
     const action = actions[index] as Deed
     if (action.type === 'cancel') {
-      const timer = node.timers[action.id]
+      const timer = node.timers.get(action.id)
       if (timer) cancelled.push(timer.name)
-      delete node.timers[action.id]
+      node.timers.delete(action.id)
     } else if (action.type === 'timer') {
       const name = timerName(action.id)
       const again = cancelled.indexOf(name)
@@ -32,7 +32,7 @@ export function execute(kernel: Kernel, node: NodeWorld, actions: readonly Deed[
       tellCancelled(kernel, node, cancelled)
       return leave(kernel, node)
     } else if (action.name === 'sync') {
-      if (unsyncedKeys(node.disk).length === 0) continue
+      if (isSynced(node.disk)) continue
       tellCancelled(kernel, node, cancelled)
       return force(kernel, node, actions.slice(index + 1))
     } else effect(kernel, node, action.name, action.params)
@@ -56,13 +56,13 @@ function setTimer(kernel: Kernel, node: NodeWorld, timer: NewTimer, duration: nu
   const due = kernel.world.now + duration
   const { id, name, event, pace } = timer
   const set = schedule(kernel, due, { type: 'timer', node: node.id, life: node.life, timer: id })
-  node.timers[id] = { set, name, due, pace, event }
+  node.timers.set(id, { set, name, due, pace, event })
   record(kernel, { type: 'timer.set', node: node.id, timer: name, due })
 }
 
 /** What remains of the node's timers of this pace lasts `ratio` times as long from now on. */
 function stretch(kernel: Kernel, node: NodeWorld, pace: Pace, ratio: number): void {
-  for (const [id, timer] of Object.entries(node.timers)) {
+  for (const [id, timer] of node.timers) {
     const remaining = timer.due - kernel.world.now
     if (timer.pace !== pace || remaining <= 0 || ratio === 1) continue
     setTimer(kernel, node, { id, ...timer }, Math.round(remaining * ratio))
@@ -116,7 +116,7 @@ function effect(kernel: Kernel, node: NodeWorld, name: string, params: unknown):
       setTimer(kernel, node, timer, Math.round(durationMs * factor * US_PER_MS) + (late ?? 0))
       if (late === undefined) return
       node.late = others
-      record(kernel, { type: 'work.delayed', node: node.id, timer: timer.name, due: node.timers[id]?.due ?? 0 })
+      record(kernel, { type: 'work.delayed', node: node.id, timer: timer.name, due: node.timers.get(id)?.due ?? 0 })
       return
     }
     case 'note':
@@ -143,9 +143,7 @@ function wait(kernel: Kernel, node: NodeWorld): number {
 function isFull({ faults, world }: Kernel, { id, spec }: NodeWorld): boolean {
   if (faults.diskFull.includes(id)) return true
   if (spec.diskSize === undefined) return false
-  const sharing = Object.values(world.nodes).filter(
-    (one) => one.id === id || (spec.host && one.spec.host === spec.host),
-  )
+  const sharing = [...world.nodes.values()].filter((one) => one.id === id || (spec.host && one.spec.host === spec.host))
   return sharing.reduce((sum, { disk }) => sum + sizeOf(disk), 0) > spec.diskSize
 }
 

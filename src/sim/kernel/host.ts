@@ -101,12 +101,22 @@ export function changesBetween(
   next: Readonly<Record<string, Json>>,
 ): Record<string, Json> | null {
   let changes: Record<string, Json> | null = null
-  for (const key of Object.keys(next)) {
-    const [before, after] = [previous[key], next[key] as Json]
-    if (Object.is(before, after)) continue
-    if (typeof after === 'object' && after !== null && JSON.stringify(before) === JSON.stringify(after)) continue
+  for (const key in next) {
+    const after = next[key] as Json
+    if (isSame(previous[key], after)) continue
     changes ??= {}
     changes[key] = after
   }
   return changes
+}
+
+function isSame(before: Json | undefined, after: Json): boolean {
+  if (Object.is(before, after)) return true
+  if (typeof after !== 'object' || after === null) return false
+  // Most lists are told apart, or found equal, without writing them out.
+  if (Array.isArray(before) && Array.isArray(after)) {
+    if (before.length !== after.length) return false
+    if (after.every((item, at) => item === before[at])) return true
+  }
+  return JSON.stringify(before) === JSON.stringify(after)
 }

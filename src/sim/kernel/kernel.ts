@@ -3,11 +3,11 @@
 import type { Claim, Judgement, Monitor } from '../claim.ts'
 import type { Faults } from '../interventions/faults.ts'
 import { EVENTS_MAX, INSTANT_MAX, SECOND_MAX } from '../limits.ts'
-import type { LinkSpec, Model, Topology, Workload } from '../model.ts'
+import type { Model, Topology, Workload } from '../model.ts'
 import { type Run, type Settings, US_PER_S } from '../run.ts'
 import type { LimitName, TraceEvent, Untested } from '../trace.ts'
 import { push } from './queue.ts'
-import type { Happening, NodeWorld, World } from './world.ts'
+import type { Channel, Happening, NodeWorld, World } from './world.ts'
 
 // Omit over a union, member by member.
 type Without<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never
@@ -20,12 +20,15 @@ export interface Kernel {
   readonly model: Model
   readonly settings: Settings
   readonly topology: Topology
-  readonly links: ReadonlyMap<string, LinkSpec>
+  /** By sender, then by receiver. */
+  readonly channels: ReadonlyMap<string, ReadonlyMap<string, Channel>>
   readonly claims: readonly Claim[]
   readonly monitors: readonly Monitor<unknown>[]
   readonly workload: Workload
   world: World
   faults: Faults
+  /** Ids of the messages that the run drops whenever they are sent. */
+  doomed: readonly number[]
   /** What is at hand of the trace: the part from trace event `start` on. */
   readonly trace: TraceEvent[]
   start: number
@@ -45,7 +48,7 @@ export class Halt extends Error {
 }
 
 export function nodeOf(kernel: Kernel, id: string): NodeWorld {
-  const node = kernel.world.nodes[id]
+  const node = kernel.world.nodes.get(id)
   if (!node) throw new Halt('machine', undefined, `there is no node ${id}`)
   return node
 }
@@ -94,16 +97,20 @@ export function because(kernel: Kernel, cause: number | undefined, act: () => vo
   }
 }
 
-/** Writes the trace without counting it against the limits. */
-export function write(kernel: Kernel, event: NewEvent, cause?: number): void {
-  const { world, trace } = kernel
-  const id = countOf(kernel)
+function append({ world, trace }: Kernel, event: NewEvent): Writable<TraceEvent> {
   // The event itself, completed: a copy of it would cost as much as all else that is done about it.
   const entry = event as Writable<TraceEvent>
   entry.t = world.now
-  if (cause !== undefined) entry.cause = cause
   trace.push(entry)
-  if (entry.type.startsWith('claim.')) return
+  return entry
+}
+
+/** As `record`, without counting the event against the limits. */
+export function write(kernel: Kernel, event: NewEvent, cause?: number): void {
+  const { world } = kernel
+  const id = countOf(kernel)
+  const entry = append(kernel, event)
+  if (cause !== undefined) entry.cause = cause
   let isOther = false
   for (let index = 0; index < kernel.monitors.length; index++) {
     if (world.judgements[index]?.verdict === 'violated') continue
@@ -139,13 +146,13 @@ function judge(kernel: Kernel, index: number, judgement: Judgement): void {
   world.judgements[index] = judgement
   const claim = (kernel.claims[index] as Claim).id
   const undecided = undecidedIn(judgement)
-  if (undecided && !undecidedIn(before)) write(kernel, { type: 'claim.undecided', claim, evidence: undecided })
+  if (undecided && !undecidedIn(before)) append(kernel, { type: 'claim.undecided', claim, evidence: undecided })
   if (judgement.verdict === before.verdict) return
   if (judgement.verdict === 'violated') {
     world.violatedAt = { ...world.violatedAt, [claim]: world.now }
-    write(kernel, { type: 'claim.violated', claim, evidence: judgement.evidence })
-  } else if (judgement.verdict === 'pending') write(kernel, { type: 'claim.pending', claim, due: judgement.due })
-  else write(kernel, { type: 'claim.settled', claim })
+    append(kernel, { type: 'claim.violated', claim, evidence: judgement.evidence })
+  } else if (judgement.verdict === 'pending') append(kernel, { type: 'claim.pending', claim, due: judgement.due })
+  else append(kernel, { type: 'claim.settled', claim })
 }
 
 function undecidedIn(judgement: Judgement): readonly number[] | undefined {

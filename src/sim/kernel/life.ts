@@ -50,14 +50,15 @@ export function deliver(kernel: Kernel, id: number): void {
   const { world, faults } = kernel
   const flying = world.flying.get(id)
   if (!flying) return
-  const node = nodeOf(kernel, flying.to)
+  const { channel, message } = flying
+  const { from, to } = channel
+  const node = nodeOf(kernel, to)
   if (node.status === 'crashed' || node.status === 'away') return dropMessage(kernel, id, node.status)
   world.flying.delete(id)
-  const { from, to, message } = flying
   const cause = record(kernel, { type: 'message.delivered', id, from, to, message })
   const percent = faults.fail[node.id]
   const fail = percent !== undefined && node.random.chance(percent)
-  hear(kernel, node, { type: 'hear', event: { type: message.type, message, from, id, fail }, cause })
+  hear(kernel, node, { type: 'message', message, from, id, fail, cause })
 }
 
 /** Lets the node hear something: at once, or when it is no longer paused or busy. */
@@ -80,27 +81,38 @@ function begin(kernel: Kernel, node: NodeWorld, waiting: Waiting): void {
 }
 
 function handle(kernel: Kernel, node: NodeWorld, waiting: Waiting): void {
-  const heard = waiting.type === 'hear' ? waiting : expire(kernel, node, waiting)
-  if (heard) because(kernel, heard.cause, () => answer(kernel, node, heard.event))
+  const heard = waiting.type === 'timer' ? expire(kernel, node, waiting) : waiting
+  if (heard) because(kernel, heard.cause, () => answer(kernel, node, heard))
+}
+
+type Heard = Exclude<Waiting, Expired>
+
+/** What the machine is given: the event with the node's clocks and a random number. */
+function machineEvent({ world }: Kernel, node: NodeWorld, heard: Heard): MachineEvent {
+  const now = timeOfDay(node.clock, world.now) / US_PER_MS
+  const elapsed = monotonicTime(node.clock, world.now) / US_PER_MS
+  const random = node.random.uint32()
+  if (heard.type === 'hear') return Object.assign({}, heard.event, { now, elapsed, random })
+  const { message, from, id, fail } = heard
+  return { type: message.type, message, from, id, fail, now, elapsed, random }
 }
 
 const SHOW = { type: 'show' } as const
 
-function answer(kernel: Kernel, node: NodeWorld, event: MachineEvent): void {
+const isSync = (deed: Deed) => deed.type === 'effect' && deed.name === 'sync'
+
+function answer(kernel: Kernel, node: NodeWorld, heard: Heard): void {
   if (!node.snapshot) return
-  const now = timeOfDay(node.clock, kernel.world.now) / US_PER_MS
-  const elapsed = monotonicTime(node.clock, kernel.world.now) / US_PER_MS
-  const heard: MachineEvent = Object.assign({}, event, { now, elapsed, random: node.random.uint32() })
+  const event = machineEvent(kernel, node, heard)
   const before = node.snapshot
   const { machine } = roleOf(kernel, node)
-  const { snapshot, actions: wanted, transitions } = guarded(node, () => stepMachine(machine, before, heard))
-  if (isHeldUp(kernel, node, event, wanted)) return
-  const actions = goes(machine, event, snapshot) ? [...wanted, ...LEAVING] : wanted
+  const { snapshot, actions: wanted, transitions } = guarded(node, () => stepMachine(machine, before, event))
+  if (node.late.length > 0 && isHeldUp(kernel, node, event, wanted)) return
+  const actions: readonly Deed[] = goes(machine, event, snapshot) ? [...wanted, ...LEAVING] : wanted
   node.snapshot = snapshot
   cover(kernel, node, transitions)
   // What is to survive a crash is on the disk before anybody sees it: a crash must not take back what was shown.
-  const forced = actions.findLastIndex((one) => one.type === 'effect' && one.name === 'sync') + 1
-  if (forced > 0) return execute(kernel, node, [...actions.slice(0, forced), SHOW, ...actions.slice(forced)])
+  if (actions.some(isSync)) return execute(kernel, node, actions.toSpliced(actions.findLastIndex(isSync) + 1, 0, SHOW))
   if (snapshot !== before) show(kernel, node)
   execute(kernel, node, actions)
 }
@@ -124,12 +136,12 @@ function isHeldUp(kernel: Kernel, node: NodeWorld, event: MachineEvent, wanted: 
 
 type Expired = Extract<Waiting, { type: 'timer' }>
 
-function expire(kernel: Kernel, node: NodeWorld, { timer: id, set }: Expired) {
-  const timer = node.timers[id]
+function expire(kernel: Kernel, node: NodeWorld, { timer: id, set }: Expired): Heard | null {
+  const timer = node.timers.get(id)
   if (timer?.set !== set) return null
-  delete node.timers[id]
+  node.timers.delete(id)
   const cause = record(kernel, { type: 'timer.fired', node: node.id, timer: timer.name })
-  return { event: timer.event, cause }
+  return { type: 'hear', event: timer.event, cause }
 }
 
 /** The disk is done, or a slow node got round to what it heard: goes on with that, then with what waits. */

@@ -1,9 +1,9 @@
 // Steps an XState machine by its own definition: asks the guards of the ways on (ways.ts), takes the first that is open, and
 // does what lies on it. It comes to the same as XState's `transition` (host.test.ts compares them), which works out anew
-// at each step what never changes. Of XState's own actions it knows those that a node may have.
+// at each step what never changes.
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate'
-import { evaluateGuard } from 'xstate/guards'
-import type { Action, MachineEvent, Step } from '../step.ts'
+import type { MachineEvent, Step } from '../step.ts'
+import type { Draft } from './compile.ts'
 import { createStates, type State, type Way, type Ways } from './ways.ts'
 
 /** What an event comes to. Null, or an error, where that is more than is known here: XState has the answer. */
@@ -12,45 +12,9 @@ export type Stepper = (
   event: MachineEvent,
 ) => (Step & { readonly snapshot: AnyMachineSnapshot }) | null
 
-type Fields = Readonly<Record<string, unknown>>
-
-interface Given {
-  readonly context: Fields
-  readonly event: MachineEvent
-}
-
-/** A value, or what makes it from context, event and the params of its action. */
-type Expression<T> = T | ((given: Given, params: unknown) => T)
-
-/** XState's own actions: functions whose fields say all that they do. */
-type BuiltIn =
-  | { readonly type: 'xstate.assign'; readonly assignment: Expression<Fields> }
-  | { readonly type: 'xstate.cancel'; readonly sendId: Expression<string> }
-  | { readonly type: 'xstate.enqueueActions'; collect(given: Given & { enqueue: unknown }, params: unknown): void }
-  | ({ readonly type: 'xstate.raise'; readonly event: Expression<MachineEvent> } & Delay)
-
-interface Delay {
-  readonly id?: string | undefined
-  readonly delay?: Expression<number | string | undefined>
-}
-
-/** Those with a name in `setup({ actions })`, where effects stand, too. */
-type Named = string | Parameterized
-
-interface Parameterized {
-  readonly type: string
-  readonly params?: Expression<unknown>
-}
-
 /** Where a machine is in the midst of a step. */
-interface Walk {
-  readonly machine: AnyStateMachine
+interface Walk extends Draft {
   state: State
-  context: Fields
-  event: MachineEvent
-  wanted: Action[]
-  /** What it said to itself and hears within the step. */
-  raised: MachineEvent[]
   readonly transitions: number[]
 }
 
@@ -65,6 +29,7 @@ export function createStepper(machine: AnyStateMachine, most: number): Stepper {
       state: start,
       context: snapshot.context,
       event,
+      assignments: 0,
       wanted: [],
       raised: [],
       transitions: [],
@@ -83,9 +48,9 @@ function isFinished(walk: Walk, most: number): boolean {
   take(walk, walk.state.on(walk.event.type))
   let isStuck = false
   for (let count = 0; count < most; count++) {
-    const { state, context } = walk
+    const { state, assignments } = walk
     if (!isStuck && take(walk, state.always)) {
-      isStuck = walk.state === state && walk.context === context
+      isStuck = walk.state === state && walk.assignments === assignments
       continue
     }
     const next = walk.raised.shift()
@@ -98,83 +63,36 @@ function isFinished(walk: Walk, most: number): boolean {
 }
 
 function take(walk: Walk, { regions, machine }: Ways): boolean {
-  const taken: Way[] = []
-  for (const ways of regions) takeFirst(walk, ways, taken)
-  if (taken.length === 0) takeFirst(walk, machine, taken)
-  for (let at = taken.length - 1; at >= 0; at--) actAll(walk, (taken[at] as Way).left)
-  for (const { own } of taken) actAll(walk, own)
-  for (const { entered } of taken) actAll(walk, entered)
-  for (const way of taken) {
-    walk.state = walk.state.after(way)
-    walk.transitions.push(way.id)
-  }
+  if (regions.length > 1 && takeInRegions(walk, regions)) return true
+  const inner = regions.length === 1 ? firstOpen(walk, regions[0] as readonly Way[]) : undefined
+  const way = inner ?? firstOpen(walk, machine)
+  if (!way) return false
+  run(walk, way.left)
+  run(walk, way.own)
+  run(walk, way.entered)
+  arrive(walk, way)
+  return true
+}
+
+/** Parallel regions all leave their states before any enters its next. */
+function takeInRegions(walk: Walk, regions: Ways['regions']): boolean {
+  const taken = regions.map((ways) => firstOpen(walk, ways)).filter((way) => way !== undefined)
+  for (const { left } of taken.toReversed()) run(walk, left)
+  for (const { own } of taken) run(walk, own)
+  for (const { entered } of taken) run(walk, entered)
+  for (const way of taken) arrive(walk, way)
   return taken.length > 0
 }
 
-function takeFirst({ context, event, state }: Walk, ways: readonly Way[], taken: Way[]): void {
-  for (const way of ways) {
-    if (way.guard !== undefined && !evaluateGuard(way.guard, context, event, state.snapshot)) continue
-    taken.push(way)
-    return
-  }
+function firstOpen(walk: Walk, ways: readonly Way[]): Way | undefined {
+  return ways.find(({ guard }) => guard === null || guard(walk, walk.state.snapshot))
 }
 
-function actAll(walk: Walk, actions: Way['own']): void {
-  for (const action of actions) act(walk, action as BuiltIn | Named)
+function run(walk: Walk, actions: Way['own']): void {
+  for (const action of actions) action(walk)
 }
 
-function act(walk: Walk, action: BuiltIn | Named): void {
-  if (typeof action === 'function') return run(walk, action, undefined)
-  const name = typeof action === 'string' ? action : action.type
-  const params = typeof action === 'string' ? undefined : resolved(walk, (action as Parameterized).params, undefined)
-  const known = walk.machine.implementations.actions[name] as BuiltIn | undefined
-  if (known?.type) run(walk, known, params)
-  else walk.wanted.push({ type: 'effect', name, params })
-}
-
-function resolved<T>({ context, event }: Walk, expression: Expression<T>, params: unknown): T {
-  if (typeof expression !== 'function') return expression
-  return (expression as (given: Given, params: unknown) => T)({ context, event }, params)
-}
-
-function run(walk: Walk, action: BuiltIn, params: unknown): void {
-  const { context, event, wanted } = walk
-  switch (action.type) {
-    case 'xstate.assign':
-      return assign(walk, action.assignment, params)
-    case 'xstate.cancel':
-      wanted.push({ type: 'cancel', id: String(resolved(walk, action.sendId, params)) })
-      return
-    case 'xstate.enqueueActions':
-      return action.collect({ context, event, enqueue: enqueueing(walk) }, params)
-    case 'xstate.raise':
-      return raise(walk, resolved(walk, action.event, params), action, params)
-    default:
-      throw new Error('none of the actions that a node may have')
-  }
-}
-
-// What is enqueued is done at once: whoever enqueues it goes on with the context that it was given.
-function enqueueing(walk: Walk) {
-  const enqueue = (action: BuiltIn | Named) => act(walk, action)
-  enqueue.assign = (assignment: Expression<Fields>) => assign(walk, assignment, undefined)
-  enqueue.cancel = (sendId: Expression<string>) => run(walk, { type: 'xstate.cancel', sendId }, undefined)
-  enqueue.raise = (event: Expression<MachineEvent>, options?: Delay) =>
-    run(walk, { type: 'xstate.raise', event, id: options?.id, delay: options?.delay }, undefined)
-  return enqueue
-}
-
-function assign(walk: Walk, assignment: Expression<Fields>, params: unknown): void {
-  const isWhole = typeof assignment === 'function'
-  const changes = resolved(walk, assignment, params)
-  const next: Record<string, unknown> = { ...walk.context }
-  for (const field in changes) next[field] = isWhole ? changes[field] : resolved(walk, changes[field], params)
-  walk.context = next
-}
-
-function raise(walk: Walk, event: MachineEvent, { id = event.type, delay }: Delay, params: unknown): void {
-  const { delays } = walk.machine.implementations
-  const delayMs = resolved(walk, typeof delay === 'string' ? (delays[delay] as Delay['delay']) : delay, params)
-  if (typeof delayMs === 'number') walk.wanted.push({ type: 'timer', id, delayMs, event })
-  else walk.raised.push(event)
+function arrive(walk: Walk, way: Way): void {
+  walk.state = walk.state.after(way)
+  walk.transitions.push(way.id)
 }

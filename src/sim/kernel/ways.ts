@@ -4,13 +4,14 @@
 // top, and final states there; neither final states further in, nor histories, nor invoked actors.
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode, AnyTransitionDefinition, StateValue } from 'xstate'
 import { transitionId } from '../picture/statechart.ts'
+import { type CompiledAction, type CompiledGuard, compileAction, compileGuard, type MachineAction } from './compile.ts'
 
-type Actions = AnyStateNode['entry']
+type Actions = readonly CompiledAction[]
 
 export interface Way {
   /** The id of its transition in the statechart. */
   readonly id: number
-  readonly guard: AnyTransitionDefinition['guard']
+  readonly guard: CompiledGuard | null
   /** What is done in leaving states, on the way itself, and in entering states. */
   readonly left: Actions
   readonly own: Actions
@@ -100,7 +101,9 @@ function createState(
   const state: State = {
     snapshot: machine.resolveState({ value: stateValue(root, innermost), context: {} }) as AnyMachineSnapshot,
     on(type) {
-      const ways = byType.get(type) ?? waysOf(({ transitions }) => answersIn(transitions, type))
+      const known = byType.get(type)
+      if (known) return known
+      const ways = waysOf(({ transitions }) => answersIn(transitions, type))
       byType.set(type, ways)
       return ways
     },
@@ -139,10 +142,14 @@ function answersIn(transitions: AnyStateNode['transitions'], type: string): read
 }
 
 function wayOf(from: AnyStateNode, transition: AnyTransitionDefinition): Way {
-  const { guard, target, actions: own } = transition
+  const { machine } = from
+  const compiled = (actions: readonly MachineAction[]) =>
+    Array.from(actions, (action) => compileAction(machine, action))
+  const guard = compileGuard(machine, transition.guard)
+  const own = compiled(transition.actions)
   const id = transitionId(transition)
-  const goal = target?.[0]
-  if (!goal) return { id, guard, left: [], own: [...own], entered: [], end: null }
+  const goal = transition.target?.[0]
+  if (!goal) return { id, guard, left: [], own, entered: [], end: null }
   const around = kept(transition, goal)
   const inner: AnyStateNode[] = []
   for (let node = goal; node.type === 'compound'; inner.push(node)) node = node.initial.target[0] as AnyStateNode
@@ -150,11 +157,11 @@ function wayOf(from: AnyStateNode, transition: AnyTransitionDefinition): Way {
   return {
     id,
     guard,
-    left: outwards(from, around).flatMap(({ exit }) => exit),
-    own: [...own],
+    left: outwards(from, around).flatMap(({ exit }) => compiled(exit)),
+    own,
     entered: entered.flatMap((node) => {
       const isByDefault = node.type === 'compound' && (node === goal || inner.includes(node))
-      return isByDefault ? [...node.entry, ...node.initial.actions] : node.entry
+      return compiled(isByDefault ? [...node.entry, ...node.initial.actions] : node.entry)
     }),
     end: inner.at(-1) ?? goal,
   }

@@ -1,7 +1,7 @@
 // The state of a simulation between two trace events: plain values that can be copied for a checkpoint.
 import type { Judgement } from '../claim.ts'
 import type { Coverage } from '../coverage.ts'
-import type { NodeSpec, Topology } from '../model.ts'
+import type { LinkSpec, NodeSpec, Topology } from '../model.ts'
 import { type Random, randomStream, restoreStream } from '../random.ts'
 import type { Json } from '../run.ts'
 import type { Action, MachineEvent, Snapshot } from '../step.ts'
@@ -25,8 +25,16 @@ export interface Scheduled {
   readonly what: Happening
 }
 
-/** What waits for a node: something it hears (told by trace event `cause`), or a timer that ran out (if still set by then). */
+/** What waits for a node: a message or another event (told by trace event `cause`), or a timer that ran out (if still set by then). */
 export type Waiting =
+  | {
+      readonly type: 'message'
+      readonly message: Message
+      readonly from: string
+      readonly id: number
+      readonly fail: boolean
+      readonly cause: number
+    }
   | { readonly type: 'hear'; readonly event: MachineEvent; readonly cause: number | undefined }
   | { readonly type: 'timer'; readonly timer: string; readonly set: number }
 
@@ -65,7 +73,7 @@ export interface NodeWorld {
   shown: Readonly<Record<string, Json>>
   /** The context of which that was shown. */
   shownOf: unknown
-  timers: Record<string, RunningTimer>
+  timers: Map<string, RunningTimer>
   inbox: Waiting[]
   /** What it is busy with: a forced write with the effects after it, or (on a slow node) something it heard. */
   busy: Forcing | { readonly slow: Waiting } | null
@@ -80,9 +88,17 @@ export interface NodeWorld {
   random: Random
 }
 
-export interface Flying {
+/** One direction of a link. */
+export interface Channel {
   readonly from: string
   readonly to: string
+  readonly link: LinkSpec
+  /** Its place in the world's `lastDue` and `sending`. */
+  readonly index: number
+}
+
+export interface Flying {
+  readonly channel: Channel
   readonly message: Message
   readonly due: number
   /** It will arrive, and what is sent after it comes after it. */
@@ -97,7 +113,7 @@ export interface World {
   now: number
   seq: number
   queue: Scheduled[]
-  nodes: Record<string, NodeWorld>
+  nodes: ReadonlyMap<string, NodeWorld>
   flying: Map<number, Flying>
   nextMessage: number
   nextOperation: number
@@ -108,9 +124,9 @@ export interface World {
   nextArrival: number
   network: Random
   workload: Random
-  /** Latest planned delivery and end of transmission by `from>to`, for links that keep order and have a bandwidth. */
-  lastDue: Record<string, number>
-  sending: Record<string, number>
+  /** Latest planned delivery and end of transmission by channel, for links that keep order and have a bandwidth. */
+  lastDue: number[]
+  sending: number[]
   /** The state of each claim's monitor, and what it says of it. */
   readonly monitors: unknown[]
   readonly judgements: Judgement[]
@@ -134,7 +150,7 @@ export function newWorld(topology: Topology, seed: number, monitors: unknown[], 
     state: spec.member === 'away' ? 'away' : '',
     shown: {},
     shownOf: undefined,
-    timers: {},
+    timers: new Map(),
     inbox: [],
     busy: null,
     late: [],
@@ -148,7 +164,7 @@ export function newWorld(topology: Topology, seed: number, monitors: unknown[], 
     now: 0,
     seq: 0,
     queue: [],
-    nodes: Object.fromEntries(topology.nodes.map((spec) => [spec.id, node(spec)])),
+    nodes: new Map(topology.nodes.map((spec) => [spec.id, node(spec)])),
     flying: new Map(),
     nextMessage: 1,
     nextOperation: 1,
@@ -157,8 +173,8 @@ export function newWorld(topology: Topology, seed: number, monitors: unknown[], 
     nextArrival: 0,
     network: randomStream(seed, 'network'),
     workload: randomStream(seed, 'workload'),
-    lastDue: {},
-    sending: {},
+    lastDue: new Array(2 * topology.links.length).fill(0),
+    sending: [],
     monitors,
     judgements,
     violatedAt: {},
@@ -170,7 +186,7 @@ export function newWorld(topology: Topology, seed: number, monitors: unknown[], 
 }
 
 function copyNode(node: NodeWorld): NodeWorld {
-  return { ...node, timers: { ...node.timers }, inbox: [...node.inbox], random: restoreStream(node.random.state()) }
+  return { ...node, timers: new Map(node.timers), inbox: [...node.inbox], random: restoreStream(node.random.state()) }
 }
 
 /** An independent copy; immutable parts (snapshots, disks, messages, states of monitors) are shared. */
@@ -178,15 +194,15 @@ export function copyWorld(world: World): World {
   return {
     ...world,
     queue: [...world.queue],
-    nodes: Object.fromEntries(Object.values(world.nodes).map((node) => [node.id, copyNode(node)])),
+    nodes: new Map([...world.nodes].map(([id, node]) => [id, copyNode(node)])),
     flying: new Map(world.flying),
     open: new Map(world.open),
     network: restoreStream(world.network.state()),
     workload: restoreStream(world.workload.state()),
-    lastDue: { ...world.lastDue },
+    lastDue: [...world.lastDue],
     monitors: [...world.monitors],
     judgements: [...world.judgements],
-    sending: { ...world.sending },
+    sending: [...world.sending],
     instant: { ...world.instant },
     second: { ...world.second },
   }

@@ -171,10 +171,17 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
   function send(enqueue: Enqueue, context: Voter, to: string | readonly string[], appended: Appended) {
     const { term, id: leaderId } = context
     const carried = entries.carries?.(context as Node, appended)
-    enqueue({
-      type: 'send',
-      params: { to, message: { type: 'AppendEntries', term, leaderId, ...appended, ...carried } },
-    })
+    const { prevLogIndex, prevLogTerm } = appended
+    const message = {
+      type: 'AppendEntries',
+      term,
+      leaderId,
+      prevLogIndex,
+      prevLogTerm,
+      entries: appended.entries,
+      ...carried,
+    }
+    enqueue({ type: 'send', params: { to, message } })
   }
 
   // §5.3: what the follower's log lacks, or nothing, once the check lets it pass.
@@ -182,9 +189,10 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (event.type !== 'AppendEntries' && event.type !== 'InstallSnapshot') return
     const { message, elapsed } = event
     const log = isConsistent(context.log, message) ? withEntries(context.log, message) : context.log
-    const heard = { leader: message.leaderId, heardAt: elapsed }
-    enqueue.assign(heard)
-    react(enqueue, entries.follows({ ...(context as Node), ...heard }, message, log))
+    const { leaderId: leader } = message
+    const following = context.leader === leader ? context : { ...context, leader }
+    const { now, acts = [] } = entries.follows(following as Node, message, log)
+    react(enqueue, { now: { leader, heardAt: elapsed, ...now }, acts })
   })
 
   const startLeading = base.enqueueActions(({ context, enqueue }) => {
@@ -217,8 +225,8 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (message.nextIndex > lastEntry(context.log).lastLogIndex + 1) return
     const progress = withAnswer(context.progress, from, message)
     if (progress === context.progress) return
-    enqueue.assign({ progress })
-    react(enqueue, entries.advances({ ...(context as Node), progress }))
+    const { now, acts = [] } = entries.advances(context as Node, progress)
+    react(enqueue, { now: { progress, ...now }, acts })
     if (!message.success) send(enqueue, context, from, entriesFrom(context.log, message.nextIndex))
   })
 

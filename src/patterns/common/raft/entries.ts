@@ -5,6 +5,7 @@ import type { Request } from '../leaderClient.ts'
 import type { Reaction } from '../ruled.ts'
 import type { Appended, Log } from './log.ts'
 import type { AddServer, AppendEntries, AppendEntriesResponse, RemoveServer } from './messages.ts'
+import type { Progress } from './progress.ts'
 import type { Voter } from './voter.ts'
 
 /** What a pattern makes of the log, as pure rules. Whatever they change of it they force to the disk (`forced`). */
@@ -21,8 +22,8 @@ export interface Entries<Node extends Voter> {
   takes(node: Node, request: Received<Request>): Reaction<Node>
   /** As the leader it gets an answer, which may tell nothing new of that follower's log. */
   hears?(node: Node, answer: Received<AppendEntriesResponse>): Reaction<Node>
-  /** As the leader it knows more of the others' logs than before. */
-  advances(node: Node): Reaction<Node>
+  /** As the leader it knows more of the others' logs than before: `progress`. */
+  advances(node: Node, progress: Progress): Reaction<Node>
   /** Where servers come and go while the others are at work. */
   readonly membership?: Membership<Node>
 }

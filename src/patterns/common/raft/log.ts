@@ -19,14 +19,20 @@ export interface LastEntry {
 
 /** 0 and 0 where there is none. */
 export function lastEntry(log: Log): LastEntry {
-  const last = log[log.length - 1]
+  const last = log.at(-1)
   return { lastLogIndex: last?.lastIndex ?? 0, lastLogTerm: last?.term ?? 0 }
+}
+
+/** How many stretches end before the entry at `index`. Searches from the end, where nearly all that is asked for lies. */
+function stretchOf(log: Log, index: number): number {
+  let at = log.length
+  while (at > 0 && (log[at - 1] as Stretch).lastIndex >= index) at -= 1
+  return at
 }
 
 /** The term of the entry at `index`; 0 where there is none. */
 export function termAt(log: Log, index: number): number {
-  if (index > lastEntry(log).lastLogIndex) return 0
-  return log.findLast((_, at) => (log[at - 1]?.lastIndex ?? 0) < index)?.term ?? 0
+  return index > 0 ? (log[stretchOf(log, index)]?.term ?? 0) : 0
 }
 
 /** "At least as up-to-date" (§5.4.1): the later last term wins; within one term, the longer log. */
@@ -41,7 +47,7 @@ export function withEntry(log: Log, term: number): Log {
 }
 
 function joined(log: Log, entries: Log): Log {
-  const isSameTerm = log[log.length - 1]?.term === entries[0]?.term
+  const isSameTerm = log.at(-1)?.term === entries[0]?.term
   return [...(isSameTerm ? log.slice(0, -1) : log), ...entries]
 }
 
@@ -55,7 +61,7 @@ export interface Appended {
 /** The entries from `nextIndex` on, for a follower that lacks them; none for one that has them all. */
 export function entriesFrom(log: Log, nextIndex: number): Appended {
   const prevLogIndex = nextIndex - 1
-  const entries = log.filter(({ lastIndex }) => lastIndex > prevLogIndex)
+  const entries = log.slice(stretchOf(log, nextIndex))
   return { prevLogIndex, prevLogTerm: termAt(log, prevLogIndex), entries }
 }
 
@@ -75,7 +81,7 @@ export function isConsistent(log: Log, { prevLogIndex, prevLogTerm }: Appended):
  * appended, and an old message that tells of entries it already has changes nothing.
  */
 export function withEntries(log: Log, { prevLogIndex, prevLogTerm, entries }: Appended): Log {
-  const last = entries[entries.length - 1]
+  const last = entries.at(-1)
   if (!last || termAt(log, last.lastIndex) === last.term) return log
   if (prevLogIndex === 0) return entries
   const before = log.filter(({ lastIndex }) => lastIndex < prevLogIndex)
@@ -88,6 +94,6 @@ export function withEntries(log: Log, { prevLogIndex, prevLogTerm, entries }: Ap
  */
 export function nextIndexAfter(log: Log, appended: Appended): number {
   const { prevLogIndex, entries } = appended
-  if (isConsistent(log, appended)) return (entries[entries.length - 1]?.lastIndex ?? prevLogIndex) + 1
+  if (isConsistent(log, appended)) return (entries.at(-1)?.lastIndex ?? prevLogIndex) + 1
   return (log.findLast(({ lastIndex }) => lastIndex < prevLogIndex)?.lastIndex ?? 0) + 1
 }
