@@ -188,7 +188,7 @@ const plants: Record<string, Plant> = {
     breaks: use('../patterns/circuit-breaker/pattern.ts'),
     keeps: use('../patterns/registry.ts'),
   },
-  'cli imports no package': {
+  'cli imports no package but d3-dsv': {
     rule: imports,
     file: 'src/cli/b.ts',
     breaks: use('zustand'),

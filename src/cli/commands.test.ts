@@ -294,8 +294,7 @@ describe('bad usage ends with 2 and one line that says what and how to mend it',
 
   test.each([
     ['', 'list, run, check'],
-    ['explore circuit-breaker', 'There is no command “explore”; there are: list, run, check.'],
-    ['verify a.json', 'There is no command “verify”; there are: list, run, check.'],
+    ['explore circuit-breaker', 'There is no command “explore”; there are: list, run, check, verify.'],
     ['chek', 'There is no command “chek”: did you mean “check”?'],
     ['toString', 'There is no command “toString”'],
     ['run', 'Say one thing to run'],
@@ -324,7 +323,7 @@ describe('bad usage ends with 2 and one line that says what and how to mend it',
     ['run circuit-breaker --expect recovers=held=junk', '--expect recovers=violated'],
     ['run circuit-breaker --expect recover=held', 'did you mean “recovers”?'],
     ['run circuit-breaker --trace - --json', 'both write to the standard output'],
-    ['run circuit-breaker --trace /nowhere/t.jsonl', 'cannot be written to “/nowhere/t.jsonl” (ENOENT)'],
+    ['run circuit-breaker --trace /nowhere/t.jsonl', '“/nowhere/t.jsonl” cannot be written (ENOENT)'],
     [
       'run circuit-breaker --script faults.txt',
       'faults.txt, line 3, column 1: “restrt” begins no intervention. Did you mean “restart service at 3s”?',

@@ -5,10 +5,11 @@ import { type Io, tell, UsageError } from './io.ts'
 import { list } from './list.ts'
 import { run } from './run.ts'
 import { TYPED } from './typed.ts'
+import { verify } from './verify.ts'
 
 export type Command = (args: readonly string[], io: Io) => Promise<number>
 
-const COMMANDS: Readonly<Record<string, Command>> = { list, run, check }
+const COMMANDS: Readonly<Record<string, Command>> = { list, run, check, verify }
 
 /** Lines up what goes on under a command. */
 const UNDER = ' '.repeat(TYPED.length + 3)
@@ -21,6 +22,8 @@ const USAGE = {
 ${UNDER}[--do "crash n1 at 5s"]… [--script faults.txt] [--trace FILE|-] [--json] [--expect ID=violated|held]…
   ${TYPED} check [pattern…] [--runs N] [--seed N] [--until 30s] [--shard 1/4] [--json]
 ${UNDER}each claim in N runs or more under random interventions; of four shards, each tries its part
+  ${TYPED} verify <links.txt | table.csv> [--challenge pattern[/id]]… [--name HEADING]… [--csv FILE] [--json]
+${UNDER}replays the links that a class handed in, and says which challenges each solves
 
 Exit 0: held. 1: a claim was violated where it was promised, or was not as expected. 2: bad usage, or a limit stopped the run.
 `,
@@ -31,6 +34,8 @@ Exit 0: held. 1: a claim was violated where it was promised, or was not as expec
 ${UNDER}[--do "crash n1 at 5s"]… [--script pannes.txt] [--trace FICHIER|-] [--json] [--expect ID=violated|held]…
   ${TYPED} check [pattern…] [--runs N] [--seed N] [--until 30s] [--shard 1/4] [--json]
 ${UNDER}chaque promesse dans au moins N exécutions, sous des pannes au hasard ; de quatre parts, chacune essaie la sienne
+  ${TYPED} verify <liens.txt | tableau.csv> [--challenge pattern[/id]]… [--name EN-TÊTE]… [--csv FICHIER] [--json]
+${UNDER}rejoue les liens rendus par une classe et dit quels défis chacun résout
 
 Code 0 : tenu. 1 : une promesse a été violée là où elle était promise, ou n’était pas comme attendu. 2 : mauvais usage, ou exécution arrêtée par une limite.
 `,

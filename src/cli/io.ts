@@ -29,7 +29,7 @@ export function tell(io: Io, text: Text): void {
 }
 
 // What is quoted from the input may hold anything; it neither breaks the line nor moves or turns what the terminal shows.
-function oneLine(text: string): string {
+export function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu, (character) => {
     const code = character.charCodeAt(0)
     return code < 0x20 ? String.fromCharCode(CONTROL_PICTURES + code) : '\ufffd'

@@ -1,7 +1,8 @@
 // The work that commands hand to threads, by name. Each job takes and returns plain values and depends on nothing else.
 import { tryTrial } from '../runs/subject.ts'
+import { verifyLink } from './homework/verifyLink.ts'
 
-const JOBS = { tryTrial }
+const JOBS = { tryTrial, verifyLink }
 
 export type JobName = keyof typeof JOBS
 export type InputOf<Name extends JobName> = Parameters<(typeof JOBS)[Name]>[0]

@@ -10,7 +10,8 @@ import { concerns } from '../sim/promised.ts'
 import type { Text } from '../sim/run.ts'
 import type { LimitReached, TraceEvent } from '../sim/trace.ts'
 import { traceLine } from '../sim/traceText.ts'
-import { codeOf, type Io, tell, UsageError } from './io.ts'
+import { writeText } from './files.ts'
+import { type Io, tell, UsageError } from './io.ts'
 import { type OptionKinds, readOptions } from './options.ts'
 import { reportInWords } from './reportInWords.ts'
 import { readAsked } from './source.ts'
@@ -49,7 +50,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   const { report, limit } = reportOf(asked, pattern, trace, link.hash, madeWith)
 
   if (traceFile === '-') for (const chunk of traceChunks(trace)) io.out(chunk)
-  else if (traceFile !== undefined) writeTrace(traceFile, trace, io)
+  else if (traceFile !== undefined) writeText(traceFile, traceChunks(trace), io)
   if (json) io.out(`${JSON.stringify(report)}\n`)
   else if (traceFile !== '-') io.out(reportInWords(report, pattern, io.language))
   if (link.tooLong && traceFile !== '-') tell(io, linkTooLong)
@@ -89,18 +90,6 @@ function* traceChunks(trace: Iterable<TraceEvent>): Generator<string> {
     lines = []
   }
   if (lines.length > 0) yield `${lines.join('\n')}\n`
-}
-
-function writeTrace(path: string, trace: Iterable<TraceEvent>, io: Io): void {
-  try {
-    io.writeFile(path, traceChunks(trace))
-  } catch (error) {
-    const name = quoted(path)
-    throw new UsageError({
-      en: `The trace cannot be written to ${name.en} (${codeOf(error)}): choose another file.`,
-      fr: `La trace ne peut pas être écrite dans ${name.fr} (${codeOf(error)}) : choisissez un autre fichier.`,
-    })
-  }
 }
 
 function exitCode({ claims }: Report, expectations: readonly Expectation[], io: Io): number {

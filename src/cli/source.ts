@@ -14,7 +14,8 @@ import { parseScript } from '../sim/interventions/parse.ts'
 import { printIntervention } from '../sim/interventions/print.ts'
 import { didYouMean, quoted } from '../sim/interventions/problem.ts'
 import { ENGINE, type Run, type Text } from '../sim/run.ts'
-import { codeOf, type Io, tell, UsageError } from './io.ts'
+import { readBytes } from './files.ts'
+import { type Io, tell, UsageError } from './io.ts'
 import { type Options, readWhole } from './options.ts'
 
 export interface Asked {
@@ -127,18 +128,6 @@ function read(path: string, io: Io): string {
   if ('text' in decoded) return decoded.text
   const { en, fr } = decoded.why
   throw new UsageError({ en: `${path}: ${en}`, fr: `${path} : ${fr}` })
-}
-
-function readBytes(path: string, io: Io): Uint8Array {
-  try {
-    return io.readFile(path)
-  } catch (error) {
-    const name = quoted(path)
-    throw new UsageError({
-      en: `The file ${name.en} cannot be read (${codeOf(error)}): check its name.`,
-      fr: `Le fichier ${name.fr} ne peut pas être lu (${codeOf(error)}) : vérifiez son nom.`,
-    })
-  }
 }
 
 function madeBefore(engine: string): Text {

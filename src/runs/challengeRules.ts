@@ -28,7 +28,8 @@ function without(all: readonly Intervention[], others: readonly Intervention[]):
   })
 }
 
-function changedSetup(start: Run, run: Run, pattern: Pattern): Text | null {
+/** How the run departs from the challenge's starting run, in a sentence; null where it only adds to it. */
+export function changedSetup(start: Run, run: Run, pattern: Pattern): Text | null {
   const { variant, seed } = start
   const title = pattern.variants.find(({ id }) => id === variant)?.title
   if (run.variant !== variant) return needs(`the variant “${title?.en}”`, `la variante « ${title?.fr} »`)

@@ -90,6 +90,11 @@ export async function readLink(text: string, load: Load = loadPattern): Promise<
   const [link, other] = findLinks(text)
   if (!link) return { ok: false, why: refusals.notALink }
   if (other) return { ok: false, why: refusals.severalLinks }
+  return readFoundLink(link, load)
+}
+
+/** Reads one of the links that `findLinks` found. */
+export async function readFoundLink(link: FoundLink, load: Load = loadPattern): Promise<LinkReading> {
   if (link.parts.some(([name]) => name === 'story')) return readStory(link, load)
   const draft = await draftOf(link)
   const reading = 'why' in draft ? ({ ok: false, why: draft.why } as const) : await readDraft(draft, load)

@@ -17,9 +17,9 @@ export interface FoundLink {
 }
 
 /** All links in the text, the same one once. */
-export function findLinks(text: string): readonly FoundLink[] {
+export function findLinks(text: string, most = LINKS_MAX): readonly FoundLink[] {
   const clean = cleaned(text)
-  const starts = [...clean.matchAll(START)].slice(0, LINKS_MAX)
+  const starts = [...clean.matchAll(START)].slice(0, most)
   const found = starts.flatMap(({ index, 0: sign }, nth) => {
     const tail = clean.slice(index + sign.length, starts[nth + 1]?.index)
     // The next link's address begins before its “#”.

@@ -1,6 +1,6 @@
-// The charts as a table: values quoted as RFC 4180 says, for a spreadsheet in the page's language. One in French takes a
-// comma for the decimal sign, and so has semicolons between fields.
+// The charts as a table for a spreadsheet.
 import type { Chart } from '../../patterns/chart.ts'
+import { BYTE_ORDER_MARK, csvLine } from '../../runs/csvLine.ts'
 import { createHeldTrace } from '../../sim/picture/heldTrace.ts'
 import { US_PER_MS } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
@@ -32,17 +32,15 @@ export function* chartTable(
   const tapes = yield* folded(trace, charts)
   yield BYTE_ORDER_MARK
   const titles = charts.flatMap((chart, at) => headings(chart, tapes[at] as Tapes, lang))
-  yield line([FROM[lang], TO[lang], ...titles], lang)
+  yield csvLine([FROM[lang], TO[lang], ...titles], lang)
   const length = stretchOfRows(untilUs)
   for (let from = 0; from < untilUs; from += length) {
     const to = Math.min(from + length, untilUs)
     const values = charts.flatMap((chart, at) => readAt(chart, tapes[at] as Tapes, to, length))
-    yield line([from / US_PER_MS, to / US_PER_MS, ...values], lang)
+    yield csvLine([from / US_PER_MS, to / US_PER_MS, ...values], lang)
   }
 }
 
-/** Without it spreadsheets take a file for one in the alphabet of their country. */
-const BYTE_ORDER_MARK = '\uFEFF'
 const FROM = { en: 'from (ms)', fr: 'de (ms)' }
 const TO = { en: 'to (ms)', fr: 'à (ms)' }
 
@@ -74,20 +72,4 @@ function headings(chart: Chart, tapes: Tapes, lang: 'en' | 'fr'): string[] {
     const own = row.title[lang]
     return `${own === title ? title : `${title} – ${own}`}${unit}`
   })
-}
-
-type Field = string | number | null
-
-const SEPARATOR = { en: ',', fr: ';' }
-
-function line(fields: readonly Field[], lang: 'en' | 'fr'): string {
-  return `${fields.map((value) => field(value, lang)).join(SEPARATOR[lang])}\r\n`
-}
-
-function field(value: Field, lang: 'en' | 'fr'): string {
-  if (value === null) return ''
-  if (typeof value === 'number') return lang === 'fr' ? String(value).replace('.', ',') : String(value)
-  // A spreadsheet would compute a text that begins like a formula: https://owasp.org/www-community/attacks/CSV_Injection
-  const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value
-  return /["\r\n]/.test(text) || text.includes(SEPARATOR[lang]) ? `"${text.replaceAll('"', '""')}"` : text
 }

@@ -4,7 +4,7 @@ import type { Text } from '../../sim/run.ts'
 export const offlineWords = {
   saved: {
     en: 'Saved in this browser: works offline.',
-    fr: 'Enregistré dans ce navigateur\u00a0: fonctionne hors ligne.',
+    fr: 'Enregistré dans ce navigateur\u202f: fonctionne hors ligne.',
   },
   incomplete: { en: 'Saving for offline use…', fr: 'Enregistrement pour l’usage hors ligne…' },
   unavailable: {

@@ -1,0 +1,58 @@
+// The results of a class for the terminal, and as a table for a spreadsheet.
+import { BYTE_ORDER_MARK, csvLine } from '../../runs/csvLine.ts'
+import { type Io, oneLine } from '../io.ts'
+import { table } from '../table.ts'
+import type { Marks } from './marks.ts'
+import { HEADINGS, STATUS, summary } from './texts.ts'
+import type { LinkResult } from './verifyLink.ts'
+
+type Language = Io['language']
+
+/** One long line that was taken for a name must not push all results off the screen. */
+const NAME_WIDTH = 40
+
+export function marksInWords({ challenges, students, identical }: Marks, language: Language): string {
+  const results = students.flatMap(({ row, name, links }) => {
+    const shown = name.length > NAME_WIDTH ? `${name.slice(0, NAME_WIDTH - 1)}…` : name
+    return links.map((link) => [row, shown, STATUS[link.status][language], details(link, language)])
+  })
+  const names = new Map(students.map(({ row, name }) => [row, `${name} (${row})`.trim()]))
+  const groups = identical.map(({ challenge, rows }, index) => [
+    index + 1,
+    challenge,
+    rows.map((row) => names.get(row)).join(', '),
+  ])
+  const totals = challenges.map((one) => [students.filter(({ solved }) => solved.includes(one)).length, one])
+  const lines = [
+    ...table(results),
+    ...(groups.length > 0 ? ['', HEADINGS.identical[language], ...table(groups)] : []),
+    '',
+    summary(students.length, students.filter(({ solved }) => solved.length > 0).length)[language],
+    ...table(totals),
+  ]
+  return `${lines.map(oneLine).join('\n')}\n`
+}
+
+/** One row for each of the input, in its order; a column of 1 or 0 for each challenge. */
+export function marksAsCsv({ challenges, students, identical }: Marks, language: Language): string {
+  const headings = (...keys: (keyof typeof HEADINGS)[]) => keys.map((key) => HEADINGS[key][language])
+  const head = [
+    ...headings('row', 'name', 'id', 'solved'),
+    ...challenges,
+    ...headings('status', 'identical', 'remarks', 'links'),
+  ]
+  const body = students.map(({ row, name, id, solved, links }) => [
+    ...[row, name, id, solved.length],
+    ...challenges.map((one) => Number(solved.includes(one))),
+    links.map(({ status }) => STATUS[status][language]).join(', '),
+    // Without the sign a spreadsheet would read "1 2" as a number or a date.
+    identical.flatMap(({ rows }, index) => (rows.includes(row) ? [`#${index + 1}`] : [])).join(' '),
+    links.flatMap(({ why }) => why?.[language] ?? []).join(' '),
+    links.flatMap(({ link }) => link ?? []).join(' '),
+  ])
+  return BYTE_ORDER_MARK + [head, ...body].map((fields) => csvLine(fields, language)).join('')
+}
+
+function details({ solved, why }: LinkResult, language: Language): string {
+  return [solved.join(', '), why?.[language]].filter(Boolean).join(' · ')
+}

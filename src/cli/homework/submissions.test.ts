@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest'
+import { findLinks } from '../../runs/pasted.ts'
+import { readSubmissions } from './submissions.ts'
+
+const LINK = 'https://example.edu/f/#/leader-election?engine=3&seed=7&do=partition+n1,n2+%7C+n3,n4,n5+at+1s&end'
+const TASK = 'https://example.edu/f/#/leader-election?challenge=two-leaders'
+const HTML = LINK.replaceAll('&', '&amp;')
+const CUT = LINK.slice(0, -9)
+const HASH = '0123456789abcdef'
+
+const read = (text: string, names: readonly string[] = []) => readSubmissions(text, names).submissions
+
+test.each(
+  Object.entries({
+    'a list': `- Ada King: ${LINK}\n\n- Bob Kahn\n`,
+    'names after links': `${LINK} Ada King\rBob Kahn`,
+    'names above links': `Ada King\n${LINK}\n\nBob Kahn`,
+    'a mail that wraps and quotes': `> Ada King <${LINK.slice(0, 60)}\n> ${LINK.slice(60, 80)}\n> ${LINK.slice(80)}>\n> Bob Kahn`,
+    'a link wrapped by Outlook': `Ada King https://eu.safelinks.protection.outlook.com/?url=${encodeURIComponent(LINK)}&data=05\nBob Kahn`,
+    'a table without headings': `"Ada King","${LINK}"\r\n"Bob Kahn",""`,
+    'French Excel with titles': `sep=;\r\nDevoir 1, groupe B;;\r\n;;\r\nPrénom;NOM;Lien\r\nAda;King;${LINK}\r\n;;\r\nBob;Kahn;\r\n`,
+    'tabs, with the headings repeated': `Name\tLink\nAda King\t${LINK}\nName\tLink\nBob Kahn`,
+    'commas that nobody quoted': `link,group name,name\n${LINK},B,Ada King\n,B,Bob Kahn`,
+    'a form whose question has the link': `Timestamp,What is your name?,Solve ${TASK}\n1/2/2026,Ada King,"Here:\n${LINK}\nthanks"\n1/2/2026,Bob Kahn,`,
+    'a Moodle worksheet': `Identifier,"Full name","Online text","Feedback comments"\nP1,"Ada King","<p><a href=""${HTML}"">${HTML}</a></p>",\nP2,"Bob Kahn",,"See ${LINK}"`,
+    'a Moodle quiz': `First name,Last name,Question 1,Response 1,Right answer 1\nAda,King,${TASK},"${LINK}","${LINK}"\nBob,Kahn,${TASK},-,"${LINK}"`,
+  }),
+)('%s', (_, text) => {
+  expect(read(text)).toMatchObject([
+    { name: 'Ada King', links: findLinks(LINK) },
+    { name: 'Bob Kahn', links: [] },
+  ])
+})
+
+test('a cut link swallows neither the next student nor the next cell', () => {
+  expect(read(`ada ${CUT}\nbob_2\neve,${LINK}`).map(({ name }) => name)).toEqual(['ada', 'bob_2', 'eve'])
+  expect(read(`link,name\n${CUT},ada`)).toMatchObject([{ name: 'ada', links: findLinks(CUT) }])
+})
+
+test('a title is not the name of the first of many bare links', () => {
+  expect(read(`Homework\n${LINK}\n${LINK}`).map(({ name }) => name)).toEqual(['Homework', '', ''])
+})
+
+test('a stray quotation mark is refused with its line', () => {
+  expect(() => read(`name;link\nAda;"${LINK}\nBob;"${LINK}"`)).toThrow('In line 2 a cell begins with a quotation mark')
+})
+
+test('the column of names can be given, and an email address stands in for one', () => {
+  expect(read(`Wer;Was\nAda;${LINK}`, ['wer'])).toMatchObject([{ row: 2, name: 'Ada' }])
+  expect(() => read(`Wer;Was\nAda;${LINK}`, ['Who'])).toThrow('No row of headings has “Who”')
+  expect(read(`Email Address;Link\nada@example.edu;${LINK}`)).toMatchObject([{ name: 'ada@example.edu' }])
+})
+
+test('a hash stands after its link or in its own column; a student number is none', () => {
+  expect(read(`Ada ${LINK} ${HASH}`)).toMatchObject([{ name: 'Ada', hashes: [HASH] }])
+  expect(read(`Name;Link;Trace hash;ID\nAda;${LINK};${HASH};2026000000000001`)).toMatchObject([{ hashes: [HASH] }])
+})
+
+test('a cell may hold a link for every challenge', () => {
+  const links = Array.from({ length: 120 }, (_, seed) => LINK.replace('seed=7', `seed=${seed}`))
+  expect(read(`name,links\nAda,"${links.join('\n')}"`)[0]?.links).toHaveLength(120)
+})

@@ -1,0 +1,113 @@
+// What one link is worth. Nothing that it says about itself is trusted: its run is replayed and judged.
+import type { Pattern } from '../../patterns/definePattern.ts'
+import { loadPattern } from '../../patterns/loadPattern.ts'
+import { challengeRun } from '../../patterns/preparedRuns.ts'
+import { changedSetup } from '../../runs/challengeRules.ts'
+import { judgeChallenges } from '../../runs/challenges.ts'
+import { readFoundLink, writeLink } from '../../runs/link.ts'
+import type { FoundLink } from '../../runs/pasted.ts'
+import * as refusals from '../../runs/refusals.ts'
+import { wholeTrace } from '../../runs/wholeTrace.ts'
+import { printIntervention } from '../../sim/interventions/print.ts'
+import { ENGINE, type Run, type Text } from '../../sim/run.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
+import { createTraceHash } from '../../sim/traceText.ts'
+import * as texts from './texts.ts'
+
+export type Status = keyof typeof texts.STATUS
+
+/** Challenges are named `pattern/challenge`. */
+export interface LinkJob {
+  readonly link: FoundLink
+  /** The challenges that were set; null where any counts. */
+  readonly assigned: readonly string[] | null
+  /** If there are any, the hash of its trace must be among them. */
+  readonly hashes: readonly string[]
+}
+
+export interface LinkResult {
+  readonly status: Status
+  readonly solved: readonly string[]
+  /** Null where it is solved. */
+  readonly why: Text | null
+  /** As it was understood, from `#` on; null where it could not be read. */
+  readonly link: string | null
+  readonly interventions: readonly string[]
+}
+
+type Verdict = Pick<LinkResult, 'status' | 'solved' | 'why'>
+
+/** Trace events that are replayed for one link. A count and not a time, so that every machine gives the same marks. */
+const EVENTS_MAX = 300_000
+
+class TooLong extends Error {}
+
+/** Never rejects: one link must not cost the class its results. */
+export async function verifyLink(job: LinkJob): Promise<LinkResult> {
+  try {
+    const pattern = await loadPattern(job.link.id)
+    if (!pattern) return withoutRun('foreign', texts.noSuchPattern(job.link.id))
+    const reading = await readFoundLink(job.link)
+    if (!reading.ok) return refused(job.link, reading.why)
+    const { run } = reading
+    const { hash } = await writeLink(run, pattern)
+    return { ...verifyRun(run, pattern, job), link: hash, interventions: run.interventions.map(printIntervention) }
+  } catch (error) {
+    return withoutRun('unreadable', texts.replayFailed(String(error)))
+  }
+}
+
+export function withoutRun(status: Status, why: Text): LinkResult {
+  return { ...failed(status, why), link: null, interventions: [] }
+}
+
+function failed(status: Status, why: Text): Verdict {
+  return { status, solved: [], why }
+}
+
+function refused({ ended, parts }: FoundLink, why: Text): LinkResult {
+  if (why === refusals.cutLink || (why === refusals.brokenLink && !ended)) return withoutRun('cut', texts.cut)
+  const { engine = ENGINE } = Object.fromEntries(parts)
+  const isOld = engine !== ENGINE && /^\d+$/.test(engine)
+  return isOld ? withoutRun('old', texts.otherEngine(engine, why)) : withoutRun('unreadable', why)
+}
+
+function verifyRun(run: Run, pattern: Pattern, { assigned, hashes }: LinkJob): Verdict {
+  const trace = wholeTrace({ ...run, engine: ENGINE }, pattern)
+  try {
+    const verdict = judge(run, pattern, assigned, bounded(trace))
+    // Another engine makes another trace, so its hash proves nothing.
+    if (run.engine !== ENGINE) return { ...verdict, status: 'old', why: texts.otherEngine(run.engine, verdict.why) }
+    if (hashes.length === 0 || verdict.status === 'foreign' || verdict.status === 'altered') return verdict
+    const hash = createTraceHash()
+    for (const event of bounded(trace)) hash.add(event)
+    return hashes.includes(hash.digest()) ? verdict : failed('altered', texts.otherHash(hash.digest()))
+  } catch (error) {
+    if (error instanceof TooLong) return failed('too-long', texts.tooLong(EVENTS_MAX))
+    throw error
+  }
+}
+
+function judge(run: Run, pattern: Pattern, assigned: LinkJob['assigned'], trace: Iterable<TraceEvent>): Verdict {
+  const nameOf = (challenge: string) => `${pattern.card.id}/${challenge}`
+  const challenges = pattern.challenges.filter(({ id }) => assigned?.includes(nameOf(id)) ?? true)
+  const verdicts = judgeChallenges({ ...pattern, challenges }, run, trace)
+  const solved = verdicts.filter((one) => one.solved).map(({ challenge }) => nameOf(challenge.id))
+  if (solved.length > 0) return { status: 'solved', solved, why: null }
+
+  // The reason is that of the challenge which the link names, or else of one whose setup it has.
+  for (const { challenge, why } of verdicts.filter((one) => !one.solved)) {
+    const isChanged = changedSetup(challengeRun(pattern, challenge), run, pattern) !== null
+    if (run.challenge ? run.challenge === challenge.id : !isChanged)
+      return failed(isChanged ? 'altered' : 'unsolved', why)
+  }
+  return failed('foreign', run.challenge ? texts.notAssigned(nameOf(run.challenge)) : texts.noAttempt(pattern.card.id))
+}
+
+function* bounded(trace: Iterable<TraceEvent>): Generator<TraceEvent> {
+  let count = 0
+  for (const event of trace) {
+    if (++count > EVENTS_MAX) throw new TooLong()
+    yield event
+  }
+}

@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest'
+import { ENGINE } from '../sim/run.ts'
+import type { Marks } from './homework/marks.ts'
+import { sim } from './testing.ts'
+
+const SET = 'leader-election/two-leaders'
+const TASK = 'https://example.edu/#/leader-election?challenge=two-leaders'
+const PARTITION = 'do=partition+n1,n2+%7C+n3,n4,n5+at+1s'
+const attempt = (more: string, engine = ENGINE) => `${TASK}&engine=${engine}&${more}&end`
+const SOLUTION = attempt(PARTITION)
+const OTHER_CHALLENGE = '#/leader-election?challenge=tenth-term&do=cut+n5--*+from+0s+to+3s&end'
+
+async function marksOf(file: string | Uint8Array, options = `--challenge ${SET}`): Promise<Marks> {
+  return JSON.parse((await sim(`verify links.txt --json ${options}`.trim(), { 'links.txt': file })).out)
+}
+
+test.each([
+  ['unsolved', 'No fault has been added', TASK],
+  ['unsolved', 'the goal is not reached', attempt('do=cut+n1--n2+from+1s&until=60min')],
+  ['unsolved', 'not of a kind', attempt('do=crash+n5+at+1s')],
+  ['altered', 'needs the seed', attempt(`${PARTITION}&seed=123`)],
+  ['altered', 'nodes=5', attempt('do=cut+n1--*+from+1s&nodes=3')],
+  ['altered', 'not the one handed in', `${SOLUTION} 0123456789abcdef`],
+  ['foreign', 'holds no Faultline run', 'https://example.org/my-homework.pdf'],
+  ['foreign', 'no pattern “inbox”', 'https://example.org/#/inbox'],
+  ['foreign', 'run of saga', '#/saga?seed=3'],
+  ['foreign', 'tenth-term, which was not set', OTHER_CHALLENGE],
+  ['old', 'engine 2', attempt('gone=1', '2')],
+  ['cut', 'end of the link is missing', SOLUTION.slice(0, -4)],
+  ['cut', 'end of the link is missing', '#/leader-election?z=q1ZKzUvPzEtV'],
+  ['unreadable', 'n9', attempt('do=crash+n9+at+1s')],
+  ['missing', 'No link', ''],
+])('%s: %s', async (status, why, link) => {
+  const { students } = await marksOf(`Ada ${link}`)
+  expect(students).toMatchObject([
+    { name: 'Ada', solved: [], links: [{ status, why: { en: expect.stringContaining(why) } }] },
+  ])
+})
+
+test('a solution counts with its own trace hash, and from another engine if it still works', async () => {
+  const { traceHash } = JSON.parse((await sim(['run', SOLUTION, '--json'])).out)
+  const { students } = await marksOf(`Ada ${SOLUTION} ${traceHash}\nBob ${attempt(PARTITION, '2')}`)
+  expect(students).toMatchObject([
+    { solved: [SET], links: [{ status: 'solved' }] },
+    { solved: [SET], links: [{ status: 'old' }] },
+  ])
+})
+
+test.each([
+  ['', 2],
+  ['--challenge leader-election', 2],
+  [`--challenge ${TASK}`, 1],
+])('with “%s”, %i of two challenges count', async (options, count) => {
+  expect((await marksOf(`Ada ${SOLUTION} ${OTHER_CHALLENGE}`, options)).students[0]?.solved).toHaveLength(count)
+})
+
+test('an enormous run is stopped, and the next is verified', async () => {
+  const enormous = OTHER_CHALLENGE.replace('&end', '&until=60min&end')
+  const { students } = await marksOf(`Ada ${enormous} 0123456789abcdef\nBob ${SOLUTION}`, '')
+  expect(students.map(({ links }) => links[0]?.status)).toEqual(['too-long', 'solved'])
+})
+
+test('identical solutions are found under another spelling, but not between two rows of one student', async () => {
+  const disguised = attempt(`${PARTITION.replace('1s', '1000ms')}&until=9s&at=2s`)
+  const own = SOLUTION.replace('1s', '1100ms')
+  const { identical } = await marksOf(`Ada ${SOLUTION}\nBob ${own}\nEve ${disguised}\nBob ${own}`)
+  expect(identical).toEqual([{ challenge: SET, rows: [1, 3] }])
+})
+
+test.each([
+  ['UTF-8 with a mark', Buffer.from('\ufeffNom;Lien\nZoé Lecœur;')],
+  ['UTF-16', Buffer.from('\ufeffNom\tLien\nZoé Lecœur\t', 'utf16le')],
+  ['Windows-1252', Buffer.from('Nom;Lien\nZo\xe9 Lec\x9cur;', 'latin1')],
+])('names are read in %s', async (_, bytes) => {
+  expect((await marksOf(bytes)).students).toMatchObject([{ name: 'Zoé Lecœur' }])
+})
+
+test('names stay text, on the terminal and in a spreadsheet', async () => {
+  const files = { 'a.csv': `Nom;Lien\n=1+1;${SOLUTION}\n"Bob;\u001b[2J";` }
+  const { code, out, written } = await sim('verify a.csv --csv notes.csv', files, 'fr')
+  expect(code).toBe(0)
+  expect(out).toMatch(/2 +=1\+1 +résolu +leader-election\/two-leaders\n +3 +Bob;␛\[2J +absent/)
+  expect(written['notes.csv']?.split('\r\n')).toEqual([
+    `\ufeffLigne;Nom;Identifiant;Résolus;${SET};État;Solutions identiques;Remarques;Liens`,
+    expect.stringContaining("2;'=1+1;;1;1;résolu;;;#/leader-election?"),
+    '3;"Bob;\u001b[2J";;0;0;absent;;Aucun lien n’a été rendu.;',
+    '',
+  ])
+})
+
+test.each([
+  ['verify', 'Name one file'],
+  ['verify none.txt', 'cannot be read'],
+  ['verify empty.txt', 'holds no answers'],
+  ['verify a.xlsx', 'export it as CSV'],
+  ['verify a.txt --csv ./a.txt', 'other than the one with the links'],
+  ['verify a.txt --challenge leader-election/two-leader', 'two-leaders'],
+])('“%s” is refused', async (line, why) => {
+  const files = { 'a.txt': SOLUTION, 'empty.txt': '\n', 'a.xlsx': 'PK\x03\x04\x14\0' }
+  expect(await sim(line, files)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(why) })
+})
