@@ -22,6 +22,7 @@ import { card as leaderFollower } from './leader-follower/card.ts'
 import { card as loadBalancing } from './load-balancing/card.ts'
 import { card as messageQueue } from './message-queue/card.ts'
 import { card as messageVersioning } from './message-versioning/card.ts'
+import { card as monolithToMicroservices } from './monolith-to-microservices/card.ts'
 import { card as multiLeader } from './multi-leader/card.ts'
 import { card as partitionedLog } from './partitioned-log/card.ts'
 import { card as peerToPeer } from './peer-to-peer/card.ts'
@@ -53,6 +54,7 @@ export const catalogue: readonly Card[] = [
   apiGateway,
   apiComposition,
   sidecar,
+  monolithToMicroservices,
   distributedCache,
   cqrs,
   leaderElection,

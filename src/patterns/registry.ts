@@ -23,6 +23,7 @@ export const registry: readonly RegistryEntry[] = [
   { id: 'api-gateway', load: () => import('./api-gateway/pattern.ts') },
   { id: 'api-composition', parts: ['aggregator'], load: () => import('./api-composition/pattern.ts') },
   { id: 'sidecar', load: () => import('./sidecar/pattern.ts') },
+  { id: 'monolith-to-microservices', load: () => import('./monolith-to-microservices/pattern.ts') },
   { id: 'distributed-cache', parts: ['event-fed-cache'], load: () => import('./distributed-cache/pattern.ts') },
   { id: 'cqrs', parts: ['event-sourcing', 'cqrs-event-sourcing'], load: () => import('./cqrs/pattern.ts') },
   { id: 'leader-election', load: () => import('./leader-election/pattern.ts') },

@@ -16,6 +16,11 @@ export function solutionRun(
 
 /** The lines to add, by pattern and challenge. */
 export const solutions: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+  'monolith-to-microservices': {
+    'single-point': ['crash users at 500ms'],
+    'cold-cache': ['delay +1500ms on shop->cache from 0s'],
+    'half-written': ['cut gateway--users from 0s to 4s'],
+  },
   'circuit-breaker': {
     'open-though-well': ['delay +1200ms on service->breaker from 500ms'],
     'under-the-radar': ['fail 45% at service from 0s'],

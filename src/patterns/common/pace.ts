@@ -22,3 +22,10 @@ export function workMs(usualMs: number, draw: number, { jitter }: Settings): num
 export function busyShare({ requestRate, serviceTime, workers }: Settings): number {
   return (Number(requestRate) * Number(serviceTime)) / (1000 * Number(workers))
 }
+
+/** The mean of `workMs`. With jitter it is above `usualMs`, the median, because the spread has a long tail. */
+export function meanWorkMs(usualMs: number, { jitter }: Settings): number {
+  if (jitter === 0) return usualMs
+  const middles = SPREAD.slice(1).map((high, step) => (high + (SPREAD[step] as number)) / 2)
+  return (usualMs * middles.reduce((sum, middle) => sum + middle)) / middles.length
+}

@@ -1,0 +1,108 @@
+import { describe, expect, test } from 'vitest'
+import type { Json, Settings } from '../../sim/run.ts'
+import { captionsOf, situated, storyOf, type Told, tellOf } from '../common/testing.ts'
+import { ids } from '../common/topologies.ts'
+import { settingsOf } from '../definePattern.ts'
+import { capacityOf } from './architectures.ts'
+import { isMoved } from './facade.ts'
+import pattern from './pattern.ts'
+
+function byHand(variant: string, interventions: readonly string[], parameters: Settings = {}): Told {
+  return tellOf(pattern, { variant, parameters: { requestRate: 0, ...parameters }, interventions, untilMs: 8000 })
+}
+
+function valuesOf({ trace }: Told): Json[] {
+  return trace.flatMap((event) => (event.type === 'operation.completed' ? [event.value] : []))
+}
+
+describe.each([
+  { variant: 'monolith', limit: 20, programs: 1, pageMs: 60 },
+  { variant: 'services', limit: 25, programs: 3, pageMs: 80 },
+  { variant: 'copies', limit: 100, programs: 8, pageMs: 90 },
+  { variant: 'cache', limit: 500, programs: 9, pageMs: 100 },
+  { variant: 'cachedMonolith', limit: 100, programs: 2, pageMs: 70 },
+])('$variant', ({ variant, limit, programs, pageMs }) => {
+  test(`serves the calculated ${limit} pages a second, and falls behind above that`, () => {
+    const served = (requestRate: number) =>
+      tellOf(pattern, { variant, parameters: { requestRate, arrivals: 'regular' }, untilMs: 1500 }).metrics
+        .servedLastSecond
+    expect(capacityOf(settingsOf(pattern, variant, {}), variant)).toBe(limit)
+    expect(served(limit)).toBe(limit)
+    expect(served(limit * 1.2)).toBeLessThan(limit * 1.19)
+  })
+
+  test(`gives the same page as the others, in ${pageMs} ms`, () => {
+    const told = byHand(variant, [
+      'ask client request user=u2 at 0s',
+      'ask client order user=u2 at 1s',
+      'ask client request user=u2 at 2s',
+    ])
+    expect(valuesOf(told).at(-1)).toEqual({ orders: 1, price: 20 })
+    expect(told.metrics).toMatchObject({ programs, lastLatencyMs: pageMs, emails: 1 })
+  })
+})
+
+test('the calculated limit allows for work that varies', () => {
+  const { metrics, settings } = tellOf(pattern, { parameters: { requestRate: 25, jitter: 1 }, untilMs: 30_000 })
+  expect(Number(metrics.ok) / 30).toBeCloseTo(capacityOf(settings, 'monolith'), 0)
+})
+
+test('the cache serves the public page until it is too old', () => {
+  const asks = [0, 1059, 1060].map((ms) => `ask client request at ${ms}ms`)
+  const page = { orders: 0, price: 20 }
+  expect(valuesOf(byHand('cachedMonolith', asks, { maxAge: 1 }))).toEqual([page, { ...page, ageMs: 999 }, page])
+})
+
+describe('a migration', () => {
+  test('moves about its share of 1,000 users, and a larger share keeps them all', () => {
+    const moved = (share: number) => ids('u', 1000).filter((user) => isMoved(user, share))
+    expect([moved(10).length, moved(25).length]).toEqual([101, 237])
+    expect(moved(25)).toEqual(expect.arrayContaining(moved(10)))
+  })
+
+  test('that crashes between its two writes leaves the new side one order short', () => {
+    expect(valuesOf(situated(pattern, 'crash-between-writes')).slice(-2)).toMatchObject([{ orders: 2 }, { orders: 1 }])
+    expect(captionsOf(pattern, storyOf(pattern, 'crash-between-writes')).at(-1)).toContain('counts 1 of 2 orders')
+  })
+
+  test.each([
+    ['crash-between-writes', 'dualWrite', 'violated'],
+    ['crash-between-writes', 'oneOwner', 'held'],
+    ['rolled-back', 'separate', 'violated'],
+    ['rolled-back', 'dualWrite', 'held'],
+    ['rolled-back', 'oneOwner', 'held'],
+  ])('%s with %s: same-answers is %s', (id, orderData, verdict) => {
+    const story = storyOf(pattern, id)
+    const { verdicts } = tellOf(pattern, { ...story, parameters: { ...story.parameters, orderData } })
+    expect(verdicts['same-answers']).toBe(verdict)
+  })
+
+  test.each([
+    [false, 2],
+    [true, 1],
+  ])('that copies an order with muteCopy=%s sends %i emails', (muteCopy, emails) => {
+    const { metrics } = byHand('migration', ['ask client order at 0s'], { orderData: 'dualWrite', muteCopy })
+    expect(metrics).toMatchObject({ orders: 1, emails })
+  })
+
+  test('whose gateway adds 5 ms makes 12 calls take 60 ms longer', () => {
+    const asks = Array.from({ length: 12 }, (_, at) => `ask client request at ${at * 100}ms`)
+    const totalMs = (variant: string) => {
+      const { trace } = byHand(variant, asks, { latency: 2.5, movedShare: 0 })
+      const ends = trace.filter(({ type }) => type === 'operation.completed')
+      return ends.reduce((sum, { t }, at) => sum + t / 1000 - at * 100, 0)
+    }
+    expect(totalMs('migration') - totalMs('monolith')).toBe(60)
+  })
+
+  test('keeps its share over a restart of the gateway', () => {
+    const lines = [
+      'do gateway rollBack at 0s',
+      'ask client order at 1s',
+      'crash gateway at 2s',
+      'restart gateway at 3s',
+      'ask client request user=u1 at 4s',
+    ]
+    expect(valuesOf(byHand('migration', lines, { movedShare: 100 })).at(-1)).toMatchObject({ orders: 1 })
+  })
+})

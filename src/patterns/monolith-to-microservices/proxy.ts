@@ -1,0 +1,117 @@
+// What gateway, balancer and cache have in common: a reverse proxy sends a request to some servers, one after the other, and
+// joins their answers. The first error, or the timeout, ends the request.
+// Simplified: a proxy costs its network hops but no work, so it is never the bottleneck; it never retries.
+import type { NodeInput } from '../../sim/model.ts'
+import type { Received } from '../../sim/node.ts'
+import type { Json } from '../../sim/run.ts'
+import type { Message } from '../../sim/trace.ts'
+import { after, cancel, send, type TimeUp } from '../common/acts.ts'
+import { type Calls, countOf, ended, idleOr } from '../common/calls.ts'
+import { type Reaction, type Rules, ruled } from '../common/ruled.ts'
+import type { Role } from '../role.ts'
+import { calleesOf, timeoutMs } from './architectures.ts'
+import type { Request } from './requests.ts'
+
+export type Page = Readonly<Record<string, Json>>
+
+interface Call {
+  readonly caller: string
+  readonly request: Request
+  /** Who has yet to answer; the first one has been asked. */
+  readonly servers: readonly string[]
+  readonly page: Page
+}
+
+export interface ProxyContext<State> extends Calls<Call>, Pick<NodeInput, 'settings' | 'variant'> {
+  readonly callees: readonly string[]
+  readonly state: State
+}
+
+/** Whom to ask; with nobody to ask, `page` is the answer. */
+interface Route<State> {
+  readonly servers: readonly string[]
+  readonly page?: Page
+  readonly state?: State
+}
+
+interface ProxyRules<State> extends Pick<Role, 'title' | 'actions' | 'fields'> {
+  readonly id: string
+  /** The types of request that reach it. */
+  readonly accepts: readonly string[]
+  start(input: NodeInput): State
+  route(context: ProxyContext<State>, received: Received<Request>): Route<State>
+  /** Its state after the last server has answered. */
+  remember?(state: State, request: Request, page: Page, elapsed: number): State
+  /** Rules for its `actions`. */
+  readonly hears?: Rules<ProxyContext<State>>['hears']
+  show?(context: ProxyContext<State>): Page
+}
+
+type Answer = Received<Message & { readonly call: number; readonly value?: Page }>
+
+function proxyMachine<State>({ id, accepts, start, route, remember, hears }: ProxyRules<State>): Role['machine'] {
+  type Context = ProxyContext<State>
+
+  function accept(context: Context, received: Received<Request>): Reaction<Context> {
+    const { message: request, from: caller } = received
+    const { call } = request
+    // The network has duplicated it.
+    if (call in context.open) return {}
+    const { servers, page = {}, state = context.state } = route(context, received)
+    if (!servers[0]) return { acts: [send(caller, { type: 'response', call, value: page })] }
+    return {
+      now: { state, open: { ...context.open, [call]: { caller, request, servers, page } } },
+      acts: [send(servers[0], request), after(timeoutMs(context.settings), 'timeout', call)],
+    }
+  }
+
+  function finish(context: Context, call: number, answer: Message, state = context.state): Reaction<Context> {
+    const caller = context.open[call]?.caller
+    return caller ? ended(context, call, [cancel('timeout', call), send(caller, { ...answer, call })], { state }) : {}
+  }
+
+  function proceed(context: Context, { message: { type, call, value }, from, elapsed }: Answer): Reaction<Context> {
+    const open = context.open[call]
+    if (open?.servers[0] !== from) return {}
+    if (type === 'error') return finish(context, call, { type })
+    const page = { ...open.page, ...value }
+    const servers = open.servers.slice(1)
+    if (!servers[0])
+      return finish(context, call, { type, value: page }, remember?.(context.state, open.request, page, elapsed))
+    return {
+      now: { open: { ...context.open, [call]: { ...open, servers, page } } },
+      acts: [send(servers[0], open.request)],
+    }
+  }
+
+  return ruled<Context>({
+    id,
+    start: (input) => {
+      const { settings, variant } = input
+      return { settings, variant, callees: calleesOf(settings, variant)[id] ?? [], open: {}, state: start(input) }
+    },
+    hears: {
+      ...Object.fromEntries(accepts.map((type) => [type, accept])),
+      response: proceed,
+      error: proceed,
+      timeout: (context, { about }: TimeUp) => finish(context, about, { type: 'error' }),
+      ...hears,
+    },
+    ...idleOr('waiting'),
+  })
+}
+
+export function proxy<State>(rules: ProxyRules<State>): Role {
+  const { title, actions, fields, show } = rules
+  return {
+    title,
+    machine: proxyMachine(rules),
+    show: (context: ProxyContext<State>) => ({ open: countOf(context), ...show?.(context) }),
+    states: {
+      idle: { title: { en: 'idle', fr: 'au repos' }, tone: 'calm' },
+      waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
+    },
+    fields: { open: { en: 'Requests under way', fr: 'Requêtes en cours' }, ...fields },
+    ...(actions && { actions }),
+  }
+}

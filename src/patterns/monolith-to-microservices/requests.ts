@@ -1,0 +1,46 @@
+// What customers ask of the shop: a page, which shows a product and how many orders they have, or a new order.
+import type { Workload } from '../../sim/model.ts'
+import type { Settings } from '../../sim/run.ts'
+import type { Message, Operation } from '../../sim/trace.ts'
+import { askingClient } from '../common/client.ts'
+import { REQUEST } from '../common/messages.ts'
+import { ids } from '../common/topologies.ts'
+import type { Role } from '../role.ts'
+import { calleesOf, timeoutMs } from './architectures.ts'
+
+export type Request = Message & { readonly call: number; readonly user: string }
+
+/** Anybody who is not signed in. */
+export const VISITOR = 'visitor'
+
+/** Few, so that each comes back soon. */
+export const USERS: readonly string[] = ids('u', 8)
+
+/** A visitor cannot order: an order that names nobody is the first user's. */
+export function userOf({ type, user = VISITOR }: Operation): string {
+  return type === 'order' && user === VISITOR ? 'u1' : String(user)
+}
+
+export const client: Role = askingClient({
+  ask: (operation, { settings, variant }) => ({
+    to: calleesOf(settings, variant).client?.[0] as string,
+    message: { type: operation.type, user: userOf(operation) },
+  }),
+  patienceMs: timeoutMs,
+  messages: { ...REQUEST, order: { title: { en: 'Places an order.', fr: 'Passe une commande.' }, tone: 'command' } },
+})
+
+/** Pages only, with the public ones spread evenly. During a migration all are signed in, and every third request is an order. */
+export function workload({ publicShare }: Settings, variant: string): Workload {
+  const publicAmong = (count: number) => Math.ceil((count * Number(publicShare)) / 100)
+  return {
+    next: (random, count) => {
+      const user = USERS[random.int(0, USERS.length - 1)] as string
+      const operation =
+        variant === 'migration'
+          ? { type: count % 3 === 0 ? 'order' : 'request', user }
+          : { type: 'request', user: publicAmong(count + 1) > publicAmong(count) ? VISITOR : user }
+      return { client: 'client', operation }
+    },
+  }
+}

@@ -1,0 +1,64 @@
+// The programs that do the work: the monolith, and the two services that it is split into. Each does one request at a time.
+// Simplified: there is one product and no shared database; of a user's orders only the number is stored; an email is a note
+// in the trace.
+import type { Json, Settings, Text } from '../../sim/run.ts'
+import { type Act, SYNC, write } from '../common/acts.ts'
+import { workMs } from '../common/pace.ts'
+import { type Work, workingServer } from '../common/server.ts'
+import type { Role } from '../role.ts'
+import { pageMs, QUEUE } from './architectures.ts'
+
+const PRODUCT = { price: 20 }
+const ONE_AT_A_TIME = { workers: 1, queue: QUEUE, isFixed: true }
+
+interface Orders {
+  /** As on the disk: by key, a user's number of orders. */
+  readonly counts: Readonly<Record<string, Json>>
+  readonly sendsEmail: boolean
+}
+
+/** Stores orders, and answers with their number and the `rest` of the page. */
+function storingOrders(rest: object): Work<Orders> {
+  return {
+    start: ({ id, disk, settings, variant }) => {
+      const isCopy = id === 'users' && variant === 'migration' && settings.orderData === 'dualWrite'
+      return { counts: disk, sendsEmail: !isCopy || settings.muteCopy === false }
+    },
+    done: (kept, { type, user }) => {
+      const key = `orders/${user}`
+      const stored = kept.counts[key]
+      const orders = typeof stored === 'number' ? stored : 0
+      if (type === 'request') return { kept, says: { value: { orders, ...rest } } }
+      const email: Act[] = kept.sendsEmail ? [{ type: 'note', params: { text: `e-mail → ${user}` } }] : []
+      return {
+        kept: { ...kept, counts: { ...kept.counts, [key]: orders + 1 } },
+        acts: [write(key, orders + 1), SYNC, ...email],
+      }
+    },
+  }
+}
+
+function orderServer(title: Text, rest: object, requestMs: (settings: Settings) => number): Role {
+  return workingServer({
+    ...ONE_AT_A_TIME,
+    title,
+    answers: { request: { type: 'response' }, order: { type: 'response' } },
+    errors: { request: { type: 'error' }, order: { type: 'error' } },
+    durationMs: (settings, draw, { type }) =>
+      workMs(type === 'order' ? Number(settings.userTime) : requestMs(settings), draw, settings),
+    work: storingOrders(rest),
+  })
+}
+
+export const shop: Role = orderServer({ en: 'Monolith', fr: 'Monolithe' }, PRODUCT, pageMs)
+
+export const users: Role = orderServer({ en: 'User service', fr: 'Service utilisateurs' }, {}, ({ userTime }) =>
+  Number(userTime),
+)
+
+export const products: Role = workingServer({
+  ...ONE_AT_A_TIME,
+  title: { en: 'Product service', fr: 'Service produits' },
+  durationMs: (settings, draw) => workMs(Number(settings.productTime), draw, settings),
+  work: { start: null, done: (kept) => ({ kept, says: { value: PRODUCT } }) },
+})

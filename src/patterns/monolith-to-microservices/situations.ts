@@ -1,0 +1,152 @@
+// Prepared runs: what the lesson opens, and the counterexamples of the claims.
+import type { BareSituation } from '../definePattern.ts'
+
+export const situations: readonly BareSituation[] = [
+  {
+    id: 'overloaded',
+    title: { en: 'Too many customers', fr: 'Trop de clients' },
+    summary: {
+      en: 'The monolith makes 20 pages a second and 30 are asked for: its queue grows, then it refuses.',
+      fr: 'Le monolithe produit 20 pages par seconde, on en demande 30 : sa file s’allonge, puis il refuse.',
+    },
+    variant: 'monolith',
+    parameters: { requestRate: 30 },
+    untilMs: 8000,
+    interventions: [],
+  },
+  {
+    id: 'split',
+    title: { en: 'Split in two', fr: 'Coupé en deux' },
+    summary: {
+      en: 'The same traffic for two services: users has little to do, and products cannot keep up.',
+      fr: 'Le même trafic pour deux services : utilisateurs a peu à faire, et produits ne suit pas.',
+    },
+    variant: 'services',
+    parameters: { requestRate: 30 },
+    untilMs: 6000,
+    interventions: [],
+  },
+  {
+    id: 'bottleneck-moves',
+    title: { en: 'The bottleneck moves', fr: 'Le goulot se déplace' },
+    summary: {
+      en: 'Five copies of products could make 125 pages a second, but now the queue is at users.',
+      fr: 'Cinq copies de produits feraient 125 pages par seconde, mais la file est maintenant chez utilisateurs.',
+    },
+    variant: 'copies',
+    parameters: { requestRate: 120 },
+    untilMs: 3000,
+    interventions: [],
+  },
+  {
+    id: 'cache-restarts',
+    title: { en: 'The cache restarts', fr: 'Le cache redémarre' },
+    summary: {
+      en: '200 pages a second are easy, until the cache crashes: nothing gets in, and then it comes back empty.',
+      fr: '200 pages par seconde passent sans peine, jusqu’à la panne du cache : plus rien n’entre, puis il revient vide.',
+    },
+    variant: 'cache',
+    parameters: { requestRate: 200 },
+    untilMs: 3000,
+    interventions: ['crash cache at 1500ms', 'restart cache at 1700ms'],
+  },
+  {
+    id: 'cache-only',
+    title: { en: 'Only a cache', fr: 'Un cache, rien d’autre' },
+    summary: { en: 'Two programs serve 90 pages a second.', fr: 'Deux programmes servent 90 pages par seconde.' },
+    variant: 'cachedMonolith',
+    parameters: { requestRate: 90 },
+    untilMs: 4000,
+    interventions: [],
+  },
+  {
+    id: 'one-copy-down',
+    title: { en: 'One copy is down', fr: 'Une copie en panne' },
+    summary: {
+      en: 'Nobody checks the health of the copies, so every fifth page is lost.',
+      fr: 'Personne ne contrôle la santé des copies : une page sur cinq est perdue.',
+    },
+    variant: 'copies',
+    untilMs: 8000,
+    interventions: ['crash p3 at 1s'],
+  },
+  {
+    id: 'same-users',
+    title: { en: 'Always the same users', fr: 'Toujours les mêmes utilisateurs' },
+    summary: {
+      en: 'Some users live on the new services, and nobody notices.',
+      fr: 'Certains utilisateurs vivent sur les nouveaux services, et personne ne le remarque.',
+    },
+    variant: 'migration',
+    untilMs: 8000,
+    interventions: [],
+  },
+  {
+    id: 'routed-at-random',
+    title: { en: 'Routed at random', fr: 'Aiguillés au hasard' },
+    summary: {
+      en: 'Each request draws its side, so orders are placed on one and looked for on the other.',
+      fr: 'Chaque requête tire son côté au sort : on commande d’un côté, et l’on cherche de l’autre.',
+    },
+    variant: 'migration',
+    parameters: { sticky: false },
+    untilMs: 8000,
+    interventions: [],
+  },
+  {
+    id: 'rolled-back',
+    title: { en: 'Rolled back', fr: 'Retour en arrière' },
+    summary: {
+      en: 'Everybody returns to the monolith, which never saw the orders that the new side took.',
+      fr: 'Tout le monde revient au monolithe, qui n’a jamais vu les commandes prises par le nouveau côté.',
+    },
+    variant: 'migration',
+    parameters: { movedShare: 50 },
+    untilMs: 8000,
+    interventions: ['do gateway rollBack at 4s'],
+  },
+  {
+    id: 'crash-between-writes',
+    title: { en: 'A crash between two writes', fr: 'Une panne entre deux écritures' },
+    summary: {
+      en: 'The monolith has the order and the new service does not. Nobody notices until the user is moved.',
+      fr: 'Le monolithe a la commande, le nouveau service non. Personne ne le voit avant que l’utilisateur ne migre.',
+    },
+    variant: 'migration',
+    parameters: { requestRate: 0, movedShare: 0, orderData: 'dualWrite' },
+    untilMs: 4000,
+    interventions: [
+      'ask client order user=u1 at 500ms',
+      'ask client order user=u1 at 1s',
+      'crash gateway at 1015ms',
+      'restart gateway at 1500ms',
+      'ask client request user=u1 at 2s',
+      'do gateway moveMore at 2500ms',
+      'ask client request user=u1 at 3s',
+    ],
+  },
+  {
+    id: 'two-emails',
+    title: { en: 'Two emails for one order', fr: 'Deux e-mails pour une commande' },
+    summary: {
+      en: 'The new service only gets a copy of each order to try it out, but it sends real emails.',
+      fr: 'Le nouveau service ne reçoit qu’une copie de chaque commande, pour essai, mais il envoie de vrais e-mails.',
+    },
+    variant: 'migration',
+    parameters: { movedShare: 0, orderData: 'dualWrite', muteCopy: false },
+    untilMs: 4000,
+    interventions: [],
+  },
+  {
+    id: 'one-owner',
+    title: { en: 'One owner for the orders', fr: 'Un seul propriétaire des commandes' },
+    summary: {
+      en: 'Users are moved over and back again, and every page is right.',
+      fr: 'Les utilisateurs migrent puis reviennent, et chaque page est juste.',
+    },
+    variant: 'migration',
+    parameters: { orderData: 'oneOwner' },
+    untilMs: 8000,
+    interventions: ['do gateway moveMore at 2s', 'do gateway moveMore at 4s', 'do gateway rollBack at 6s'],
+  },
+]
