@@ -1,0 +1,160 @@
+// One check for each consistency model, all on the same history (transactions.ts). A check names the anomaly it finds.
+import type { Judgement, Monitor } from '../claim.ts'
+import type { Moment } from '../interventions/disturbance.ts'
+import {
+  causes,
+  cycleThrough,
+  isBehind,
+  isOverwrittenBy,
+  isVisibleTo,
+  misses,
+  mustPrecede,
+  type Step,
+} from './dependencies.ts'
+import {
+  type Effects,
+  type History,
+  isOlder,
+  NO_HISTORY,
+  nextHistory,
+  type Transaction,
+  WINDOW,
+} from './transactions.ts'
+
+export type Anomaly =
+  | 'staleRead'
+  | 'staleWrite'
+  | 'causalityViolation'
+  | 'divergence'
+  | 'lostUpdate'
+  | 'readSkew'
+  | 'longFork'
+  | 'circularFlow'
+  | 'writeSkew'
+  | 'readOnlyAnomaly'
+
+export interface Violation {
+  readonly anomaly: Anomaly
+  readonly proof: readonly Transaction[]
+}
+
+/** Null: no objection. `undecided`: the answer depends on transactions that are no longer kept. */
+export type Finding = Violation | 'undecided' | null
+
+/** Looks for an anomaly in which this transaction takes part. */
+export type Check = (history: History, transaction: Transaction) => Finding
+
+export const isViolation = (finding: Finding): finding is Violation => finding !== null && finding !== 'undecided'
+
+/**
+ * Each key is a linearizable register: no operation reads or writes an older version than one that ended before it began
+ * (Lynch, "Distributed algorithms", 1996, lemma 13.16). It says nothing about the steps of a transaction being atomic.
+ */
+export const checkLinearizable: Check = (history, one) => {
+  const isEarlier = ({ id }: Moment) => id < one.invoked.id
+  return worst([
+    outdated(history, one, 'reads', isEarlier, 'staleRead'),
+    outdated(history, one, 'writes', isEarlier, 'staleWrite'),
+  ])
+}
+
+/** No finite history refutes "eventually", so it gets a deadline: reads reflect all that was known `withinUs` earlier. */
+export function checkEventual(withinUs: number): Check {
+  return (history, one) => outdated(history, one, 'reads', ({ t }) => t + withinUs <= one.invoked.t, 'divergence')
+}
+
+function outdated(
+  { recent, forgotten }: History,
+  one: Transaction,
+  side: 'reads' | 'writes',
+  isDue: (known: Moment) => boolean,
+  anomaly: Anomaly,
+): Finding {
+  const isAhead = ({ reads, writes }: Effects) => isBehind(one[side], writes) || isBehind(one[side], reads)
+  const witness = recent.find((other) => isDue(other.known) && isAhead(other))
+  if (witness) return { anomaly, proof: [witness, one] }
+  if (!isAhead(forgotten)) return null
+  return isDue(forgotten.known) ? { anomaly, proof: [one] } : 'undecided'
+}
+
+/**
+ * Causal consistency with one order of versions for all ("causal+": Lloyd et al., COPS, 2011): no operation reads or
+ * writes an older version than a write that happens before it. That would be a cycle of causes and one other dependency.
+ */
+export const checkCausal: Check = (history, one) => {
+  const step: Step = (a, b, others) => {
+    if (causes(a, b)) return others
+    return others === 0 && (misses(a, b) || isOverwrittenBy(a, b)) ? 1 : null
+  }
+  return named(cycleThrough(history, one, step), () => 'causalityViolation')
+}
+
+/**
+ * Snapshot isolation allows only cycles with two anti-dependencies in a row (Cerone and Gotsman, "Analysing snapshot
+ * isolation", 2016). As in Berenson et al. 1995, a snapshot may be old: neither sessions nor real time count.
+ */
+export const checkSnapshotIsolation: Check = (history, one) => {
+  const step: Step = (a, b, missesInARow) => {
+    if (isVisibleTo(a, b)) return 0
+    return missesInARow === 0 && misses(a, b) ? 1 : null
+  }
+  // The last and the first dependency of a cycle are in a row too, so it must close in the state in which it began.
+  const states = [0, 1] as const
+  return worst(states.map((state) => named(cycleThrough(history, one, step, [state, state]), snapshotAnomaly)))
+}
+
+/** Serializable: there is no cycle of dependencies at all (Adya's PL-3). */
+export const checkSerializable: Check = (history, one) => {
+  const cycle = cycleThrough(history, one, (a, b) => (mustPrecede(a, b) ? 0 : null))
+  // What snapshot isolation forbids as well keeps its own name: a lost update is not write skew.
+  return cycle && worst([checkSnapshotIsolation(history, one), named(cycle, serialAnomaly)])
+}
+
+function snapshotAnomaly(cycle: readonly Transaction[]): Anomaly {
+  if (cycle.some((a) => cycle.some((b) => overwritesUnseen(a, b)))) return 'lostUpdate'
+  const antiDependencies = cycle.filter((b, index) => !isVisibleTo(cycle.at(index - 1) ?? b, b)).length
+  if (antiDependencies === 0) return 'circularFlow'
+  return antiDependencies === 1 ? 'readSkew' : 'longFork'
+}
+
+function overwritesUnseen(a: Transaction, b: Transaction): boolean {
+  return Object.entries(b.writes).some(([key, lost]) => isOlder(a.reads[key], lost) && isOlder(lost, a.writes[key]))
+}
+
+/** The read-only anomaly is that of Fekete, O'Neil and O'Neil, 2004. */
+function serialAnomaly(cycle: readonly Transaction[]): Anomaly {
+  return cycle.some(({ writes }) => Object.keys(writes).length === 0) ? 'readOnlyAnomaly' : 'writeSkew'
+}
+
+function named(cycle: ReturnType<typeof cycleThrough>, nameOf: (cycle: readonly Transaction[]) => Anomaly): Finding {
+  return cycle === null || cycle === 'undecided' ? cycle : { anomaly: nameOf(cycle), proof: cycle }
+}
+
+function worst(findings: readonly Finding[]): Finding {
+  return findings.find(isViolation) ?? (findings.includes('undecided') ? 'undecided' : null)
+}
+
+/** What the check says of the latest answer in the history. */
+export function findingOf(check: Check, history: History): Finding {
+  return worst([...history.changed.map((one) => check(history, one)), history.isIncomplete ? 'undecided' : null])
+}
+
+/** The judgement after a finding at trace event `id`. The first violation stays, and so does a doubt. */
+export function judgementAfter(before: Judgement, finding: Finding, id: number): Judgement {
+  if (finding === null || before.verdict !== 'held') return before
+  if (finding === 'undecided') return before.undecided ? before : { verdict: 'held', undecided: [id] }
+  const events = new Set(finding.proof.flatMap(({ invoked, known }) => [invoked.id, known.id]))
+  return { verdict: 'violated', evidence: [...events].sort((a, b) => a - b) }
+}
+
+export function monitorOf(check: Check, window = WINDOW): Monitor<{ history: History; judgement: Judgement }> {
+  return {
+    start: { history: NO_HISTORY, judgement: { verdict: 'held' } },
+    next: (before, event, id) => {
+      const history = nextHistory(before.history, event, id, window)
+      if (history === before.history) return before
+      return { history, judgement: judgementAfter(before.judgement, findingOf(check, history), id) }
+    },
+    judge: ({ judgement }) => judgement,
+  }
+}
