@@ -10,6 +10,7 @@ import { card as bulkhead } from './bulkhead/card.ts'
 import { card as cap } from './cap/card.ts'
 import { card as circuitBreaker } from './circuit-breaker/card.ts'
 import { card as consensus } from './consensus/card.ts'
+import { card as consistencyModels } from './consistency-models/card.ts'
 import { card as cqrs } from './cqrs/card.ts'
 import { card as dataSync } from './data-sync/card.ts'
 import { card as databasePerService } from './database-per-service/card.ts'
@@ -76,6 +77,7 @@ export const catalogue: readonly Card[] = [
   leaderFollower,
   quorumStore,
   cap,
+  consistencyModels,
   dataSync,
   multiLeader,
   bloomFilter,

@@ -53,6 +53,7 @@ export const registry: readonly RegistryEntry[] = [
     load: () => import('./quorum-store/pattern.ts'),
   },
   { id: 'cap', load: () => import('./cap/pattern.ts') },
+  { id: 'consistency-models', load: () => import('./consistency-models/pattern.ts') },
   { id: 'data-sync', load: () => import('./data-sync/pattern.ts') },
   { id: 'multi-leader', load: () => import('./multi-leader/pattern.ts') },
   { id: 'bloom-filter', load: () => import('./bloom-filter/pattern.ts') },

@@ -255,6 +255,12 @@ export const plans: readonly Plan[] = [
         'Coupé des autres\u202f: répondre, ou avoir raison\u202f?',
       ),
       story(
+        'consistency-models/one-chat-three-judges',
+        5,
+        'Is an old value a fault?',
+        'Une ancienne valeur, est-ce une faute\u202f?',
+      ),
+      story(
         'consensus/is-it-saved',
         5,
         'Are three copies of five enough?',
@@ -285,6 +291,12 @@ export const plans: readonly Plan[] = [
         4,
         'Why can nobody order while a report runs?',
         'Pourquoi un rapport empêche-t-il de commander\u202f?',
+      ),
+      story(
+        'consistency-models/two-accounts-one-rule',
+        4,
+        'What does a transaction protect?',
+        'Que protège une transaction\u202f?',
       ),
       story(
         'two-phase-commit/all-or-nothing',

@@ -1,0 +1,45 @@
+// What is told of a run: each anomaly by its name, and what the stronger stores do to avoid it.
+import type { Settings, Text } from '../../sim/run.ts'
+import type { Caption, Captions } from '../caption.ts'
+import { toldBy } from '../common/folds.ts'
+import { ANOMALIES } from './anomalies.ts'
+import { type Judged, judged, violationOf } from './judges.ts'
+
+const HOLDS_BACK: Text = {
+  en: 'holds an update back: something it depends on has not arrived',
+  fr: 'retient une mise à jour : ce dont elle dépend n’est pas arrivé',
+}
+
+/** By the value with which an operation fails. */
+const FAILURES: Readonly<Record<string, Text>> = {
+  conflict: {
+    en: 'has read a value that has changed since: the transaction is aborted',
+    fr: 'a lu une valeur qui a changé depuis : la transaction est annulée',
+  },
+  timeout: {
+    en: 'gets no answer from the primary, and gives up rather than guess',
+    fr: 'n’a pas de réponse du primaire, et abandonne plutôt que de deviner',
+  },
+  invalid: {
+    en: 'refuses: the keys are x and y, and amounts are numbers, as in “get key=x” or “deposit y=10”',
+    fr: 'refuse : les clés sont x et y, et les montants des nombres, comme dans « get key=x » ou « deposit y=10 »',
+  },
+}
+
+function about(node: string, { en, fr }: Text): Caption {
+  return { node, once: `${node} ${en}`, says: { en: `${node} ${en}.`, fr: `${node} ${fr}.` } }
+}
+
+export function captions(settings: Settings): Captions<Judged> {
+  return toldBy(judged(settings), (event, _, { operations }) => {
+    if (event.type === 'node.context' && event.changes.held) return about(event.node, HOLDS_BACK)
+    if (event.type !== 'operation.completed') return null
+    const failure = typeof event.value === 'string' && FAILURES[event.value]
+    if (failure) return about(event.client, failure)
+    const operation = operations.find(({ invoked }) => invoked.id === event.id)
+    const violation = operation && violationOf(operation)
+    if (!violation) return null
+    const { name, does } = ANOMALIES[violation.anomaly]
+    return about(event.client, { en: `${does.en}: ${name.en}`, fr: `${does.fr}\u202f: ${name.fr}` })
+  })
+}

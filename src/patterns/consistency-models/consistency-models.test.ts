@@ -1,0 +1,116 @@
+// The store against its judges, with times that can be worked out by hand: 100 ms one way.
+import { expect, test } from 'vitest'
+import type { AccessOf } from '../../sim/history/access.ts'
+import { linearizability } from '../../sim/history/linearizable.ts'
+import { isViolation } from '../../sim/history/models.ts'
+import type { Result } from '../../sim/history/transactions.ts'
+import { knownAfter } from '../common/folds.ts'
+import { captionsOf, type Story, sent, situated, storyOf, type Told, tellOf } from '../common/testing.ts'
+import { JUDGES, judged } from './judges.ts'
+import pattern from './pattern.ts'
+import { BY_HAND } from './situations.ts'
+import type { Entry } from './store.ts'
+
+const story = (variant: string, ...interventions: string[]): Story => ({
+  variant,
+  interventions,
+  parameters: BY_HAND,
+  untilMs: 8000,
+})
+const violated = ({ verdicts }: Told) => JUDGES.filter((judge) => verdicts[judge] === 'violated')
+
+/** When each operation ended (ms), how, and what it read. */
+function answers({ trace }: Told): string[] {
+  return trace.flatMap((event) => {
+    if (event.type !== 'operation.completed') return []
+    const reads = event.outcome === 'ok' ? Object.values((event.value as Result<Entry>).reads) : []
+    return [[event.t / 1000, event.outcome, ...reads.map(({ value }) => String(value))].join(' ')]
+  })
+}
+
+test.each([
+  ['stale-read', { linearizable: 'staleRead' }],
+  // Cleo sees x without y, and Dan y without x: to judges that know nothing of sessions, that is a long fork.
+  [
+    'answer-before-question',
+    {
+      linearizable: 'staleRead',
+      causal: 'causalityViolation',
+      snapshotIsolation: 'longFork',
+      serializable: 'longFork',
+    },
+  ],
+  ['held-back', { linearizable: 'staleRead' }],
+  ['never-repaired', { linearizable: 'staleRead', eventual: 'divergence' }],
+  ['long-fork', { linearizable: 'staleRead', snapshotIsolation: 'longFork', serializable: 'longFork' }],
+  ['lost-update', { snapshotIsolation: 'lostUpdate', serializable: 'lostUpdate' }],
+  ['write-skew', { serializable: 'writeSkew' }],
+  ['read-only-anomaly', { serializable: 'readOnlyAnomaly' }],
+  ['one-must-abort', {}],
+  ['cut-off', {}],
+])('%s: exactly these judges object, and name the anomaly', (id, expected) => {
+  const told = situated(pattern, id)
+  const findings = knownAfter(judged(told.settings), told.trace).operations.flatMap((one) =>
+    Object.entries(one.findings ?? {}),
+  )
+  const named = findings.flatMap(([judge, finding]) => (isViolation(finding) ? [[judge, finding.anomaly]] : []))
+  expect(Object.fromEntries(named)).toEqual(expected)
+  expect(violated(told)).toEqual(Object.keys(expected))
+})
+
+test('anti-entropy makes up for the lost message', () => {
+  const told = tellOf(pattern, { ...storyOf(pattern, 'never-repaired'), parameters: BY_HAND })
+  expect(answers(told).at(-1)).toBe('8000 ok 1 null')
+  expect(violated(told)).toEqual(['linearizable'])
+})
+
+test.each([
+  ['strong', ['1200 ok', '2200 ok 7', '3200 ok', '4200 ok null']],
+  ['causal', ['1000 ok', '2000 ok 7', '3000 ok', '4000 ok null']],
+])('%s: put, get, delete, get', (variant, expected) => {
+  const lines = ['ben put x=7', 'dan get key=x', 'dan delete key=x', 'ben get key=x'].map(
+    (line, index) => `ask ${line} at ${index + 1}s`,
+  )
+  expect(answers(tellOf(pattern, story(variant, ...lines)))).toEqual(expected)
+})
+
+test('a duplicated commit writes once', () => {
+  const { trace } = tellOf(pattern, story('strong', 'duplicate 100% on ben->ann from 0s', 'ask ben put x=1 at 1s'))
+  expect(sent(trace)).toMatchObject({ committed: 1, update: 3 })
+})
+
+test('a write whose answer is lost may be read, and no judge objects', () => {
+  const told = tellOf(pattern, story('strong', 'cut ann->ben from 0s', 'ask ben put x=1 at 1s', 'ask dan get at 6s'))
+  expect(answers(told)).toEqual(['4000 unknown', '6200 ok 1 null'])
+  expect(violated(told)).toEqual([])
+})
+
+test.each(['put z=1', 'get x=1', 'delete', 'deposit x=much'])('“%s” is refused with the way on', (line) => {
+  expect(captionsOf(pattern, story('causal', `ask ben ${line} at 1s`)).at(-1)).toContain('the keys are x and y')
+})
+
+test.each([
+  ['strong', 'linearizable', 'held'],
+  ['causal', 'not linearizable', 'violated'],
+])('%s: the search that knows only values agrees with the judge', (variant, searched, verdict) => {
+  const accessToX: AccessOf = ({ type, key, value = null }, result) => {
+    if (type === 'put') return key === 'x' ? { kind: 'write', key, value } : null
+    const read = (result as Result<Entry> | null)?.reads.x?.value ?? null
+    return { kind: 'read', key: 'x', values: read === null ? [] : [read] }
+  }
+  const { trace, verdicts } = tellOf(pattern, {
+    ...storyOf(pattern, 'cut-off'),
+    variant,
+    parameters: { requestRate: 8 },
+  })
+  expect([linearizability(trace, accessToX).verdict, verdicts.linearizable]).toEqual([searched, verdict])
+})
+
+test.each([
+  ['readCommitted', ['snapshotIsolation', 'serializable']],
+  ['snapshot', ['serializable']],
+  ['serializable', []],
+])('random transactions at the level %s break exactly %j', (isolation, expected) => {
+  const parameters = { workload: 'transactions', isolation, requestRate: 8 }
+  expect(violated(tellOf(pattern, { variant: 'strong', parameters, untilMs: 20_000 }))).toEqual(expected)
+})

@@ -1,0 +1,56 @@
+// The judge of eventual consistency. Unlike the others it must know the faults: it demands nothing until they are over.
+import { DISTURBED, HELD, type Judgement, type Monitor, TOO_EARLY } from '../../sim/claim.ts'
+import { checkEventual, type Finding, judgementAfter } from '../../sim/history/models.ts'
+import { type History, NO_HISTORY, nextHistory } from '../../sim/history/transactions.ts'
+import {
+  calmFrom,
+  type Disturbance,
+  followDisturbance,
+  isCalm,
+  UNDISTURBED,
+} from '../../sim/interventions/disturbance.ts'
+import { type Settings, US_PER_MS } from '../../sim/run.ts'
+import { longestTripMs } from '../common/topologies.ts'
+
+export interface Convergence {
+  readonly history: History
+  readonly disturbance: Disturbance
+  /** What it says of the latest answer. */
+  readonly finding: Finding
+  readonly judgement: Judgement
+  /** When it last judged a read (µs). */
+  readonly testedAt: number
+}
+
+// Versions come from logical clocks, so the time of day does not matter.
+const nextDisturbance = followDisturbance({ harmless: ['skew'] })
+
+export function convergence(settings: Settings): Monitor<Convergence> {
+  // Within one interval every replica sends its copy to all. The extra millisecond puts a read strictly after the arrival.
+  const withinUs = (Number(settings.syncInterval) + 2 * longestTripMs(settings) + 1) * US_PER_MS
+  const check = checkEventual(withinUs)
+  return {
+    start: { history: NO_HISTORY, disturbance: UNDISTURBED, finding: null, judgement: HELD, testedAt: 0 },
+    next: (before, event, id) => {
+      const disturbance = nextDisturbance(before.disturbance, event, id)
+      const history = nextHistory(before.history, event, id)
+      if (history === before.history) return disturbance === before.disturbance ? before : { ...before, disturbance }
+      const read = history.changed.find(({ reads }) => Object.keys(reads).length > 0)
+      const isDue = read && isCalm(disturbance) && calmFrom(disturbance) + withinUs <= read.invoked.t
+      if (!isDue) return { ...before, history, disturbance, finding: null }
+      const finding = check(history, read)
+      return {
+        history,
+        disturbance,
+        finding,
+        judgement: judgementAfter(before.judgement, finding, id),
+        testedAt: event.t,
+      }
+    },
+    judge: ({ judgement, disturbance, testedAt }) => {
+      if (judgement !== HELD) return judgement
+      if (!isCalm(disturbance)) return DISTURBED
+      return testedAt < disturbance.last.t ? TOO_EARLY : HELD
+    },
+  }
+}

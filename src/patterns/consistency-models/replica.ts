@@ -1,0 +1,145 @@
+// A replica, which runs its owner's operations. The variants differ in two decisions:
+// - whose copy serves an operation: the primary's in `strong`, its own otherwise;
+// - whether an update waits for all that its writer had seen: only in `causal`.
+// Simplified: nobody replaces a primary that is down, aborted transactions are not retried, and the disk takes no time.
+import { newest } from '../../sim/history/transactions.ts'
+import type { NodeInput } from '../../sim/model.ts'
+import type { Invoked, Received } from '../../sim/node.ts'
+import type { Message, Operation } from '../../sim/trace.ts'
+import { type Act, after, cancel, complete, SYNC, send, type TimeUp, write } from '../common/acts.ts'
+import { type Calls, ended, idleOr } from '../common/calls.ts'
+import { type Reaction, ruled } from '../common/ruled.ts'
+import { isValid, keysRead, valueWritten } from './operations.ts'
+import { PEOPLE, PRIMARY } from './parameters.ts'
+import { applyReady, type Commit, conflicts, type Data, EMPTY, type Update, versioned } from './store.ts'
+
+/** `commit` is there once the reads are done. */
+interface Call {
+  readonly operation: Operation
+  readonly commit?: Commit
+}
+
+export interface Replica extends Calls<Call>, Pick<NodeInput, 'id' | 'settings' | 'variant'> {
+  readonly data: Data
+  readonly held: readonly Update[]
+  /** The number of its next commit request. */
+  readonly sequence: number
+  /** At the primary, the last such number of each sender: a duplicated request must not write twice. */
+  readonly served: Readonly<Record<string, number>>
+}
+
+type Heard<Fields = unknown> = Received<Message & { readonly call: number } & Fields>
+
+/** Beyond that, the oldest are dropped as if the network had lost them. */
+const HELD_MAX = 50
+/** More than a run can use, so that sequence numbers keep rising across restarts. */
+const SEQUENCES_PER_BOOT = 10_000_000
+
+const servesItself = ({ id, variant }: Replica) => variant !== 'strong' || id === PRIMARY
+const othersOf = ({ id }: Replica) => PEOPLE.filter((other) => other !== id)
+const saved = ({ data, served }: Replica): Act[] => [write('store', { data, served }), SYNC]
+const nextSync = ({ settings }: Replica): Act[] =>
+  settings.antiEntropy ? [after(Number(settings.syncInterval), 'syncDue')] : []
+
+function askPrimary({ settings }: Replica, call: number, message: Message): Act[] {
+  return [send(PRIMARY, { ...message, call }), after(Number(settings.callTimeout), 'callTimeout', call)]
+}
+
+/** The reads are done: the operation ends here, or goes on to its write. */
+function afterReads(replica: Replica, call: number, operation: Operation, snapshot: Data): Reaction<Replica> {
+  const keys = keysRead(operation)
+  const reads = Object.fromEntries(Object.entries(snapshot).filter(([key]) => keys.includes(key)))
+  const value = valueWritten(operation, reads)
+  if (value === undefined) return ended(replica, call, answered(call, reads, {}))
+  const commit = { call, key: String(operation.key), value, reads }
+  const thinkMs = keys.length > 0 ? Number(replica.settings.thinkTime) : 0
+  return {
+    now: { open: { ...replica.open, [call]: { operation, commit } } },
+    acts: [cancel('callTimeout', call), after(thinkMs, 'commitDue', call)],
+  }
+}
+
+/** Commits on this copy and tells the others. `writes` is null where the transaction must abort. */
+function commitHere(replica: Replica, commit: Commit): { data: Data; writes: Data | null; acts: Act[] } {
+  const { data: before, variant, settings } = replica
+  if (variant === 'strong' && conflicts(before, commit, settings.isolation))
+    return { data: before, writes: null, acts: [] }
+  const writes = versioned(before, commit)
+  const data = newest(before, writes)
+  const update = { type: 'update', writes, ...(variant === 'causal' && { dependencies: before }) }
+  return { data, writes, acts: [...saved({ ...replica, data }), send(othersOf(replica), update)] }
+}
+
+function answered(call: number, reads: Data, writes: Data | null): Act[] {
+  return [
+    cancel('callTimeout', call),
+    writes ? complete(call, 'ok', { reads, writes }) : complete(call, 'fail', 'conflict'),
+  ]
+}
+
+function onDecision(replica: Replica, { message }: Heard<{ writes: Data | null }>): Reaction<Replica> {
+  const commit = replica.open[message.call]?.commit
+  return commit ? ended(replica, commit.call, answered(commit.call, commit.reads, message.writes)) : {}
+}
+
+function onUpdate(replica: Replica, { message }: Received<Message & Update>): Reaction<Replica> {
+  const { data, held } = applyReady(replica.data, [...replica.held, message])
+  return { now: { data, held: held.slice(-HELD_MAX) }, acts: data === replica.data ? [] : saved({ ...replica, data }) }
+}
+
+export const machine = ruled<Replica>({
+  id: 'replica',
+  start: ({ id, settings, variant, disk, boot }) => {
+    const { data = EMPTY, served = {} } = (disk.store ?? {}) as Partial<Replica>
+    return { id, settings, variant, data, served, open: {}, held: [], sequence: boot * SEQUENCES_PER_BOOT + 1 }
+  },
+  begin: nextSync,
+  hears: {
+    // Its owner's operations.
+    invoke: (replica, { id, operation }: Invoked) => {
+      if (!isValid(operation)) return { acts: [complete(id, 'fail', 'invalid')] }
+      const open = { ...replica.open, [id]: { operation } }
+      if (servesItself(replica) || keysRead(operation).length === 0)
+        return afterReads({ ...replica, open }, id, operation, replica.data)
+      return { now: { open }, acts: askPrimary(replica, id, { type: 'read' }) }
+    },
+    snapshot: (replica, { message: { call, data } }: Heard<{ data: Data }>) => {
+      const waiting = replica.open[call]
+      return waiting && !waiting.commit ? afterReads(replica, call, waiting.operation, data) : {}
+    },
+    commitDue: (replica, { about: call }: TimeUp) => {
+      const { open, sequence } = replica
+      const commit = open[call]?.commit
+      if (!commit) return {}
+      if (!servesItself(replica))
+        return {
+          now: { sequence: sequence + 1 },
+          acts: askPrimary(replica, call, { type: 'commit', ...commit, sequence }),
+        }
+      const { data, writes, acts } = commitHere(replica, commit)
+      return ended(replica, call, [...acts, ...answered(call, commit.reads, writes)], { data })
+    },
+    committed: onDecision,
+    aborted: onDecision,
+    callTimeout: (replica, { about: call }: TimeUp) =>
+      ended(replica, call, [complete(call, replica.open[call]?.commit ? 'unknown' : 'fail', 'timeout')]),
+
+    // As the primary.
+    read: ({ data }, { from, message: { call } }: Heard) => ({ acts: [send(from, { type: 'snapshot', call, data })] }),
+    commit: (replica, { from, message }: Heard<Commit & { sequence: number }>) => {
+      if (message.sequence <= (replica.served[from] ?? 0)) return {}
+      const served = { ...replica.served, [from]: message.sequence }
+      const { data, writes, acts } = commitHere({ ...replica, served }, message)
+      const decision = { type: writes ? 'committed' : 'aborted', call: message.call, writes }
+      return { now: { data, served }, acts: [...acts, send(from, decision)] }
+    },
+
+    // Replication. A whole copy contains its own dependencies, so `sync` never has to wait.
+    update: onUpdate,
+    sync: onUpdate,
+    syncDue: (replica) => ({
+      acts: [send(othersOf(replica), { type: 'sync', writes: replica.data }), ...nextSync(replica)],
+    }),
+  },
+  ...idleOr('busy'),
+})
