@@ -26,6 +26,15 @@ export const solutions: Readonly<Record<string, Readonly<Record<string, readonly
     'under-the-radar': ['fail 45% at service from 0s'],
     'unlucky-probes': ['slow service +2s at 2500ms', 'slow service +2s at 5500ms'],
   },
+  'consistency-models': {
+    'effect-before-cause': ['cut dan->ann from 0s'],
+    overdraw: ['delay +1s on ben->ann from 1500ms'],
+    'fork-by-delay': [
+      'delay +3s on ann->cleo from 0s',
+      'delay +3s on ann->dan from 0s',
+      'delay +3s on cleo->ben from 0s',
+    ],
+  },
   'partitioned-log': {
     'two-owners': ['cut c1--controller from 1s'],
     'lose-a-record': ['partition p1,p2,b1 | b2,b3,controller at 1s'],

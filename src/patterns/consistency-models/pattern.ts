@@ -4,6 +4,7 @@ import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { JUDGES, judged } from './judges.ts'
 import { operations, workload } from './operations.ts'
@@ -45,6 +46,7 @@ export default definePattern({
   parameters,
   situations,
   walkthroughs: [oneChatThreeJudges, twoAccountsOneRule],
+  challenges,
   claims,
   captions,
   metrics: (trace, _, settings) => {
@@ -58,6 +60,9 @@ export default definePattern({
   topology: (settings) => ({
     nodes: PEOPLE.map((id) => ({ id, role: 'replica' })),
     links: mesh(PEOPLE, linking(settings)),
-    arrangement: 'circle',
+    arrangement: [
+      ['ann', '', 'ben'],
+      ['cleo', '', 'dan'],
+    ],
   }),
 })

@@ -158,7 +158,10 @@ function Column({ operation, ...props }: Props & { readonly operation: JudgedOpe
   )
 }
 
-function draw(props: Props) {
+function draw(whole: Props) {
+  // The narrowest stage needs every pixel for three columns.
+  const margin = Math.min(14, Math.max(0, whole.width - 350) / 5)
+  const props = { ...whole, width: whole.width - 2 * margin }
   const { past, lang, width } = props
   const { judges, height, columns, column, row, keyY, judgeY } = layoutOf(props)
   const shown = past.operations.slice(-columns)
@@ -167,7 +170,7 @@ function draw(props: Props) {
     return violation ? [`${whoOf(operation)}${WORDS.colon[lang]} ${ANOMALIES[violation.anomaly].name[lang]}`] : []
   })
   return (
-    <g transform={`translate(0 ${(props.height - height) / 2})`}>
+    <g transform={`translate(${margin} ${(props.height - height) / 2})`}>
       {KEYS.map((key, index) => (
         <Words key={key} x={LABEL_WIDTH - 14} y={keyY(index)} hue="soft" bold>
           {key}

@@ -12,7 +12,7 @@ export const CHAT = {
   untilMs: 11_000,
   interventions: [
     'delay +3s on ann->dan from 900ms to 1100ms',
-    'ask ann put x="Pizza" at 1s',
+    'ask ann put x="Pizza?" at 1s',
     'ask ben get at 1500ms',
     'delay +1s on ben->cleo from 1900ms to 2100ms',
     'ask ben put y="OK" at 2s',

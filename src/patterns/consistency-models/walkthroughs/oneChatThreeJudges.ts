@@ -22,8 +22,8 @@ export const oneChatThreeJudges: Walkthrough = {
     {
       until: 2200,
       says: {
-        en: 'Ben has read the question (x), so he answers (y). Three judges check each screen, each against one promise of consistency.',
-        fr: 'Ben a lu la question (x), donc il répond (y). Trois juges examinent chaque écran, chacun selon une promesse de cohérence.',
+        en: 'Ben has read the question (x), so he answers (y). Three judges ask: is each screen up to date? Does it make sense? Will all agree in the end?',
+        fr: 'Ben a lu la question (x), donc il répond (y). Trois juges demandent : chaque écran est-il à jour ? A-t-il un sens ? Tous finiront-ils d’accord ?',
       },
       short: { en: 'Ben reads the question, and answers.', fr: 'Ben lit la question, et répond.' },
       nodes: ['ben'],
@@ -83,7 +83,7 @@ export const oneChatThreeJudges: Walkthrough = {
         },
         answers: [
           {
-            says: { en: 'The strong and the causal judge', fr: 'Les juges « forte » et « causale »' },
+            says: { en: 'The strong and the causal judge', fr: 'Les deux premiers juges' },
             short: { en: 'strong and causal', fr: 'forte et causale' },
             why: {
               en: 'The screen is late, and it shows an effect without its cause.',
@@ -92,7 +92,7 @@ export const oneChatThreeJudges: Walkthrough = {
             right: ({ metrics }) => metrics.causalViolations === 1 && metrics.eventualViolations === 0,
           },
           {
-            says: { en: 'Only the strong judge', fr: 'Seulement le juge « forte »' },
+            says: { en: 'Only the strong judge', fr: 'Seulement le premier' },
             short: { en: 'only strong', fr: 'forte seulement' },
             why: {
               en: 'Ben had read the question, so his answer depends on it.',
@@ -139,7 +139,7 @@ export const oneChatThreeJudges: Walkthrough = {
       short: { en: 'In the end, all see the same.', fr: 'À la fin, tous voient la même chose.' },
       nodes: ['cleo', 'dan'],
       shows: 'picture',
-      holds: [({ nodes }) => Object.values(nodes).every(({ context }) => context.x === 'Pizza' && context.y === 'OK')],
+      holds: [({ nodes }) => Object.values(nodes).every(({ context }) => context.x === 'Pizza?' && context.y === 'OK')],
     },
     {
       run: { variant: 'causal' },
