@@ -22,8 +22,8 @@ export const oneChatThreeJudges: Walkthrough = {
     {
       until: 2200,
       says: {
-        en: 'Ben has read the question (x), so he answers (y). Three judges ask: is each screen up to date? Does it make sense? Will all agree in the end?',
-        fr: 'Ben a lu la question (x), donc il répond (y). Trois juges demandent : chaque écran est-il à jour ? A-t-il un sens ? Tous finiront-ils d’accord ?',
+        en: 'Ben reads the question (x) and answers (y). Three judges ask: up to date? In a sensible order? The same for all in the end?',
+        fr: 'Ben lit la question (x) et répond (y). Trois juges veillent : est-ce à jour ? Sensé ? Pareil pour tous à la fin ?',
       },
       short: { en: 'Ben reads the question, and answers.', fr: 'Ben lit la question, et répond.' },
       nodes: ['ben'],
@@ -146,8 +146,8 @@ export const oneChatThreeJudges: Walkthrough = {
       fromMs: 1900,
       until: 3100,
       says: {
-        en: 'Again, with a causal store: Dan’s phone holds the answer back until the question is there. He sees less, and only the strong judge objects.',
-        fr: 'À nouveau, avec un stockage causal : le téléphone de Dan retient la réponse en attendant la question. Dan voit moins, et un seul juge proteste.',
+        en: 'A causal store holds the answer back until the question is there. Dan sees less, and only the strong judge objects.',
+        fr: 'Un stockage causal retient la réponse en attendant la question. Dan voit moins, et un seul juge proteste.',
       },
       short: { en: 'Dan’s phone holds the answer back.', fr: 'Le téléphone de Dan retient la réponse.' },
       nodes: ['dan'],

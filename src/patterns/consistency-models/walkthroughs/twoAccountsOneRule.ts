@@ -67,8 +67,8 @@ export const twoAccountsOneRule: Walkthrough = {
       fromMs: 1650,
       until: 2800,
       says: {
-        en: 'Again, with snapshot isolation: x has changed since Cleo read it, so her write of x is aborted. She knows, and can try again.',
-        fr: 'À nouveau, avec l’isolation par instantané : x a changé depuis que Cleo l’a lu, donc son écriture de x est annulée. Elle le sait, et peut réessayer.',
+        en: 'Snapshot isolation aborts Cleo’s deposit, because x has changed since she read it.',
+        fr: 'L’isolation par instantané annule le dépôt de Cleo, car x a changé depuis sa lecture.',
       },
       short: {
         en: 'Snapshot isolation aborts the second deposit.',
