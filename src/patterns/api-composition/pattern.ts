@@ -8,6 +8,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { aggregator, composer, gathererOf, partsOf } from './composers.ts'
 import { parameters } from './parameters.ts'
 import { customer, SERVICES, SHOPS, service, shop } from './services.ts'
@@ -86,6 +87,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [oneIsMissing, looksComplete],
   claims: [

@@ -6,6 +6,7 @@ import { linking, longestTripMs } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { CLIENTS, measured } from './fates.ts'
 import { answerMs, gateway } from './gateway.ts'
@@ -77,6 +78,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [oneDoor],
   claims,

@@ -5,6 +5,7 @@ import { inColumns } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { database } from './database.ts'
 import { metrics, ordersBefore, waitingIn } from './orders.ts'
@@ -61,6 +62,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [whenIsAnOrderTaken],
   claims,

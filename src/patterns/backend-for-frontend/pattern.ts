@@ -5,6 +5,7 @@ import { definePattern } from '../definePattern.ts'
 import { backend } from './backend.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { device } from './device.ts'
 import { spent, waste } from './measures.ts'
@@ -36,6 +37,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [anotherScreen],
   claims,

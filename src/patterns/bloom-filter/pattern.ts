@@ -3,6 +3,7 @@ import { askingClient } from '../common/client.ts'
 import { inColumns } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { filter } from './filter.ts'
 import { captions, metrics, rates } from './lookups.ts'
@@ -52,6 +53,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [neverSeen],
   claims,

@@ -6,6 +6,7 @@ import { definePattern } from '../definePattern.ts'
 import { app, SERVICES } from './app.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { charts, metrics } from './measures.ts'
 import { parameters } from './parameters.ts'
@@ -59,6 +60,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [shipThatDoesNotSink],
   claims,

@@ -5,6 +5,7 @@ import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { judgedOf } from './judged.ts'
 import { machinesOf, parameters } from './parameters.ts'
@@ -65,6 +66,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [answerOrBeRight],
   claims,

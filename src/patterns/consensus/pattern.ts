@@ -6,6 +6,7 @@ import { ids, linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { entries, metrics } from './measures.ts'
 import { parameters } from './parameters.ts'
@@ -39,6 +40,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [isItSaved, whoCallsElections],
   claims,

@@ -6,6 +6,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions, missesOwn } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { commands } from './commands.ts'
 import { parameters, waitMs } from './parameters.ts'
@@ -58,6 +59,7 @@ export default definePattern({
   roles: { client, commands, store, projector, queries, broker, service },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [nineOrders],
   claims,

@@ -3,6 +3,7 @@ import type { Settings } from '../../sim/run.ts'
 import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { database } from './database.ts'
 import { parameters } from './parameters.ts'
@@ -46,6 +47,7 @@ export default definePattern({
   ],
   parameters,
   metrics,
+  challenges,
   situations,
   walkthroughs: [oneSlowReport],
   claims,

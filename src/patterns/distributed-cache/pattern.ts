@@ -7,6 +7,7 @@ import { app } from './app.ts'
 import { cache } from './cache.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims, patienceMs } from './claims.ts'
 import { database, keysOf } from './database.ts'
 import { charts, metrics } from './measures.ts'
@@ -41,6 +42,7 @@ export default definePattern({
   roles: { client, app, cache, database },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [priceThatCameBack, oneHundredForOne],
   claims,

@@ -5,6 +5,7 @@ import { ids, linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { node } from './node.ts'
 import { parameters } from './parameters.ts'
@@ -43,6 +44,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [deadOrSlow],
   claims,

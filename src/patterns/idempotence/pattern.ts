@@ -9,6 +9,7 @@ import { service } from './account.ts'
 import { applied, appliedOnce } from './applied.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { parameters, retryingOf } from './parameters.ts'
 import { situations } from './situations.ts'
 import { askAgain } from './walkthroughs/askAgain.ts'
@@ -65,6 +66,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [askAgain],
   claims: [appliedOnce],

@@ -4,6 +4,7 @@ import { ids, linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { client } from './client.ts'
 import { lacking, metrics } from './copies.ts'
@@ -19,6 +20,7 @@ export default definePattern({
   roles: { client, server, monitor },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [savedButNotEverywhere],
 

@@ -6,6 +6,7 @@ import { definePattern, type Variant } from '../definePattern.ts'
 import { balancer } from './balancer.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { parameters } from './parameters.ts'
 import { database, hasDatabase, server } from './servers.ts'
@@ -89,6 +90,7 @@ export default definePattern({
   roles: { client, balancer, server, database },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [equalTurns, brokenIsFastest, whoServesNow],
   claims,

@@ -4,6 +4,7 @@ import { ids, inColumns, longestTripMs } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { consumer } from './consumer.ts'
 import { parameters } from './parameters.ts'
@@ -38,6 +39,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [onePaymentTwoWorkers],
   claims,

@@ -3,6 +3,7 @@ import { inColumns } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { consumer } from './consumer.ts'
 import { parameters } from './parameters.ts'
@@ -52,6 +53,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [fieldNotThere],
   claims,

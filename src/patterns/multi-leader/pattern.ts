@@ -4,6 +4,7 @@ import { askingClient } from '../common/client.ts'
 import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { CLIENTS, citiesOf } from './cities.ts'
 import { city } from './city.ts'
 import { claims } from './claims.ts'
@@ -49,6 +50,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [twoMayWrite],
   claims,

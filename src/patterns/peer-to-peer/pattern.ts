@@ -2,6 +2,7 @@
 import { ids, linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { acquaintances } from './neighbours.ts'
 import { parameters } from './parameters.ts'
@@ -48,6 +49,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [howNewsGetsRound],
   claims,

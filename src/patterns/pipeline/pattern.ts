@@ -4,6 +4,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { metrics } from './flow.ts'
 import { parameters } from './parameters.ts'
@@ -45,6 +46,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [twoMoreHands],
   claims,

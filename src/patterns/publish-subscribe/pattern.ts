@@ -7,6 +7,7 @@ import { definePattern } from '../definePattern.ts'
 import { broker } from './broker.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { waiting } from './charts.ts'
 import { claims } from './claims.ts'
 import { publisher, subscriber } from './client.ts'
@@ -35,6 +36,7 @@ export default definePattern({
   roles: { publisher, broker, subscriber, caller, handler },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [tenSeconds, oneHandlerFails],
   claims,

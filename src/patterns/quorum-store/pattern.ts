@@ -6,6 +6,7 @@ import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { clientIds, ringIds } from './convergence.ts'
@@ -32,6 +33,7 @@ export default definePattern({
   card,
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [writeMeetsRead, mailForTheAbsent],
   claims,

@@ -7,6 +7,7 @@ import { inColumns } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { allowed, isBucket, limiter, limitsOf } from './limiter.ts'
 import { parameters } from './parameters.ts'
 import { measured, withinLimit } from './passes.ts'
@@ -27,6 +28,7 @@ export default definePattern({
   roles: { client, limiter, service },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [twiceAsMany],
   claims: [

@@ -6,6 +6,7 @@ import { definePattern } from '../definePattern.ts'
 import { charts, metrics } from './attempts.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { orders } from './orders.ts'
 import { parameters, retryingOf } from './parameters.ts'
@@ -64,6 +65,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [endlessRush],
   claims,

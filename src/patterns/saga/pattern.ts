@@ -6,6 +6,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { metrics } from './metrics.ts'
@@ -44,6 +45,7 @@ export default definePattern({
   roles,
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [lastStepFirst, halfDone],
   claims,

@@ -5,6 +5,7 @@ import { inColumns } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { parameters } from './parameters.ts'
 import { client, leaf, leavesOf, root } from './roles.ts'
 import { calls, seenBefore } from './seen.ts'
@@ -44,6 +45,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [slowestDecides],
   claims: [

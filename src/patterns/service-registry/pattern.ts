@@ -5,6 +5,7 @@ import { definePattern } from '../definePattern.ts'
 import { client, router } from './caller.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { parameters } from './parameters.ts'
 import { registry } from './registry.ts'
@@ -45,6 +46,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [silentIsNotDead],
   claims,

@@ -5,6 +5,7 @@ import { ids, linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { keysByShard } from './charts.ts'
 import { claims } from './claims.ts'
 import { coordinator } from './coordinator.ts'
@@ -36,6 +37,7 @@ export default definePattern({
   roles: { client, router, coordinator, shard },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [oneMoreMachine],
   claims,

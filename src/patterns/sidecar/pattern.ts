@@ -3,6 +3,7 @@ import { askingClient } from '../common/client.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { topology } from './nodes.ts'
 import { parameters } from './parameters.ts'
@@ -41,6 +42,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [whoStoppedTheShop],
   claims,

@@ -3,6 +3,7 @@ import { askingClient } from '../common/client.ts'
 import { ids, linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { lock } from './lock.ts'
 import { node } from './node.ts'
@@ -27,6 +28,7 @@ export default definePattern({
   roles: { client, node, lock, storage },
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [leaderWhoOverslept],
   claims,

@@ -5,6 +5,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { parameters } from './parameters.ts'
 import { server } from './server.ts'
@@ -54,6 +55,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [workingForNobody],
   claims,

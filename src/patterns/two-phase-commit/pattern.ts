@@ -6,6 +6,7 @@ import { definePattern, type Variant } from '../definePattern.ts'
 import { accountsOf, homeOf } from './bank.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { charts } from './charts.ts'
 import { claims } from './claims.ts'
 import { metrics } from './metrics.ts'
@@ -58,6 +59,7 @@ export default definePattern({
   roles,
   variants,
   parameters,
+  challenges,
   situations,
   walkthroughs: [allOrNothing, nobodyKnows],
   claims,

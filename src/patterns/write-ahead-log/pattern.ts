@@ -4,6 +4,7 @@ import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
 import { card } from './card.ts'
+import { challenges } from './challenges.ts'
 import { claims } from './claims.ts'
 import { charts, metrics } from './measures.ts'
 import { parameters } from './parameters.ts'
@@ -67,6 +68,7 @@ export default definePattern({
     },
   ],
   parameters,
+  challenges,
   situations,
   walkthroughs: [itSaidSaved],
   claims,
