@@ -42,8 +42,8 @@ async function openRead(session: SessionActions, reading: Read, options: OpenOpt
   if (walkthrough) return (await session.openWalkthrough(run.pattern, walkthrough)).length === 0
   if (card !== null) return (await session.openPattern(card)).length === 0
   const moment = atUs === null ? {} : { atUs, playing: false }
-  // What another engine may play otherwise waits for the reader's word.
-  const waiting = otherEngine === null ? {} : { playing: false }
+  // What another engine may play otherwise waits for the reader's word, and so does a challenge.
+  const waiting = otherEngine === null && !run.challenge ? {} : { playing: false }
   const beside = comparison ? { comparison } : {}
   return (await session.open(run, { ...options, ...moment, ...waiting, ...beside })).length === 0
 }

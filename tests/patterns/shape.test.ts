@@ -42,6 +42,7 @@ describe('what is wrong is told', () => {
       { card: { ...saga.card, title: { en: 'Gossip', fr: 'Rumeur' } } },
     ],
     ['`claims` is empty', { claims: [] }],
+    ['`challenges` has 2: write three', { challenges: saga.challenges.slice(1) }],
     ['`symptoms` is empty', { card: { ...saga.card, symptoms: [] } }],
     [
       '“It hangs”: There is no situation “hangs”',

@@ -1,5 +1,5 @@
 // Every situation of a pattern, simulated once: for what all patterns are held to, and for what its own tests say of it. Its
-// stories are played, too.
+// stories are played and its challenges solved, too.
 import { describe, expect, test } from 'vitest'
 import type { Chart } from '../../src/patterns/chart.ts'
 import { type Story, situated, type Told, tellOf } from '../../src/patterns/common/testing.ts'
@@ -16,6 +16,7 @@ import { type Run, US_PER_S } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
 import { createCharting } from '../../src/view/charts/tapes.ts'
+import { testChallenges } from './challenges.ts'
 import { type Moment, pictureOf, wrongInPictures } from './pictures.ts'
 import { testStories } from './stories.ts'
 
@@ -65,6 +66,7 @@ export function testSituations(pattern: Pattern): (id: string) => Charted {
     expect(progressWhileDown(pattern, variant)).toEqual([]),
   )
   testStories(pattern)
+  testChallenges(pattern)
   return inSituation
 }
 

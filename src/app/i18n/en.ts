@@ -499,6 +499,7 @@ export const en = {
       pattern: 'Patterns',
       symptom: 'What goes wrong',
       situation: 'Situations',
+      challenge: 'Challenges',
       action: 'Actions',
       view: 'View',
       setting: 'Settings',

@@ -519,6 +519,7 @@ export const fr: Messages = {
       pattern: 'Patterns',
       symptom: 'Ce qui ne va pas',
       situation: 'Situations',
+      challenge: 'Défis',
       action: 'Actions',
       view: 'Affichage',
       setting: 'Réglages',

@@ -8,6 +8,7 @@ import { useDesk } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { Notes } from '../notes/Notes.tsx'
 import controls from '../parts/controls.module.css'
+import { Challenges } from './Challenges.tsx'
 import css from './Learn.module.css'
 import { lessonElements } from './lessonElements.tsx'
 import { Situations } from './Situations.tsx'
@@ -31,6 +32,7 @@ export function Learn({ pattern, run }: { readonly pattern: Pattern; readonly ru
       <Stories pattern={pattern} />
       <Notes notes={run.notes} />
       <Situations pattern={pattern} run={run} />
+      <Challenges pattern={pattern} run={run} />
       <LessonText pattern={pattern} />
     </>
   )

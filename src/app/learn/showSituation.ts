@@ -5,8 +5,12 @@ import { useSession } from '../../session/run.ts'
 import { useDesk } from '../desk.ts'
 
 export function showSituation(pattern: Pattern, situation: Situation, comparison?: Comparison): void {
-  useDesk.setState({ sheet: null, selection: null, fault: null })
+  clearViewToStage()
   void useSession.getState().openSituation(pattern, situation, comparison)
+}
+
+export function clearViewToStage(): void {
+  useDesk.setState({ sheet: null, selection: null, fault: null })
   // Or else the next press of Space, meant for playback, opens it again.
   document.getElementById('stage')?.focus()
 }

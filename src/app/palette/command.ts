@@ -10,7 +10,7 @@ import type { Desk } from '../desk.ts'
 import type { NumberRange } from '../parameters/numberRange.ts'
 
 /** In the order in which they stand while nothing is typed. */
-export const GROUPS = ['line', 'pattern', 'symptom', 'situation', 'action', 'view', 'setting'] as const
+export const GROUPS = ['line', 'pattern', 'symptom', 'situation', 'challenge', 'action', 'view', 'setting'] as const
 
 export type Group = (typeof GROUPS)[number]
 

@@ -1,6 +1,7 @@
 // Every room of the app that offers commands in the palette, in the order in which equally good finds stand.
 // A room joins by a function from the scene to its commands, and a line here.
 import { branchCommands } from '../branches/branchCommands.ts'
+import { challengeCommands } from '../challenges/challengeCommands.ts'
 import { compareCommands } from '../compare/compareCommands.ts'
 import { exportCommands } from '../exports/exportCommands.ts'
 import { faultCommands } from '../faults/faultCommands.ts'
@@ -33,6 +34,7 @@ const ROOMS: readonly Room[] = [
   pageCommands,
   exportCommands,
   parameterCommands,
+  challengeCommands,
 ]
 
 export function commandsOf(scene: Scene): readonly Command[] {

@@ -2,7 +2,6 @@
 import { useEffect, useState } from 'react'
 import { commandLine } from '../../cli/commandLine.ts'
 import type { Pattern } from '../../patterns/definePattern.ts'
-import { writeLink } from '../../runs/link.ts'
 import { playhead } from '../../session/playback.ts'
 import { useSession } from '../../session/run.ts'
 import type { Run } from '../../sim/run.ts'
@@ -17,6 +16,7 @@ import { QrCode } from './QrCode.tsx'
 import css from './Share.module.css'
 import { Sheets } from './Sheets.tsx'
 import { saveRun } from './saveRun.ts'
+import { useLink } from './useLink.ts'
 
 interface Props {
   readonly run: Run
@@ -116,22 +116,6 @@ function Piece({ title, help, text, waiting, copy, primary = false }: PieceProps
       </div>
     </section>
   )
-}
-
-function useLink(run: Run, pattern: Pattern, atUs: number | null) {
-  const comparison = useSession((session) => session.comparison)
-  const [link, setLink] = useState<{ readonly url: string; readonly tooLong: boolean } | null>(null)
-  useEffect(() => {
-    let current = true
-    setLink(null)
-    void writeLink(run, pattern, { atUs, comparison }).then(({ hash, tooLong }) => {
-      if (current) setLink({ url: `${location.origin}${location.pathname}${hash}`, tooLong })
-    })
-    return () => {
-      current = false
-    }
-  }, [run, pattern, atUs, comparison])
-  return link
 }
 
 function useTraceHash(run: Run): string | null {

@@ -25,6 +25,7 @@ const CompareArea = later(
   () => useSession.getState().compare(null),
 )
 const ProjectedRun = later(async () => (await import('../projector/ProjectedRun.tsx')).ProjectedRun)
+const ChallengeTask = later(async () => (await import('../challenges/ChallengeTask.tsx')).ChallengeTask)
 const BranchStrip = later(async () => (await import('../branches/BranchStrip.tsx')).BranchStrip)
 
 function toStage(): void {
@@ -44,6 +45,7 @@ export function Studio() {
   const leftOpen = useDesk((desk) => desk.leftOpen)
   const rightOpen = useDesk((desk) => desk.rightOpen)
   const projected = useDesk((desk) => desk.projected)
+  const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
   useShortcuts()
   useSaveOffline()
   if (projected && pattern && run)
@@ -65,6 +67,7 @@ export function Studio() {
           <main id="stage" className={css.stage} tabIndex={-1}>
             <div className={css.work}>
               <Task notes={run.notes} />
+              {challenge && <ChallengeTask key={challenge.id} challenge={challenge} pattern={pattern} run={run} />}
               <div className={css.room}>
                 {comparison ? (
                   <CompareArea pattern={pattern} run={run} comparison={comparison} />

@@ -1,4 +1,4 @@
-// Variants, parameters, situations and claims: there are some, each has an id of its own, and what they name is there.
+// Variants, parameters, situations, claims and challenges: there are some, each has an id of its own, and what they name is there.
 import { type Pattern, type Situation, settingsOf } from '../../../src/patterns/definePattern.ts'
 import { defaultRun } from '../../../src/patterns/preparedRuns.ts'
 import { checkRun } from '../../../src/runs/checkRun.ts'
@@ -17,8 +17,11 @@ export function partsWrong(pattern: Pattern): string[] {
   ])
   if (!parameters.some(({ safeguard }) => safeguard))
     wrong.push('No parameter has `safeguard: true`: mark the switch that takes the protection away.')
+  if (pattern.challenges.length !== 3)
+    wrong.push(`\`challenges\` has ${pattern.challenges.length}: write three in challenges.ts, from easy to hard.`)
   return [
     ...wrong,
+    ...twice('`challenges`', pattern.challenges),
     ...variants.flatMap(({ id }) => defaultsWrong(pattern, id)),
     ...pattern.situations.flatMap((one) => situationWrong(pattern, one)),
     ...namesWrong(pattern),

@@ -1,7 +1,7 @@
 // Every challenge can be solved, and only by doing something.
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import type { Pattern } from '../../src/patterns/definePattern.ts'
 import { challengeRun, situationRun, stepRun } from '../../src/patterns/preparedRuns.ts'
-import { registry } from '../../src/patterns/registry.ts'
 import { brokenRule } from '../../src/runs/challengeRules.ts'
 import { judgeChallenges } from '../../src/runs/challenges.ts'
 import { checkRun } from '../../src/runs/checkRun.ts'
@@ -9,11 +9,9 @@ import { wholeTrace } from '../../src/runs/wholeTrace.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { solutionRun, solutions } from './solutions.ts'
 
-const patterns = await Promise.all(registry.map(async ({ id, load }) => [id, (await load()).default] as const))
-
-describe.each(patterns)('%s', (id, pattern) => {
+export function testChallenges(pattern: Pattern): void {
   test('tests/patterns/solutions.ts has a solution for each challenge', () => {
-    expect(Object.keys(solutions[id] ?? {})).toEqual(pattern.challenges.map((one) => one.id))
+    expect(Object.keys(solutions[pattern.card.id] ?? {})).toEqual(pattern.challenges.map((one) => one.id))
   })
 
   const prepared = [
@@ -21,7 +19,7 @@ describe.each(patterns)('%s', (id, pattern) => {
     ...(pattern.walkthroughs ?? []).flatMap((story) => story.steps.map((_, at) => stepRun(pattern, story, at))),
   ]
 
-  test.each(pattern.challenges)('$id is solved by its solution, not by its setup or a prepared run', (challenge) => {
+  test.each(pattern.challenges)('challenge $id: its solution solves it, no prepared run does', (challenge) => {
     const [start, solution] = [challengeRun(pattern, challenge), solutionRun(pattern, challenge)]
     // Always under the solution's name, so that the rules are kept and the trace alone decides.
     const judgeTraceOf = (run: Run) =>
@@ -32,4 +30,4 @@ describe.each(patterns)('%s', (id, pattern) => {
     expect(judgeTraceOf(start)).toMatchObject([{ solved: false }])
     expect(prepared.filter((run) => brokenRule(challenge, pattern, run) === null)).toEqual([])
   })
-})
+}

@@ -1,0 +1,69 @@
+// The challenge that the open run attempts, above the stage like the task of an exercise. Its text can be folded away;
+// the verdict stays.
+import { useState } from 'react'
+import type { Challenge } from '../../patterns/challenge.ts'
+import type { Pattern } from '../../patterns/definePattern.ts'
+import { playhead } from '../../session/playback.ts'
+import { useSession } from '../../session/run.ts'
+import { type Run, US_PER_MS } from '../../sim/run.ts'
+import { nameOf } from '../../view/nodeNames.ts'
+import { useMessages, useText } from '../i18n/messages.ts'
+import { clearViewToStage } from '../learn/showSituation.ts'
+import notes from '../notes/Notes.module.css'
+import controls from '../parts/controls.module.css'
+import css from './Challenge.module.css'
+import { showChallenge } from './showChallenge.ts'
+import { Verdict } from './Verdict.tsx'
+import { challengeWords, kindNames } from './words.ts'
+
+interface Props {
+  readonly challenge: Challenge
+  readonly pattern: Pattern
+  readonly run: Run
+}
+
+export function ChallengeTask({ challenge, pattern, run }: Props) {
+  const { language } = useMessages()
+  const words = challengeWords[language]
+  const text = useText()
+  const [hinted, setHinted] = useState(false)
+  const { most, kinds, spared } = challenge.limits
+  const allowed = kinds.map((kind) => text(kindNames[kind]))
+  const canBeEnded = kinds.some((kind) => kind === 'crash' || kind === 'partition')
+  return (
+    <section className={`${notes.task} ${css.challenge}`} aria-label={words.challenge}>
+      <details open>
+        <summary>{words.titled(text(challenge.title))}</summary>
+        <p>{text(challenge.task)}</p>
+        <p className={css.limits}>
+          {words.limits(most, challenge.setup.untilMs * US_PER_MS, allowed)}{' '}
+          {spared && words.spared(spared.map((node) => nameOf(node, language)))} {canBeEnded && words.free}
+        </p>
+        <div className={css.row}>
+          <button type="button" className={controls.link} aria-expanded={hinted} onClick={() => setHinted(!hinted)}>
+            {words.hint}
+          </button>
+          <button type="button" className={controls.link} onClick={() => showChallenge(pattern, challenge, run.notes)}>
+            {words.again}
+          </button>
+          <button type="button" className={controls.link} onClick={() => leave(run)}>
+            {words.leave}
+          </button>
+        </div>
+        <div aria-live="polite">{hinted && <p ref={reveal}>{text(challenge.hint)}</p>}</div>
+      </details>
+      <Verdict challenge={challenge} pattern={pattern} run={run} />
+    </section>
+  )
+}
+
+/** On a small screen the text scrolls, and the hint would appear out of sight. */
+function reveal(hint: HTMLElement | null): void {
+  hint?.scrollIntoView({ block: 'nearest' })
+}
+
+/** The run stays, with its faults. */
+function leave({ challenge: _, ...run }: Run): void {
+  clearViewToStage()
+  void useSession.getState().open(run, { atUs: playhead(), playing: false })
+}

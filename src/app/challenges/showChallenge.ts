@@ -1,0 +1,12 @@
+// Opens the starting run of a challenge, paused: there is a task to read first.
+import type { Challenge } from '../../patterns/challenge.ts'
+import type { Pattern } from '../../patterns/definePattern.ts'
+import { challengeRun } from '../../patterns/preparedRuns.ts'
+import { useSession } from '../../session/run.ts'
+import type { Run } from '../../sim/run.ts'
+import { clearViewToStage } from '../learn/showSituation.ts'
+
+export function showChallenge(pattern: Pattern, challenge: Challenge, notes?: Run['notes']): void {
+  clearViewToStage()
+  void useSession.getState().open({ ...challengeRun(pattern, challenge), ...(notes && { notes }) }, { playing: false })
+}
