@@ -14,7 +14,7 @@ export function brokenRule(challenge: Challenge, pattern: Pattern, run: Run): Te
 }
 
 /** The learner's own interventions that count against the limits. */
-export function addedTo(start: Run, run: Run): Intervention[] {
+function addedTo(start: Run, run: Run): Intervention[] {
   return without(run.interventions, start.interventions).filter(({ kind }) => kind !== 'restart' && kind !== 'heal')
 }
 

@@ -1,4 +1,4 @@
-// The challenge that the open run attempts, above the stage like the task of an exercise. Its text can be folded away;
+// The challenge that the open run attempts, shown like the task of an exercise. Its text can be folded away;
 // the verdict stays.
 import { useState } from 'react'
 import type { Challenge } from '../../patterns/challenge.ts'

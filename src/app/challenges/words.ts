@@ -10,7 +10,7 @@ const en = {
   titled: (title: string) => `Challenge: ${title}`,
   limits: (most: number, untilUs: number, kinds: readonly string[]) =>
     `Within ${english.seconds(untilUs)}, with ${most === 1 ? 'one intervention' : `up to ${most} interventions`}: ${kinds.join(', ')}.`,
-  spared: (nodes: readonly string[]) => `Leave alone: ${nodes.join(', ')}.`,
+  spared: (nodes: readonly string[]) => `Must stay healthy: ${nodes.join(', ')}.`,
   free: 'Restarting and healing do not count.',
   hint: 'Hint',
   again: 'Start again',
@@ -20,7 +20,7 @@ const en = {
   notYet: 'Not yet',
   solved: 'Solved',
   reachedAt: (us: number) => `The goal is reached at ${english.seconds(us)}.`,
-  show: 'Go to that moment',
+  show: 'See it',
   copy: 'Copy the link of my solution',
 }
 
@@ -29,7 +29,7 @@ const fr: typeof en = {
   titled: (title) => `Défi\u202f: ${title}`,
   limits: (most, untilUs, kinds) =>
     `En ${french.seconds(untilUs)}, avec ${most === 1 ? 'une seule intervention' : `${most} interventions au plus`}\u202f: ${kinds.join(', ')}.`,
-  spared: (nodes) => `À épargner\u202f: ${nodes.join(', ')}.`,
+  spared: (nodes) => `Nœuds à garder intacts\u202f: ${nodes.join(', ')}.`,
   free: 'Redémarrer et réparer ne comptent pas.',
   hint: 'Indice',
   again: 'Recommencer',
@@ -39,7 +39,7 @@ const fr: typeof en = {
   notYet: 'Pas encore',
   solved: 'Réussi',
   reachedAt: (us) => `Le but est atteint à ${french.seconds(us)}.`,
-  show: 'Aller à ce moment',
+  show: 'Voir',
   copy: 'Copier le lien de ma solution',
 }
 

@@ -27,13 +27,15 @@ interface SideProps extends PanelProps {
   readonly open: boolean
 }
 
-export function PatternPanel({ pattern, run, open }: SideProps) {
+/** `children` stand above its tabs. */
+export function PatternPanel({ pattern, run, open, children }: SideProps & { readonly children: ReactNode }) {
   const m = useMessages()
   const tab = useDesk((desk) => desk.tab)
   const toggle = () => useDesk.setState({ leftOpen: !open })
   const tabs = (['learn', 'claims', 'parameters'] as const).map((id) => ({ id, title: m.panels[id] }))
   return (
     <Side side="left" title={m.panels.pattern} open={open} onToggle={toggle}>
+      {children}
       <Tabs label={m.panels.pattern} tabs={tabs} active={tab} onChange={(next) => useDesk.setState({ tab: next })}>
         <PatternTab tab={tab} pattern={pattern} run={run} />
       </Tabs>

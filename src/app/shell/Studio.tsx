@@ -46,6 +46,10 @@ export function Studio() {
   const rightOpen = useDesk((desk) => desk.rightOpen)
   const projected = useDesk((desk) => desk.projected)
   const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
+  // In the left panel where that is open: above the stage it takes room that the nodes need.
+  const challengeTask = pattern && run && challenge && (
+    <ChallengeTask key={challenge.id} challenge={challenge} pattern={pattern} run={run} />
+  )
   useShortcuts()
   useSaveOffline()
   if (projected && pattern && run)
@@ -63,11 +67,15 @@ export function Studio() {
       <TopBar />
       {pattern && run ? (
         <>
-          {!compact && <PatternPanel pattern={pattern} run={run} open={leftOpen} />}
+          {!compact && (
+            <PatternPanel pattern={pattern} run={run} open={leftOpen}>
+              {challengeTask}
+            </PatternPanel>
+          )}
           <main id="stage" className={css.stage} tabIndex={-1}>
             <div className={css.work}>
               <Task notes={run.notes} />
-              {challenge && <ChallengeTask key={challenge.id} challenge={challenge} pattern={pattern} run={run} />}
+              {(compact || !leftOpen) && challengeTask}
               <div className={css.room}>
                 {comparison ? (
                   <CompareArea pattern={pattern} run={run} comparison={comparison} />

@@ -47,7 +47,7 @@ export const challenges: readonly Challenge[] = [
       fr: 'Où la passerelle garde-t-elle ses seaux, et que contiennent-ils à son démarrage ?',
     },
     setup: { variant: 'gateway', parameters: { requestRate: 30, botShare: 80 }, untilMs: 3000 },
-    limits: { most: 2, kinds: ['crash', 'pause'] },
+    limits: { most: 2, kinds: ['crash'] },
     goal: violates('limit-per-client'),
   },
 ]

@@ -12,7 +12,7 @@ export const challenges: readonly Challenge[] = [
     },
     hint: {
       en: 'See in the picture which bits dora needs. Different names may set one each: “ask client add key=ada at 1s”.',
-      fr: 'Voyez dans l’image de quels bits dora a besoin. Des noms différents peuvent en allumer un chacun : « ask client add key=ada at 1s ».',
+      fr: 'Voyez dans le dessin de quels bits dora a besoin. Des noms différents peuvent en allumer un chacun : « ask client add key=ada at 1s ».',
     },
     setup: {
       variant: 'cacheShield',

@@ -7,8 +7,8 @@ export const challenges: readonly Challenge[] = [
     id: 'deaf-server',
     title: { en: 'Topple one leader after another', fr: 'Renversez un leader après l’autre' },
     task: {
-      en: 'Pre-vote is off. With one network fault, have a leader elected four times.',
-      fr: 'Le pré-vote est désactivé. Avec une seule panne de réseau, faites élire un leader quatre fois.',
+      en: 'Pre-vote is off. By faults of links alone, have a leader elected four times.',
+      fr: 'Le pré-vote est désactivé. Par de simples pannes de liens, faites élire un leader quatre fois.',
     },
     hint: {
       en: 'A link can fail in one direction. What does a server do that can speak but not hear?',
@@ -19,7 +19,7 @@ export const challenges: readonly Challenge[] = [
       parameters: { nodes: 3, preVote: false, checkQuorum: false, requestRate: 2 },
       untilMs: 4000,
     },
-    limits: { most: 1, kinds: ['cut', 'drop'] },
+    limits: { most: 2, kinds: ['cut', 'drop'] },
     goal: times(4, enters('leader')),
   },
   {
@@ -56,7 +56,7 @@ export const challenges: readonly Challenge[] = [
     },
     hint: {
       en: 'Commit the entry on a bare majority. Then build another majority in which nobody remembers it.',
-      fr: 'Validez l’entrée sur une majorité tout juste. Formez-en ensuite une autre où personne ne s’en souvient.',
+      fr: 'Validez l’entrée sur une majorité minimale. Formez-en ensuite une autre où personne ne s’en souvient.',
     },
     setup: {
       variant: 'raft',

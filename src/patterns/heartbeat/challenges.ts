@@ -45,7 +45,7 @@ export const challenges: readonly Challenge[] = [
       fr: 'Un seul mauvais lien ne suffit pas. Suivez les pings indirects.',
     },
     setup: { variant: 'swim', untilMs: 14_000 },
-    limits: { most: 2, kinds: ['cut'] },
+    limits: { most: 3, kinds: ['cut'] },
     goal: violates('accuracy'),
     avoid: {
       when: happens('message.dropped', ({ from, to }) => ![from, to].includes('n3')),

@@ -54,7 +54,7 @@ export const challenges: readonly Challenge[] = [
       fr: 'Que fait le leader quand il en a assez d’attendre ?',
     },
     setup: { variant: 'semiSync', parameters: { timeout: 1000, requestRate: 2 }, untilMs: 9000 },
-    limits: { most: 2, kinds: ['crash', ...LOSS] },
+    limits: { most: 3, kinds: ['crash', ...LOSS] },
     goal: violates('acked-survives-failover'),
   },
 ]

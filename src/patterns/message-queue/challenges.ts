@@ -55,7 +55,7 @@ export const challenges: readonly Challenge[] = [
       untilMs: 10_000,
       interventions: ['ask producer send at 1s'],
     },
-    limits: { most: 1, kinds: NETWORK },
+    limits: { most: 3, kinds: NETWORK },
     goal: shows('setAside', (ids) => Array.isArray(ids) && ids.length > 0),
   },
 ]

@@ -12,7 +12,7 @@ export const challenges: readonly Challenge[] = [
     },
     hint: { en: 'The order of the calls matters.', fr: 'L’ordre des appels compte.' },
     setup: { variant: 'inTurn', untilMs: 12_000 },
-    limits: { most: 1, kinds: ['crash', 'pause', 'fail'], spared: ['users'] },
+    limits: { most: 1, kinds: ['crash'], spared: ['users'] },
     goal: violates('handlers-isolated'),
   },
   {

@@ -20,7 +20,7 @@ export const challenges: readonly Challenge[] = [
       untilMs: 3000,
       interventions: ['ask client2 get key=x at 200ms', 'ask client put x=1 at 1s', 'ask client2 get key=x at 2s'],
     },
-    limits: { most: 1, kinds: NETWORK },
+    limits: { most: 2, kinds: NETWORK },
     goal: violates('read-your-quorum'),
   },
   {

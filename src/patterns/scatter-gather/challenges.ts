@@ -30,8 +30,8 @@ export const challenges: readonly Challenge[] = [
       fr: 'Une partie qui prend plus de 40 ms est demandée à une seconde feuille. Faites calculer deux fois les cinq parties d’une requête.',
     },
     hint: {
-      en: 'Hedging is cheap as long as slowness is rare. What do all parts have in common?',
-      fr: 'Le secours coûte peu tant que la lenteur est rare. Qu’ont en commun toutes les parties ?',
+      en: 'Hedging is cheap as long as slowness is rare. In Faults, a line with “on *” affects every link.',
+      fr: 'Le secours coûte peu tant que la lenteur est rare. Dans Pannes, une ligne avec « on * » touche tous les liens.',
     },
     setup: {
       variant: 'hedged',

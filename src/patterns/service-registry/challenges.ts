@@ -40,7 +40,7 @@ export const challenges: readonly Challenge[] = [
       parameters: { selfPreservation: false, requestRate: 2, servers: 3 },
       untilMs: 50_000,
     },
-    limits: { most: 1, kinds: LOSS },
+    limits: { most: 3, kinds: LOSS },
     goal: times(5, ends('fail')),
     avoid: {
       when: happens('message.dropped', ({ from, to }) => [from, to].includes('client')),

@@ -15,7 +15,7 @@ export const challenges: readonly Challenge[] = [
       fr: 'Séparez les nœuds entre eux, mais pas du client ni du stockage.',
     },
     setup: { variant: 'generation', parameters: { fencing: false }, untilMs: 12_000 },
-    limits: { most: 1, kinds: LOSS },
+    limits: { most: 2, kinds: LOSS },
     goal: violates('no-stale-write-accepted'),
   },
   {
@@ -27,7 +27,7 @@ export const challenges: readonly Challenge[] = [
     },
     hint: {
       en: 'n1 checks its lease, works, then writes. Time may pass in between.',
-      fr: 'n1 vérifie son bail, travaille, puis écrit. Du temps peut passer entre-temps.',
+      fr: 'n1 vérifie son bail, travaille, puis écrit. Bien du temps peut passer entre ces étapes.',
     },
     setup: {
       variant: 'lease',

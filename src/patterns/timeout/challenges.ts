@@ -42,7 +42,7 @@ export const challenges: readonly Challenge[] = [
       fr: 'Un travail lent est interrompu. Quel temps personne ne décompte-t-il ?',
     },
     setup: { variant: 'deadline', untilMs: 6000 },
-    limits: { most: 1, kinds: [...DELAY, 'slow', 'slowCall'] },
+    limits: { most: 1, kinds: DELAY },
     goal: violates('no-work-for-nobody'),
   },
 ]
