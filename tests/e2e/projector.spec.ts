@@ -56,6 +56,7 @@ test('the speaker’s window leads the story, and follows it', async ({ page }) 
   const told = speaker.locator('p[aria-live]')
   await expect(told).toHaveText(steps[3]?.says.en ?? '')
   const right = steps[4]?.outcomes?.find((one) => one.right)
+  await expect(speaker.getByRole('listitem')).toHaveCount(1)
   await expect(speaker.getByRole('listitem')).toContainText(right?.why.en ?? 'no answer is right')
   expect((await new AxeBuilder({ page: speaker }).analyze()).violations).toEqual([])
 
@@ -74,6 +75,14 @@ test('the speaker’s window leads the story, and follows it', async ({ page }) 
   await expect(caption).toHaveText(steps[4]?.says.en ?? '')
   await speaker.keyboard.press('PageUp')
   await expect(told).toHaveText(steps[3]?.says.en ?? '')
+})
+
+test('the speaker knows the right answer where the next step has a run and a twin of its own', async ({ page }) => {
+  await page.goto('./#/idempotence?story=ask-again&step=4')
+  await expect(page.getByText(/50.€ too much\./).first()).toBeVisible()
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
+  await expect(speaker.getByRole('listitem')).toHaveText([/It gives the first answer again/])
+  await expect(speaker.getByText(/150.€, against 200.€ without a key/)).toBeVisible()
 })
 
 test('the laboratory’s stage and caption are projected, too, and its keys go on working', async ({ page }) => {

@@ -1,21 +1,25 @@
 // Opens the speaker's window, and keeps it in step with the story: it simulates nothing, so it is sent all that it shows.
-import type { Question } from '../../patterns/walkthrough.ts'
+import type { Question, Step } from '../../patterns/walkthrough.ts'
 import type { Place } from '../../runs/storyLink.ts'
-import type { Outcome } from '../../runs/walkthrough.ts'
+import type { Outcome, Telling } from '../../runs/walkthrough.ts'
 import { frames, playhead } from '../../session/playback.ts'
 import { useSession } from '../../session/run.ts'
 import { readStored, removeStored, writeStored } from '../../session/stored.ts'
 import type { Text } from '../../sim/run.ts'
 import { inBoth } from '../i18n/messages.ts'
 import { minutesOf, nameOf, partOf } from '../start/course.ts'
-import { tellingAhead, useTelling, walkthroughOf } from '../walkthrough/telling.ts'
+import { useTelling, walkthroughOf } from '../walkthrough/telling.ts'
 import { type Cue, channelOf, type FromSpeaker, type FromStage } from './cue.ts'
+import { previewOf } from './preview.ts'
 import { comesAndGoes, hasSpeaker, openWindow } from './speakerWindow.ts'
 
 /** What the tab keeps the channel's name under, so that a page loaded again finds its speaker. */
 const KEPT = 'faultline.speaker'
 
 let isTelling = false
+
+/** Null until the step is simulated. */
+const previews = new WeakMap<Step, Telling | null>()
 
 export function openSpeaker(): void {
   const page = readStored(KEPT, 'tab') ?? String(performance.timeOrigin)
@@ -39,10 +43,14 @@ function tell(page: string): void {
   isTelling = true
   const channel = channelOf(page)
   const send = (message: FromStage) => hasSpeaker() && channel.postMessage(message)
-  const sendCue = () => hasSpeaker() && send(cue())
+  const sendCue = () => {
+    if (!hasSpeaker()) return
+    send(cue())
+    void previewNext(sendCue)
+  }
   useTelling.subscribe(sendCue)
   useSession.subscribe((now, before) => {
-    if (now.walkthrough !== before.walkthrough || now.done !== before.done) sendCue()
+    if (now.walkthrough !== before.walkthrough) sendCue()
   })
   frames.subscribe(() => send(playhead()))
   channel.onmessage = ({ data }: MessageEvent<FromSpeaker>) => {
@@ -55,6 +63,18 @@ function tell(page: string): void {
   channel.postMessage('who is there' satisfies FromStage)
 }
 
+/** Simulates the step after the open one, once. */
+async function previewNext(onKnown: () => void): Promise<void> {
+  const { pattern, walkthrough: place } = useSession.getState()
+  const walkthrough = walkthroughOf(pattern, place)
+  if (!pattern || !place || !walkthrough) return
+  const next = walkthrough.steps[place.step + 1]
+  if (!next || previews.has(next)) return
+  previews.set(next, null)
+  previews.set(next, await previewOf(pattern, walkthrough, place.step + 1))
+  onKnown()
+}
+
 function cue(): Cue | null {
   const { pattern, walkthrough: place, run } = useSession.getState()
   const walkthrough = walkthroughOf(pattern, place)
@@ -64,7 +84,7 @@ function cue(): Cue | null {
   const at = phase === 'plays' && told?.step === place.step - 1 ? told.step : place.step
   const question = walkthrough.steps[at]?.question
   const next = walkthrough.steps[at + 1]
-  const ahead = tellingAhead(walkthrough, at + 1)
+  const ahead = next && previews.get(next)
   return {
     pattern: pattern.card.title,
     story: nameOf(pattern.card.id, walkthrough),

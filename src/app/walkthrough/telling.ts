@@ -123,17 +123,6 @@ function isKnown(t: number): boolean {
   return frontier >= t && (beside?.frontier ?? t) >= t
 }
 
-/** What there will be to read of step `at`, where the open run is its own and simulated that far. */
-export function tellingAhead({ steps }: Walkthrough, at: number): Telling | null {
-  const { walkthrough: place, opening, outdated } = useSession.getState()
-  const [step, here] = [steps[at], place && steps[place.step]]
-  if (!step || !here || step.run !== here.run || step.twin !== here.twin || opening !== null || outdated) return null
-  const open = watched()
-  if (step.twin && !open.twin) return null
-  const span = spanOf({ steps }, at, open)
-  return span && !('missing' in span) && isKnown(span.to) ? tellingOf({ steps }, at, instantAt(open, span.to)) : null
-}
-
 function watched(): Watched {
   const { comparison } = useSession.getState()
   const open = watchedOf({ useStore: useSession, recording })

@@ -1,0 +1,44 @@
+// What a step will say, and which answer it will prove right, before the audience sees it. Its run may be another than the
+// open one, so it is simulated in a worker of its own.
+import { type Pattern, settingsOf } from '../../patterns/definePattern.ts'
+import { stepRun, stepTwin } from '../../patterns/preparedRuns.ts'
+import type { Walkthrough } from '../../patterns/walkthrough.ts'
+import { twinOf } from '../../runs/comparison.ts'
+import { instantAt, spanOf, type Telling, tellingOf, type Watched } from '../../runs/walkthrough.ts'
+import { createRecording } from '../../sim/picture/recording.ts'
+import type { Run } from '../../sim/run.ts'
+import { createClient } from '../../worker/client.ts'
+
+/** Null where there is no step `at`, or its run cannot be simulated. */
+export async function previewOf(pattern: Pattern, walkthrough: Walkthrough, at: number): Promise<Telling | null> {
+  const step = walkthrough.steps[at]
+  if (!step) return null
+  const run = stepRun(pattern, walkthrough, at)
+  const comparison = stepTwin(step)
+  const own = await simulate(pattern, run)
+  const twin = comparison && (await simulate(pattern, twinOf(run, comparison, pattern)))
+  if (!own || (comparison && !twin)) return null
+  const watched = { ...own, ...(twin && { twin }) }
+  const span = spanOf(walkthrough, at, watched)
+  return span && 'to' in span ? tellingOf(walkthrough, at, instantAt(watched, span.to)) : null
+}
+
+function simulate(pattern: Pattern, run: Run): Promise<Watched | null> {
+  const { nodes } = pattern.topology(settingsOf(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const recording = createRecording(nodes.map(({ id }) => id))
+  return new Promise((resolve) => {
+    const finish = (watched: Watched | null) => {
+      client.end()
+      resolve(watched)
+    }
+    const client = createClient({
+      onTrace({ from, events, done }) {
+        recording.append(from, events)
+        if (done) finish({ run, pattern, recording, frontier: Number.POSITIVE_INFINITY })
+      },
+      onRefused: () => finish(null),
+      onRestarted: () => recording.cut(0),
+    })
+    client.show(run)
+  })
+}
