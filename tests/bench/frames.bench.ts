@@ -14,6 +14,8 @@ const [BUSY, CALM] = ['&until=5s&at=2s', '&nodes=5&everyMs=200&until=5s&at=2s']
 const LOG =
   '#/partitioned-log?partitions=12&consumers=12&producers=3&keys=100&requestRate=500&processingTime=5&until=20s&at=5s'
 const STORE = '#/quorum-store?replicas=50&keys=12&requestRate=40&until=20s&at=5s'
+/** The five rounds in which most of them hear the news. */
+const PEERS = '#/peer-to-peer?nodes=200&until=20s&at=3s'
 
 const scenes = {
   'a canvas cleared, and nothing else': null,
@@ -26,6 +28,8 @@ const scenes = {
   '… the stage alone': `?embed${LOG}`,
   'quorum store, 50 replicas': STORE,
   '… the stage alone, ': `?embed${STORE}`,
+  'peer-to-peer, 200 nodes': PEERS,
+  '… as its picture': PEERS,
 }
 
 export async function measure(): Promise<Measured> {
@@ -44,7 +48,7 @@ export async function measure(): Promise<Measured> {
       serviceWorkers: 'block',
     })
     if (address === null) await page.setContent(BARE)
-    else await play(page, `${server.resolvedUrls?.local[0]}${address}`)
+    else await play(page, `${server.resolvedUrls?.local[0]}${address}`, scene.endsWith('picture'))
     const works = await worksOf(browser, page)
     await page.close()
     const median = at(works, 0.5)
@@ -84,10 +88,11 @@ const NOTICE_DONE = `
 `
 
 /** Opens a run, waits until it is simulated, and lets it play. */
-async function play(page: Page, address: string): Promise<void> {
+async function play(page: Page, address: string, asPicture: boolean): Promise<void> {
   await page.addInitScript(NOTICE_DONE)
   await page.goto(address)
   await page.waitForFunction('window.simulated', undefined, { timeout: 120_000 })
+  if (asPicture) await page.getByRole('radio', { name: 'Picture' }).check({ force: true })
   const playback = page.getByRole('region', { name: 'Playback' })
   // On its logarithmic scale: once.
   if (!address.includes('crowd')) await playback.getByRole('slider', { name: 'Speed' }).fill('0')

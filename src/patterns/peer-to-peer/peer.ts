@@ -101,7 +101,7 @@ export const peer: Role = {
   show: ({ news, by, from }: Peer) => ({ news, by, from }),
   states: {
     unaware: { title: { en: 'knows nothing', fr: 'ne sait rien' }, tone: 'neutral' },
-    informed: { title: { en: 'knows', fr: 'sait' }, tone: 'calm' },
+    informed: { title: { en: 'knows', fr: 'sait' }, tone: 'good' },
     tired: { title: { en: 'tells no more', fr: 'n’en parle plus' }, tone: 'waiting' },
   },
   fields: {

@@ -8,7 +8,7 @@ import { LABELLED } from './labels.ts'
 import { named } from './names.ts'
 import type { Area, Arranged, Layout, Placed, Point, Seat, Unplaced } from './places.ts'
 import { onRing } from './ring.ts'
-import { halfFor, pointIn } from './room.ts'
+import { halfFor, pointIn, spacingOf } from './room.ts'
 import { inRows } from './rows.ts'
 
 /** With more links than this they would only darken the stage: they are drawn where something is wrong with them. */
@@ -37,13 +37,24 @@ export function layOut(
     rim = null,
     upright = false,
   } = given === null ? arranged(nodes, arrangement, insideHosts(specs, stage)) : asGiven(nodes, given, stage)
-  const placed = nodes.map((node, at) => placedAt(places[at] as Point, node, radius, upright))
+  const sized = nodes.map((node, at) => placedAt(places[at] as Point, node, radius, upright))
+  const placed = arrangement === 'circle' && nodes.length >= DOTS_FROM ? asDots(sized, radius) : sized
   return {
     nodes: new Map(named(placed).map((one) => [one.id, one])),
     links: links.length > LINKS_MAX ? NO_LINKS : links,
     rim,
     labels: radius < LABELLED ? null : labels,
   }
+}
+
+/** From so many nodes on they would cover each other if they were as wide as their names. */
+const DOTS_FROM = 100
+/** The smallest radius that can still be seen and picked, px. */
+const DOT = 5
+
+function asDots(nodes: readonly Placed[], largest: number): Placed[] {
+  const radius = Math.max(DOT, Math.min(largest, Math.floor(spacingOf(nodes) / 2)))
+  return nodes.map((one) => ({ ...one, halfWidth: radius, halfHeight: radius, round: radius }))
 }
 
 /** What the box around the nodes of a host and its name take above them (px). */

@@ -1,11 +1,12 @@
 // Every pattern as it opens, on the stages that common windows leave: nodes keep apart and use the room.
 import { describe, expect, test } from 'vitest'
 import { settingsOf } from '../../../patterns/definePattern.ts'
+import peerToPeer from '../../../patterns/peer-to-peer/pattern.ts'
 import { registry } from '../../../patterns/registry.ts'
 import { nameOf } from '../../nodeNames.ts'
 import { layOut } from './layout.ts'
 import type { Area, Placed, Seat } from './places.ts'
-import { heightOf, widthOf } from './room.ts'
+import { heightOf, spacingOf, widthOf } from './room.ts'
 
 /** What is left for the layout by window, px. */
 const STAGES = {
@@ -50,6 +51,12 @@ describe.each(patterns)('$card.id', (pattern) => {
       expect(Math.max(across / widthOf(stage), down / heightOf(stage))).toBeGreaterThan(0.6)
     }
   })
+})
+
+test.each([STAGES['1280×720'], STAGES['390×844']])('two hundred peers keep apart on a stage of %o', (size) => {
+  const topology = peerToPeer.topology(settingsOf(peerToPeer, 'push', { nodes: 200 }), 'push', 1)
+  const all = [...layOut(topology, () => ({ client: false }), { left: 0, top: 0, ...size }).nodes.values()]
+  expect(2 * Math.max(...all.map(({ halfWidth }) => halfWidth))).toBeLessThanOrEqual(spacingOf(all))
 })
 
 function meet(a: Placed, b: Placed): boolean {
