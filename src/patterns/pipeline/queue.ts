@@ -92,7 +92,7 @@ export const queue: Role = {
     givenTo: orders.flatMap(({ by }) => by ?? []),
   }),
   states: {
-    empty: { title: { en: 'nothing waits', fr: 'rien n’attend' }, tone: 'calm' },
+    empty: { title: { en: 'empty', fr: 'vide' }, tone: 'calm' },
     waiting: { title: { en: 'orders wait', fr: 'des commandes attendent' }, tone: 'waiting' },
   },
   fields: {

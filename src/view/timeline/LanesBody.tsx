@@ -26,7 +26,7 @@ interface LanesProps {
   readonly words: TimelineWords
 }
 
-const PITCH_PX = { least: 12, most: 28 }
+const PITCH_PX = { least: 15, most: 28 }
 
 export function lanesBody({ topology, faces, clientRoles, ...rest }: LanesProps): TimelineBody {
   const rows = topology.nodes.map(({ id, role }) => ({
