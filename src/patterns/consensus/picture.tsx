@@ -22,8 +22,8 @@ const WORDS = {
   leads: { en: 'leads', fr: 'dirige' },
   asks: { en: 'asks for votes', fr: 'demande des voix' },
   newer: (a: number, b: number): Text => ({ en: `${a} is newer than ${b}`, fr: `${a} est après ${b}` }),
-  longer: { en: 'longer log', fr: 'journal plus long' },
-  same: { en: 'same log', fr: 'même journal' },
+  longer: { en: 'had a longer log', fr: 'en avait plus' },
+  voted: { en: 'gave its vote', fr: 'a donné sa voix' },
   other: { en: 'not now', fr: 'pas maintenant' },
   votes: (one: string, got: number, of: number): Text => ({
     en: `${one}: ${got} of ${of} votes`,
@@ -161,8 +161,9 @@ function why({ end: theirs }: Ballot, { isGranted, end: own }: Ballot['votes'][s
   const short = { en: `${winner.term} > ${loser.term}`, fr: `${winner.term} > ${loser.term}` }
   if (winner.term > loser.term) return isNarrow ? short : WORDS.newer(winner.term, loser.term)
   if (isNarrow) return { en: '', fr: '' }
-  if (winner.term === loser.term && winner.length > loser.length) return WORDS.longer
-  return isGranted ? WORDS.same : WORDS.other
+  // The words stay while the logs grow: “same log” would soon be untrue.
+  if (isGranted) return WORDS.voted
+  return winner.term === loser.term && winner.length > loser.length ? WORDS.longer : WORDS.other
 }
 
 function summaryOf({ past: known, lang, nameOf }: Props, of: number): readonly string[] {

@@ -20,7 +20,7 @@ const said = {
   dead: { en: 'dead', fr: 'mort' },
   suspect: { en: 'alive?', fr: 'vivant\u202f?' },
   now: { en: 'now', fr: 'maintenant' },
-  beat: { en: 'heard', fr: 'entendu' },
+  beat: { en: 'arrived', fr: 'arrivé' },
   patience: { en: 'patience', fr: 'patience' },
   phi: { en: 'phi', fr: 'phi' },
   others: { en: 'by others', fr: 'par d’autres' },

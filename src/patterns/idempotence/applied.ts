@@ -22,6 +22,8 @@ interface Followed {
   readonly values: readonly (number | string)[]
   /** What the service said last: a status, or that it has answered this before. */
   readonly said: number | 'replayed' | null
+  /** Whether the network lost that answer, and the client has not asked again since. */
+  readonly isAnswerLost: boolean
   /** How it ended for the client; null while that waits for an answer. */
   readonly outcome: Outcome | null
 }
@@ -51,7 +53,15 @@ function next(before: Applied, event: TraceEvent, id: number): Applied {
       const name = nameOf(event.operation.type)
       if (before.followed[name]?.outcome === null) return before
       const { id: call, operation } = event
-      const nothing = { attempt: 0, key: null, times: 0, hasUndone: false, said: null, outcome: null }
+      const nothing = {
+        attempt: 0,
+        key: null,
+        times: 0,
+        hasUndone: false,
+        said: null,
+        isAnswerLost: false,
+        outcome: null,
+      }
       const one = { call, operation, values: [before.now[name]], ...nothing }
       return { ...before, followed: { ...before.followed, [name]: one } }
     }
@@ -61,8 +71,14 @@ function next(before: Applied, event: TraceEvent, id: number): Applied {
       const { call, attempt, key, status, replayed } = event.message
       const said = replayed === true ? 'replayed' : Number(status)
       const asked = { attempt: Number(attempt), key: typeof key === 'string' ? key : null }
-      return following(before, Number(call), () => (event.from === 'service' ? { said } : asked))
+      return following(before, Number(call), () => ({
+        isAnswerLost: false,
+        ...(event.from === 'service' ? { said } : asked),
+      }))
     }
+    case 'message.dropped':
+      if (event.from !== 'service') return before
+      return following(before, Number(event.message.call), ({ outcome }) => ({ isAnswerLost: outcome === null }))
     case 'disk.written':
       if (event.key !== 'email' && event.key !== 'balance') return before
       return { ...before, buffered: { name: event.key, ...(event.value as unknown as Changed) } }

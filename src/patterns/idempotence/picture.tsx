@@ -6,6 +6,7 @@ import { Flights } from '../common/shapes/Flights.tsx'
 import { backwards, straight } from '../common/shapes/Mark.tsx'
 import { NodeBox } from '../common/shapes/NodeBox.tsx'
 import { Pill } from '../common/shapes/Pill.tsx'
+import { Cross } from '../common/shapes/signs.tsx'
 import { Words, widthOf } from '../common/shapes/Words.tsx'
 import { euros, THIN } from '../common/told.ts'
 import type { PatternPicture, PictureProps } from '../drawing.ts'
@@ -65,6 +66,8 @@ function outcomeOf(name: Name, { past }: Props): Outcome | null {
   const answered = SAID[String(said)]
   if (answered) return answered
   if (times === 0) return ['waiting', 'in work', 'en cours']
+  if (one.isAnswerLost && outcome !== 'ok')
+    return ['warning', 'done, the answer is lost', 'fait, la réponse est perdue']
   return outcome === 'ok'
     ? ['good', 'done once', 'fait une fois']
     : ['waiting', 'done, no answer yet', 'fait, pas encore de réponse']
@@ -102,6 +105,9 @@ function draw(props: Props) {
       ))}
       {NAMES.map((name) => (
         <path key={name} d={`M${from} ${lanes[name]}H${left}`} stroke="var(--link-hover)" strokeWidth={2} />
+      ))}
+      {NAMES.filter((name) => past.followed[name]?.isAnswerLost).map((name) => (
+        <Cross key={name} x={(from + left) / 2} y={lanes[name]} />
       ))}
       <rect
         {...{ x: left, y: 4, width: right - left, height: height - 8, rx: 14, strokeWidth: 2.5 }}

@@ -49,8 +49,8 @@ export const situations: readonly BareSituation[] = [
     id: 'pick-one-yourself',
     title: { en: 'Pick one yourself', fr: 'Choisissez vous-même' },
     summary: {
-      en: 'After the cut both cities have both names. Open the menu of a city and tell it which one to keep; then let the cities pick differently.',
-      fr: 'Après la coupure, les deux villes ont les deux noms. Ouvrez le menu d’une ville et dites-lui lequel garder ; puis faites choisir les villes différemment.',
+      en: 'After the cut both cities have Lyon’s “Red shoes” and Oslo’s “Warm shoes”. Select a city and tell it which one to keep; then let the cities pick differently.',
+      fr: 'Après la coupure, les deux villes ont « Red shoes » de Lyon et « Warm shoes » d’Oslo. Sélectionnez une ville et dites-lui lequel garder ; puis faites choisir les villes différemment.',
     },
     parameters: { ...BY_HAND, conflict: 'manual' },
     untilMs: 60_000,

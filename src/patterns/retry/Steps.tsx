@@ -24,8 +24,9 @@ export const Numbered = ({ attempt, ...place }: Point & { readonly attempt: numb
 )
 
 const ONE = { en: 'one request', fr: 'une requête' } as const
+const LOST = { en: 'answer lost', fr: 'réponse perdue' } as const
 
-export function Steps({ past: { followed }, settings, t, lang, width, y, left: edge, right }: Props) {
+export function Steps({ past: { followed, lost }, settings, t, lang, width, y, left: edge, right }: Props) {
   const [first] = followed?.made ?? []
   if (!followed || first === undefined) return null
   const left = edge + (width < 600 ? 0 : widthOf(ONE[lang], 16) + RADIUS)
@@ -49,11 +50,14 @@ export function Steps({ past: { followed }, settings, t, lang, width, y, left: e
         const failed = followed.over[at] ?? end
         const to = places[at + 1] ?? endX
         const until = Math.min(to, Math.max(from, xOf(failed)))
+        const loss = lost.find(({ call, attempt }) => call === followed.call && attempt === at + 1)
+        const waited = duration(failed - made, lang)
         return (
           <g key={at}>
             <path d={`M${from} ${y}H${until}`} stroke="var(--message-request)" strokeWidth={3} />
             <path d={`M${until} ${y}H${to}`} stroke="var(--ink-soft)" strokeWidth={2} strokeDasharray="2 5" />
-            <Took from={from + RADIUS} to={until} y={y - 16} says={duration(failed - made, lang)} />
+            <Took from={from + RADIUS} to={until} y={y - 16} says={waited} why={loss && LOST[lang]} />
+            {loss && <Cross x={Math.min(until, Math.max(from + 2 * RADIUS, xOf(loss.t)))} y={y} />}
             <Took
               {...{ from: until, to: to - RADIUS, y: y - 16 }}
               says={duration((followed.made[at + 1] ?? failed) - failed, lang)}
@@ -73,14 +77,16 @@ interface TookProps {
   readonly to: number
   readonly y: number
   readonly says: string
+  readonly why?: string | undefined
 }
 
-/** How long it took, where there is room to say so. */
-function Took({ from, to, y, says }: TookProps) {
-  if (to - from < widthOf(says, 16)) return null
+/** How long it took and why, as far as there is room to say so. */
+function Took({ from, to, y, says, why }: TookProps) {
+  const fitting = (why ? [`${why}, ${says}`, why, says] : [says]).find((one) => widthOf(one, 16) <= to - from)
+  if (!fitting) return null
   return (
     <Words x={(from + to) / 2} y={y - 6} size={16} hue="soft">
-      {says}
+      {fitting}
     </Words>
   )
 }

@@ -22,6 +22,8 @@ export interface Attempts {
   /** Attempts made lately (`LATELY_S`), and requests answered. */
   readonly made: readonly (Job & At)[]
   readonly answered: readonly At[]
+  /** Answers that the network lost, of requests that are open or followed. */
+  readonly lost: readonly (Job & At)[]
   /** The latest request with several attempts, to its end. */
   readonly followed:
     | (Request & { readonly call: number; readonly ended?: At & { readonly isAnswered: boolean } })
@@ -42,7 +44,7 @@ const past = jobsAt('service')
 
 export const attemptsBefore: Past<Attempts> = {
   start: {
-    ...{ jobs: past.start, made: [], answered: [], followed: null },
+    ...{ jobs: past.start, made: [], answered: [], lost: [], followed: null },
     ...{ attempts: 0, retries: 0, useful: 0, wasted: 0, failed: 0, orders: 0 },
   },
   next: (before, event, id) => {
@@ -62,13 +64,19 @@ export const attemptsBefore: Past<Attempts> = {
       case 'message.delivered':
       case 'message.dropped': {
         if (event.message.type !== 'response') return now
-        const isUseful = event.type === 'message.delivered' && isAwaited(before.jobs, jobIn(event.message))
+        if (event.type === 'message.dropped') return withLostAnswer(now, { ...jobIn(event.message), t: event.t })
+        const isUseful = isAwaited(before.jobs, jobIn(event.message))
         return isUseful ? { ...now, useful: now.useful + 1 } : { ...now, wasted: now.wasted + 1 }
       }
       default:
         return now
     }
   },
+}
+
+function withLostAnswer(now: Attempts, answer: Job & At): Attempts {
+  const kept = now.lost.filter(({ call }) => call === now.followed?.call || lookUp(now.jobs.open, String(call)))
+  return { ...now, lost: [...kept, answer], wasted: now.wasted + 1 }
 }
 
 function nextFollowed(before: Attempts['followed'], { open }: Jobs, event: TraceEvent): Attempts['followed'] {

@@ -48,6 +48,7 @@ type Props = PictureProps<Lately>
 const said = {
   struckOut: { en: 'struck out', fr: 'rayé' },
   unlisted: { en: 'not listed', fr: 'pas inscrit' },
+  copy: { en: 'its copy', fr: 'sa copie' },
   down: { en: 'down', fr: 'en panne' },
   failed: (calls: number): Text => ({
     en: `of ${calls} calls a second fail`,
@@ -67,8 +68,7 @@ function draw(props: Props) {
     return role === 'server' && isSeen ? [id] : []
   })
   const row = Math.min(62, (height - HEAD - FOOT - 8) / names.length)
-  const caller = picture.nodes.router ? 'router' : 'client'
-  const knows = (picture.nodes[caller]?.context.knows ?? []) as readonly string[]
+  const { caller, knows } = callerIn(picture)
   const called = { x: width - callerBox / 2 - 8, y: HEAD + (row * names.length) / 2 }
   const serverAt = (at: number): Place => ({
     x: table + (isNarrow ? 36 : 110) + box / 2,
@@ -97,6 +97,7 @@ function draw(props: Props) {
         of={props}
         places={{ ...servers, [caller]: { ...called, width: callerBox, height: 44, stroke: 'var(--client)' } }}
       />
+      <Copy x={called.x} y={called.y + 36} knows={knows} lang={lang} />
       <Count
         {...{ x: isNarrow ? 48 : 200, y: height - 20, size: 32, of: said.failed(calls)[lang] }}
         hue={failed > 0 ? 'bad' : 'good'}
@@ -106,6 +107,28 @@ function draw(props: Props) {
       </Count>
     </g>
   )
+}
+
+/** Who calls the servers, and which of them it has in its copy of the list. */
+function callerIn({ nodes }: Props['picture']) {
+  const caller = nodes.router ? 'router' : 'client'
+  return { caller, knows: (nodes[caller]?.context.knows ?? []) as readonly string[] }
+}
+
+const IN_A_LINE = 3
+
+function Copy({
+  x,
+  y,
+  knows,
+  lang,
+}: Pick<Place, 'x' | 'y'> & Pick<Props, 'lang'> & { readonly knows: readonly string[] }) {
+  const lines = knows.flatMap((_, at) => (at % IN_A_LINE === 0 ? [knows.slice(at, at + IN_A_LINE).join(' ')] : []))
+  return [said.copy[lang], ...(lines.length > 0 ? lines : ['–'])].map((line, at) => (
+    <Words key={line} x={x} y={y + 18 * at} hue={at === 0 ? 'soft' : 'ink'}>
+      {line}
+    </Words>
+  ))
 }
 
 interface TableProps extends Props {
@@ -192,7 +215,9 @@ function says({ past, lang, picture, nameOf }: Props): string {
     ([id, left]) => `${id} ${Math.round(Math.max(0, left) / 1000)}\u202fs`,
   )
   const out = past.struckOut.map((id) => `${id} ${said.struckOut[lang]}`)
-  return `${nameOf('registry')}${lang === 'fr' ? '\u202f' : ''}: ${[...names, ...out].join(', ')}. ${failed} ${said.failed(calls)[lang]}.`
+  const { caller, knows } = callerIn(picture)
+  const copy = `${nameOf(caller)}, ${said.copy[lang]} (${knows.join(', ')})`
+  return `${nameOf('registry')}${lang === 'fr' ? '\u202f' : ''}: ${[...names, ...out].join(', ')}. ${copy}. ${failed} ${said.failed(calls)[lang]}.`
 }
 
 export const picture: PatternPicture<Lately> = { past: () => lately, says, draw }

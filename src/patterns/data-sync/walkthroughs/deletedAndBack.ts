@@ -32,8 +32,8 @@ export const deletedAndBack: Walkthrough = {
       fromMs: 0,
       until: 2400,
       says: {
-        en: 'Each device has its own shopping list, and compares it with the server twice a day. The phone has changed 2 oranges to 3, and soon all have 3.',
-        fr: 'Chaque appareil a sa propre liste de courses, et la compare au serveur deux fois par jour. Le téléphone a changé 2 oranges en 3, et bientôt tous en ont 3.',
+        en: 'Each device syncs its shopping list twice a day. The phone writes 3 oranges, and soon all have 3.',
+        fr: 'Chaque appareil synchronise sa liste deux fois par jour. Le téléphone note 3 oranges, les autres suivent.',
       },
       short: { en: 'Each has its own list, and compares.', fr: 'Chacun a sa liste, et compare.' },
       nodes: ['phone'],

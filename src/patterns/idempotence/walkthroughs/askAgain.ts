@@ -65,8 +65,8 @@ export const askAgain: Walkthrough = {
         ],
       },
       advice: {
-        en: 'The room sees that the 50 € are there. Cover the right half of the picture with your hand: that is all the client has.',
-        fr: 'La salle voit que les 50 € y sont. Cachez de la main la moitié droite du dessin : c’est tout ce que le client connaît.',
+        en: 'The room sees that the 50 € are there. Cover everything but the client with your hand: that is all the client has.',
+        fr: 'La salle voit que les 50 € y sont. Cachez de la main tout sauf le client : c’est tout ce que le client connaît.',
       },
     },
     {

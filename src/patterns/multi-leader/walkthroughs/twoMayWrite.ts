@@ -188,8 +188,8 @@ export const twoMayWrite: Walkthrough = {
       until: (now) =>
         [shown(now, 'lyon', 'name')].flat().length === 2 && [shown(now, 'oslo', 'name')].flat().length === 2,
       says: {
-        en: 'Without clocks, each name says what its writer had seen: here, neither had seen the other. So a person picks. Take the controls, and tell a city which name to keep.',
-        fr: 'Sans horloges, chaque nom dit ce que son auteur avait vu : ici, aucun n’avait vu l’autre. À une personne de choisir. Prenez les commandes, et dites à une ville quel nom garder.',
+        en: 'Without clocks, each name says what its writer had seen: here, neither had seen the other. So a person picks. Take the controls, select a city, and tell it which name to keep.',
+        fr: 'Sans horloges, chaque nom dit ce que son auteur avait vu : ici, aucun n’avait vu l’autre. À une personne de choisir. Prenez les commandes, sélectionnez une ville, et dites-lui quel nom garder.',
       },
       short: { en: 'Both names are there, and a person picks.', fr: 'Les deux noms sont là : à vous de choisir.' },
       nodes: ['lyon', 'oslo'],

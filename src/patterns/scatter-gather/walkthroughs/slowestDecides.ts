@@ -1,5 +1,5 @@
 // Why many fast servers make slow answers, and what a second request is worth and costs. The numbers are measured in the runs.
-import type { Instant, StoryRun, Walkthrough } from '../../walkthrough.ts'
+import { type Instant, type StoryRun, secondsSince, type Walkthrough } from '../../walkthrough.ts'
 
 const [ASKED_MS, DELAY_MS] = [1000, 20]
 
@@ -14,7 +14,6 @@ const LATE: Partial<StoryRun> = {
 
 const isAnswered = ({ nodes }: Instant) => nodes.client?.context.done === 1
 const tookMs = ({ metrics }: Pick<Instant, 'metrics'>) => Math.round(Number(metrics.latencyP50Ms))
-const tookS = (now: Pick<Instant, 'metrics'>) => Math.round(tookMs(now) / 100) / 10
 const calls = ({ metrics }: Instant) => Number(metrics.callsToLeaves)
 
 /** Of the answers so far, how many took long, in percent. */
@@ -119,13 +118,14 @@ export const slowestDecides: Walkthrough = {
     {
       run: LATE,
       fromMs: ASKED_MS - 5,
-      until: isAnswered,
+      until: ASKED_MS + 1000,
       says: {
-        en: 'One of these answers from close by. 99 parts were there at once, but w14 was slow this time, so everybody waited {s} s for w14.',
-        fr: 'Une de ces réponses, vue de près. 99 parts étaient là aussitôt, mais w14 était lente cette fois : tout le monde l’a attendue {s} s.',
+        en: 'One of these requests, close up. 99 parts were there at once, but w14 is slow this time: after {s} s everybody still waits for it.',
+        fr: 'Une de ces requêtes, vue de près. 99 parts étaient là aussitôt, mais w14 est lente cette fois : tout le monde l’attend encore après {s} s.',
       },
       short: { en: '99 parts are here, and all wait for w14.', fr: '99 parts sont là, et tout le monde attend w14.' },
-      numbers: (now) => ({ s: tookS(now) }),
+      numbers: (now) => ({ s: secondsSince(ASKED_MS, now) }),
+      holds: [(now) => !isAnswered(now)],
       nodes: ['w14', 'root'],
       shows: 'picture',
     },
