@@ -20,6 +20,8 @@ test.each(
     'a table without headings': `"Ada King","${LINK}"\r\n"Bob Kahn",""`,
     'French Excel with titles': `sep=;\r\nDevoir 1, groupe B;;\r\n;;\r\nPrénom;NOM;Lien\r\nAda;King;${LINK}\r\n;;\r\nBob;Kahn;\r\n`,
     'tabs, with the headings repeated': `Name\tLink\nAda King\t${LINK}\nName\tLink\nBob Kahn`,
+    'every cell quoted': `"Timestamp","Name","Link"\n"1/2/2026","Ada King","${LINK}"\n"1/2/2026","Bob Kahn",""`,
+    'an explanation after the link': `Nom;Lien\nAda King;"${LINK}\nn1 & n2 perdent 100% des messages ; N=5."\nBob Kahn;`,
     'commas that nobody quoted': `link,group name,name\n${LINK},B,Ada King\n,B,Bob Kahn`,
     'a form whose question has the link': `Timestamp,What is your name?,Solve ${TASK}\n1/2/2026,Ada King,"Here:\n${LINK}\nthanks"\n1/2/2026,Bob Kahn,`,
     'a Moodle worksheet': `Identifier,"Full name","Online text","Feedback comments"\nP1,"Ada King","<p><a href=""${HTML}"">${HTML}</a></p>",\nP2,"Bob Kahn",,"See ${LINK}"`,

@@ -44,7 +44,9 @@ export function readSubmissions(
   const table = findTable(text, nameHeadings)
   if (!table && nameHeadings.length > 0) throw new UsageError(texts.noSuchColumns(nameHeadings))
   if (!table) return { submissions: fromLines(text.split('\n')), headingRow: null }
-  checkQuotes(text, table.separator)
+  // The parser takes all that follows a stray quotation mark for one cell, with the students in it.
+  const sound = text.slice(0, wellQuotedUpTo(text, table.separator))
+  if (sound !== text) throw new UsageError(texts.strayQuote(sound.split('\n').length))
   return { submissions: fromTable(table), headingRow: table.head + 1 }
 }
 
@@ -52,7 +54,9 @@ export function readSubmissions(
 function findTable(text: string, nameHeadings: readonly string[]): Table | null {
   let found: Table | null = null
   let widest = 1
-  for (const separator of ['\t', ';', ',']) {
+  // The parser splits quoted cells under any separator, so the one that fits the quotes is tried first.
+  const separators = ['\t', ';', ','].sort((a, b) => wellQuotedUpTo(text, b) - wellQuotedUpTo(text, a))
+  for (const separator of separators) {
     const rows = dsvFormat(separator).parseRows(text)
     for (const [head, row] of rows.slice(0, TITLE_ROWS_MAX).entries()) {
       // A title or a question may mention a link; a cell that begins with one is an answer.
@@ -70,11 +74,10 @@ function findTable(text: string, nameHeadings: readonly string[]): Table | null 
   return found
 }
 
-/** The parser would take all that follows a stray quotation mark for one cell, with the students in it. */
-function checkQuotes(text: string, separator: string): void {
+/** The index of the first quotation mark that opens a cell and does not close it; the text's length if there is none. */
+function wellQuotedUpTo(text: string, separator: string): number {
   const quotedCell = new RegExp(`(?<=^|[${separator}\n])"([^"]*(?:""[^"]*)*"(?=$|[${separator}\n]))?`, 'g')
-  for (const { 1: closed, index } of text.matchAll(quotedCell))
-    if (closed === undefined) throw new UsageError(texts.strayQuote(text.slice(0, index).split('\n').length))
+  return [...text.matchAll(quotedCell)].find(([, closed]) => closed === undefined)?.index ?? text.length
 }
 
 function fromTable({ separator, rows, head, columns }: Table): Submission[] {
@@ -98,7 +101,7 @@ function fromTable({ separator, rows, head, columns }: Table): Submission[] {
 
 function fromLines(lines: readonly string[]): Submission[] {
   const all = rejoined(lines, '\n')
-    .filter(({ text }) => /[\p{L}\p{N}]/u.test(text))
+    .filter(({ text }) => isFilled(text))
     .map(({ text, index }) => {
       const { before, after } = around(text)
       const name = nameIn(before) || nameIn(after.replace(HASH, ''))
@@ -168,5 +171,5 @@ function tidy(text: string): string {
 }
 
 function isFilled(cell: string): boolean {
-  return cell.trim() !== ''
+  return /[\p{L}\p{N}]/u.test(cell)
 }
