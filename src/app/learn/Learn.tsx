@@ -1,5 +1,5 @@
 // The Learn panel: the pattern in a sentence, its walkthroughs, the prepared situations, the lesson.
-import { useEffect, useMemo, useRef } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'react'
 import type { Pattern, Situation } from '../../patterns/definePattern.ts'
 import { situationOf } from '../../runs/situationOf.ts'
 import type { Run } from '../../sim/run.ts'
@@ -18,6 +18,7 @@ import { useLesson } from './useLesson.ts'
 
 export function Learn({ pattern, run }: { readonly pattern: Pattern; readonly run: Run }) {
   const text = useText()
+  const top = useTopOnChange(pattern)
   // Who came for a part of it by its own name finds that name here.
   const part = useMemo(() => {
     const open = situationOf(run, pattern)?.id
@@ -25,7 +26,7 @@ export function Learn({ pattern, run }: { readonly pattern: Pattern; readonly ru
   }, [run, pattern])
   return (
     <>
-      <p className={css.summary}>
+      <p ref={top} className={css.summary}>
         {part && <strong>{`${text(part.title)}. `}</strong>}
         {text((part ?? pattern.card).summary)}
       </p>
@@ -76,6 +77,18 @@ function LessonText({ pattern }: { readonly pattern: Pattern }) {
       {elements}
     </article>
   )
+}
+
+/** The panel outlives its pattern: scrolls it back to the element that gets this ref when another one opens. */
+function useTopOnChange(pattern: Pattern) {
+  const top = useRef<HTMLParagraphElement>(null)
+  const shown = useRef(pattern)
+  useLayoutEffect(() => {
+    // Aligned to the end, the padding above it comes into view too.
+    if (shown.current !== pattern) top.current?.scrollIntoView({ block: 'end' })
+    shown.current = pattern
+  }, [pattern])
+  return top
 }
 
 /** Scrolls the lesson to the heading under which the wanted situation is tried first, once that is there. */
