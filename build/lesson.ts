@@ -1,9 +1,7 @@
-// Build plugin: `import html from './lesson.en.md'` gives the lesson as an HTML string.
+// Build plugin: `import html from './lesson.en.md'` gives a lesson, or a page of docs/, as an HTML string.
 // The text is our own, so nothing is sanitised; raw HTML in it is shown as text, not obeyed.
 import { Marked } from 'marked'
 import type { Plugin } from 'vite'
-
-const lessonFile = /\/lesson\.(en|fr)\.md$/
 
 const marked = new Marked({
   renderer: { html: ({ text }) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/>/g, '&gt;') },
@@ -19,7 +17,7 @@ export function lesson(): Plugin {
   return {
     name: 'lesson',
     transform(source, id) {
-      if (!lessonFile.test(id)) return null
+      if (!id.endsWith('.md')) return null
       return { code: `export default ${JSON.stringify(renderLesson(source))}`, map: null, moduleType: 'js' }
     },
   }

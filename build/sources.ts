@@ -7,7 +7,7 @@ import type { Plugin } from 'vite'
 const root = join(import.meta.dirname, '..')
 const SOURCES = [
   ...['src', 'public', 'build', 'index.html', 'vite.config.ts', 'tsconfig.base.json', 'tsconfig.api.json'],
-  ...['package.json', 'package-lock.json', 'LICENSE'],
+  ...['package.json', 'package-lock.json', 'LICENSE', 'docs/homework.md', 'docs/homework.fr.md'],
 ]
 const MARK = 'built-from.txt'
 

@@ -1,6 +1,7 @@
-// Every shortcut there is; below them, the licences.
+// Every shortcut there is; below them, the page for teachers and the licences.
 import { Fragment } from 'react'
 import { closeDialog } from '../desk.ts'
+import { HomeworkButton } from '../homework/HomeworkButton.tsx'
 import { useMessages } from '../i18n/messages.ts'
 import controls from '../parts/controls.module.css'
 import { Dialog } from '../parts/Dialog.tsx'
@@ -38,6 +39,7 @@ export function HelpDialog() {
         ))}
       </div>
       <p className={css.licences}>
+        <HomeworkButton />
         <a className={controls.link} href="./licences.txt" target="_blank" rel="noreferrer">
           {m.help.licences}
         </a>

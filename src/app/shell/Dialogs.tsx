@@ -10,6 +10,7 @@ const PaletteDialog = later(async () => (await import('../palette/PaletteDialog.
 const BranchesDialog = later(async () => (await import('../branches/BranchesDialog.tsx')).BranchesDialog, shut)
 const FaultsDialog = later(async () => (await import('../faults/FaultsDialog.tsx')).FaultsDialog, shut)
 const HelpDialog = later(async () => (await import('../help/HelpDialog.tsx')).HelpDialog, shut)
+const HomeworkDialog = later(async () => (await import('../homework/HomeworkDialog.tsx')).HomeworkDialog, shut)
 const NoteDialog = later(async () => (await import('../notes/NoteDialog.tsx')).NoteDialog, shut)
 const OpenDialog = later(async () => (await import('../open/OpenDialog.tsx')).OpenDialog, shut)
 const ExportDialog = later(async () => (await import('../exports/ExportDialog.tsx')).ExportDialog, shut)
@@ -31,6 +32,8 @@ export function Dialogs({ pattern, run }: Props) {
       return <OpenDialog />
     case 'help':
       return <HelpDialog />
+    case 'homework':
+      return <HomeworkDialog />
     case 'share':
       return pattern && run && <ShareDialog run={run} pattern={pattern} />
     case 'export':

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { START } from '../../session/address.ts'
 import { browser } from '../../session/browser.ts'
+import { HomeworkButton } from '../homework/HomeworkButton.tsx'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { Dialog } from '../parts/Dialog.tsx'
 import { isOnlyHere } from '../share/onlyHere.ts'
@@ -28,6 +29,7 @@ export function Plans() {
           </li>
         ))}
       </ul>
+      <HomeworkButton />
       {open && <PlanDialog plan={open} onClose={() => setOpen(null)} />}
     </section>
   )

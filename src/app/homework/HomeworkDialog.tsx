@@ -1,0 +1,25 @@
+// The page for teachers, from the same Markdown as the documentation.
+import { useMemo } from 'react'
+import fr from '../../../docs/homework.fr.md'
+import en from '../../../docs/homework.md'
+import { closeDialog } from '../desk.ts'
+import { useText } from '../i18n/messages.ts'
+import learn from '../learn/Learn.module.css'
+import { lessonElements } from '../learn/lessonElements.tsx'
+import { Dialog } from '../parts/Dialog.tsx'
+import { HOMEWORK } from './HomeworkButton.tsx'
+import css from './HomeworkDialog.module.css'
+
+export function HomeworkDialog() {
+  const text = useText()
+  const html = text({ en, fr })
+  const elements = useMemo(() => lessonElements(html, (_, title) => title), [html])
+  return (
+    <Dialog title={text(HOMEWORK)} width="wide" onClose={closeDialog}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it holds no control, and must scroll by keyboard */}
+      <article className={`${learn.lesson} ${css.page}`} tabIndex={0} data-first-focus>
+        {elements}
+      </article>
+    </Dialog>
+  )
+}
