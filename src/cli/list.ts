@@ -4,6 +4,7 @@ import { registry } from '../patterns/registry.ts'
 import { quoted } from '../sim/interventions/problem.ts'
 import { type Io, UsageError } from './io.ts'
 import { readOptions } from './options.ts'
+import { primerInWords } from './primer.ts'
 import { table } from './table.ts'
 
 export async function list(args: readonly string[], io: Io): Promise<number> {
@@ -12,7 +13,8 @@ export async function list(args: readonly string[], io: Io): Promise<number> {
   if (extra !== undefined) throw notTaken(extra)
   const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
   if (options.flag('json')) io.out(`${JSON.stringify(patterns.map(listing), null, 2)}\n`)
-  else io.out(patterns.map((pattern) => inWords(pattern, io.language)).join('\n'))
+  else
+    io.out([await primerInWords(io.language), ...patterns.map((pattern) => inWords(pattern, io.language))].join('\n'))
   return 0
 }
 

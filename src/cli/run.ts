@@ -1,5 +1,6 @@
 // `run`: one run, simulated to its end, told in words, as JSON or as its trace.
 import type { Pattern } from '../patterns/definePattern.ts'
+import { primer } from '../patterns/registry.ts'
 import { writeLink } from '../runs/link.ts'
 import { type ClaimReport, type Report, reportOf } from '../runs/report.ts'
 import { wholeTrace } from '../runs/wholeTrace.ts'
@@ -13,6 +14,7 @@ import { traceLine } from '../sim/traceText.ts'
 import { writeText } from './files.ts'
 import { type Io, tell, UsageError } from './io.ts'
 import { type OptionKinds, readOptions } from './options.ts'
+import { primerInWords, primerListing } from './primer.ts'
 import { reportInWords } from './reportInWords.ts'
 import { readAsked } from './source.ts'
 
@@ -38,6 +40,10 @@ interface Expectation {
 export async function run(args: readonly string[], io: Io): Promise<number> {
   const options = readOptions(args, OPTIONS)
   const [traceFile, json] = [options.value('trace'), options.flag('json')]
+  if (args.filter((word) => word !== '--json').join(' ') === primer.id) {
+    io.out(json ? `${JSON.stringify(await primerListing(), null, 2)}\n` : await primerInWords(io.language))
+    return 0
+  }
   if (traceFile === '-' && json)
     throw new UsageError({
       en: '“--trace -” and “--json” both write to the standard output: write the trace to a file instead.',

@@ -2,7 +2,7 @@
 import { unknownName } from '../sim/interventions/unknownName.ts'
 import type { Text } from '../sim/run.ts'
 import type { Pattern } from './definePattern.ts'
-import { type RegistryEntry, registry } from './registry.ts'
+import { primer, type RegistryEntry, registry } from './registry.ts'
 
 /** Null where none has this id; rejects where its code cannot be fetched. */
 export async function loadPattern(id: string): Promise<Pattern | null> {
@@ -22,6 +22,11 @@ export const notLoaded: Text = {
 
 /** The sentence for an id that no pattern has. */
 export function unknownPattern(id: string): Text {
-  const ids = registry.flatMap(idsOf)
+  if (id === primer.id)
+    return {
+      en: 'The primer has no run of its own: open “primer” without options to see the patterns that it plays.',
+      fr: 'L’introduction n’a pas d’exécution propre : ouvrez « primer » sans option pour voir les patterns qu’elle fait tourner.',
+    }
+  const ids = [...registry.flatMap(idsOf), primer.id]
   return unknownName({ en: 'pattern', fr: 'de pattern' }, id, ids)
 }

@@ -10,6 +10,16 @@ export interface RegistryEntry {
   load(): Promise<{ readonly default: Pattern }>
 }
 
+/** The introduction is no pattern: it has a card, a lesson, and one story whose steps play the patterns below. */
+export const primer = {
+  id: 'primer',
+  story: 'one-server-or-many',
+  async load() {
+    const [{ card }, { story, played }] = await Promise.all([import('./primer/card.ts'), import('./primer/story.ts')])
+    return { card, story, played }
+  },
+} as const
+
 export const registry: readonly RegistryEntry[] = [
   { id: 'circuit-breaker', load: () => import('./circuit-breaker/pattern.ts') },
   { id: 'retry', load: () => import('./retry/pattern.ts') },

@@ -56,6 +56,8 @@ export interface Question {
 }
 
 export interface Step {
+  /** Only in the primer, which has no nodes of its own: the pattern that this step plays. */
+  readonly pattern?: string
   /** What this step's run has otherwise than the story's. */
   readonly run?: Partial<StoryRun>
   /** Shows the run beside a twin that has this otherwise. */

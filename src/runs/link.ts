@@ -2,6 +2,8 @@
 // further than allowed; draft.ts takes it field by field.
 import type { Pattern } from '../patterns/definePattern.ts'
 import { loadPattern, notLoaded, unknownPattern } from '../patterns/loadPattern.ts'
+import { stepRun, stepTwin } from '../patterns/preparedRuns.ts'
+import { primer } from '../patterns/registry.ts'
 import { printIntervention, printTime } from '../sim/interventions/print.ts'
 import type { Run, Text } from '../sim/run.ts'
 import { printParameter, unknownParameter, withoutDefaults } from './checkRun.ts'
@@ -14,7 +16,7 @@ import { noteFromLink, printNote } from './notes.ts'
 import { END, type FoundLink, findLinks } from './pasted.ts'
 import * as refusals from './refusals.ts'
 import { draftInText, fileOf } from './runFile.ts'
-import { type Place, readStoryLink } from './storyLink.ts'
+import { type Place, readPlace } from './storyLink.ts'
 
 /** Characters of a link beyond which its run is compressed. */
 const READABLE_MAX = 1500
@@ -96,6 +98,8 @@ export async function readLink(text: string, load: Load = loadPattern): Promise<
 /** Reads one of the links that `findLinks` found. */
 export async function readFoundLink(link: FoundLink, load: Load = loadPattern): Promise<LinkReading> {
   if (link.parts.some(([name]) => name === 'story')) return readStory(link, load)
+  if (link.id === primer.id && link.parts.length === 0)
+    return readStory({ ...link, parts: [['story', primer.story]] }, load)
   const draft = await draftOf(link)
   const reading = 'why' in draft ? ({ ok: false, why: draft.why } as const) : await readDraft(draft, load)
   const cut = isCut(link, draft)
@@ -110,12 +114,16 @@ export async function readFoundLink(link: FoundLink, load: Load = loadPattern): 
   return { ok: false, why, pattern, ...(rest?.ok && { rest }) }
 }
 
-async function readStory(link: FoundLink, load: Load): Promise<LinkReading> {
-  const pattern = await load(link.id).catch(() => undefined)
-  if (!pattern) return { ok: false, why: pattern === null ? unknownPattern(link.id) : notLoaded }
-  const story = readStoryLink(link, pattern)
-  if ('why' in story) return { ok: false, why: story.why, pattern }
-  const { run, comparison, walkthrough } = story
+async function readStory({ id, parts }: FoundLink, load: Load): Promise<LinkReading> {
+  const owner = await (id === primer.id ? primer.load() : load(id)).catch(() => undefined)
+  if (!owner) return { ok: false, why: owner === null ? unknownPattern(id) : notLoaded }
+  const isPrimer = 'story' in owner
+  const found = readPlace(parts, isPrimer ? [owner.story] : (owner.walkthroughs ?? []))
+  if ('why' in found) return { ok: false, why: found.why, ...(!isPrimer && { pattern: owner }) }
+  const { story, step, place: walkthrough } = found
+  const pattern = await load(step.pattern ?? id).catch(() => null)
+  if (!pattern) return { ok: false, why: notLoaded }
+  const [run, comparison] = [stepRun(pattern, story, walkthrough.step), stepTwin(step)]
   return { ok: true, run, otherEngine: null, ...(comparison && { comparison }), atUs: null, card: null, walkthrough }
 }
 

@@ -21,15 +21,20 @@ export interface Rehearsal {
   readonly wrong: readonly string[]
 }
 
-export function rehearse(pattern: Pattern, walkthrough: Walkthrough): Rehearsal {
-  const watch = createWatching(pattern)
+/** `others`: the patterns that its steps name. */
+export function rehearse(usual: Pattern, walkthrough: Walkthrough, others: readonly Pattern[] = []): Rehearsal {
+  const watch = createWatching()
   const steps: Rehearsed[] = []
   const wrong: string[] = []
   for (const [at, step] of walkthrough.steps.entries()) {
     const where = `${walkthrough.id}, step ${at + 1}`
+    const pattern = others.find(({ card }) => card.id === step.pattern) ?? usual
     const run = stepRun(pattern, walkthrough, at)
     const comparison = stepTwin(step)
-    const watched = { ...watch(run), ...(comparison && { twin: watch(twinOf(run, comparison, pattern)) }) }
+    const watched = {
+      ...watch(run, pattern),
+      ...(comparison && { twin: watch(twinOf(run, comparison, pattern), pattern) }),
+    }
     const span = spanOf(walkthrough, at, watched)
     if (span === null || 'missing' in span) {
       const from = (span?.from ?? 0) / US_PER_MS
@@ -64,9 +69,9 @@ function undecided({ outcomes }: Telling): string[] {
 }
 
 /** Simulates each run once. */
-function createWatching(pattern: Pattern): (run: Run) => Watched {
+function createWatching(): (run: Run, pattern: Pattern) => Watched {
   const known = new Map<string, Watched>()
-  return (run) => {
+  return (run, pattern) => {
     const key = JSON.stringify(run)
     const watched = known.get(key) ?? simulated(run, pattern)
     known.set(key, watched)

@@ -1,10 +1,9 @@
 // A step of a walkthrough as a link: `#/leader-election?story=one-leader-or-two&step=3`. Its run is the step's own. In a
 // course, `&plan=copies` says in which one, so that its next part can follow.
-import type { Pattern } from '../patterns/definePattern.ts'
-import { stepRun, stepTwin } from '../patterns/preparedRuns.ts'
+import { primer } from '../patterns/registry.ts'
+import type { Step, Walkthrough } from '../patterns/walkthrough.ts'
 import { unknownName } from '../sim/interventions/unknownName.ts'
-import type { Run, Text } from '../sim/run.ts'
-import type { Comparison } from './comparison.ts'
+import type { Text } from '../sim/run.ts'
 import { END, type FoundLink } from './pasted.ts'
 import * as refusals from './refusals.ts'
 
@@ -16,23 +15,24 @@ export interface Place {
   readonly plan?: string
 }
 
+/** Whose story this is while `pattern` plays: that pattern's, or the primer's. */
+export function ownerOf(pattern: string, story: string): string {
+  return story === primer.story ? primer.id : pattern
+}
+
 /** The part of a link from `#` on. */
 export function writeStoryLink(pattern: string, { id, step, plan }: Place): string {
-  return `#/${pattern}?story=${id}${step === 0 ? '' : `&step=${step + 1}`}${plan === undefined ? '' : `&plan=${plan}`}`
+  return `#/${ownerOf(pattern, id)}?story=${id}${step === 0 ? '' : `&step=${step + 1}`}${plan === undefined ? '' : `&plan=${plan}`}`
 }
 
-export interface StoryReading {
-  readonly run: Run
-  readonly comparison: Comparison | null
-  readonly walkthrough: Place
-}
-
-/** Of a link to `pattern` that names a story. */
-export function readStoryLink({ parts }: FoundLink, pattern: Pattern): StoryReading | { readonly why: Text } {
+/** The step that a link names, in one of these stories. */
+export function readPlace(
+  parts: FoundLink['parts'],
+  all: readonly Walkthrough[],
+): { readonly story: Walkthrough; readonly step: Step; readonly place: Place } | { readonly why: Text } {
   const { story = '', step = '1', plan, ...others } = Object.fromEntries(parts)
   const [other] = Object.keys(others).filter((name) => name !== END)
   if (other !== undefined) return { why: refusals.notInStory(other) }
-  const all = pattern.walkthroughs ?? []
   const found = all.find(({ id }) => id === story)
   if (!found)
     return {
@@ -45,8 +45,8 @@ export function readStoryLink({ parts }: FoundLink, pattern: Pattern): StoryRead
   const at = /^\d+$/.test(step) ? Number(step) - 1 : -1
   const told = found.steps[at]
   if (!told) return { why: refusals.noSuchStep(step, found.steps.length) }
-  const walkthrough = { id: found.id, step: at, ...(plan !== undefined && { plan }) }
-  return { run: stepRun(pattern, found, at), comparison: stepTwin(told), walkthrough }
+  const place = { id: found.id, step: at, ...(plan !== undefined && { plan }) }
+  return { story: found, step: told, place }
 }
 
 const STORY: Text = { en: 'story', fr: 'd’histoire' }

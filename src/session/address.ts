@@ -2,6 +2,7 @@
 // last; where there is none, or the address asks for it, at the start page. It goes along when people go back, forward, or
 // to another address. entries.ts writes what is read here.
 import { loadPattern, notLoaded } from '../patterns/loadPattern.ts'
+import { primer } from '../patterns/registry.ts'
 import type { Load } from '../runs/draft.ts'
 import { openedWithout } from '../runs/known.ts'
 import { currentOf } from './branches.ts'
@@ -25,8 +26,11 @@ export interface Surroundings extends EntriesSurroundings {
 /** The address of the start page; what follows a question mark says what is open on it. */
 export const START = '#/'
 
+/** The start page with the primer's lesson open. */
+export const PRIMER_LINK = `${START}${primer.id}`
+
 function isStart(hash: string): boolean {
-  return hash === START || hash.startsWith(`${START}?`)
+  return hash === START || hash === PRIMER_LINK || hash.startsWith(`${START}?`)
 }
 
 export interface Address {
@@ -98,7 +102,7 @@ export function createAddress({ session, playback, load, first, hasStart, browse
 
   /** It has an entry of its own, which holds nothing: Back leads to it. */
   async function toStart(hash: string): Promise<void> {
-    if (!hasStart) return void (await store.getState().openPattern(first))
+    if (!hasStart) return void (await (hash === PRIMER_LINK ? openWanted(hash) : store.getState().openPattern(first)))
     browser.replace(hash, browser.fresh())
     store.getState().toStart()
   }

@@ -1,6 +1,7 @@
 // How runs begin that somebody prepared: a situation's, and that of a walkthrough's step.
 import type { Pattern, Situation } from '../patterns/definePattern.ts'
 import { defaultRun, situationRun, stepRun, stepTwin } from '../patterns/preparedRuns.ts'
+import type { Walkthrough } from '../patterns/walkthrough.ts'
 import type { Place } from '../runs/storyLink.ts'
 import { type Run, US_PER_MS } from '../sim/run.ts'
 import type { OpenOptions } from './state.ts'
@@ -9,9 +10,9 @@ export function prepared(pattern: Pattern, situation: Situation): { run: Run; op
   return { run: situationRun(pattern, situation), options: startOf(situation) }
 }
 
-/** Where there is no such step, the plain run in the laboratory. */
-export function stepOf(pattern: Pattern, walkthrough: Place): { run: Run; options: OpenOptions } {
-  const found = pattern.walkthroughs?.find(({ id }) => id === walkthrough.id)
+/** Where there is no such step, the plain run in the laboratory. `story`: where it is not one of the pattern's own. */
+export function stepOf(pattern: Pattern, walkthrough: Place, story?: Walkthrough): { run: Run; options: OpenOptions } {
+  const found = story ?? pattern.walkthroughs?.find(({ id }) => id === walkthrough.id)
   const step = found?.steps[walkthrough.step]
   if (!found || !step) return { run: defaultRun(pattern), options: {} }
   const comparison = stepTwin(step)

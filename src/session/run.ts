@@ -4,6 +4,7 @@ import { create } from 'zustand'
 import type { Pattern, Situation } from '../patterns/definePattern.ts'
 import { loadPattern, notLoaded, unknownPattern } from '../patterns/loadPattern.ts'
 import { defaultRun, situationOfCard } from '../patterns/preparedRuns.ts'
+import { primer } from '../patterns/registry.ts'
 import { checkRun, type Problem } from '../runs/checkRun.ts'
 import type { Comparison } from '../runs/comparison.ts'
 import { situationOf } from '../runs/situationOf.ts'
@@ -126,10 +127,13 @@ function opening({ get, set, showing, story, load }: Core): Pick<SessionActions,
         const { run, options } = prepared(pattern, situation)
         return { run, options: comparison ? { ...options, comparison } : options }
       }),
-    async openWalkthrough(id, walkthrough) {
+    async openWalkthrough(named, walkthrough) {
+      // Only a link leads into the primer, and reading that link has fetched its story.
+      const script = walkthrough.id === primer.story ? (await primer.load()).story : undefined
+      const id = script?.steps[walkthrough.step]?.pattern ?? named
       const { run, pattern } = get()
-      const told = pattern?.card.id === id ? stepOf(pattern, walkthrough) : null
-      if (!told || !run || !identical(run, told.run)) return open(id, (one) => stepOf(one, walkthrough))
+      const told = pattern?.card.id === id ? stepOf(pattern, walkthrough, script) : null
+      if (!told || !run || !identical(run, told.run)) return open(id, (one) => stepOf(one, walkthrough, script))
       set({ walkthrough, ...beside(told.options.comparison ?? null) })
       return []
     },

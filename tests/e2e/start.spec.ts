@@ -19,7 +19,7 @@ for (const [language, symptom, found, lesson] of [
       await page.goto('.')
       await expect(page).toHaveURL(/#\/$/)
       await firstStep(page).click()
-      await expect(page).toHaveURL(/#\/circuit-breaker\?story=/)
+      await expect(page).toHaveURL(/#\/primer\?story=/)
       await expect(firstStep(page)).toHaveCount(0)
       await page.goBack()
       await page.getByRole('link', { name: language === 'en' ? /^Circuit breaker/ : /^Disjoncteur/ }).click()
@@ -66,12 +66,30 @@ for (const [language, symptom, found, lesson] of [
   })
 }
 
+test('the primer leads from its lesson through several patterns, into the laboratory and back', async ({ page }) => {
+  const { m, dialog } = studioOf(page)
+  const words = page.getByRole('region', { name: m.story.label })
+  await page.goto('./#/primer')
+  await expect(dialog.getByRole('heading', { name: 'What becomes hard' })).toBeVisible()
+  await dialog.getByRole('link', { name: /^Watch the story/ }).click()
+  for (const caption of ['one server answers', 'single point of failure']) {
+    await expect(words).toContainText(caption)
+    await words.getByRole('button', { name: m.story.next, exact: true }).click()
+  }
+  await expect(words).toContainText('Four such servers')
+  await expect(page).toHaveURL(/#\/primer\?story=.*&step=3$/)
+  await page.getByRole('button', { name: m.story.controls }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Load balancing')
+  await page.getByRole('button', { name: m.story.resume }).click()
+  await expect(words).toContainText('Four such servers')
+})
+
 test('by key: each pattern is reached in turn, and Enter opens it', async ({ page }) => {
   const studio = studioOf(page)
   await page.goto('.')
   const saga = page.getByRole('link', { name: /^Saga/ })
   await expect(saga).toBeVisible()
-  for (let presses = 0; presses < 40 && !(await saga.evaluate((link) => link === document.activeElement)); presses++)
+  for (let presses = 0; presses < 60 && !(await saga.evaluate((link) => link === document.activeElement)); presses++)
     await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await expect(studio.node('orchestrator')).toBeVisible()

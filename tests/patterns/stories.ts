@@ -2,6 +2,7 @@
 // its short texts are short, and the pattern's own picture can be read.
 import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../../src/patterns/definePattern.ts'
+import type { Walkthrough } from '../../src/patterns/walkthrough.ts'
 import { type Rehearsed, rehearse } from '../../src/runs/rehearsal.ts'
 import type { Text } from '../../src/sim/run.ts'
 import { type Moment, pictureOf, wrongInPictures } from './pictures.ts'
@@ -13,18 +14,30 @@ export function testStories(pattern: Pattern): void {
   const { walkthroughs = [] } = pattern
   if (walkthroughs.length === 0) return
   describe('every story', () => {
-    test.each(walkthroughs.map((one) => [one.id, one] as const))('%s', async (_, walkthrough) => {
-      const { steps, wrong } = rehearse(pattern, walkthrough)
-      expect(wrong).toEqual([])
-      expect(steps.flatMap(({ short }) => tooLong(short, ({ length }) => length <= CAPTION_MAX))).toEqual([])
-      const answers = walkthrough.steps.flatMap(({ question }) => question?.answers ?? [])
-      const isShort = (text: string) => text.split(/\s+/).length <= ANSWER_WORDS_MAX
-      expect(answers.flatMap(({ short }) => tooLong(short, isShort))).toEqual([])
-      expect(placesOfRight(steps)).toSatisfy(areVaried)
-      const picture = await pictureOf(pattern.card.id)
-      if (picture) expect(wrongInPictures(picture, steps.flatMap(endOf))).toEqual([])
-    })
+    test.each(walkthroughs.map((one) => [one.id, one] as const))('%s', (_, walkthrough) =>
+      expectPlayable(pattern, walkthrough),
+    )
   })
+}
+
+/** `others`: the patterns that its steps name. */
+export async function expectPlayable(
+  pattern: Pattern,
+  walkthrough: Walkthrough,
+  others: readonly Pattern[] = [],
+): Promise<void> {
+  const { steps, wrong } = rehearse(pattern, walkthrough, others)
+  expect(wrong).toEqual([])
+  expect(steps.flatMap(({ short }) => tooLong(short, ({ length }) => length <= CAPTION_MAX))).toEqual([])
+  const answers = walkthrough.steps.flatMap(({ question }) => question?.answers ?? [])
+  const isShort = (text: string) => text.split(/\s+/).length <= ANSWER_WORDS_MAX
+  expect(answers.flatMap(({ short }) => tooLong(short, isShort))).toEqual([])
+  expect(placesOfRight(steps)).toSatisfy(areVaried)
+  for (const played of [pattern, ...others]) {
+    const picture = await pictureOf(played.card.id)
+    const moments = steps.flatMap(endOf).filter(({ watched }) => watched.pattern === played)
+    if (picture) expect(wrongInPictures(picture, moments)).toEqual([])
+  }
 }
 
 function endOf({ watched, to }: Rehearsed, at: number): Moment[] {

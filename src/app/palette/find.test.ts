@@ -5,6 +5,7 @@ import circuitBreaker from '../../patterns/circuit-breaker/pattern.ts'
 import { settingsOf } from '../../patterns/definePattern.ts'
 import leaderElection from '../../patterns/leader-election/pattern.ts'
 import { defaultRun } from '../../patterns/preparedRuns.ts'
+import { card as primer } from '../../patterns/primer/card.ts'
 import { frames } from '../../session/playback.ts'
 import { useDesk } from '../desk.ts'
 import type { Command, Scene } from './command.ts'
@@ -29,6 +30,28 @@ const find = (typed: string) => finder.find(typed, null, [])
 const shown = (typed: string): readonly Command[] => find(typed).sections.flatMap(({ commands }) => commands)
 const titles = (typed: string) => shown(typed).map(({ title }) => title.en)
 
+const cards = [primer, ...catalogue.flatMap((card) => [card, ...(card.parts ?? [])])]
+
+test.each(cards)('$id is among the first found by its id and by its title in either language', ({ id, title }) => {
+  for (const typed of [id, title.en, title.fr]) expect(titles(typed).slice(0, 3), typed).toContain(title.en)
+})
+
+test.each([
+  ['services répliqués', 'load-balancing'],
+  ['BFF', 'backend-for-frontend'],
+  ['cache alimenté par événements', 'event-fed-cache'],
+  ['base partagée', 'database-per-service'],
+  ['quasi réel', 'near-real-time'],
+  ['architecture par événements', 'event-bus'],
+  ['maître-esclave', 'leader-follower'],
+  ['multi-maître', 'multi-leader'],
+  ['battement de coeur', 'heartbeat'],
+  ['client-serveur', 'primer'],
+  ['strangler', 'monolith-to-microservices'],
+])('“%s”, as courses call it, finds %s', (typed, id) => {
+  expect(titles(typed)).toContain(cards.find((card) => card.id === id)?.title.en)
+})
+
 test('no two commands have the same id', () => {
   const ids = commandsOf(scene).map(({ id }) => id)
 
@@ -39,7 +62,6 @@ test('with nothing typed: the patterns, then the likeliest of what can be done',
   const { sections } = find('')
 
   expect(sections.map(({ group }) => group)).toEqual(['pattern', 'action', 'setting'])
-  const cards = catalogue.flatMap((card) => [card, ...(card.parts ?? [])])
   const shown = sections[0]?.commands.map(({ title }) => title.en) ?? []
   expect(shown.length).toBeGreaterThan(2)
   // The last one is open, and would come later.

@@ -1,13 +1,15 @@
 // The catalogue in the palette: every pattern there is, as its card tells it, the parts of it that have a card, and what
 // people see go wrong.
 import type { Card, Part, Symptom } from '../../patterns/definePattern.ts'
+import { card as primer } from '../../patterns/primer/card.ts'
+import { PRIMER_LINK } from '../../session/address.ts'
 import { useSession } from '../../session/run.ts'
 import { select, useDesk } from '../desk.ts'
 import { inBoth } from '../i18n/messages.ts'
 import type { Command, Scene } from './command.ts'
 
 export function patternCommands({ catalogue, open, compact }: Scene): readonly Command[] {
-  return catalogue.flatMap((card) => {
+  const commands = catalogue.flatMap((card) => {
     const isOpen = open?.run.pattern === card.id
     const { parts = [], symptoms } = card
     return [
@@ -16,6 +18,19 @@ export function patternCommands({ catalogue, open, compact }: Scene): readonly C
       ...[...symptoms, ...parts].map((symptom) => symptomCommand(card, symptom, compact)),
     ]
   })
+  return [primerCommand, ...commands]
+}
+
+const primerCommand: Command = {
+  id: `pattern.${primer.id}`,
+  group: 'pattern',
+  title: primer.title,
+  words: `${primer.id} ${primer.synonyms.join(' ')}`,
+  detail: primer.summary,
+  icon: 'isolate',
+  run() {
+    location.hash = PRIMER_LINK
+  },
 }
 
 function patternCommand(card: Card, isOpen: boolean, compact: boolean): Command {

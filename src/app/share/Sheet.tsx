@@ -3,6 +3,7 @@ import type { Pattern } from '../../patterns/definePattern.ts'
 import type { Walkthrough } from '../../patterns/walkthrough.ts'
 import { writeStoryLink } from '../../runs/storyLink.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
+import { cardOfStory } from '../start/course.ts'
 import { QrCode } from './QrCode.tsx'
 import css from './Sheet.module.css'
 
@@ -15,14 +16,15 @@ export function Sheet({ pattern, walkthrough }: Props) {
   const { sheet } = useMessages()
   const text = useText()
   const { id, title, steps } = walkthrough
+  const card = cardOfStory(pattern, id)
   const link = `${location.origin}${location.pathname}${writeStoryLink(pattern.card.id, { id, step: 0 })}`
   return (
     <article className={css.paper}>
       <header className={css.head}>
         <div>
-          <p>{text(pattern.card.title)}</p>
+          <p>{text(card.title)}</p>
           <h1>{text(title)}</h1>
-          <p>{text(pattern.card.summary)}</p>
+          <p>{text(card.summary)}</p>
           <p className={css.name}>{sheet.name}</p>
         </div>
         <QrCode link={link} />

@@ -7,7 +7,7 @@ import { useSession } from '../../session/run.ts'
 import { readStored, removeStored, writeStored } from '../../session/stored.ts'
 import type { Text } from '../../sim/run.ts'
 import { inBoth } from '../i18n/messages.ts'
-import { minutesOf, nameOf, partOf } from '../start/course.ts'
+import { cardOfStory, minutesOf, nameOf, partOf } from '../start/course.ts'
 import { useTelling, walkthroughOf } from '../walkthrough/telling.ts'
 import { type Cue, channelOf, type FromSpeaker, type FromStage } from './cue.ts'
 import { previewOf } from './preview.ts'
@@ -86,7 +86,7 @@ function cue(): Cue | null {
   const next = walkthrough.steps[at + 1]
   const ahead = next && previews.get(next)
   return {
-    pattern: pattern.card.title,
+    pattern: cardOfStory(pattern, place.id).title,
     story: nameOf(pattern.card.id, walkthrough),
     step: place.step,
     steps: walkthrough.steps.length,

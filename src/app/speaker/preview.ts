@@ -1,6 +1,7 @@
 // What a step will say, and which answer it will prove right, before the audience sees it. Its run may be another than the
 // open one, so it is simulated in a worker of its own.
 import { type Pattern, settingsOf } from '../../patterns/definePattern.ts'
+import { loadPattern } from '../../patterns/loadPattern.ts'
 import { stepRun, stepTwin } from '../../patterns/preparedRuns.ts'
 import type { Walkthrough } from '../../patterns/walkthrough.ts'
 import { twinOf } from '../../runs/comparison.ts'
@@ -10,9 +11,10 @@ import type { Run } from '../../sim/run.ts'
 import { createClient } from '../../worker/client.ts'
 
 /** Null where there is no step `at`, or its run cannot be simulated. */
-export async function previewOf(pattern: Pattern, walkthrough: Walkthrough, at: number): Promise<Telling | null> {
+export async function previewOf(open: Pattern, walkthrough: Walkthrough, at: number): Promise<Telling | null> {
   const step = walkthrough.steps[at]
-  if (!step) return null
+  const pattern = step?.pattern ? await loadPattern(step.pattern).catch(() => null) : open
+  if (!step || !pattern) return null
   const run = stepRun(pattern, walkthrough, at)
   const comparison = stepTwin(step)
   const own = await simulate(pattern, run)

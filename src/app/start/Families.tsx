@@ -1,5 +1,7 @@
-// Every pattern there is, by the question that its family answers. On a phone the families are folded.
-import type { Card, Family, Part } from '../../patterns/definePattern.ts'
+// The primer, then every pattern by the question that its family answers. On a phone the families are folded.
+import type { Card, Family } from '../../patterns/definePattern.ts'
+import { card as primer } from '../../patterns/primer/card.ts'
+import type { Text } from '../../sim/run.ts'
 import { Icon } from '../../view/icons.tsx'
 import { useDesk } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
@@ -34,6 +36,9 @@ export function Families() {
       <h2 id="patterns" className="visually-hidden">
         {words.patterns}
       </h2>
+      <div className={css.family}>
+        <CardLink card={primer} says={primer.summary} />
+      </div>
       {families.map(({ family, cards }) =>
         folded ? (
           <details key={family} className={css.family}>
@@ -73,20 +78,19 @@ function Cards({ cards }: { readonly cards: readonly Card[] }) {
         .flatMap((card) => [card, ...(card.parts ?? [])])
         .map((card) => (
           <li key={card.id}>
-            <CardLink card={card} />
+            <CardLink card={card} says={'says' in card ? card.says : card.symptoms[0]?.says} />
           </li>
         ))}
     </ul>
   )
 }
 
-function CardLink({ card }: { readonly card: Card | Part }) {
+function CardLink({ card, says }: { readonly card: Pick<Card, 'id' | 'title'>; readonly says: Text | undefined }) {
   const text = useText()
   const { player, pointed } = usePlayer()
   const compact = useCompact()
   // On a phone the lesson is folded away: it comes first, with the stories in it.
-  const openLesson = () => compact && useDesk.setState({ sheet: 'learn' })
-  const says = 'says' in card ? card.says : card.symptoms[0]?.says
+  const openLesson = () => compact && card !== primer && useDesk.setState({ sheet: 'learn' })
   return (
     <a className={css.card} href={`#/${card.id}`} onClick={openLesson} {...pointed}>
       <span className={css.drawing}>

@@ -1,4 +1,4 @@
-// The path of three: what a newcomer begins with.
+// What a newcomer begins with: the primer, then three systems to break.
 import { useEffect } from 'react'
 import { Icon } from '../../view/icons.tsx'
 import { useMessages, useText } from '../i18n/messages.ts'

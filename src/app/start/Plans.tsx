@@ -1,7 +1,6 @@
 // Lessons for a course: each opens as a list of questions, with the run that answers each.
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { START } from '../../session/address.ts'
-import { browser } from '../../session/browser.ts'
 import { HomeworkButton } from '../homework/HomeworkButton.tsx'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { Dialog } from '../parts/Dialog.tsx'
@@ -13,41 +12,28 @@ import { fetchPlan } from './fetchPlan.ts'
 import css from './Plans.module.css'
 import { type Plan, plans, type Step } from './plans.ts'
 import { Thumbnail } from './Thumbnail.tsx'
+import { useHash } from './useHash.ts'
 import { usePlayer } from './usePlayer.ts'
 import { useStartWords } from './words.ts'
 
 export function Plans() {
   const words = useStartWords()
-  const [open, setOpen] = useOpenPlan()
+  const [hash, replace] = useHash()
+  const open = planAt(hash)
   return (
     <section className={css.plans} aria-labelledby="plans">
       <h2 id="plans">{words.plans}</h2>
       <ul>
         {plans.map((plan) => (
           <li key={plan.id}>
-            <PlanButton plan={plan} onOpen={() => setOpen(plan)} />
+            <PlanButton plan={plan} onOpen={() => replace(planLink(plan))} />
           </li>
         ))}
       </ul>
       <HomeworkButton />
-      {open && <PlanDialog plan={open} onClose={() => setOpen(null)} />}
+      {open && <PlanDialog plan={open} onClose={() => replace(START)} />}
     </section>
   )
-}
-
-/** The plan that the address names, so that Back leads to it from what was opened there. */
-function useOpenPlan() {
-  const [open, setOpen] = useState(() => planAt(browser.hash()))
-  useEffect(() => {
-    const follow = () => setOpen(planAt(browser.hash()))
-    addEventListener('popstate', follow)
-    return () => removeEventListener('popstate', follow)
-  }, [])
-  const choose = (plan: Plan | null) => {
-    browser.replace(plan ? planLink(plan) : START, browser.entry())
-    setOpen(plan)
-  }
-  return [open, choose] as const
 }
 
 const longest = Math.max(...plans.map(({ steps }) => minutesOf(steps)))

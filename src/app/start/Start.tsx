@@ -18,6 +18,7 @@ import { Families } from './Families.tsx'
 import { Footer } from './Footer.tsx'
 import { Path } from './Path.tsx'
 import { Plans } from './Plans.tsx'
+import { Primer } from './Primer.tsx'
 import css from './Start.module.css'
 import { useStartWords } from './words.ts'
 
@@ -50,6 +51,7 @@ export function Start() {
         <Plans />
         <Families />
       </main>
+      <Primer />
       <Footer />
       <Dialogs pattern={null} run={null} />
       <DropTarget />

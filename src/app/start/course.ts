@@ -1,7 +1,10 @@
 // Ways through the course plans: links to them and to their parts, and where in a plan people are.
+
+import type { Pattern } from '../../patterns/definePattern.ts'
+import { card as primer } from '../../patterns/primer/card.ts'
 import type { Walkthrough } from '../../patterns/walkthrough.ts'
 import { END } from '../../runs/pasted.ts'
-import { type Place, writeStoryLink } from '../../runs/storyLink.ts'
+import { ownerOf, type Place, writeStoryLink } from '../../runs/storyLink.ts'
 import { START } from '../../session/address.ts'
 import type { Text } from '../../sim/run.ts'
 import type { Lang } from '../../view/faces.ts'
@@ -55,10 +58,15 @@ export function nameOf(pattern: string, { id, title }: Pick<Walkthrough, 'id' | 
   return [path, ...plans.map(({ steps }) => steps)].flat().find(isStory(pattern, id))?.asks ?? title
 }
 
+/** The card of what a story teaches, while `pattern` plays. */
+export function cardOfStory({ card }: Pattern, story: string): typeof primer {
+  return ownerOf(card.id, story) === primer.id ? primer : card
+}
+
 export function minutesOf(steps: readonly Step[]): number {
   return steps.reduce((sum, { minutes }) => sum + minutes, 0)
 }
 
 function isStory(pattern: string, id: string): (step: Step) => boolean {
-  return (step) => step.pattern === pattern && step.story === id
+  return (step) => step.pattern === ownerOf(pattern, id) && step.story === id
 }

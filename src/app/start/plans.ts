@@ -21,7 +21,15 @@ export interface Plan {
   readonly steps: readonly Step[]
 }
 
+export const primer: Step = story(
+  'primer/one-server-or-many',
+  5,
+  'One server, or many?',
+  'Un serveur, ou plusieurs\u202f?',
+)
+
 export const path: readonly Step[] = [
+  primer,
   story(
     'circuit-breaker/when-a-service-fails',
     3,
@@ -32,11 +40,13 @@ export const path: readonly Step[] = [
   story('partitioned-log/acknowledged-and-lost', 4, 'Where did my message go?', 'Où est passé mon message\u202f?'),
 ]
 
+/** In the order of a course: it begins with the primer, and ends with the shop that puts the pieces together. */
 export const plans: readonly Plan[] = [
   {
     id: 'failures',
     title: { en: 'When a service fails', fr: 'Quand un service tombe' },
     steps: [
+      primer,
       story(
         'circuit-breaker/ten-threads',
         4,
@@ -70,62 +80,6 @@ export const plans: readonly Plan[] = [
       ),
       exercise('circuit-breaker/half-open', 10),
       exercise('retry/hours-after-a-hiccup', 10),
-    ],
-  },
-  {
-    id: 'services',
-    title: { en: 'One shop, many services', fr: 'Une boutique, plusieurs services' },
-    steps: [
-      story('load-balancing/equal-turns', 4, 'Is a fair share fair?', 'Des parts égales sont-elles justes\u202f?'),
-      story(
-        'load-balancing/who-serves-now',
-        5,
-        'Who says that a server is well?',
-        'Qui dit qu’un serveur va bien\u202f?',
-      ),
-      story(
-        'service-registry/silent-is-not-dead',
-        5,
-        'Is who says nothing dead?',
-        'Qui ne dit rien est-il mort\u202f?',
-      ),
-      story('rate-limiter/twice-as-many', 5, 'How many are ten a second?', 'Dix par seconde, cela fait combien\u202f?'),
-      story(
-        'api-gateway/one-door',
-        5,
-        'What is one door for all good for?',
-        'À quoi sert une seule porte pour tous\u202f?',
-      ),
-      story(
-        'backend-for-frontend/another-screen',
-        4,
-        'Does a phone need all of it?',
-        'Un téléphone a-t-il besoin de tout\u202f?',
-      ),
-      story(
-        'api-composition/one-part-is-missing',
-        5,
-        'What if one part of the page is missing?',
-        'Et s’il manque une partie de la page\u202f?',
-      ),
-      story(
-        'publish-subscribe/one-handler-fails',
-        4,
-        'Must I know who listens to me?',
-        'Dois-je savoir qui m’écoute\u202f?',
-      ),
-      story(
-        'scatter-gather/slowest-decides',
-        4,
-        'Who decides how long it takes?',
-        'Qui décide du temps que cela prend\u202f?',
-      ),
-      story(
-        'message-versioning/field-that-was-not-there',
-        5,
-        'Who gets the new version first?',
-        'Qui reçoit la nouvelle version d’abord\u202f?',
-      ),
     ],
   },
   {
@@ -222,13 +176,38 @@ export const plans: readonly Plan[] = [
         'Who keeps what a node misses?',
         'Qui garde ce qu’un nœud manque\u202f?',
       ),
-      story('heartbeat/dead-or-only-slow', 5, 'Is it dead, or only slow?', 'Est-il mort, ou seulement lent\u202f?'),
+      story(
+        'multi-leader/two-may-write',
+        5,
+        'What if two change the same thing?',
+        'Et si deux changent la même chose\u202f?',
+      ),
       story(
         'data-sync/deleted-and-back-again',
         5,
         'Why does what I deleted come back?',
         'Pourquoi ce que j’ai supprimé revient-il\u202f?',
       ),
+      story(
+        'cap/answer-or-be-right',
+        5,
+        'Cut off: answer, or be right?',
+        'Coupé des autres\u202f: répondre, ou avoir raison\u202f?',
+      ),
+      story(
+        'consistency-models/one-chat-three-judges',
+        5,
+        'Is an old value a fault?',
+        'Une ancienne valeur, est-ce une faute\u202f?',
+      ),
+      exercise('quorum-store/stale-reads', 10),
+    ],
+  },
+  {
+    id: 'leaders',
+    title: { en: 'Leaders and agreement', fr: 'Élire et se mettre d’accord' },
+    steps: [
+      story('heartbeat/dead-or-only-slow', 5, 'Is it dead, or only slow?', 'Est-il mort, ou seulement lent\u202f?'),
       story(
         'peer-to-peer/how-news-gets-round',
         6,
@@ -249,18 +228,6 @@ export const plans: readonly Plan[] = [
         'Et si l’ancien leader se réveille\u202f?',
       ),
       story(
-        'cap/answer-or-be-right',
-        5,
-        'Cut off: answer, or be right?',
-        'Coupé des autres\u202f: répondre, ou avoir raison\u202f?',
-      ),
-      story(
-        'consistency-models/one-chat-three-judges',
-        5,
-        'Is an old value a fault?',
-        'Une ancienne valeur, est-ce une faute\u202f?',
-      ),
-      story(
         'consensus/is-it-saved',
         5,
         'Are three copies of five enough?',
@@ -272,13 +239,6 @@ export const plans: readonly Plan[] = [
         'Who calls all these elections?',
         'Qui lance toutes ces élections\u202f?',
       ),
-      story(
-        'multi-leader/two-may-write',
-        5,
-        'What if two change the same thing?',
-        'Et si deux changent la même chose\u202f?',
-      ),
-      exercise('quorum-store/stale-reads', 10),
       exercise('leader-election/minority-leader', 15),
     ],
   },
@@ -314,6 +274,69 @@ export const plans: readonly Plan[] = [
       story('saga/half-done', 4, 'Who sees half an order?', 'Qui voit une demi-commande\u202f?'),
       exercise('saga/charged-twice', 10),
       exercise('saga/outbox', 15),
+    ],
+  },
+  {
+    id: 'services',
+    title: { en: 'One shop, many services', fr: 'Une boutique, plusieurs services' },
+    steps: [
+      story('load-balancing/equal-turns', 4, 'Is a fair share fair?', 'Des parts égales sont-elles justes\u202f?'),
+      story(
+        'load-balancing/who-serves-now',
+        5,
+        'Who says that a server is well?',
+        'Qui dit qu’un serveur va bien\u202f?',
+      ),
+      story(
+        'service-registry/silent-is-not-dead',
+        5,
+        'Is who says nothing dead?',
+        'Qui ne dit rien est-il mort\u202f?',
+      ),
+      story('rate-limiter/twice-as-many', 5, 'How many are ten a second?', 'Dix par seconde, cela fait combien\u202f?'),
+      story(
+        'api-gateway/one-door',
+        5,
+        'What is one door for all good for?',
+        'À quoi sert une seule porte pour tous\u202f?',
+      ),
+      story(
+        'backend-for-frontend/another-screen',
+        4,
+        'Does a phone need all of it?',
+        'Un téléphone a-t-il besoin de tout\u202f?',
+      ),
+      story(
+        'api-composition/one-part-is-missing',
+        5,
+        'What if one part of the page is missing?',
+        'Et s’il manque une partie de la page\u202f?',
+      ),
+      story(
+        'publish-subscribe/one-handler-fails',
+        4,
+        'Must I know who listens to me?',
+        'Dois-je savoir qui m’écoute\u202f?',
+      ),
+      story(
+        'scatter-gather/slowest-decides',
+        4,
+        'Who decides how long it takes?',
+        'Qui décide du temps que cela prend\u202f?',
+      ),
+      story(
+        'message-versioning/field-that-was-not-there',
+        5,
+        'Who gets the new version first?',
+        'Qui reçoit la nouvelle version d’abord\u202f?',
+      ),
+      story('sidecar/who-stopped-the-shop', 5, 'Who stopped the shop?', 'Qui a arrêté la boutique\u202f?'),
+      story(
+        'monolith-to-microservices/shop-that-grew',
+        6,
+        'Are microservices faster?',
+        'Les microservices vont-ils plus vite\u202f?',
+      ),
     ],
   },
 ]

@@ -8,6 +8,8 @@ export interface StartWords {
   readonly about: string
   readonly minutes: (count: number) => string
   readonly begin: string
+  /** Opens the primer's story from its lesson. */
+  readonly watch: string
   readonly plans: string
   readonly planHelp: string
   /** Said of a step that is no story. */
@@ -19,10 +21,11 @@ export interface StartWords {
 }
 
 const en: StartWords = {
-  title: 'Break three systems',
+  title: 'Break distributed systems',
   about: 'They run for real: see why they break.',
   minutes: (count) => `${count} min`,
   begin: 'Start',
+  watch: 'Watch the story',
   plans: 'Course plans',
   planHelp: 'Let people say what will happen, then press play. Back leads to this page.',
   byHand: 'to try by hand',
@@ -40,10 +43,11 @@ const en: StartWords = {
 }
 
 const fr: StartWords = {
-  title: 'Cassez trois systèmes',
+  title: 'Cassez des systèmes distribués',
   about: 'Ils tournent pour de vrai\u202f: voyez pourquoi ils cassent.',
   minutes: (count) => `${count}\u202fmin`,
   begin: 'Commencer',
+  watch: 'Voir l’histoire',
   plans: 'Plans de cours',
   planHelp: 'Demandez ce qui va se passer, puis lancez la lecture. Le bouton Retour ramène à cette page.',
   byHand: 'à essayer soi-même',

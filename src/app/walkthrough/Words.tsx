@@ -7,6 +7,7 @@ import type { Text } from '../../sim/run.ts'
 import type { Language } from '../i18n/format.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { later } from '../parts/later.tsx'
+import { cardOfStory } from '../start/course.ts'
 import { NextStory } from '../start/NextStory.tsx'
 import { useMedia } from '../useMedia.ts'
 import { Caption } from './Caption.tsx'
@@ -35,10 +36,17 @@ export function Words({ pattern, walkthrough, place }: Props) {
   const { phase, told, answers } = useTelling()
   const isCompared = useSession((session) => session.comparison !== null)
   const isNarrow = useMedia('(max-width: 47.99rem)')
+  const card = cardOfStory(pattern, place.id)
   if (phase === 'ends')
     return (
       <div className={css.words}>
-        <h2 className={css.limits}>{m.story.called(named(pattern.card.title, m.language))}</h2>
+        <h2 className={css.limits}>
+          {card === pattern.card ? (
+            m.story.called(named(card.title, m.language))
+          ) : (
+            <a href={`#/${card.id}`}>{text(card.title)}</a>
+          )}
+        </h2>
         <Caption pattern={pattern} says={text(walkthrough.limits)} actor={null} />
         <p className={css.after}>
           <NextStory pattern={pattern.card.id} place={place} />

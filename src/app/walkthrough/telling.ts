@@ -3,6 +3,7 @@
 // playhead; kept here is only what they read and what they answered.
 import { create } from 'zustand'
 import type { Pattern } from '../../patterns/definePattern.ts'
+import { story as primer } from '../../patterns/primer/story.ts'
 import type { Walkthrough } from '../../patterns/walkthrough.ts'
 import type { Place } from '../../runs/storyLink.ts'
 import { instantAt, type Span, spanOf, type Telling, tellingOf, type Watched } from '../../runs/walkthrough.ts'
@@ -37,6 +38,7 @@ export const useTelling = create<TellingState>()(() => AT_FIRST)
 
 /** The walkthrough that is open, if any. */
 export function walkthroughOf(pattern: Pattern | null, place: Place | null): Walkthrough | null {
+  if (place?.id === primer.id) return primer
   return pattern?.walkthroughs?.find(({ id }) => id === place?.id) ?? null
 }
 

@@ -18,7 +18,7 @@ const FILES = (id: string): Readonly<Record<string, string>> => ({
 /** The folders that hold patterns, whole or not. */
 export function patternFolders(): string[] {
   const folders = readdirSync(PATTERNS, { withFileTypes: true }).filter((entry) => entry.isDirectory())
-  return folders.map(({ name }) => name).filter((name) => name !== 'common')
+  return folders.map(({ name }) => name).filter((name) => name !== 'common' && name !== 'primer')
 }
 
 /** What is missing before the pattern can be loaded at all. */

@@ -1,0 +1,50 @@
+// The primer is held to what the patterns' own stories are, over the patterns that it plays.
+import { expect, test } from 'vitest'
+import { sim } from '../../src/cli/testing.ts'
+import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { primer } from '../../src/patterns/registry.ts'
+import { readLink } from '../../src/runs/link.ts'
+import { writeStoryLink } from '../../src/runs/storyLink.ts'
+import { textsWrong } from './shape/texts.ts'
+import { expectPlayable } from './stories.ts'
+
+const { card, story, played } = await primer.load()
+
+test('its story plays, in both languages', async () => {
+  const [first, ...others] = (await Promise.all(played.map(loadPattern))).filter((pattern) => pattern !== null)
+  if (!first) throw new Error('The primer plays no pattern.')
+  await expectPlayable(first, story, others)
+  expect(textsWrong({ card, story }, 'primer')).toEqual([])
+})
+
+test('the link of each step names the primer, and opens the pattern of that step', async () => {
+  for (const [step, { pattern }] of story.steps.entries()) {
+    const walkthrough = { id: story.id, step, plan: 'failures' }
+    const link = writeStoryLink(pattern, walkthrough)
+    expect(link).toMatch(/^#\/primer\?story=/)
+    expect(await readLink(link)).toMatchObject({ ok: true, run: { pattern }, walkthrough })
+  }
+})
+
+test('its bare link, pasted, opens the first step', async () => {
+  expect(await readLink('#/primer')).toMatchObject({ ok: true, walkthrough: { id: story.id, step: 0 } })
+})
+
+test.each([
+  [`#/primer?story=${story.id}&step=9`, '7'],
+  ['#/primer?story=one-server', story.id],
+  ['#/primer?seed=3', 'no run of its own'],
+  ['#/primr', 'primer'],
+])('%s is refused with the way on', async (link, hint) => {
+  expect(await readLink(link)).toMatchObject({ ok: false, why: { en: expect.stringContaining(hint) } })
+})
+
+test.each(['list', 'run primer', 'run primer --json'])('“%s” names the patterns that it plays', async (command) => {
+  const { code, out } = await sim(command)
+  expect(code).toBe(0)
+  for (const id of played) expect(out).toContain(`run ${id} --variant`)
+})
+
+test.each(['check primer', 'run primer --seed 3'])('“%s” says that it has no run', async (command) => {
+  expect(await sim(command)).toMatchObject({ code: 2, err: expect.stringContaining('no run of its own') })
+})
