@@ -37,7 +37,7 @@ for (const language of ['en', 'fr'] as const) {
         await find('')
         for (const group of [m.palette.groups.pattern, m.palette.groups.action])
           await expect(dialog.getByRole('group', { name: group })).toBeVisible()
-        await expect(chosen).toContainText(language === 'en' ? 'Circuit breaker' : 'Disjoncteur')
+        await expect(chosen).toContainText('Introduction')
         await page.keyboard.press('ArrowDown')
         await expect(options.nth(1)).toHaveAttribute('aria-selected', 'true')
         await expect(options.filter({ hasText: m.palette.openNow })).toHaveCount(1)
