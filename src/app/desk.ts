@@ -7,7 +7,7 @@ import type { Selection } from '../view/selection.ts'
 import { SELECT, type Tool } from '../view/stage/tools/tools.ts'
 import type { View } from '../view/timeline/geometry.ts'
 
-export type DialogName = 'palette' | 'share' | 'export' | 'open' | 'faults' | 'branches' | 'help' | 'homework' | 'note'
+export type DialogName = 'palette' | 'share' | 'export' | 'open' | 'faults' | 'branches' | 'help' | 'homework' | 'note' | 'search'
 export type LeftTab = 'learn' | 'claims' | 'parameters'
 /** `compare`: while two runs are compared. */
 export type RightTab = 'inspect' | 'log' | 'compare'
@@ -39,6 +39,8 @@ export interface Desk {
   readonly faultLine: number | null
   /** Index of the note that is open; null for a new one. */
   readonly note: number | null
+  /** Id of the claim that the search is for. */
+  readonly searched: string | null
   /** What was typed for the palette before it was there. */
   readonly typedAhead: string
   readonly tab: LeftTab
@@ -71,6 +73,7 @@ export const useDesk = create<Desk>()(() => ({
   projected: false,
   faultLine: null,
   note: null,
+  searched: null,
   typedAhead: '',
   tab: 'learn',
   rightTab: 'inspect',
@@ -103,6 +106,11 @@ export function openDialog(dialog: DialogName): void {
 export function openFault(index: number): void {
   useSession.setState({ passing: null })
   useDesk.setState({ dialog: 'faults', faultLine: index })
+}
+
+export function openSearch(claim: string): void {
+  openDialog('search')
+  useDesk.setState({ searched: claim })
 }
 
 export function openNote(index: number): void {

@@ -7,22 +7,15 @@ import { readDraft } from '../runs/draft.ts'
 import { subjectOf } from '../runs/subject.ts'
 import { type Trial, trialsOf } from '../sim/check/trials.ts'
 import type { Outcome } from '../sim/check/tryOut.ts'
-import { quoted } from '../sim/interventions/problem.ts'
 import { concerns } from '../sim/promised.ts'
 import { ENGINE } from '../sim/run.ts'
 import { type CheckedClaim, findingsOf, inJson, inWords, isSilent } from './checkedClaim.ts'
 import { type Io, UsageError } from './io.ts'
-import { readOptions, readWhole } from './options.ts'
+import { readOptions, readShard, readWhole } from './options.ts'
 import { runAll } from './threads.ts'
 
 const RUNS = '50'
 const SEED = '1'
-
-/** Which part of the runs is tried, from 1 on, of how many. */
-interface Shard {
-  readonly index: number
-  readonly of: number
-}
 
 /** The runs of one variant. */
 interface Part {
@@ -76,16 +69,6 @@ async function load(id: string): Promise<Pattern> {
   const pattern = await loadPattern(id)
   if (!pattern) throw new UsageError(unknownPattern(id))
   return pattern
-}
-
-function readShard(word: string): Shard {
-  const [, index = 0, of = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(word)?.map(Number) ?? []
-  if (index >= 1 && index <= of) return { index, of }
-  const found = quoted(word)
-  throw new UsageError({
-    en: `“--shard” takes which part of how many, from “1/4” to “4/4” for four, not ${found.en}.`,
-    fr: `« --shard » attend quelle part sur combien, de « 1/4 » à « 4/4 » pour quatre, et non ${found.fr}.`,
-  })
 }
 
 /** How long each run is (µs), read as `run` reads it; undefined: as long as the pattern's usually are. */

@@ -1,6 +1,7 @@
 // The command line: which command is meant, and its exit code. Each command has a file of its own.
 import { unknownName } from '../sim/interventions/unknownName.ts'
 import { check } from './check.ts'
+import { explore } from './explore.ts'
 import { type Io, tell, UsageError } from './io.ts'
 import { list } from './list.ts'
 import { run } from './run.ts'
@@ -9,7 +10,7 @@ import { verify } from './verify.ts'
 
 export type Command = (args: readonly string[], io: Io) => Promise<number>
 
-const COMMANDS: Readonly<Record<string, Command>> = { list, run, check, verify }
+const COMMANDS: Readonly<Record<string, Command>> = { list, run, check, explore, verify }
 
 /** Lines up what goes on under a command. */
 const UNDER = ' '.repeat(TYPED.length + 3)
@@ -24,6 +25,9 @@ ${UNDER}[--do "crash n1 at 5s"]… [--script faults.txt] [--trace FILE|-] [--jso
 ${UNDER}each claim in N runs or more under random interventions; of four shards, each tries its part
   ${TYPED} verify <links.txt | table.csv> [--challenge pattern[/id]]… [--name HEADING]… [--csv FILE] [--json]
 ${UNDER}replays the links that a class handed in, and says which challenges each solves
+  ${TYPED} explore <pattern | run.json | link> --claim ID [--variant V] [--set name=value]… [--seed N] [--until 30s]
+${UNDER}[--do "…"]… [--budget 1000] [--all-faults] [--shard 1/4] [--json]
+${UNDER}searches so many schedules for faults that break the claim, and shrinks what it finds
 
 Exit 0: held. 1: a claim was violated where it was promised, or was not as expected. 2: bad usage, or a limit stopped the run.
 `,
@@ -36,6 +40,9 @@ ${UNDER}[--do "crash n1 at 5s"]… [--script pannes.txt] [--trace FICHIER|-] [--
 ${UNDER}chaque promesse dans au moins N exécutions, sous des pannes au hasard ; de quatre parts, chacune essaie la sienne
   ${TYPED} verify <liens.txt | tableau.csv> [--challenge pattern[/id]]… [--name EN-TÊTE]… [--csv FICHIER] [--json]
 ${UNDER}rejoue les liens rendus par une classe et dit quels défis chacun résout
+  ${TYPED} explore <pattern | run.json | lien> --claim ID [--variant V] [--set nom=valeur]… [--seed N] [--until 30s]
+${UNDER}[--do "…"]… [--budget 1000] [--all-faults] [--shard 1/4] [--json]
+${UNDER}cherche en autant d’essais des pannes qui rompent la promesse, et réduit ce qui est trouvé
 
 Code 0 : tenu. 1 : une promesse a été violée là où elle était promise, ou n’était pas comme attendu. 2 : mauvais usage, ou exécution arrêtée par une limite.
 `,

@@ -75,3 +75,19 @@ export function readWhole(name: string, word: string, least: number, most = 0xff
     fr: `« --${name} » attend un nombre entier de ${least} à ${most}, et non ${found.fr}.`,
   })
 }
+
+/** Which part of the runs is tried, from 1 on, of how many. */
+interface Shard {
+  readonly index: number
+  readonly of: number
+}
+
+export function readShard(word: string): Shard {
+  const [, index = 0, of = 0] = /^(\d{1,4})\/(\d{1,4})$/.exec(word)?.map(Number) ?? []
+  if (index >= 1 && index <= of) return { index, of }
+  const found = quoted(word)
+  throw new UsageError({
+    en: `“--shard” takes which part of how many, from “1/4” to “4/4” for four, not ${found.en}.`,
+    fr: `« --shard » attend quelle part sur combien, de « 1/4 » à « 4/4 » pour quatre, et non ${found.fr}.`,
+  })
+}

@@ -16,15 +16,10 @@ import { type Io, tell, UsageError } from './io.ts'
 import { type OptionKinds, readOptions } from './options.ts'
 import { primerInWords, primerListing } from './primer.ts'
 import { reportInWords } from './reportInWords.ts'
-import { readAsked } from './source.ts'
+import { RUN_OPTIONS, readAsked } from './source.ts'
 
 const OPTIONS: OptionKinds = {
-  variant: 'value',
-  set: 'values',
-  seed: 'value',
-  until: 'value',
-  do: 'values',
-  script: 'values',
+  ...RUN_OPTIONS,
   trace: 'value',
   json: 'flag',
   expect: 'values',
@@ -49,7 +44,7 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
       en: '“--trace -” and “--json” both write to the standard output: write the trace to a file instead.',
       fr: '« --trace - » et « --json » écrivent tous deux sur la sortie standard : écrivez plutôt la trace dans un fichier.',
     })
-  const { run: asked, pattern, madeWith } = await readAsked(options, io)
+  const { run: asked, pattern, madeWith } = await readAsked(options, io, 'run')
   const expectations = options.values('expect').map((word) => readExpectation(word, pattern, asked.variant))
   const trace = wholeTrace(asked, pattern)
   const link = await writeLink(asked, pattern)

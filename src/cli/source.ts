@@ -1,4 +1,4 @@
-// The run that `run` is asked for: a pattern, a run file or a link, changed by the options.
+// The run that a command is asked for: a pattern, a run file or a link, changed by the options.
 import type { Pattern } from '../patterns/definePattern.ts'
 import { loadPattern, unknownPattern } from '../patterns/loadPattern.ts'
 import { registry } from '../patterns/registry.ts'
@@ -16,7 +16,17 @@ import { didYouMean, quoted } from '../sim/interventions/problem.ts'
 import { ENGINE, type Run, type Text } from '../sim/run.ts'
 import { readBytes } from './files.ts'
 import { type Io, tell, UsageError } from './io.ts'
-import { type Options, readWhole } from './options.ts'
+import { type OptionKinds, type Options, readWhole } from './options.ts'
+
+/** The options that change the run. */
+export const RUN_OPTIONS: OptionKinds = {
+  variant: 'value',
+  set: 'values',
+  seed: 'value',
+  until: 'value',
+  do: 'values',
+  script: 'values',
+}
 
 export interface Asked {
   readonly run: Run
@@ -26,12 +36,12 @@ export interface Asked {
 }
 
 /** Throws a UsageError for whatever cannot be run as it is asked for. */
-export async function readAsked(options: Options, io: Io): Promise<Asked> {
+export async function readAsked(options: Options, io: Io, command: string): Promise<Asked> {
   const [source, ...more] = options.words
   if (source === undefined || more.length > 0)
     throw new UsageError({
-      en: 'Say one thing to run: a pattern, a run file or a link, as in “run leader-election”.',
-      fr: 'Indiquez une seule chose à exécuter : un pattern, un fichier d’exécution ou un lien, comme dans « run leader-election ».',
+      en: `Say one thing to run: a pattern, a run file or a link, as in “${command} leader-election”.`,
+      fr: `Indiquez une seule chose à exécuter : un pattern, un fichier d’exécution ou un lien, comme dans « ${command} leader-election ».`,
     })
   const { draft, madeWith } = await readSource(source, io)
   const reading = await readDraft(changed(draft, options, io), loadPattern)

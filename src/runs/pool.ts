@@ -13,6 +13,7 @@ export function createPool<Job, Result>(size: number, start: () => Runner<Job, R
   const all: Worker[] = []
   const idle: Worker[] = []
   const waiting: ((worker: Worker) => void)[] = []
+  let isClosed = false
 
   function take(): Worker | Promise<Worker> {
     if (idle.length > 0 || all.length >= size) return idle.pop() ?? new Promise((resolve) => waiting.push(resolve))
@@ -23,6 +24,7 @@ export function createPool<Job, Result>(size: number, start: () => Runner<Job, R
 
   return {
     async run(job) {
+      if (isClosed) throw new Error('The pool is closed.')
       const worker = await take()
       try {
         return await worker.run(job)
@@ -33,6 +35,7 @@ export function createPool<Job, Result>(size: number, start: () => Runner<Job, R
       }
     },
     close() {
+      isClosed = true
       waiting.length = 0
       for (const worker of all) worker.close()
     },

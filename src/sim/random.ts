@@ -38,6 +38,11 @@ export function between(draw: number, low: number, high: number): number {
   return low + Math.floor((draw / 0x1_0000_0000) * (high - low + 1))
 }
 
+/** One of the items, of which there must be some. */
+export function pick<T>(random: Random, items: readonly T[]): T {
+  return items[random.int(0, items.length - 1)] as T
+}
+
 // Murmur3's finalizer over the seed and the purpose's characters.
 function mix(seed: number, purpose: string): number {
   let hash = seed | 0

@@ -63,8 +63,12 @@ const SILENT_BEATS = 8
 const COMING_BEATS = 120
 const RESTARTS_MAX = 2
 
+export function startWorker(): Worker {
+  return new Worker(new URL('./simulation.worker.ts', import.meta.url), { type: 'module', name: 'simulation' })
+}
+
 const browser: Surroundings = {
-  start: () => new Worker(new URL('./simulation.worker.ts', import.meta.url), { type: 'module', name: 'simulation' }),
+  start: startWorker,
   every: (ms, beat) => {
     const timer = setInterval(beat, ms)
     return () => clearInterval(timer)

@@ -1,5 +1,6 @@
 // What the page and the worker say to each other. A run is a value: the page shows the worker the run it wants,
 // the worker finds out what can be kept of the one before (a fork goes on from a checkpoint).
+import type { Attempt, Attempted } from '../search/attempt.ts'
 import type { Run, Text } from '../sim/run.ts'
 import type { Packed } from './packed.ts'
 
@@ -48,4 +49,15 @@ export type FromWorker =
   | { readonly type: 'hash'; readonly ticket: number; readonly hash: string }
   /** The run cannot be simulated at all. */
   | { readonly type: 'refused'; readonly ticket: number; readonly why: Text }
+  | { readonly type: 'pong' }
+
+/** A worker that a search has started is sent nothing but this, one at a time. */
+export interface ToSearcher {
+  readonly type: 'attempt'
+  readonly attempt: Attempt
+}
+
+export type FromSearcher =
+  | { readonly type: 'attempted'; readonly attempted: Attempted }
+  | { readonly type: 'failed'; readonly why: string }
   | { readonly type: 'pong' }

@@ -20,9 +20,7 @@ test('a cut drawn between the cash machines gives each side its row in the table
 test('the name that the learner picks in one city is the name in both', async ({ page }) => {
   const studio = studioOf(page)
   await page.goto('./#/multi-leader?story=two-may-write&step=6')
-  await expect(
-    page.getByText(/^Without clocks/).first(),
-  ).toBeVisible()
+  await expect(page.getByText(/^Without clocks/).first()).toBeVisible()
   await page.getByRole('button', { name: 'Take the controls' }).click()
   await studio.node('lyon', 'has several versions').click()
   await studio.inspector.getByRole('button', { name: 'Keep this city’s version' }).click()

@@ -1,5 +1,7 @@
 // The Claims panel: each promise with its kind, what it assumes, its verdict at the playhead, and the run that breaks it.
 import type { Pattern } from '../../patterns/definePattern.ts'
+import { Icon } from '../../view/icons.tsx'
+import { openSearch } from '../desk.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { showSituation } from '../learn/showSituation.ts'
 import controls from '../parts/controls.module.css'
@@ -49,6 +51,10 @@ function ClaimCard({ pattern, claim, promised, standing }: ClaimCardProps) {
         <p className={css.promised} data-promised={promised} title={promised ? undefined : m.claims.notPromisedWhy}>
           {promised ? m.claims.promised : m.claims.notPromised}
         </p>
+        <button type="button" className={controls.button} onClick={() => openSearch(claim.id)}>
+          <Icon name="search" size={16} />
+          {m.claims.breakIt}
+        </button>
         {counterexample && (
           <button type="button" className={controls.button} onClick={() => showSituation(pattern, counterexample)}>
             {m.claims.seeItBreak}

@@ -108,6 +108,7 @@ export const en = {
     promised: 'promised in this run',
     notPromised: 'not promised in this run',
     notPromisedWhy: 'The run steps outside what this claim assumes.',
+    breakIt: 'Break it for me',
     seeItBreak: 'See it break',
     none: 'This variant makes no claims.',
   },

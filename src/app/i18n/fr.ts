@@ -111,6 +111,7 @@ export const fr: Messages = {
     promised: 'promise dans cette exécution',
     notPromised: 'pas promise dans cette exécution',
     notPromisedWhy: 'L’exécution sort de ce que cette promesse suppose.',
+    breakIt: 'Chercher la faille',
     seeItBreak: 'La voir se rompre',
     none: 'Cette variante ne promet rien.',
   },

@@ -10,6 +10,7 @@ import { noteCommands } from '../notes/noteCommands.ts'
 import { parameterCommands } from '../parameters/parameterCommands.ts'
 import { runCommands } from '../parameters/runCommands.ts'
 import { playbackCommands } from '../playback/playbackCommands.ts'
+import { searchCommands } from '../search/searchCommands.ts'
 import { pageCommands } from '../shell/pageCommands.ts'
 import { panelCommands } from '../shell/panelCommands.ts'
 import { partCommands } from '../stage/partCommands.ts'
@@ -26,6 +27,7 @@ const ROOMS: readonly Room[] = [
   branchCommands,
   compareCommands,
   faultCommands,
+  searchCommands,
   noteCommands,
   toolCommands,
   partCommands,

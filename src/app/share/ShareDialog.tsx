@@ -27,9 +27,10 @@ export function ShareDialog({ run, pattern }: Props) {
   const m = useMessages()
   const [at] = useState(playhead)
   const [withMoment, setWithMoment] = useState(at > 0)
-  const link = useLink(run, pattern, withMoment ? at : null)
+  const comparison = useSession((session) => session.comparison)
+  const link = useLink(run, pattern, withMoment ? at : null, comparison)
   const hash = useTraceHash(run)
-  const comparing = useSession((session) => session.comparison !== null)
+  const comparing = comparison !== null
   return (
     <Dialog title={m.share.title} onClose={closeDialog}>
       <Piece

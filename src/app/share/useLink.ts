@@ -1,13 +1,23 @@
-// The whole address of the open run, as it is given to others; null while it is being written.
+// The whole address of a run, to be passed on.
 import { useEffect, useState } from 'react'
 import type { Pattern } from '../../patterns/definePattern.ts'
+import type { Comparison } from '../../runs/comparison.ts'
 import { writeLink } from '../../runs/link.ts'
-import { useSession } from '../../session/run.ts'
 import type { Run } from '../../sim/run.ts'
 
-export function useLink(run: Run, pattern: Pattern, atUs: number | null) {
-  const comparison = useSession((session) => session.comparison)
-  const [link, setLink] = useState<{ readonly url: string; readonly tooLong: boolean } | null>(null)
+interface Link {
+  readonly url: string
+  readonly tooLong: boolean
+}
+
+/** Null until it is written. */
+export function useLink(
+  run: Run,
+  pattern: Pattern,
+  atUs: number | null = null,
+  comparison: Comparison | null = null,
+): Link | null {
+  const [link, setLink] = useState<Link | null>(null)
   useEffect(() => {
     let current = true
     setLink(null)

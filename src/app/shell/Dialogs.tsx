@@ -14,6 +14,7 @@ const HomeworkDialog = later(async () => (await import('../homework/HomeworkDial
 const NoteDialog = later(async () => (await import('../notes/NoteDialog.tsx')).NoteDialog, shut)
 const OpenDialog = later(async () => (await import('../open/OpenDialog.tsx')).OpenDialog, shut)
 const ExportDialog = later(async () => (await import('../exports/ExportDialog.tsx')).ExportDialog, shut)
+const SearchDialog = later(async () => (await import('../search/SearchDialog.tsx')).SearchDialog, shut)
 const ShareDialog = later(async () => (await import('../share/ShareDialog.tsx')).ShareDialog, shut)
 
 interface Props {
@@ -25,6 +26,7 @@ export function Dialogs({ pattern, run }: Props) {
   const dialog = useDesk((desk) => desk.dialog)
   const faultLine = useDesk((desk) => desk.faultLine)
   const note = useDesk((desk) => desk.note)
+  const claim = useDesk(({ searched }) => pattern?.claims.find(({ id }) => id === searched))
   switch (dialog) {
     case 'palette':
       return <PaletteDialog />
@@ -42,6 +44,12 @@ export function Dialogs({ pattern, run }: Props) {
       return run && <NoteDialog run={run} index={note} />
     case 'branches':
       return pattern && <BranchesDialog pattern={pattern} />
+    case 'search':
+      return (
+        pattern &&
+        run &&
+        claim && <SearchDialog key={`${run.pattern} ${claim.id}`} run={run} pattern={pattern} claim={claim} />
+      )
     case 'faults':
       return pattern && run && <FaultsDialog run={run} pattern={pattern} at={faultLine} />
     default:

@@ -82,13 +82,8 @@ function captionOf(event: TraceEvent, { since, down }: Telling, claims: readonly
       return says && { says }
     }
     case 'claim.violated': {
-      // Whether it was promised depends on all the faults of the run: these words are true either way.
-      const title = claims.find(({ id }) => id === event.claim)?.title
-      const says = title && {
-        en: `“${title.en}” no longer holds.`,
-        fr: `«${THIN}${title.fr}${THIN}» ne tient plus.`,
-      }
-      return says ? { says } : null
+      const claim = claims.find(({ id }) => id === event.claim)
+      return claim ? { says: noLongerHolds(claim) } : null
     }
     default: {
       if (!('node' in event) || event.node === undefined) return null
@@ -97,6 +92,11 @@ function captionOf(event: TraceEvent, { since, down }: Telling, claims: readonly
       return does && { node, says: { en: `${node} ${does[0]}`, fr: `${node} ${does[1]}` } }
     }
   }
+}
+
+/** Whether it was promised depends on all the faults of the run: these words are true either way. */
+export function noLongerHolds({ title }: Claim): Text {
+  return { en: `“${title.en}” no longer holds.`, fr: `«${THIN}${title.fr}${THIN}» ne tient plus.` }
 }
 
 /** What becomes of a node, in English and in French. */

@@ -3,7 +3,7 @@
 import { beginning, type Intervention, type InterventionKind, type LinkSelector } from '../intervention.ts'
 import { hostsOf, onNodes } from '../interventions/hosts.ts'
 import type { Model, Topology } from '../model.ts'
-import type { Random } from '../random.ts'
+import { pick, type Random } from '../random.ts'
 import { US_PER_MS } from '../run.ts'
 
 /** µs of virtual time. */
@@ -12,7 +12,7 @@ export interface Window {
   readonly toUs: number
 }
 
-interface Span {
+export interface Span {
   readonly from: number
   readonly to: number
 }
@@ -99,6 +99,11 @@ function isExclusive(kind: InterventionKind, faults: readonly Intervention[]): b
 /** The kinds that can be drawn. */
 export const DRAWN: readonly InterventionKind[] = Object.keys(draws) as InterventionKind[]
 
+/** One fault of this kind on the topology's nodes or links, with what ends it. */
+export function randomFault(kind: InterventionKind, ...where: Parameters<Draw>): readonly Intervention[] {
+  return draws[kind]?.(...where) ?? []
+}
+
 /**
  * About `count` interventions of these kinds, in order of time, valid by checkInterventions. All are over by the window's
  * end: crashed nodes restarted, spans closed, partitions healed (a partition or heal ends the partition before).
@@ -118,7 +123,7 @@ export function randomInterventions(
   for (let drawn = 0; drawn < count && usable.length > 0; drawn++) {
     const kind = pick(random, usable)
     const span = anySpan(random, window)
-    const faults = draws[kind]?.(random, topology, span, model) ?? []
+    const faults = randomFault(kind, random, topology, span, model)
     if (isExclusive(kind, faults)) {
       const nodes = faults.flatMap((one) =>
         onNodes(one, topology.nodes).map((each) => ('node' in each ? each.node : '')),
@@ -138,10 +143,6 @@ function anySpan(random: Random, { fromUs, toUs }: Window): Span {
   const from = random.int(first, last - 1)
   const longest = random.chance(50) ? last - from : Math.max(1, Math.floor((last - from) / 8))
   return { from: from * US_PER_MS, to: (from + random.int(1, longest)) * US_PER_MS }
-}
-
-function pick<T>(random: Random, items: readonly T[]): T {
-  return items[random.int(0, items.length - 1)] as T
 }
 
 // A node, or a host with all on it. What befalls a node that is away befalls nobody.

@@ -1,0 +1,65 @@
+// What a search has found: the lines, why they break the claim, and the run to play or to pass on.
+import { useMemo } from 'react'
+import { type Pattern, settingsOf } from '../../patterns/definePattern.ts'
+import type { Violation } from '../../search/attempt.ts'
+import { runToShow, tellBlame } from '../../search/result.ts'
+import { useSession } from '../../session/run.ts'
+import type { Claim } from '../../sim/claim.ts'
+import { printIntervention } from '../../sim/interventions/print.ts'
+import { Icon } from '../../view/icons.tsx'
+import { closeDialog, useDesk } from '../desk.ts'
+import { useMessages } from '../i18n/messages.ts'
+import { CopyButton } from '../parts/CopyButton.tsx'
+import controls from '../parts/controls.module.css'
+import { useLink } from '../share/useLink.ts'
+import { tellCaption } from '../tell/tellCaption.ts'
+import css from './Search.module.css'
+import { searchWords } from './words.ts'
+
+interface Props {
+  readonly violation: Violation
+  readonly pattern: Pattern
+  readonly claim: Claim
+}
+
+export function Found({ violation, pattern, claim }: Props) {
+  const m = useMessages()
+  const words = searchWords[m.language]
+  const { variant, parameters, seed } = violation.run
+  const topology = pattern.topology(settingsOf(pattern, variant, parameters), variant, seed)
+  const why = tellCaption({ says: violation.why }, topology, m.language)
+  const run = useMemo(() => runToShow(violation, pattern, why), [violation, pattern, why])
+  const link = useLink(run, pattern)
+
+  const play = async () => {
+    closeDialog()
+    useDesk.setState({ sheet: null, selection: null, fault: null })
+    await useSession.getState().open(run, { speed: 'auto' })
+    // Or else the next press of Space, meant for playback, starts another search.
+    document.getElementById('stage')?.focus()
+  }
+  return (
+    <>
+      {run.interventions.length > 0 && (
+        <ol className={css.lines} aria-label={words.lines}>
+          {run.interventions.map((one, index) => (
+            <li key={index}>
+              <code>{printIntervention(one)}</code>
+            </li>
+          ))}
+        </ol>
+      )}
+      <p className={css.why}>
+        <b>{m.format.clock(violation.at)}</b> {why}
+      </p>
+      <p className={css.soft}>{tellBlame(violation, pattern, claim)[m.language]}</p>
+      <div className={css.row}>
+        <button type="button" className={controls.primary} onClick={() => void play()}>
+          <Icon name="play" size={16} />
+          {words.play}
+        </button>
+        <CopyButton text={link?.url ?? ''} title={m.share.copyLink} disabled={!link} />
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+// "Break it for me": searches for faults that violate a claim as soon as it opens, and offers to play what it found.
+import { useEffect, useState } from 'react'
+import type { Pattern } from '../../patterns/definePattern.ts'
+import { safeguardsInTheWay, tellCoverage, tellOutcome } from '../../search/result.ts'
+import { USUAL_BUDGET } from '../../search/search.ts'
+import { type Target, withoutFaults } from '../../search/target.ts'
+import { usePlayback } from '../../session/playback.ts'
+import type { Claim } from '../../sim/claim.ts'
+import type { Run } from '../../sim/run.ts'
+import { closeDialog } from '../desk.ts'
+import { useMessages, useText } from '../i18n/messages.ts'
+import controls from '../parts/controls.module.css'
+import { Dialog } from '../parts/Dialog.tsx'
+import { Found } from './Found.tsx'
+import css from './Search.module.css'
+import { type SearchRequest, useSearch } from './useSearch.ts'
+import { searchWords } from './words.ts'
+
+interface Props {
+  readonly run: Run
+  readonly pattern: Pattern
+  readonly claim: Claim
+}
+
+const BUDGETS = [100, USUAL_BUDGET, 10_000]
+
+export function SearchDialog({ run, pattern, claim }: Props) {
+  const [m, text] = [useMessages(), useText()]
+  const words = searchWords[m.language]
+  const [request, setRequest] = useState<SearchRequest>(() => ({
+    target: { run: withoutFaults(run, pattern, claim), claim: claim.id, allFaults: false },
+    budget: USUAL_BUDGET,
+    shard: 1,
+  }))
+  const { target, budget, shard } = request
+  const { status, progress, stop } = useSearch(request)
+  // The search needs the cores more than the stage behind the dialog does.
+  useEffect(() => usePlayback.getState().pause(), [])
+
+  const retarget = (changes: Partial<Target>) => setRequest({ ...request, target: { ...target, ...changes } })
+  const safeguards = safeguardsInTheWay(run, pattern, claim)
+  const setUnguarded = (isOff: boolean) => {
+    const off = isOff ? Object.fromEntries(safeguards.map(([{ id }, value]) => [id, value])) : {}
+    retarget({ run: withoutFaults({ ...run, parameters: { ...run.parameters, ...off } }, pattern, claim) })
+  }
+  const isRunning = status === 'running'
+  const tried = words.tried(m.format.number(progress.tried), m.format.number(budget))
+  const says = {
+    running: progress.found ? words.shrinking : words.searching,
+    done: text(tellOutcome(progress)),
+    stopped: `${words.stopped} ${progress.tried > 0 ? text(tellOutcome(progress)) : ''}`,
+    failed: words.failed,
+  }
+  return (
+    <Dialog title={m.claims.breakIt} onClose={closeDialog}>
+      <div className={css.search}>
+        <p>
+          <b>{text(claim.title)}</b> · {text(claim.sentence)}
+        </p>
+        <p className={css.soft}>{words.help}</p>
+        <div className={css.options}>
+          {safeguards.length > 0 && (
+            <label>
+              <input type="checkbox" onChange={(event) => setUnguarded(event.target.checked)} />
+              {words.without(safeguards.map(([{ title }]) => text(title)))}
+            </label>
+          )}
+          <label>
+            <input
+              type="checkbox"
+              checked={target.allFaults}
+              onChange={(event) => retarget({ allFaults: event.target.checked })}
+            />
+            {words.allFaults}
+          </label>
+          <div className={css.row}>
+            <label>
+              {words.budget}
+              <select
+                className={controls.select}
+                value={budget}
+                onChange={(event) => setRequest({ ...request, budget: Number(event.target.value) })}
+              >
+                {BUDGETS.map((one) => (
+                  <option key={one} value={one}>
+                    {m.format.number(one)}
+                  </option>
+                ))}
+              </select>
+            </label>
+            <button
+              type="button"
+              className={controls.button}
+              onClick={isRunning ? stop : () => setRequest({ ...request, shard: shard + 1 })}
+            >
+              {isRunning ? words.stop : words.again}
+            </button>
+          </div>
+        </div>
+        <div className={css.outcome}>
+          <p role="status">
+            <b>{says[status]}</b>
+          </p>
+          {isRunning && (
+            <label className={css.soft}>
+              <progress max={budget} value={progress.found ? undefined : progress.tried} />
+              {tried}
+            </label>
+          )}
+          {!isRunning && progress.found && <Found violation={progress.found} pattern={pattern} claim={claim} />}
+          {progress.tried > 0 && <p className={css.soft}>{text(tellCoverage(progress, pattern))}</p>}
+        </div>
+      </div>
+    </Dialog>
+  )
+}

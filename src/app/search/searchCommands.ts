@@ -1,0 +1,20 @@
+// A search for each claim of the open run, in the palette.
+import { concerns } from '../../sim/promised.ts'
+import { openSearch } from '../desk.ts'
+import { inBoth } from '../i18n/messages.ts'
+import type { Command, Scene } from '../palette/command.ts'
+
+export function searchCommands({ open }: Scene): readonly Command[] {
+  if (!open) return []
+  return open.pattern.claims
+    .filter((claim) => concerns(claim, open.run.variant))
+    .map(({ id, title }) => ({
+      id: `search.${id}`,
+      group: 'action',
+      title: inBoth(({ claims }) => claims.breakIt),
+      of: title,
+      words: 'explore shrink counterexample explorer casser rompre contre-exemple',
+      icon: 'search',
+      run: () => openSearch(id),
+    }))
+}

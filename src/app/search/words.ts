@@ -1,0 +1,35 @@
+// The texts of the search dialog; they load with it. Sentences that the command line shares are in search/result.ts.
+const en = {
+  help: 'With this run’s settings and requests, the search tries other seeds, faults and moments, then makes what it finds as small as it can.',
+  budget: 'Schedules to try',
+  allFaults: 'Also faults that the claim assumes away',
+  searching: 'Searching…',
+  shrinking: 'Found. Making it smaller…',
+  tried: (tried: string, budget: string) => `${tried} of ${budget} schedules tried`,
+  stop: 'Stop',
+  stopped: 'Stopped.',
+  again: 'Search again',
+  failed: 'The search could not go on: check the connection, then search again.',
+  lines: 'What it takes',
+  play: 'Play it',
+  without: (safeguards: readonly string[]) =>
+    `Take the safeguard away: ${safeguards.map((one) => `“${one}”`).join(', ')}`,
+}
+
+const fr: typeof en = {
+  help: 'Avec les réglages et les requêtes de cette exécution, la recherche essaie d’autres graines, pannes et instants, puis réduit autant que possible ce qu’elle trouve.',
+  budget: 'Nombre d’essais',
+  allFaults: 'Aussi les pannes que la promesse exclut',
+  searching: 'Recherche en cours…',
+  shrinking: 'Trouvé. Réduction en cours…',
+  tried: (tried, budget) => `Essais\u202f: ${tried} sur ${budget}`,
+  stop: 'Arrêter',
+  stopped: 'Recherche arrêtée.',
+  again: 'Chercher encore',
+  failed: 'La recherche n’a pas pu continuer\u202f: vérifiez la connexion, puis relancez-la.',
+  lines: 'Ce qu’il faut pour cela',
+  play: 'La jouer',
+  without: (safeguards) => `Retirer la protection\u202f: ${safeguards.map((one) => `«\u202f${one}\u202f»`).join(', ')}`,
+}
+
+export const searchWords = { en, fr }

@@ -1,0 +1,146 @@
+// `explore`: searches, on all cores, for faults that violate one claim, and prints the smallest run that it found.
+import type { Pattern } from '../patterns/definePattern.ts'
+import { printParameter } from '../runs/checkRun.ts'
+import { writeLink } from '../runs/link.ts'
+import { fileOf, type RunFile } from '../runs/runFile.ts'
+import { isPromised, runToShow, safeguardsInTheWay, tellBlame, tellCoverage, tellOutcome } from '../search/result.ts'
+import { AT_ONCE, type Progress, search, USUAL_BUDGET } from '../search/search.ts'
+import { type Target, usualLength } from '../search/target.ts'
+import type { Claim } from '../sim/claim.ts'
+import { countCoverage } from '../sim/coverage.ts'
+import { printIntervention, printTime } from '../sim/interventions/print.ts'
+import { unknownName } from '../sim/interventions/unknownName.ts'
+import { concerns } from '../sim/promised.ts'
+import { type Text, US_PER_MS } from '../sim/run.ts'
+import { commandLine } from './commandLine.ts'
+import { type Io, UsageError } from './io.ts'
+import { type OptionKinds, readOptions, readShard, readWhole } from './options.ts'
+import { RUN_OPTIONS, readAsked } from './source.ts'
+import { threadsFor } from './threads.ts'
+
+const OPTIONS: OptionKinds = {
+  claim: 'value',
+  ...RUN_OPTIONS,
+  budget: 'value',
+  shard: 'value',
+  'all-faults': 'flag',
+  json: 'flag',
+}
+
+export async function explore(args: readonly string[], io: Io): Promise<number> {
+  const options = readOptions(args, OPTIONS)
+  const budget = readWhole('budget', options.value('budget') ?? String(USUAL_BUDGET), 1)
+  const shard = readShard(options.value('shard') ?? '1/1')
+  const { run, pattern } = await readAsked(options, io, 'explore')
+  const claim = readClaim(options.value('claim'), pattern, run.variant)
+  const until = options.value('until') ? run.until : Math.max(run.until, usualLength(pattern, claim))
+  const target = { run: { ...run, until }, claim: claim.id, allFaults: options.flag('all-faults') }
+
+  const result = await searchOnThreads(target, Math.ceil(budget / shard.of), shard.index, io)
+  const searched = { target, pattern, claim, result }
+  const found = await counterexampleOf(searched, io.language)
+  if (options.flag('json')) {
+    const { tried, promised, cutShort, coverage } = result
+    const part = shard.of > 1 && { shard: `${shard.index}/${shard.of}` }
+    const asked = { pattern: run.pattern, variant: run.variant, claim: claim.id, budget, ...part }
+    const transitions = countCoverage(pattern, coverage)
+    io.out(`${JSON.stringify({ ...asked, tried, promisedIn: promised, cutShort, transitions, found }, null, 2)}\n`)
+  } else io.out(inWords(searched, found, io.language))
+  return found?.promised ? 1 : 0
+}
+
+function readClaim(id: string | undefined, { claims }: Pattern, variant: string): Claim {
+  const known = claims.filter((one) => concerns(one, variant)).map((one) => one.id)
+  if (id === undefined)
+    throw new UsageError({
+      en: `Say with “--claim” which claim to break: ${known.join(', ')}.`,
+      fr: `Indiquez par « --claim » la promesse à rompre : ${known.join(', ')}.`,
+    })
+  const claim = claims.find((one) => one.id === id)
+  if (!claim) throw new UsageError(unknownName({ en: 'claim', fr: 'de promesse' }, id, known))
+  if (concerns(claim, variant)) return claim
+  throw new UsageError({
+    en: `The claim “${id}” is not about the variant ${variant}: use “--variant ${claim.variants?.[0]}”.`,
+    fr: `La promesse « ${id} » ne concerne pas la variante ${variant} : utilisez « --variant ${claim.variants?.[0]} ».`,
+  })
+}
+
+async function searchOnThreads(target: Target, budget: number, shard: number, io: Io): Promise<Progress> {
+  const threads = threadsFor('attempt', budget, Math.min(io.cores ?? 1, AT_ONCE))
+  const onProgress = ({ tried, found }: Progress) => {
+    const doing = found ? { en: 'found, shrinking…', fr: 'trouvé, réduction…' } : { en: 'schedules', fr: 'essais' }
+    io.progress?.(`${tried} / ${budget} ${doing[io.language]}`)
+  }
+  try {
+    return await search(target, { budget, shard, simulate: threads.run, onProgress })
+  } finally {
+    threads.close()
+    io.progress?.('')
+  }
+}
+
+interface Searched {
+  readonly target: Target
+  readonly pattern: Pattern
+  readonly claim: Claim
+  readonly result: Progress
+}
+
+/** As `--json` prints it; `at` in ms. */
+interface Counterexample {
+  readonly at: number
+  readonly promised: boolean
+  readonly why: string
+  readonly shrunkFrom: number
+  readonly run: RunFile
+  readonly command: string
+  readonly link: string
+}
+
+async function counterexampleOf(
+  { pattern, claim, result: { found } }: Searched,
+  language: keyof Text,
+): Promise<Counterexample | null> {
+  if (!found) return null
+  const why = found.why[language]
+  const run = runToShow(found, pattern, why)
+  return {
+    at: found.at / US_PER_MS,
+    promised: isPromised(run, pattern, claim),
+    why,
+    shrunkFrom: found.shrunkFrom,
+    run: fileOf(run),
+    command: commandLine(run),
+    link: (await writeLink(run, pattern)).hash,
+  }
+}
+
+function inWords(searched: Searched, shown: Counterexample | null, language: keyof Text): string {
+  const { target, pattern, claim, result } = searched
+  const { found } = result
+  const head = `${found ? '✗' : '✓'} ${pattern.card.id} ${target.run.variant} ${claim.id}`
+  const coverage = tellCoverage(result, pattern)[language]
+  const lines =
+    found && shown
+      ? [
+          ...found.run.interventions.map((one) => `    ${printIntervention(one)}`),
+          `${printTime(found.at)}  ${shown.why}`,
+          tellBlame(found, pattern, claim)[language],
+          coverage,
+          shown.command,
+          shown.link,
+        ]
+      : [coverage, waysOn(searched)[language]]
+  return `${[head, tellOutcome(result)[language], ...lines].join('\n    ')}\n`
+}
+
+function waysOn({ target, pattern, claim }: Searched): Text {
+  const off = safeguardsInTheWay(target.run, pattern, claim).map(
+    ([{ id }, value]) => `--set ${id}=${printParameter(value)}`,
+  )
+  const ways = [off.join(' '), target.allFaults ? '' : '--all-faults', '--budget N'].filter(Boolean)
+  return {
+    en: `To go further: ${ways.map((way) => `“${way}”`).join(' or ')}.`,
+    fr: `Pour aller plus loin : ${ways.map((way) => `« ${way} »`).join(' ou ')}.`,
+  }
+}

@@ -1,0 +1,80 @@
+// What a search came to, for the page and the command line alike: a run to open, and sentences about it.
+import { isMeant, type Pattern, settingsOf } from '../patterns/definePattern.ts'
+import type { Parameter } from '../patterns/parameter.ts'
+import { NOTE_TEXT_MAX } from '../runs/notes.ts'
+import type { Claim } from '../sim/claim.ts'
+import { countCoverage } from '../sim/coverage.ts'
+import { promised } from '../sim/promised.ts'
+import { type ParameterValue, type Run, type Text, US_PER_S } from '../sim/run.ts'
+import type { Violation } from './attempt.ts'
+import type { Progress } from './search.ts'
+import { withValidLines } from './target.ts'
+
+/** The run ends soon after the violation, where a note says `why`. */
+export function runToShow({ run, at }: Violation, pattern: Pattern, why: string): Run {
+  const until = Math.min(run.until, (Math.ceil((at * 1.25) / US_PER_S) + 1) * US_PER_S)
+  return withValidLines({ ...run, until, notes: [{ at, text: why.slice(0, NOTE_TEXT_MAX) }] }, pattern)
+}
+
+export function isPromised(run: Run, pattern: Pattern, claim: Claim): boolean {
+  return promised(run, claim, settingsOf(pattern, run.variant, run.parameters))
+}
+
+/** What is to blame for a violation: the settings, the faults, or the pattern itself. */
+export function tellBlame({ run }: Violation, pattern: Pattern, claim: Claim): Text {
+  if (isPromised(run, pattern, claim))
+    return {
+      en: 'The claim is promised in this run, so this is a defect of Faultline: please report it with the link.',
+      fr: 'La promesse vaut dans cette exécution : c’est donc un défaut de Faultline, merci de le signaler avec le lien.',
+    }
+  const { en, fr } = claim.assumes
+  return isPromised({ ...run, interventions: [] }, pattern, claim)
+    ? {
+        en: `These faults are outside what the claim assumes. ${en}`,
+        fr: `Ces pannes sortent des hypothèses de la promesse. ${fr}`,
+      }
+    : {
+        en: `These settings are outside what the claim assumes. ${en}`,
+        fr: `Ces réglages sortent des hypothèses de la promesse. ${fr}`,
+      }
+}
+
+export function tellOutcome({ tried, promised: inside, cutShort, found }: Progress): Text {
+  if (!found) {
+    const short = cutShort > 0
+    return {
+      en: `Not broken in ${tried} schedule${tried === 1 ? '' : 's'}; the claim was promised in ${inside}${short ? `, and a limit cut ${cutShort} short` : ''}. That is evidence, not proof.`,
+      fr: `Pas rompue en ${tried} essai${tried < 2 ? '' : 's'} ; la promesse valait dans ${inside}${short ? `, et une limite en a écourté ${cutShort}` : ''}. C’est un indice, pas une preuve.`,
+    }
+  }
+  const { length } = found.run.interventions
+  if (length === 0)
+    return {
+      en: `Broken by schedule ${tried}, without any fault.`,
+      fr: `Rompue à l’essai ${tried}, sans aucune panne.`,
+    }
+  const [s, from] = [length > 1 ? 's' : '', found.shrunkFrom]
+  return {
+    en: `Broken by schedule ${tried}, ${from > length ? `shrunk from ${from} to` : 'with'} ${length} line${s}.`,
+    fr: `Rompue à l’essai ${tried}, ${from > length ? `réduit de ${from} à` : 'avec'} ${length} ligne${s}.`,
+  }
+}
+
+export function tellCoverage({ coverage }: Progress, pattern: Pattern): Text {
+  const { reached, total } = countCoverage(pattern, coverage)
+  return {
+    en: `The search took ${reached} of the machines’ ${total} transitions.`,
+    fr: `La recherche a emprunté ${reached} des ${total} transitions des automates.`,
+  }
+}
+
+/** A way on where nothing was found: the safeguards that the claim's known counterexample sets otherwise than this run. */
+export function safeguardsInTheWay(run: Run, pattern: Pattern, claim: Claim): [Parameter, ParameterValue][] {
+  const known = pattern.situations.find(({ id }) => id === claim.counterexample)?.parameters ?? {}
+  const settings = settingsOf(pattern, run.variant, run.parameters)
+  return pattern.parameters.flatMap((one) => {
+    const value = known[one.id]
+    const differs = value !== undefined && value !== settings[one.id]
+    return differs && one.safeguard && isMeant(one, run.variant) ? [[one, value]] : []
+  })
+}
