@@ -7,7 +7,17 @@ import type { Selection } from '../view/selection.ts'
 import { SELECT, type Tool } from '../view/stage/tools/tools.ts'
 import type { View } from '../view/timeline/geometry.ts'
 
-export type DialogName = 'palette' | 'share' | 'export' | 'open' | 'faults' | 'branches' | 'help' | 'homework' | 'note' | 'search'
+export type DialogName =
+  | 'palette'
+  | 'share'
+  | 'export'
+  | 'open'
+  | 'faults'
+  | 'branches'
+  | 'help'
+  | 'homework'
+  | 'note'
+  | 'search'
 export type LeftTab = 'learn' | 'claims' | 'parameters'
 /** `compare`: while two runs are compared. */
 export type RightTab = 'inspect' | 'log' | 'compare'

@@ -21,7 +21,7 @@ test('says how many schedules did not break a claim, and what would', async () =
   const { code, out } = await sim(`${RAFT} --budget 20 --shard 2/4`)
   expect(code).toBe(0)
   expect(out).toContain('Not broken in 5 schedules; the claim was promised in 5.')
-  expect(out).toContain('“--set votesOnDisk=false”')
+  expect(out).toContain('“--set votesOnDisk=off”')
 })
 
 test('tries what a claim assumes away only when asked to', async () => {

@@ -10,8 +10,8 @@ import type { Violation } from './attempt.ts'
 import type { Progress } from './search.ts'
 import { withValidLines } from './target.ts'
 
-/** The run ends soon after the violation, where a note says `why`. */
-export function runToShow({ run, at }: Violation, pattern: Pattern, why: string): Run {
+/** The run ends soon after the violation, where a note says `why`. It is nobody’s solution to a challenge. */
+export function runToShow({ run: { challenge: _, ...run }, at }: Violation, pattern: Pattern, why: string): Run {
   const until = Math.min(run.until, (Math.ceil((at * 1.25) / US_PER_S) + 1) * US_PER_S)
   return withValidLines({ ...run, until, notes: [{ at, text: why.slice(0, NOTE_TEXT_MAX) }] }, pattern)
 }

@@ -59,12 +59,12 @@ export function usualLength(pattern: Pattern, claim: Claim): number {
   return Math.max(pattern.untilMs, known?.untilMs ?? 0) * US_PER_MS
 }
 
-/** The run without its faults and notes, of the usual length: requests, traffic and operators' actions stay. */
+/** The run without its faults, of the usual length: requests, traffic and operators' actions stay. */
 export function withoutFaults(run: Run, pattern: Pattern, claim: Claim): Run {
-  const { notes: _, interventions, ...rest } = run
+  const { interventions } = run
   const workload = interventions.filter(({ kind }) => kind === 'ask' || kind === 'do' || kind === 'traffic')
   return withValidLines(
-    { ...rest, engine: ENGINE, until: usualLength(pattern, claim), interventions: workload },
+    { ...run, engine: ENGINE, until: usualLength(pattern, claim), interventions: workload },
     pattern,
   )
 }
