@@ -11,10 +11,14 @@ function severest(kind: InterventionKind): InterventionKind {
   return kind === 'slowCall' ? 'slow' : kind
 }
 
+export function tolerates(claim: Claim, kind: InterventionKind): boolean {
+  return NO_FAULTS.includes(kind) || claim.tolerates.includes(severest(kind))
+}
+
 /** Whether variant, `settings` (all parameters, defaults filled in) and interventions are inside the claim's assumptions. */
 export function promised(run: Run, claim: Claim, settings: Settings): boolean {
   return (
-    run.interventions.every(({ kind }) => NO_FAULTS.includes(kind) || claim.tolerates.includes(severest(kind))) &&
+    run.interventions.every(({ kind }) => tolerates(claim, kind)) &&
     claim.promised(settings, run.variant, run.interventions)
   )
 }

@@ -14,7 +14,14 @@ export function ended<Context extends Calls<unknown>>(
   acts: readonly Act[],
   now: Partial<Omit<Context, 'open'>> = {},
 ): Reaction<Context> {
-  return id in open ? { now: { ...now, open: without(open, id) } as Partial<Context>, acts } : {}
+  return id in open ? { now: { open: without(open, id), ...now } as Partial<Context>, acts } : {}
+}
+
+/** `{ ...record, [key]: value }`, for what runs at every step: engines take a slow path for a computed key in a literal. */
+export function withKey<T>(record: Readonly<Record<string, T>>, key: string, value: T): Record<string, T> {
+  const copy = { ...record }
+  copy[key] = value
+  return copy
 }
 
 /** The record without what stands under the key. */

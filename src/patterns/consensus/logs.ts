@@ -1,5 +1,6 @@
 // What the servers show of themselves, followed over the trace: their terms, their logs, how far these are committed.
 import type { TraceEvent } from '../../sim/trace.ts'
+import { withKey } from '../common/calls.ts'
 
 export interface Shown {
   readonly isLeader: boolean
@@ -34,7 +35,7 @@ export function nextLogs(logs: Logs, event: TraceEvent): Logs {
     log: log ?? before.log,
     committed: committed ?? before.committed,
   }
-  return { ...logs, [event.node]: now }
+  return withKey(logs, event.node, now)
 }
 
 /** How many entries there have been. */

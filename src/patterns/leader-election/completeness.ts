@@ -1,6 +1,7 @@
 // The monitor of Leader Completeness (Ongaro and Ousterhout 2014, figure 3, §5.4.3): what was committed in a term is in the
 // logs of the leaders of all later terms. Committed is here what a client was told of.
 import { type Monitor, violatedBy } from '../../sim/claim.ts'
+import { withKey } from '../common/calls.ts'
 import { isUpToDate, type LastEntry } from '../common/raft/log.ts'
 
 /** The end of a log in some term, and the trace event that tells of it. */
@@ -36,7 +37,8 @@ export const leaderCompleteness: Monitor<Completeness> = {
         lastLogIndex: lastLogIndex ?? before.lastLogIndex,
         lastLogTerm: lastLogTerm ?? before.lastLogTerm,
       }
-      return { ...state, nodes: { ...state.nodes, [event.node]: node } }
+      const { nodes, elected, accepted, evidence } = state
+      return { nodes: withKey(nodes, event.node, node), elected, accepted, evidence }
     }
     if (event.type === 'node.state' && event.state === 'leader') {
       const leader = { ...(state.nodes[event.node] ?? NEW), id }
@@ -53,7 +55,12 @@ export const leaderCompleteness: Monitor<Completeness> = {
     const work = { term, lastLogTerm: term, lastLogIndex: Number(event.message.index), id }
     const leader = state.elected.find((one) => isMissing(work, one))
     const accepted = [...state.accepted.filter((one) => one.term !== term), work]
-    return { ...state, accepted, evidence: state.evidence ?? (leader ? [id, leader.id] : null) }
+    return {
+      nodes: state.nodes,
+      elected: state.elected,
+      accepted,
+      evidence: state.evidence ?? (leader ? [id, leader.id] : null),
+    }
   },
   judge: ({ evidence }) => violatedBy(evidence),
 }

@@ -3,13 +3,12 @@
 import { setup } from 'xstate'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal, timerEvent } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { carryOut } from '../acts.ts'
 import { randomTimeoutMs } from '../electionTiming.ts'
 import type { Request } from '../leaderClient.ts'
 import type { Reaction } from '../ruled.ts'
 import type { Entries } from './entries.ts'
-import { type Appended, entriesFrom, isConsistent, lastEntry, nextIndexAfter, withEntries } from './log.ts'
+import { type Appended, entriesFrom, isConsistent, lastEntry, withEntries } from './log.ts'
 import type {
   AddServer,
   AppendEntries,
@@ -63,11 +62,11 @@ const base = setup({
       event.type === 'PreVote' && grants(context, event.message) && !hasLeader(context, event.elapsed),
     // "It does not update its term or grant its vote" (dissertation §4.2.3; etcd/raft: with CheckQuorum only).
     leaderHeard: ({ context, event }) =>
-      context.checkQuorum &&
+      context.safeguards.checkQuorum &&
       (event.type === 'RequestVote' || event.type === 'PreVote') &&
       event.message.term > context.term &&
       hasLeader(context, event.elapsed),
-    preVote: ({ context }) => context.preVote,
+    preVote: ({ context }) => context.safeguards.preVote,
     vote: ({ context, event }) => isVote(context, event),
     majority: ({ context, event }) => isVote(context, event) && isMajority(withVoter(context, event), context),
     majorityActive: ({ context }) => isMajority([context.id, ...context.active], context),
@@ -103,67 +102,21 @@ const voteForItself = base.enqueueActions(({ context, enqueue }) => {
 
 const countVote = base.assign(({ context, event }) => ({ votes: withVoter(context, event) }))
 
+const ELECTION_TIMEOUT = timerEvent('electionTimeout')
+
 // §5.2: randomized, so that split votes are rare and quickly over.
 const startElectionTimer = base.enqueueActions(({ context, event, enqueue }) => {
-  const { timing, randomizedTimeouts } = context
+  const { timing, safeguards } = context
   if (timing.heartbeatMs === 0) return
-  const delay = randomizedTimeouts ? randomTimeoutMs(timing, event) : timing.electionMinMs
-  enqueue.raise(timerEvent('electionTimeout'), { id: 'electionTimeout', delay })
+  const delay = safeguards.randomizedTimeouts ? randomTimeoutMs(timing, event) : timing.electionMinMs
+  enqueue.raise(ELECTION_TIMEOUT, { id: 'electionTimeout', delay })
 })
 
 // A leader without a majority steps down after an election timeout (dissertation §6.2; etcd/raft: CheckQuorum).
-const startQuorumTimer = base.enqueueActions(({ context: { checkQuorum, timing }, enqueue }) => {
-  if (!checkQuorum || timing.heartbeatMs === 0) return
+const startQuorumTimer = base.enqueueActions(({ context: { safeguards, timing }, enqueue }) => {
+  if (!safeguards.checkQuorum || timing.heartbeatMs === 0) return
   enqueue.assign({ active: [] })
   enqueue.raise(timerEvent('quorumTimeout'), { id: 'quorumTimeout', delay: timing.electionMinMs })
-})
-
-interface On<M extends Message> {
-  readonly context: Voter
-  readonly event: Received<M>
-}
-
-export const answerVote = (voteGranted: boolean) => ({
-  type: 'send' as const,
-  params: ({ context: { term }, event }: On<RequestVote>) => ({
-    to: event.from,
-    message: { type: 'RequestVoteResponse', term, voteGranted },
-  }),
-})
-
-export const answerPreVote = (voteGranted: boolean) => ({
-  type: 'send' as const,
-  params: ({ context, event }: On<PreVote>) => ({
-    to: event.from,
-    message: { type: 'PreVoteResponse', term: voteGranted ? event.message.term : context.term, voteGranted },
-  }),
-})
-
-/** Of an older term nothing is taken, whatever the logs say. */
-export const answerEntries = {
-  type: 'send' as const,
-  params: ({ context: { term, log }, event: { from, message } }: On<AppendEntries>) => ({
-    to: from,
-    message: {
-      type: 'AppendEntriesResponse',
-      term,
-      success: message.term === term && isConsistent(log, message),
-      nextIndex: nextIndexAfter(log, message),
-      ...(message.round !== undefined && { round: message.round }),
-    },
-  }),
-}
-
-/** Asks all others for a vote, or whether they would give one, in `term`. */
-export const askForVotes = (type: 'RequestVote' | 'PreVote') => ({
-  type: 'send' as const,
-  params: ({ context }: { readonly context: Voter }) => {
-    const { id: candidateId, term, log } = context
-    return {
-      to: peersOf(context),
-      message: { type, term: type === 'PreVote' ? term + 1 : term, candidateId, ...lastEntry(log) },
-    }
-  },
 })
 
 /** All that the states of machine.ts name, for entries of this kind. */
@@ -218,7 +171,8 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (event.type !== 'AppendEntriesResponse') return
     const { from, message } = event
     if (!(from in context.progress.nextIndex)) return
-    if (context.checkQuorum && !context.active.includes(from)) enqueue.assign({ active: [...context.active, from] })
+    if (context.safeguards.checkQuorum && !context.active.includes(from))
+      enqueue.assign({ active: [...context.active, from] })
     if (entries.hears) react(enqueue, entries.hears(context as Node, event))
     // A late refusal of what it sent in an earlier term, when its log was longer. Taken at its word, the next message would
     // follow an entry that neither has, and the follower would count as holding everything up to there.

@@ -6,8 +6,9 @@
 import { type AnyStateMachine, assign, cancel } from 'xstate'
 import type { NodeInput } from '../../../sim/model.ts'
 import { redirect } from '../leaderClient.ts'
-import { answerEntries, answerPreVote, answerVote, askForVotes, raftWith } from './actions.ts'
+import { raftWith } from './actions.ts'
 import type { Entries } from './entries.ts'
+import { answerEntries, answerPreVote, answerVote, askForVotes } from './sends.ts'
 import type { Voter } from './voter.ts'
 
 const fromLeader = [

@@ -1,5 +1,6 @@
 // What a Raft leader knows of its followers' logs, and what is committed by that (Ongaro and Ousterhout 2014, figure 2,
 // leaders; §5.3, §5.4.2). Pure functions, for every pattern that runs Raft.
+import { withKey } from '../calls.ts'
 import { type Appended, entriesFrom, type Log, lastEntry, termAt } from './log.ts'
 
 /** By follower, figure 2's volatile state on leaders. */
@@ -44,29 +45,28 @@ export function withAnswer(
   const next = success ? match + 1 : nextIndex
   if (match === known && next === progress.nextIndex[follower]) return progress
   return {
-    nextIndex: { ...progress.nextIndex, [follower]: next },
-    matchIndex: { ...progress.matchIndex, [follower]: match },
+    nextIndex: withKey(progress.nextIndex, follower, next),
+    matchIndex: withKey(progress.matchIndex, follower, match),
   }
 }
 
 /** What each follower is to be sent; those that want the same are together, as all are when nothing is new. */
 export function toAppend({ nextIndex }: Progress, log: Log): { to: readonly string[]; appended: Appended }[] {
-  const wanting = new Map<number, string[]>()
+  const groups: { to: string[]; appended: Appended }[] = []
   for (const follower in nextIndex) {
     const next = nextIndex[follower] as number
-    const others = wanting.get(next)
-    if (others) others.push(follower)
-    else wanting.set(next, [follower])
+    const group = groups.find(({ appended }) => appended.prevLogIndex === next - 1)
+    if (group) group.to.push(follower)
+    else groups.push({ to: [follower], appended: entriesFrom(log, next) })
   }
-  return [...wanting].map(([next, to]) => ({ to, appended: entriesFrom(log, next) }))
+  return groups
 }
 
 /** Up to which entry a majority has the log. The leader counts, unless it is leaving (dissertation, §4.2.2). */
 export function replicatedIndex({ matchIndex }: Progress, log: Log, isMember = true): number {
-  const matches = [...(isMember ? [lastEntry(log).lastLogIndex] : []), ...Object.values(matchIndex)].sort(
-    (a, b) => b - a,
-  )
-  return matches[Math.floor(matches.length / 2)] as number
+  const matches = isMember ? [lastEntry(log).lastLogIndex] : []
+  for (const follower in matchIndex) matches.push(matchIndex[follower] as number)
+  return matches.sort((a, b) => b - a)[Math.floor(matches.length / 2)] as number
 }
 
 /**

@@ -8,16 +8,21 @@ import { EMPTY_LOG, isUpToDate, type Log, lastEntry, type Stretch } from './log.
 import type { PreVote, RequestVote } from './messages.ts'
 import { type Progress, startProgress } from './progress.ts'
 
-export interface Voter {
-  readonly id: string
-  /** Who votes and keeps the log: itself as well, but while it joins or leaves. */
-  readonly members: readonly string[]
-  readonly timing: ElectionTiming
+/** What people can switch off. One field of the context, which is copied at nearly every step. */
+interface Safeguards {
   readonly randomizedTimeouts: boolean
   readonly votesOnDisk: boolean
   readonly upToDateOnly: boolean
   readonly preVote: boolean
   readonly checkQuorum: boolean
+}
+
+export interface Voter {
+  readonly id: string
+  /** Who votes and keeps the log: itself as well, but while it joins or leaves. */
+  readonly members: readonly string[]
+  readonly timing: ElectionTiming
+  readonly safeguards: Safeguards
   /** Figure 2's persistent state. */
   readonly term: number
   readonly votedFor: string | null
@@ -39,11 +44,13 @@ export function startVoter({ id, role, nodes, settings, disk }: NodeInput): Vote
     id,
     members: nodes.filter((node) => node.role === role && node.member !== 'away').map((node) => node.id),
     timing: electionTiming(settings),
-    randomizedTimeouts: settings.randomizedTimeouts !== false,
-    votesOnDisk: settings.votesOnDisk !== false,
-    upToDateOnly: settings.upToDateOnly !== false,
-    preVote: settings.preVote !== false,
-    checkQuorum: settings.checkQuorum !== false,
+    safeguards: {
+      randomizedTimeouts: settings.randomizedTimeouts !== false,
+      votesOnDisk: settings.votesOnDisk !== false,
+      upToDateOnly: settings.upToDateOnly !== false,
+      preVote: settings.preVote !== false,
+      checkQuorum: settings.checkQuorum !== false,
+    },
     term: typeof currentTerm === 'number' ? currentTerm : 0,
     votedFor: typeof votedFor === 'string' ? votedFor : null,
     log: logOn(disk),
@@ -61,14 +68,18 @@ function logOn({ log }: Readonly<Record<string, Json>>): Log {
 }
 
 /** Figure 2: currentTerm, votedFor and the log are on stable storage before any answer or request goes out. */
-export function forced({ votesOnDisk }: Voter, records: Readonly<Record<string, Json>>): readonly Act[] {
-  return votesOnDisk ? [...Object.entries(records).map(([key, value]) => write(key, value)), SYNC] : []
+export function forced({ safeguards }: Voter, records: Readonly<Record<string, Json>>): readonly Act[] {
+  if (!safeguards.votesOnDisk) return []
+  const acts: Act[] = []
+  for (const key in records) acts.push(write(key, records[key] as Json))
+  acts.push(SYNC)
+  return acts
 }
 
 /** One vote a term, first come, first served (§5.2), for candidates whose log is up to date (§5.4.1). */
 export function grants(voter: Voter, request: RequestVote | PreVote): boolean {
   if (request.term < voter.term) return false
-  if (voter.upToDateOnly && !isUpToDate(request, lastEntry(voter.log))) return false
+  if (voter.safeguards.upToDateOnly && !isUpToDate(request, lastEntry(voter.log))) return false
   return request.term > voter.term || voter.votedFor === null || voter.votedFor === request.candidateId
 }
 
