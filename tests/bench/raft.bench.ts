@@ -2,46 +2,46 @@
 // left out. With `npm run bench raft -- --raftscope FOLDER` against RaftScope's model as well. The ratios are what counts: all are measured by
 // turns in one run.
 import { join } from 'node:path'
-import { build } from 'vite'
+import { importBuilt } from '../tools/built.ts'
 import { raftScope } from './raft/raftScope.ts'
 import type { Measured, Options } from './run.ts'
 
 const UNTIL_US = 600_000_000
-const ROUNDS = 3
+const ROUNDS = 5
+const WARM_UPS = 20
+
+type Player = readonly [name: string, play: (untilUs: number) => number | null]
 
 export async function measure({ raftscope }: Options): Promise<Measured> {
-  const { raftByHand, simulate } = await built()
+  const { raftByHand, simulate } = await importBuilt<typeof import('./raft/players.ts')>(
+    join(import.meta.dirname, 'raft/players.ts'),
+  )
   const table = [0, 10].flatMap((rate) => {
-    const players: [string, () => number | null][] = [
-      ['by hand', () => raftByHand(UNTIL_US, rate)],
-      ['Faultline', () => simulate(UNTIL_US, rate)],
+    const players: Player[] = [
+      ['by hand', (until) => raftByHand(until, rate)],
+      ['Faultline', (until) => simulate(until, rate)],
     ]
-    if (raftscope && rate === 0) players.push(['RaftScope', () => raftScope(raftscope)(UNTIL_US)])
+    if (raftscope && rate === 0) players.push(['RaftScope', (until) => raftScope(raftscope)(until)])
     return compared(players).map((row) => ({ 'requests a second': rate, ...row }))
   })
-  return { name: `Raft: 5 nodes, ${UNTIL_US / 1_000_000} simulated seconds`, table }
+  return { name: `Raft: 5 nodes, ${UNTIL_US / 1_000_000} simulated seconds, median of ${ROUNDS} rounds`, table }
 }
 
-async function built(): Promise<typeof import('./raft/players.ts')> {
-  const outDir = join(import.meta.dirname, '../../.cache/bench')
-  const ssr = join(import.meta.dirname, 'raft/players.ts')
-  await build({ configFile: false, logLevel: 'warn', build: { ssr, outDir } })
-  return import(join(outDir, 'players.js'))
-}
-
-function compared(players: readonly [name: string, play: () => number | null][]) {
-  const times = players.map(() => 0)
-  // What is measured is warm.
-  const events = players.map(([, play]) => play())
+function compared(players: readonly Player[]) {
+  const rounds = players.map((): number[] => [])
+  // What is measured is warm: the engine compiles everything anew until what sets a run up has run often, too.
+  for (const [, play] of players) for (let run = 0; run < WARM_UPS; run++) play(UNTIL_US / 100)
+  const events = players.map(([, play]) => play(UNTIL_US))
   for (let round = 0; round < ROUNDS; round++) {
     for (const [index, [, play]] of players.entries()) {
       globalThis.gc?.()
       const before = process.cpuUsage()
-      play()
+      play(UNTIL_US)
       const { user, system } = process.cpuUsage(before)
-      times[index] = (times[index] as number) + (user + system) / 1000 / ROUNDS
+      rounds[index]?.push((user + system) / 1000)
     }
   }
+  const times = rounds.map((all) => all.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)])
   return players.map(([name], index) => ({
     '': name,
     'trace events': events[index],

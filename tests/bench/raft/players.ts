@@ -1,5 +1,4 @@
-// Raft as the pattern has it, and by hand. Both are built before they are measured: through tsx, which names each function
-// as it is made, the pattern takes nearly twice as long as where people run it.
+// Raft as the pattern has it, and by hand. Both are built before they are measured.
 import { settingsOf } from '../../../src/patterns/definePattern.ts'
 import pattern from '../../../src/patterns/leader-election/pattern.ts'
 import { ENGINE } from '../../../src/sim/run.ts'
