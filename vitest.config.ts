@@ -14,7 +14,7 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-const EVERY = ['src/**/*.test.{ts,tsx}', 'build/**/*.test.ts', 'tests/{,compat/,patterns/,sweep/}*.test.ts']
+const EVERY = ['src/**/*.test.{ts,tsx}', 'build/**/*.test.ts', 'tests/{,compat/,patterns/,soak/,sweep/}*.test.ts']
 /** They put something else in a module's place, which would stay there for other files. */
 const MOCKING = ['src/cli/threads.test.ts', 'tests/patterns/steps.test.ts']
 
