@@ -25,17 +25,17 @@ export function tellBlame({ run }: Violation, pattern: Pattern, claim: Claim): T
   if (isPromised(run, pattern, claim))
     return {
       en: 'The claim is promised in this run, so this is a defect of Faultline: please report it with the link.',
-      fr: 'La promesse vaut dans cette exécution : c’est donc un défaut de Faultline, merci de le signaler avec le lien.',
+      fr: 'La promesse vaut dans cette exécution : c’est donc un défaut de Faultline, merci de le signaler avec le lien.',
     }
   const { en, fr } = claim.assumes
   return isPromised({ ...run, interventions: [] }, pattern, claim)
     ? {
-        en: `These faults are outside what the claim assumes. ${en}`,
-        fr: `Ces pannes sortent des hypothèses de la promesse. ${fr}`,
+        en: `These faults are outside what the claim assumes: “${en}”`,
+        fr: `Ces pannes sortent des hypothèses de la promesse : « ${fr} »`,
       }
     : {
-        en: `These settings are outside what the claim assumes. ${en}`,
-        fr: `Ces réglages sortent des hypothèses de la promesse. ${fr}`,
+        en: `These settings are outside what the claim assumes: “${en}”`,
+        fr: `Ces réglages sortent des hypothèses de la promesse : « ${fr} »`,
       }
 }
 
@@ -44,7 +44,7 @@ export function tellOutcome({ tried, promised: inside, cutShort, found }: Progre
     const short = cutShort > 0
     return {
       en: `Not broken in ${tried} schedule${tried === 1 ? '' : 's'}; the claim was promised in ${inside}${short ? `, and a limit cut ${cutShort} short` : ''}. That is evidence, not proof.`,
-      fr: `Pas rompue en ${tried} essai${tried < 2 ? '' : 's'} ; la promesse valait dans ${inside}${short ? `, et une limite en a écourté ${cutShort}` : ''}. C’est un indice, pas une preuve.`,
+      fr: `Pas rompue en ${tried} essai${tried < 2 ? '' : 's'} ; la promesse valait dans ${inside}${short ? `, et une limite en a écourté ${cutShort}` : ''}. C’est un indice, pas une preuve.`,
     }
   }
   const { length } = found.run.interventions
@@ -72,9 +72,12 @@ export function tellCoverage({ coverage }: Progress, pattern: Pattern): Text {
 export function safeguardsInTheWay(run: Run, pattern: Pattern, claim: Claim): [Parameter, ParameterValue][] {
   const known = pattern.situations.find(({ id }) => id === claim.counterexample)?.parameters ?? {}
   const settings = settingsOf(pattern, run.variant, run.parameters)
-  return pattern.parameters.flatMap((one) => {
+  const off = pattern.parameters.flatMap((one): [Parameter, ParameterValue][] => {
     const value = known[one.id]
     const differs = value !== undefined && value !== settings[one.id]
     return differs && one.safeguard && isMeant(one, run.variant) ? [[one, value]] : []
   })
+  // A situation may also switch one off just to keep the stage calm: the claim does not rest on those.
+  const without = { ...settings, ...Object.fromEntries(off.map(([{ id }, value]) => [id, value])) }
+  return claim.promised(settings, run.variant, []) && !claim.promised(without, run.variant, []) ? off : []
 }

@@ -81,7 +81,7 @@ async function simplifyLines({ lines, offer }: Smallest): Promise<void> {
 }
 
 /** Nobody sees what a fault changes without a glimpse of the system before it. */
-const EARLIEST = US_PER_S / 2
+const EARLIEST = 100 * US_PER_MS
 
 /** Each line together with all after it, which keeps their distances; to the roundest time that works. */
 async function moveEarlier({ lines, offer }: Smallest): Promise<void> {

@@ -52,7 +52,6 @@ export function Found({ violation, pattern, claim }: Props) {
       <p className={css.why}>
         <b>{m.format.clock(violation.at)}</b> {why}
       </p>
-      <p className={css.soft}>{tellBlame(violation, pattern, claim)[m.language]}</p>
       <div className={css.row}>
         <button type="button" className={controls.primary} onClick={() => void play()}>
           <Icon name="play" size={16} />
@@ -60,6 +59,7 @@ export function Found({ violation, pattern, claim }: Props) {
         </button>
         <CopyButton text={link?.url ?? ''} title={m.share.copyLink} disabled={!link} />
       </div>
+      <p className={css.soft}>{tellBlame(violation, pattern, claim)[m.language]}</p>
     </>
   )
 }

@@ -2,7 +2,7 @@
 const en = {
   help: 'With this run’s settings and requests, the search tries other seeds, faults and moments, then makes what it finds as small as it can.',
   budget: 'Schedules to try',
-  allFaults: 'Also faults that the claim assumes away',
+  allFaults: 'Every kind of fault, not only partitions and those the claim tolerates',
   searching: 'Searching…',
   shrinking: 'Found. Making it smaller…',
   tried: (tried: string, budget: string) => `${tried} of ${budget} schedules tried`,
@@ -19,7 +19,7 @@ const en = {
 const fr: typeof en = {
   help: 'Avec les réglages et les requêtes de cette exécution, la recherche essaie d’autres graines, pannes et instants, puis réduit autant que possible ce qu’elle trouve.',
   budget: 'Nombre d’essais',
-  allFaults: 'Aussi les pannes que la promesse exclut',
+  allFaults: 'Toutes les pannes, pas seulement les partitions et celles que la promesse tolère',
   searching: 'Recherche en cours…',
   shrinking: 'Trouvé. Réduction en cours…',
   tried: (tried, budget) => `Essais\u202f: ${tried} sur ${budget}`,
@@ -28,7 +28,7 @@ const fr: typeof en = {
   again: 'Chercher encore',
   failed: 'La recherche n’a pas pu continuer\u202f: vérifiez la connexion, puis relancez-la.',
   lines: 'Ce qu’il faut pour cela',
-  play: 'La jouer',
+  play: 'Voir l’exécution',
   without: (safeguards) => `Retirer la protection\u202f: ${safeguards.map((one) => `«\u202f${one}\u202f»`).join(', ')}`,
 }
 
