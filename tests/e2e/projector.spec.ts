@@ -97,3 +97,10 @@ test('the laboratory’s stage and caption are projected, too, and its keys go o
   await page.keyboard.press('Escape')
   await expect(studio.playback).toBeVisible()
 })
+
+test('the speaker knows the right answer where the primer goes on in another pattern', async ({ page }) => {
+  await page.goto('./#/primer?story=one-server-or-many&step=5')
+  await expect(page.getByText(/silence proves nothing/).first()).toBeVisible()
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
+  await expect(speaker.getByRole('listitem')).toHaveText([/it may be done twice/])
+})

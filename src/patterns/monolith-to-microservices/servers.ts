@@ -9,7 +9,12 @@ import type { Role } from '../role.ts'
 import { pageMs, QUEUE } from './architectures.ts'
 
 const PRODUCT = { price: 20 }
-const ONE_AT_A_TIME = { workers: 1, queue: QUEUE, isFixed: true }
+
+function oneAtATime(own: Omit<Parameters<typeof workingServer>[0], 'workers' | 'queue'>): Role {
+  const role = workingServer({ ...own, workers: 1, queue: QUEUE, isFixed: true })
+  // With a single worker, having all of them taken is no cause for a warning.
+  return { ...role, states: { ...role.states, saturated: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' } } }
+}
 
 interface Orders {
   /** As on the disk: by key, a user's number of orders. */
@@ -39,8 +44,7 @@ function storingOrders(rest: object): Work<Orders> {
 }
 
 function orderServer(title: Text, rest: object, requestMs: (settings: Settings) => number): Role {
-  return workingServer({
-    ...ONE_AT_A_TIME,
+  return oneAtATime({
     title,
     answers: { request: { type: 'response' }, order: { type: 'response' } },
     errors: { request: { type: 'error' }, order: { type: 'error' } },
@@ -56,8 +60,7 @@ export const users: Role = orderServer({ en: 'User service', fr: 'Service utilis
   Number(userTime),
 )
 
-export const products: Role = workingServer({
-  ...ONE_AT_A_TIME,
+export const products: Role = oneAtATime({
   title: { en: 'Product service', fr: 'Service produits' },
   durationMs: (settings, draw) => workMs(Number(settings.productTime), draw, settings),
   work: { start: null, done: (kept) => ({ kept, says: { value: PRODUCT } }) },

@@ -110,8 +110,8 @@ export const story: Primer = {
       run: FOUR_SERVERS,
       until: 8000,
       says: {
-        en: '{lost} requests failed before the crash was noticed. Now the other three serve everybody: a part has failed, and the whole goes on.',
-        fr: '{lost} requêtes ont échoué avant que la panne soit remarquée. Les trois autres servent à présent tout le monde : une partie est tombée, l’ensemble continue.',
+        en: 'In all, {lost} requests failed before the crash was noticed. Now the other three serve everybody: a part has failed, and the whole goes on.',
+        fr: 'En tout, {lost} requêtes ont échoué avant que la panne soit remarquée. Les trois autres servent à présent tout le monde : une partie est tombée, l’ensemble continue.',
       },
       short: {
         en: '{lost} requests fail, then the others take over.',
