@@ -160,7 +160,8 @@ function machineOf(place: Relaying): Role['machine'] {
         if (one && elapsed < context.brokenUntil) return failed(place, context, about, { elapsed, random })
         return one ? { acts: attempted(place, context.settings, one) } : {}
       },
-      ready: (context) => started(place, context),
+      // A late answer to a probe must not revive an app that was stopped meanwhile.
+      ready: (context) => (context.phase === 'starting' ? started(place, context) : {}),
       ...place.life,
     },
     states: { starting: 'hasNotStarted', ready: 'hasStarted', ending: 'callsAreLeft', ended: 'isOver' },

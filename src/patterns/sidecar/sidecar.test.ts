@@ -27,6 +27,13 @@ test.each([
   expect(metrics.latencyP50Ms).toBe(2 * 10 + roundTrip + 30)
 })
 
+test('an app that has ended stays so when it hears late that its proxy has started', () => {
+  const lines = ['delay +1s on sidecar->app from 0s', 'do app finish at 500ms']
+  const { trace } = told('proxy', { proxyStart: 0 }, lines, 2000)
+  expect(when(trace, 'app', 'ended')).toEqual([500])
+  expect(when(trace, 'app', 'ready')).toEqual([])
+})
+
 test('an app that starts with its proxy fails until that is ready; with a native sidecar it starts when it is', () => {
   const [ordinary, native] = [false, true].map((nativeSidecar) => told('proxy', { nativeSidecar }, [], 6000))
   expect(when(ordinary?.trace ?? [], 'app', 'ready')).toEqual([0])
