@@ -5,6 +5,8 @@ import type { Chart } from '../../src/patterns/chart.ts'
 import { type Story, situated, type Told, tellOf } from '../../src/patterns/common/testing.ts'
 import { type Pattern, settingsOf } from '../../src/patterns/definePattern.ts'
 import { defaultRun } from '../../src/patterns/preparedRuns.ts'
+import { checkRun } from '../../src/runs/checkRun.ts'
+import { mergeCoverage } from '../../src/sim/coverage.ts'
 import type { Intervention } from '../../src/sim/intervention.ts'
 import { parseScript } from '../../src/sim/interventions/parse.ts'
 import { createHeldTrace } from '../../src/sim/picture/heldTrace.ts'
@@ -17,6 +19,7 @@ import { createSimulation } from '../../src/sim/simulation.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
 import { createCharting } from '../../src/view/charts/tapes.ts'
 import { testChallenges } from './challenges.ts'
+import { missedAims, testCoverageOf, wrongInCoverage } from './coverage.ts'
 import { type Moment, pictureOf, wrongInPictures } from './pictures.ts'
 import { testStories } from './stories.ts'
 
@@ -65,6 +68,7 @@ export function testSituations(pattern: Pattern): (id: string) => Charted {
   test.each(pattern.variants.map(({ id }) => id))('%s: no progress is said to be made while all are down', (variant) =>
     expect(progressWhileDown(pattern, variant)).toEqual([]),
   )
+  test('every transition is taken, or listed with its reason', () => expectCovered(pattern))
   testStories(pattern)
   testChallenges(pattern)
   return inSituation
@@ -101,6 +105,27 @@ function folded(charts: readonly Chart[], trace: readonly TraceEvent[]): Tapes {
   const charting = createCharting(charts)
   expect(charting.follow(createHeldTrace(trace), Number.POSITIVE_INFINITY)).toBe(true)
   return charting.tapes
+}
+
+/** The aimed runs go where no situation does, so what is promised is demanded of them, too. */
+function expectCovered(pattern: Pattern): void {
+  const file = `src/patterns/${pattern.card.id}/coverage.ts`
+  const declared = testCoverageOf(pattern.card.id)
+  const aimed = (declared.runs ?? []).map((run, index) => {
+    const told = tellOf(pattern, run)
+    const wrong = [
+      ...checkRun(told.run, pattern).map(({ why }) => why.en),
+      ...told.trace.filter(({ type }) => type === 'limit'),
+      ...broken(pattern, told).map((claim) => `${claim} is promised, and violated.`),
+      ...missedAims(pattern, run.reaches, told.coverage),
+    ]
+    expect.soft(wrong, `${file}, run ${index + 1}`).toEqual([])
+    return told
+  })
+  const all = [...pattern.situations.map(({ id }) => situated(pattern, id)), ...aimed]
+  const coverage = all.map((told) => told.coverage).reduce(mergeCoverage, {})
+  const where = `${file} (export const coverage: TestCoverage = { runs, unreached })`
+  expect(wrongInCoverage(pattern, declared, coverage), where).toEqual([])
 }
 
 /** Claims that are violated where they are promised, with the safeguards on. */

@@ -1,5 +1,6 @@
 // For the patterns' tests: runs told in a few words, and what they came to.
 import type { Judgement, Monitor } from '../../sim/claim.ts'
+import type { Coverage } from '../../sim/coverage.ts'
 import { parseScript } from '../../sim/interventions/parse.ts'
 import { type Run, type Settings, type Text, US_PER_MS } from '../../sim/run.ts'
 import { type ClaimVerdict, createSimulation } from '../../sim/simulation.ts'
@@ -21,6 +22,7 @@ export interface Told {
   readonly settings: Settings
   readonly trace: readonly TraceEvent[]
   readonly verdicts: Readonly<Record<string, ClaimVerdict['verdict']>>
+  readonly coverage: Coverage
   readonly metrics: Readonly<Record<string, number | null>>
 }
 
@@ -36,7 +38,8 @@ export function tellOf(pattern: Pattern, story: Story): Told {
   simulation.advance(until)
   const { trace } = simulation
   const verdicts = Object.fromEntries(simulation.verdicts().map(({ id, verdict }) => [id, verdict]))
-  return { run, settings, trace, verdicts, metrics: pattern.metrics(trace, until, settings, run.variant) }
+  const coverage = simulation.coverage()
+  return { run, settings, trace, verdicts, coverage, metrics: pattern.metrics(trace, until, settings, run.variant) }
 }
 
 /** Those of one pattern only: traces are large. */

@@ -1,0 +1,20 @@
+// Runs for the transitions that no situation takes, and why no run can take the rest.
+import type { TestCoverage } from '../testCoverage.ts'
+
+export const coverage: TestCoverage = {
+  runs: [
+    {
+      reaches: { client: ['*: garbled', '*: busy'] },
+      variant: 'direct',
+      parameters: { workers: 1, queue: 0 },
+      interventions: ['fail 100% at products from 0s'],
+      untilMs: 500,
+    },
+  ],
+  unreached: [
+    {
+      transitions: { service: ['*: rpc'] },
+      why: { en: 'Only the order service is called by RPC.', fr: 'Seul le service des commandes est appelé par RPC.' },
+    },
+  ],
+}

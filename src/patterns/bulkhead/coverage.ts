@@ -1,0 +1,32 @@
+// Runs for the transitions that no situation takes.
+import type { TestCoverage } from '../testCoverage.ts'
+
+export const coverage: TestCoverage = {
+  runs: [
+    {
+      reaches: { server: ['idle: always [everyWorkerTaken] -> saturated', 'saturated: always [nothingToDo] -> idle'] },
+      variant: 'semaphore',
+      parameters: { workers: 1 },
+      untilMs: 500,
+    },
+    {
+      reaches: { app: ['*: error'] },
+      variant: 'semaphore',
+      interventions: ['fail 100% at b from 800ms to 900ms'],
+      untilMs: 1000,
+    },
+    {
+      reaches: { app: ['*: maxWait'] },
+      variant: 'semaphore',
+      parameters: { maxWaitDuration: 30, requestRate: 62, arrivals: 'poisson', serviceTime: 69 },
+      untilMs: 1000,
+    },
+    {
+      reaches: { client: ['*: patience'] },
+      variant: 'semaphore',
+      parameters: { callTimeout: 500 },
+      interventions: ['drop 50% on *->client from 500ms'],
+      untilMs: 1500,
+    },
+  ],
+}
