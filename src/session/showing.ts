@@ -64,7 +64,7 @@ export function createShowing(
     frameDue = false
     if (!latest) return
     const before = get()
-    const { frontier, done } = latest
+    const { frontier, coverage, done } = latest
     if (rest > 0 && done === before.done) {
       rest -= 1
       return request()
@@ -73,7 +73,8 @@ export function createShowing(
     latest = null
     // The end of a long trace may not be at hand.
     const limit = limitIn(looking.recording()) ?? before.limit
-    set({ status: 'ready', outdated: false, frontier, done, limit, recordingVersion: before.recordingVersion + 1 })
+    const recordingVersion = before.recordingVersion + 1
+    set({ status: 'ready', outdated: false, frontier, coverage, done, limit, recordingVersion })
     looking.told()
   }
 
@@ -112,7 +113,7 @@ export function createShowing(
       passing: null,
       retelling: false,
       otherEngine: run.engine === ENGINE ? null : run.engine,
-      ...(same ? {} : { frontier: 0, recordingVersion: before.recordingVersion + 1 }),
+      ...(same ? {} : { frontier: 0, coverage: {}, recordingVersion: before.recordingVersion + 1 }),
       ...more,
     })
     client.show(run)
@@ -126,8 +127,7 @@ export function createShowing(
     set(EMPTY)
   }
 
-  const { recording } = looking
-  return { prepare: client.prepare, show, recording, look, hash: () => client.hash(), end }
+  return { prepare: client.prepare, show, recording: looking.recording, look, hash: () => client.hash(), end }
 }
 
 function limitIn({ events }: Recording): SessionState['limit'] {

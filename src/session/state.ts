@@ -4,6 +4,7 @@ import type { Pattern, Situation } from '../patterns/definePattern.ts'
 import type { Problem } from '../runs/checkRun.ts'
 import type { Comparison } from '../runs/comparison.ts'
 import type { Place } from '../runs/storyLink.ts'
+import type { Coverage } from '../sim/coverage.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import type { Topology } from '../sim/model.ts'
 import type { ParameterValue, Run, Settings, Text } from '../sim/run.ts'
@@ -38,6 +39,8 @@ export interface SessionState {
   readonly topology: Topology | null
   /** How far the run is simulated (µs). */
   readonly frontier: number
+  /** The transitions taken up to the frontier. */
+  readonly coverage: Coverage
   /** Simulated to its end, or to a limit. */
   readonly done: boolean
   readonly limit: LimitReached | null
@@ -157,6 +160,7 @@ export const EMPTY: SessionState = {
   settings: {},
   topology: null,
   frontier: 0,
+  coverage: {},
   done: false,
   limit: null,
   outdated: false,

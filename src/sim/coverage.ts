@@ -28,6 +28,12 @@ export function mergeCoverage(a: Coverage, b: Coverage): Coverage {
   return merged
 }
 
+/** Without the transitions first taken after `t` (µs). */
+export function coverageUntil(coverage: Coverage, t: number): Coverage {
+  const until = (taken: RoleCoverage) => Object.fromEntries(Object.entries(taken).filter(([, first]) => first <= t))
+  return Object.fromEntries(Object.entries(coverage).map(([role, taken]) => [role, until(taken)]))
+}
+
 export interface CoverageCount {
   readonly reached: number
   readonly total: number

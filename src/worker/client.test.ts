@@ -57,6 +57,24 @@ function hang(workers: Workers): void {
 }
 
 describe('a run that is shown', () => {
+  test('keeps its coverage when it is told again, and loses what an edit takes back', async () => {
+    const { client, workers, batches } = createPage()
+    const long = { ...plain, until: 30_000_000 }
+    const at = 25_000_000
+    const hasGreeted = ({ coverage }: Batch) => Object.values(coverage.greeter ?? {}).includes(at)
+    client.show({ ...long, interventions: [{ kind: 'do', node: 'n1', action: 'greetNow', at }] })
+    await workers.settle()
+
+    batches.length = 0
+    client.ahead(1)
+    client.retell(0)
+    await workers.settle()
+    client.show(long)
+    await workers.settle()
+
+    expect(batches.map(hasGreeted)).toEqual([true, false])
+  })
+
   test('arrives whole, in batches of which the first is small', async () => {
     const { client, workers, recording, batches } = createPage()
     const long = { ...plain, until: 30_000_000 }

@@ -1,5 +1,6 @@
 // The page's side of the bridge: shows runs to the worker and hands on what it answers. Looks after the worker: one
 // that dies, or is caught in an endless machine, is replaced and given the run again.
+import type { Coverage } from '../sim/coverage.ts'
 import type { Run, Text } from '../sim/run.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import { unpack } from './packed.ts'
@@ -13,6 +14,8 @@ export interface Batch {
   readonly events: readonly TraceEvent[]
   /** How far the run is simulated (µs). */
   readonly frontier: number
+  /** The transitions taken up to the frontier. */
+  readonly coverage: Coverage
   /** Whether it is of the run that was shown last, not of one before. */
   readonly current: boolean
   /** The run that was shown last is simulated to its end. */
@@ -201,10 +204,10 @@ interface Since {
   retold: number
 }
 
-function batchOf({ ticket, from, cut, events, frontier, done }: TraceTold, since: Since): Batch | null {
+function batchOf({ ticket, from, cut, events, frontier, coverage, done }: TraceTold, since: Since): Batch | null {
   if (ticket < since.opened) return null
   const current = ticket >= since.shown
-  const said = { cut, frontier, current, done: done && current }
+  const said = { cut, frontier, coverage, current, done: done && current }
   if (ticket >= since.retold) return { ...said, from, events: unpack(events) }
   // It was under way when the trace was asked for once more: nothing of it counts but where it was cut.
   return cut === null ? null : { ...said, from: cut, events: [] }

@@ -4,6 +4,7 @@
 // what happens in it.
 import { type Pattern, settingsOf } from '../patterns/definePattern.ts'
 import { notLoaded, unknownPattern } from '../patterns/loadPattern.ts'
+import { type Coverage, coverageUntil } from '../sim/coverage.ts'
 import { HELD_MAX } from '../sim/limits.ts'
 import type { Run, Text } from '../sim/run.ts'
 import { createSimulation, type Simulation } from '../sim/simulation.ts'
@@ -42,6 +43,8 @@ interface Shown {
   cut: number | null
   /** It is simulated to the end of the run. */
   done: boolean
+  /** As far as it was ever simulated: the simulation's own goes back when it is rewound. */
+  coverage: Coverage
   /** Of a simulation of its own, as far as it was computed. */
   hash: { readonly of: TraceHash; readonly simulation: Simulation } | null
 }
@@ -58,9 +61,7 @@ export function createHost({ post, schedule, now, load }: Surroundings): (messag
   function show(run: Run): void {
     hashWanted = false
     if (!shown || !continues(shown.run, run)) return open(run)
-    const cut = shown.simulation.edit(run.interventions, run.until)
-    const posted = Math.min(shown.posted, endOf(shown.simulation))
-    shown = { ...shown, run, posted, cut, done: false, hash: null }
+    shown = edited(shown, run)
     goOn(shown, FIRST_EVENTS)
   }
 
@@ -73,7 +74,7 @@ export function createHost({ post, schedule, now, load }: Surroundings): (messag
       if (!pattern) return refuse(unknownPattern(run.pattern))
       const settings = settingsOf(pattern, run.variant, run.parameters)
       const start = (of: Run) => createSimulation(of, pattern, settings)
-      shown = { run, start, simulation: start(run), posted: 0, cut: 0, done: false, hash: null }
+      shown = { run, start, simulation: start(run), posted: 0, cut: 0, coverage: {}, done: false, hash: null }
       goOn(shown, FIRST_EVENTS)
     }
     load(run.pattern).then(
@@ -153,6 +154,14 @@ export function createHost({ post, schedule, now, load }: Surroundings): (messag
   }
 }
 
+/** Goes on as `run`, with what stays true of the run before. */
+function edited(shown: Shown, run: Run): Shown {
+  const cut = shown.simulation.edit(run.interventions, run.until)
+  const posted = Math.min(shown.posted, endOf(shown.simulation))
+  const coverage = coverageUntil(shown.coverage, shown.simulation.reached)
+  return { ...shown, run, posted, cut, coverage, done: false, hash: null }
+}
+
 /** Whether the slice that begins now has lasted long enough. */
 function deadline(now: () => number): () => boolean {
   const begin = now()
@@ -169,8 +178,9 @@ function told(one: Shown, eventsMax: number, now: () => number): Omit<TraceTold,
   const events = pack(simulation.trace.slice(from - simulation.start))
   one.posted = endOf(simulation)
   one.cut = null
+  if (simulation.now >= simulation.reached) one.coverage = simulation.coverage()
   simulation.letGo()
-  return { from, cut, events, frontier: simulation.reached, done: simulation.ended }
+  return { from, cut, events, frontier: simulation.reached, coverage: one.coverage, done: simulation.ended }
 }
 
 /** The hash of the whole trace, or null where another slice is needed: it is made once more, as most was let go of. */

@@ -1,6 +1,7 @@
 // What the page and the worker say to each other. A run is a value: the page shows the worker the run it wants,
 // the worker finds out what can be kept of the one before (a fork goes on from a checkpoint).
 import type { Attempt, Attempted } from '../search/attempt.ts'
+import type { Coverage } from '../sim/coverage.ts'
 import type { Run, Text } from '../sim/run.ts'
 import type { Packed } from './packed.ts'
 
@@ -42,6 +43,8 @@ export interface TraceTold {
   /** How far the run was ever simulated (µs), and whether that is to its end. */
   readonly frontier: number
   readonly done: boolean
+  /** The transitions taken up to the frontier. */
+  readonly coverage: Coverage
 }
 
 export type FromWorker =

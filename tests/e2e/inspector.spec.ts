@@ -45,6 +45,30 @@ test('a statechart follows the playhead: the state, the last transition and what
   await expect(inspector.getByRole('heading', { name: m.inspector.timers })).toBeVisible()
 })
 
+test('a statechart shows what the run has reached so far, and why no test reaches a transition', async ({ page }) => {
+  const studio = studioOf(page)
+  await studio.open('#/pipeline?variant=stateful&seed=1&until=2s&at=2s')
+  await inspect(studio, 'store')
+  const chart = chartOf(studio, 'store')
+  const unreached = chart.getByRole('button', { name: /, not reached\./ })
+  await chart.getByText('Coverage').click()
+  await expect(chart).toContainText('2 of 3 states')
+  await expect(unreached).toHaveAccessibleName(/^working/)
+  await studio.seek(0)
+  await expect(chart).toContainText('1 of 3 states, 0 of 9 transitions')
+
+  await chart.getByRole('radio', { name: 'Search' }).check()
+  await expect(chart).toContainText('No search has run this machine yet.')
+  await expect(unreached).toHaveCount(0)
+
+  await chart.getByRole('radio', { name: 'Tests' }).check()
+  await chart.getByRole('button', { name: studio.m.inspect.enlarge }).click()
+  await expect(studio.dialog).toContainText('5 of 9 transitions')
+  await studio.dialog.getByText(studio.m.inspect.transitions(9), { exact: true }).click()
+  await expect(studio.dialog.getByRole('cell', { name: 'no', exact: true })).toHaveCount(4)
+  await expect(studio.dialog.getByRole('cell', { name: /^No test reaches it\..*single worker/ })).toHaveCount(4)
+})
+
 test('a statechart is walked by keyboard, and read as a table', async ({ page }) => {
   const studio = studioOf(page)
   await studio.open(RAFT)

@@ -1,6 +1,5 @@
 // A node: its state, what can be done to it and what it can be asked, its statechart, what it shows of itself, its
 // timers, what comes to it, its disk, its clock; of a client, all it has asked.
-
 import { allOnNodes } from '../../sim/interventions/hosts.ts'
 import type { NodeSpec } from '../../sim/model.ts'
 import { hasStatechart } from '../../sim/picture/statechart.ts'
@@ -44,7 +43,7 @@ export function NodeInspector({ pattern, run, topology, spec }: Props) {
       </Heading>
       <NodeActions node={node} spec={spec} role={role} operations={pattern.operations} topology={topology} />
       {hasStatechart(role.machine) && (
-        <StatechartSection {...{ pattern, spec, role, node }} machine={role.machine} count={picture.index} />
+        <StatechartSection {...{ pattern, spec, role, node, t }} machine={role.machine} count={picture.index} />
       )}
       <Fields node={node} titles={role.fields ?? {}} frame={frame} />
       <Timers node={node} t={t} />

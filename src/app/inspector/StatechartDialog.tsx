@@ -7,10 +7,15 @@ import type { Label } from '../../view/statechart/sizes.ts'
 import { useMessages } from '../i18n/messages.ts'
 import controls from '../parts/controls.module.css'
 import { Dialog } from '../parts/Dialog.tsx'
+import { CoverageChoice } from './CoverageChoice.tsx'
 import css from './Statechart.module.css'
 import { SignIcon, TransitionTable } from './TransitionTable.tsx'
+import type { ShownCoverage } from './useCoverage.ts'
 
-type Props = Omit<StatechartProps, 'plan' | 'room' | 'zoom' | 'picked' | 'onPick'> & { onClose(): void }
+interface Props extends Omit<StatechartProps, 'plan' | 'room' | 'zoom' | 'picked' | 'onPick'> {
+  readonly coverage: ShownCoverage
+  onClose(): void
+}
 
 /** Never below 1: texts stay as large as those of the page. */
 const ZOOMS = [1, 1.25, 1.5, 2, 2.5, 3]
@@ -23,7 +28,7 @@ const SIGNS: readonly Pick<Label, 'sort' | 'tone'>[] = [
   { sort: 'always', tone: null },
 ]
 
-export function StatechartDialog({ onClose, ...chart }: Props) {
+export function StatechartDialog({ coverage, onClose, ...chart }: Props) {
   const m = useMessages()
   const room = useRef<HTMLElement>(null)
   const plan = useMemo(() => planOf(chart.chart, chart.wording, 'full'), [chart.chart, chart.wording])
@@ -73,9 +78,10 @@ export function StatechartDialog({ onClose, ...chart }: Props) {
       >
         <Statechart {...chart} plan={plan} room={0} zoom={zoom} picked={picked} onPick={pick} />
       </section>
+      <CoverageChoice chart={chart.chart} coverage={coverage} />
       <details className={css.all}>
         <summary>{m.inspect.transitions(chart.chart.transitions.length)}</summary>
-        <TransitionTable chart={chart.chart} wording={chart.wording} lit={chart.lit} />
+        <TransitionTable chart={chart.chart} wording={chart.wording} lit={chart.lit} coverage={coverage} />
       </details>
     </Dialog>
   )

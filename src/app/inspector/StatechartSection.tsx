@@ -1,5 +1,4 @@
 // A node's statechart, live: the state it is in, the last transition and what brought it about; larger in a dialog.
-
 import { useMemo, useRef, useState } from 'react'
 import type { AnyStateMachine } from 'xstate'
 import type { Role } from '../../patterns/role.ts'
@@ -17,11 +16,13 @@ import { statechartWords } from '../../view/statechart/statechartWords.ts'
 import { wordingOf } from '../../view/statechart/wording.ts'
 import { useMessages } from '../i18n/messages.ts'
 import controls from '../parts/controls.module.css'
+import { CoverageChoice } from './CoverageChoice.tsx'
 import { LastTransition } from './LastTransition.tsx'
 import type { InspectorProps } from './props.ts'
 import css from './Statechart.module.css'
 import { StatechartDialog } from './StatechartDialog.tsx'
 import { TransitionTable } from './TransitionTable.tsx'
+import { useCoverage } from './useCoverage.ts'
 import { useLastTransition } from './useLastTransition.ts'
 
 interface Props extends Pick<InspectorProps, 'pattern'> {
@@ -31,9 +32,11 @@ interface Props extends Pick<InspectorProps, 'pattern'> {
   readonly node: NodePicture
   /** How many trace events have happened. */
   readonly count: number
+  /** The playhead (µs). */
+  readonly t: number
 }
 
-export function StatechartSection({ pattern, spec, role, machine, node, count }: Props) {
+export function StatechartSection({ pattern, spec, role, machine, node, count, t }: Props) {
   const m = useMessages()
   const [large, enlarge] = useState(false)
   const [picked, pick] = useState<string | null>(null)
@@ -48,8 +51,10 @@ export function StatechartSection({ pattern, spec, role, machine, node, count }:
   const active = useMemo(() => activeStates(chart, node.state), [chart, node.state])
   const tone = useMemo(() => (state: string) => role.states[state]?.tone ?? 'neutral', [role])
   const last = useLastTransition(chart, spec.id, count)
+  const coverage = useCoverage(pattern.card.id, spec.role, chart, t)
+  const { missed } = coverage
   const name = m.inspect.statechart(nameOf(spec.id, m.language))
-  const shared = { chart, wording, words: statechartWords[m.language], name, tone, active, lit: last.lit }
+  const shared = { chart, wording, words: statechartWords[m.language], name, tone, active, lit: last.lit, missed }
   return (
     <figure className={css.figure} aria-label={name}>
       <div className={css.top}>
@@ -71,14 +76,15 @@ export function StatechartSection({ pattern, spec, role, machine, node, count }:
       <LastTransition {...{ pattern, spec, role, chart, wording, last }} />
       {picked !== null && (
         <div className={css.picked}>
-          <TransitionTable {...{ chart, wording, lit: last.lit }} from={stateIn(picked)} />
+          <TransitionTable {...{ chart, wording, coverage, lit: last.lit }} from={stateIn(picked)} />
         </div>
       )}
+      <CoverageChoice chart={chart} coverage={coverage} />
       <details className={css.all}>
         <summary>{m.inspect.transitions(chart.transitions.length)}</summary>
-        <TransitionTable {...{ chart, wording, lit: last.lit }} />
+        <TransitionTable {...{ chart, wording, coverage, lit: last.lit }} />
       </details>
-      {large && <StatechartDialog {...shared} onClose={() => enlarge(false)} />}
+      {large && <StatechartDialog {...shared} coverage={coverage} onClose={() => enlarge(false)} />}
     </figure>
   )
 }

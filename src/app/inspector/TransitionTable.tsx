@@ -1,20 +1,26 @@
 // Every transition of a statechart as a table, for those who read rather than look: by state, on what, where to.
+import { Fragment } from 'react'
 import type { ChartTransition, Statechart } from '../../sim/picture/statechart.ts'
+import type { Text } from '../../sim/run.ts'
 import { Sign } from '../../view/statechart/StatechartLabel.tsx'
 import type { Label, Wording } from '../../view/statechart/sizes.ts'
 import { useMessages } from '../i18n/messages.ts'
+import { coverageWords } from './coverageWords.ts'
 import css from './Statechart.module.css'
+import type { ShownCoverage } from './useCoverage.ts'
 
 interface Props {
   readonly chart: Statechart
   readonly wording: Wording
   readonly lit: ReadonlySet<number>
+  readonly coverage: ShownCoverage
   /** Only those of the state with this path. */
   readonly from?: string
 }
 
-export function TransitionTable({ chart, wording, lit, from }: Props) {
+export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUntested }, from }: Props) {
   const m = useMessages()
+  const words = coverageWords[m.language]
   const titleOf = (path: string) => {
     const state = chart.states.find((one) => one.path === path)
     return state && state.parent !== null ? wording.title(state) : wording.any
@@ -29,6 +35,7 @@ export function TransitionTable({ chart, wording, lit, from }: Props) {
         <tr>
           <th scope="col">{m.inspect.on}</th>
           <th scope="col">{m.inspect.to}</th>
+          {missed && <th scope="col">{words.reached}</th>}
         </tr>
       </thead>
       {chart.states.map(({ path }) => {
@@ -38,24 +45,45 @@ export function TransitionTable({ chart, wording, lit, from }: Props) {
           shown && (
             <tbody key={path}>
               <tr>
-                <th scope="rowgroup" colSpan={2}>
+                <th scope="rowgroup" colSpan={missed ? 3 : 2}>
                   {titleOf(path)}
                 </th>
               </tr>
               {own.map((transition) => (
-                <tr key={transition.id} data-lit={lit.has(transition.id)}>
-                  <td>
-                    <LabelText label={wording.label(transition)} />
-                    {lit.has(transition.id) && <span className="visually-hidden">{`, ${m.inspect.lastOne}`}</span>}
-                  </td>
-                  <td>{goesTo(transition)}</td>
-                </tr>
+                <Fragment key={transition.id}>
+                  <tr data-lit={lit.has(transition.id)}>
+                    <td>
+                      <LabelText label={wording.label(transition)} />
+                      {lit.has(transition.id) && <span className="visually-hidden">{`, ${m.inspect.lastOne}`}</span>}
+                    </td>
+                    <td>{goesTo(transition)}</td>
+                    {missed && <ReachedCell isMissed={missed.transitions.has(transition.id)} />}
+                  </tr>
+                  {missed && <ReasonRow why={whyUntested(transition)} />}
+                </Fragment>
               ))}
             </tbody>
           )
         )
       })}
     </table>
+  )
+}
+
+function ReachedCell({ isMissed }: { readonly isMissed: boolean }) {
+  const words = coverageWords[useMessages().language]
+  return <td className={isMissed ? css.missed : css.quiet}>{isMissed ? words.no : words.yes}</td>
+}
+
+function ReasonRow({ why }: { readonly why: Text | undefined }) {
+  const { language } = useMessages()
+  if (!why) return null
+  return (
+    <tr>
+      <td colSpan={3} className={css.reason}>
+        {coverageWords[language].untested(why[language])}
+      </td>
+    </tr>
   )
 }
 

@@ -169,7 +169,7 @@ function commonOf(source: string, targets: readonly string[]): string {
 }
 
 /** With `path` active: all around it, and in it what is entered when nothing else is said. */
-function entered(chart: Statechart, active: ReadonlySet<string>, path: string): Set<string> {
+export function entered(chart: Statechart, active: ReadonlySet<string>, path: string): Set<string> {
   const all = new Set(active)
   const keys = path === '' ? [] : path.split('.')
   for (let length = 0; length <= keys.length; length++) all.add(keys.slice(0, length).join('.'))

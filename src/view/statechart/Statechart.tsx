@@ -2,8 +2,10 @@
 // Small, it tells what leads out of the state that is pointed at, focused or picked; in full, everything is written on it.
 import { type KeyboardEvent, memo, useMemo, useRef, useState } from 'react'
 import type { Tone } from '../../patterns/role.ts'
+import type { Missed } from '../../sim/picture/missed.ts'
 import type { Statechart as Chart } from '../../sim/picture/statechart.ts'
 import { chipsOf, wantedOf } from './chips.ts'
+import { MissedContext } from './missed.ts'
 import { nameOf } from './names.ts'
 import { originOf, type Plan, type StateBox } from './plan.ts'
 import styles from './Statechart.module.css'
@@ -24,6 +26,8 @@ export interface StatechartProps {
   readonly active: ReadonlySet<string>
   /** Transitions that may have been the last ones taken. */
   readonly lit: ReadonlySet<number>
+  /** While coverage is shown: what was not reached. */
+  readonly missed: Missed | undefined
   /** Room in a row (px): where it has more than it needs, it stands in the middle. */
   readonly room: number
   /** Drawn so many times as large. */
@@ -36,7 +40,7 @@ export interface StatechartProps {
 const STEPS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1 }
 
 export const Statechart = memo(function Statechart(props: StatechartProps) {
-  const { chart, plan, wording, words, name, tone, active, lit, room, zoom = 1, picked, onPick } = props
+  const { chart, plan, wording, words, name, tone, active, lit, missed, room, zoom = 1, picked, onPick } = props
   const [hovered, hover] = useState<string | null>(null)
   const [focused, focus] = useState<string | null>(null)
   const svg = useRef<SVGSVGElement>(null)
@@ -72,34 +76,36 @@ export const Statechart = memo(function Statechart(props: StatechartProps) {
       viewBox={`${left} 0 ${width} ${plan.height}`}
       onKeyDown={hear}
     >
-      {boxes.map((box) => (
-        <StatechartBox
-          key={box.id}
-          box={box}
-          name={nameOf(box, { chart, plan, wording, words, active })}
-          tone={tone(box.state.path)}
-          active={isLit(box, active)}
-          lit={lit}
-          picked={picked === box.id}
-          tabbable={current === box}
-          onHover={(over) => hover(over ? box.id : null)}
-          onFocus={(has) => focus(has ? box.id : null)}
-          onPick={() => onPick(picked === box.id ? null : box.id)}
-        />
-      ))}
-      {routes.map((route) => (
-        <RouteWay
-          key={route.id}
-          route={route}
-          tone={tone(route.target)}
-          lit={route.ids.some((id) => lit.has(id))}
-          seen={shown === null ? 'plain' : originOf(route) === shown ? 'shown' : 'quiet'}
-        />
-      ))}
-      {routes.map(({ id, label }) => label && <RouteLabel key={id} label={label} lit={lit} />)}
-      {chips.map((chip) => (
-        <ChipLabel key={chip.route.id} chip={chip} tone={tone(chip.route.target)} lit={lit} />
-      ))}
+      <MissedContext value={missed}>
+        {boxes.map((box) => (
+          <StatechartBox
+            key={box.id}
+            box={box}
+            name={nameOf(box, { chart, plan, wording, words, active, missed })}
+            tone={tone(box.state.path)}
+            active={isLit(box, active)}
+            lit={lit}
+            picked={picked === box.id}
+            tabbable={current === box}
+            onHover={(over) => hover(over ? box.id : null)}
+            onFocus={(has) => focus(has ? box.id : null)}
+            onPick={() => onPick(picked === box.id ? null : box.id)}
+          />
+        ))}
+        {routes.map((route) => (
+          <RouteWay
+            key={route.id}
+            route={route}
+            tone={tone(route.target)}
+            lit={route.ids.some((id) => lit.has(id))}
+            seen={shown === null ? 'plain' : originOf(route) === shown ? 'shown' : 'quiet'}
+          />
+        ))}
+        {routes.map(({ id, label }) => label && <RouteLabel key={id} label={label} lit={lit} />)}
+        {chips.map((chip) => (
+          <ChipLabel key={chip.route.id} chip={chip} tone={tone(chip.route.target)} lit={lit} />
+        ))}
+      </MissedContext>
     </svg>
   )
 })

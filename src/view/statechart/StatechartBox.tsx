@@ -1,8 +1,9 @@
 // A state of a statechart: its box or, around other states, its frame; its name, what it does without leaving, the mark
 // of an initial state, the loop of one that is entered again.
-import type { CSSProperties } from 'react'
+import { type CSSProperties, useContext } from 'react'
 import type { Tone } from '../../patterns/role.ts'
 import { LINE_PX } from './measure.ts'
+import { MissedContext } from './missed.ts'
 import type { StateBox } from './plan.ts'
 import styles from './Statechart.module.css'
 import { StatechartLines } from './StatechartLabel.tsx'
@@ -25,6 +26,7 @@ interface Props {
 export function StatechartBox({ box, name, tone, active, lit, picked, tabbable, ...on }: Props) {
   const { x, y, width, height, frame, any, state, written } = box
   const { title, lines } = written
+  const missed = useContext(MissedContext)
   const round = state.kind === 'history' ? height / 2 : 8
   const titleBottom = y + PAD.y + title.length * LINE_PX
   return (
@@ -34,6 +36,7 @@ export function StatechartBox({ box, name, tone, active, lit, picked, tabbable, 
       style={toneStyle(tone)}
       data-box={box.id}
       data-active={active}
+      data-missed={!any && missed?.states.has(state.path)}
       role="button"
       tabIndex={tabbable ? 0 : -1}
       aria-pressed={picked}
@@ -73,7 +76,7 @@ export function StatechartBox({ box, name, tone, active, lit, picked, tabbable, 
         </>
       )}
       {state.initial && !any && <InitialMark x={x} y={y + PAD.y + LINE_PX / 2} />}
-      {written.loops && <Loop box={box} lit={lit} />}
+      {written.loops.length > 0 && <Loop box={box} lit={lit} />}
     </g>
   )
 }
@@ -97,12 +100,13 @@ function InitialMark({ x, y }: { readonly x: number; readonly y: number }) {
 
 function Loop({ box: { x, y, width, height, written }, lit }: { readonly box: StateBox; readonly lit: Props['lit'] }) {
   const [right, middle] = [x + width, y + height / 2]
-  const { loop } = written
+  const { loop, loops } = written
+  const missed = useContext(MissedContext)
   return (
-    <>
+    <g className={styles.way} data-missed={loops.every((id) => missed?.transitions.has(id))}>
       <path className={styles.route} d={`M${right} ${middle - 6}c20-10 20 22 7 12`} />
       <path className={styles.head} d={`M${right} ${middle + 6}l7-4v8z`} />
       <StatechartLines x={right + LOOP_PX} y={middle - blockSize(loop).height / 2 + 2} lines={loop} lit={lit} />
-    </>
+    </g>
   )
 }

@@ -1,7 +1,8 @@
 // Lines of a statechart's label: a sign for what is answered (a message in its colour, a clock, an operator, an
 // operation), the event, the guard.
-import type { CSSProperties } from 'react'
+import { type CSSProperties, useContext } from 'react'
 import { LINE_PX } from './measure.ts'
+import { MissedContext } from './missed.ts'
 import styles from './Statechart.module.css'
 import { INDENT_PX, type Label, type Line, SIGN_PX } from './sizes.ts'
 
@@ -14,11 +15,17 @@ interface Props {
 
 /** From its upper left corner down. */
 export function StatechartLines({ x, y, lines, lit }: Props) {
+  const missed = useContext(MissedContext)
   return lines.map(({ label, trigger, guard }, index) => {
     const begins = trigger !== '' || label.trigger === ''
     const middle = y + index * LINE_PX + LINE_PX / 2
     return (
-      <g key={`${label.id} ${begins}`} className={styles.line} data-lit={lit.has(label.id)}>
+      <g
+        key={`${label.id} ${begins}`}
+        className={styles.line}
+        data-lit={lit.has(label.id)}
+        data-missed={missed?.transitions.has(label.id)}
+      >
         {begins && <Sign label={label} x={x + 6} y={middle + 0.5} />}
         <text x={x + SIGN_PX + (begins ? 0 : INDENT_PX)} y={middle - 0.5} dominantBaseline="central">
           {trigger !== '' && <tspan className={styles.trigger}>{trigger}</tspan>}

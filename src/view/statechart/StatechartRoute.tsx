@@ -1,9 +1,11 @@
 // A route of a statechart: its line with an arrow's head, and its label, where it has room of its own or carries one for
 // now.
+import { useContext } from 'react'
 import type { Tone } from '../../patterns/role.ts'
 import type { Chip } from './chips.ts'
 import { headOf, lineOf } from './lines.ts'
 import { LINE_PX } from './measure.ts'
+import { MissedContext } from './missed.ts'
 import type { RouteLine } from './plan.ts'
 import styles from './Statechart.module.css'
 import { toneStyle } from './StatechartBox.tsx'
@@ -18,9 +20,11 @@ interface WayProps {
   readonly seen: 'plain' | 'shown' | 'quiet'
 }
 
-export function RouteWay({ route: { points }, tone, lit, seen }: WayProps) {
+export function RouteWay({ route: { points, ids }, tone, lit, seen }: WayProps) {
+  const missed = useContext(MissedContext)
+  const isMissed = ids.every((id) => missed?.transitions.has(id))
   return (
-    <g className={styles.way} style={toneStyle(tone)} data-lit={lit} data-seen={seen}>
+    <g className={styles.way} style={toneStyle(tone)} data-lit={lit} data-seen={seen} data-missed={isMissed}>
       <path className={styles.route} d={lineOf(points)} />
       <path className={styles.head} d={headOf(points)} />
     </g>

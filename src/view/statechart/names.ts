@@ -1,4 +1,5 @@
 // A statechart's states as screen readers hear them: what each is, and where it leads on what.
+import type { Missed } from '../../sim/picture/missed.ts'
 import type { ChartTransition, Statechart } from '../../sim/picture/statechart.ts'
 import { originOf, type Plan, type StateBox } from './plan.ts'
 import type { Wording } from './sizes.ts'
@@ -11,9 +12,10 @@ interface Context {
   readonly wording: Wording
   readonly words: StatechartWords
   readonly active: ReadonlySet<string>
+  readonly missed?: Missed | undefined
 }
 
-export function nameOf({ id, any, state }: StateBox, { chart, plan, wording, words, active }: Context): string {
+export function nameOf({ id, any, state }: StateBox, { chart, plan, wording, words, active, missed }: Context): string {
   const title = (path: string) => {
     const found = chart.states.find((one) => one.path === path)
     return found ? wording.title(found) : path
@@ -21,7 +23,10 @@ export function nameOf({ id, any, state }: StateBox, { chart, plan, wording, wor
   const ways = plan.routes
     .filter((route) => originOf(route) === id)
     .map(({ target, ids }) => {
-      const labels = ids.map((one) => told(wording.label(chart.transitions[one] as ChartTransition)))
+      const labels = ids.map((one) => {
+        const label = told(wording.label(chart.transitions[one] as ChartTransition))
+        return missed?.transitions.has(one) ? words.missedWay(label) : label
+      })
       return words.way(title(target), labels.join(', '))
     })
   if (any) return words.state(wording.any, [], ways)
@@ -33,6 +38,7 @@ export function nameOf({ id, any, state }: StateBox, { chart, plan, wording, wor
     state.initial ? words.initial : '',
     state.kind === 'final' ? words.final : '',
     state.kind === 'history' ? words.history : '',
+    missed?.states.has(state.path) ? words.missed : '',
   ]
   return words.state(
     wording.title(state),

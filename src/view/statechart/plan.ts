@@ -116,21 +116,14 @@ function roomOf(draft: Draft, state: ChartState): Room {
   const { chart, routes, wording, detail, titleMax, labels, side } = draft
   const inner = chart.states.filter(({ parent }) => parent === state.path)
   const say = (ids: readonly number[] = []) => (detail === 'full' ? saidOf(chart, wording, ids) : [])
-  const loops = routes.loops.get(state.path)
+  const loops = routes.loops.get(state.path) ?? []
   const stays = say(routes.inside.get(state.path))
-  const written = writtenOf(
-    state,
-    wording.title(state),
-    inner.length > 0 ? [] : stays,
-    say(loops),
-    loops !== undefined,
-    titleMax,
-  )
+  const written = writtenOf(state, wording.title(state), inner.length > 0 ? [] : stays, say(loops), loops, titleMax)
   if (inner.length === 0) return { state, any: false, written, level: null, rooms: [], ...sizeOf(written) }
   const pieces = draft.pieces.filter(({ within }) => within === state.path)
   const rooms = inner.map((one) => roomOf(draft, one))
   if (stays.length > 0 || pieces.some(({ from }) => from === ANY)) {
-    const any = writtenOf({ ...state, initial: false }, wording.any, stays, [], false, titleMax)
+    const any = writtenOf({ ...state, initial: false }, wording.any, stays, [], [], titleMax)
     rooms.unshift({ state, any: true, written: any, level: null, rooms: [], ...sizeOf(any) })
   }
   const level = levelOf({

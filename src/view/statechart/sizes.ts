@@ -38,7 +38,8 @@ export interface Written {
   readonly lines: readonly Line[]
   /** Labels of the loop at its right side. */
   readonly loop: readonly Line[]
-  readonly loops: boolean
+  /** The transitions that the loop stands for. */
+  readonly loops: readonly number[]
   readonly width: number
   readonly height: number
   /** What stands beside the box: the mark of an initial state on the left, a loop on the right. */
@@ -88,7 +89,7 @@ export function writtenOf(
   name: string,
   lines: readonly Line[],
   loop: readonly Line[],
-  loops: boolean,
+  loops: readonly number[],
   titleMax: number,
 ): Written {
   const title = wrapped(name, titleMax)
@@ -102,6 +103,6 @@ export function writtenOf(
     width: Math.max(least, ...title.map(textWidth), block.width - 8) + 2 * PAD.x,
     height: title.length * LINE_PX + 2 * PAD.y + (lines.length > 0 ? block.height + PAD.y : 0),
     left: state.initial ? INITIAL_PX : 0,
-    right: loops ? LOOP_PX + (loop.length > 0 ? blockSize(loop).width : 0) : 0,
+    right: loops.length > 0 ? LOOP_PX + (loop.length > 0 ? blockSize(loop).width : 0) : 0,
   }
 }

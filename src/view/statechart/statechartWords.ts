@@ -15,6 +15,8 @@ export interface StatechartWords {
   readonly current: string
   readonly initial: string
   readonly final: string
+  readonly missed: string
+  readonly missedWay: (label: string) => string
   readonly way: (target: string, label: string) => string
   readonly asAny: (any: string) => string
   readonly signs: Readonly<Record<'message' | 'timer' | 'operator' | 'operation' | 'always', string>>
@@ -36,6 +38,8 @@ export const statechartWords: Readonly<Record<'en' | 'fr', StatechartWords>> = {
     current: 'current state',
     initial: 'initial state',
     final: 'final state',
+    missed: 'not reached',
+    missedWay: (label) => `${label} (not reached)`,
     way: (target, label) => `${target}: ${label}`,
     asAny: (any) => `wherever “${any}” leads`,
     signs: {
@@ -61,6 +65,8 @@ export const statechartWords: Readonly<Record<'en' | 'fr', StatechartWords>> = {
     current: 'état courant',
     initial: 'état initial',
     final: 'état final',
+    missed: 'non atteint',
+    missedWay: (label) => `${label} (non atteinte)`,
     way: (target, label) => `${target}\u202f: ${label}`,
     asAny: (any) => `partout où mène « ${any} »`,
     signs: {
