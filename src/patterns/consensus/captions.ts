@@ -6,7 +6,7 @@ import { captions as ofElections } from '../common/electionCaptions.ts'
 import { bothTold, toldBy } from '../common/folds.ts'
 import { THIN } from '../common/told.ts'
 import { copiesOf, past } from './ballot.ts'
-import { entryAt, lengthOf, parting, termOf } from './logs.ts'
+import { entryAt, lengthOf, parting, type Shown, termOf } from './logs.ts'
 
 export function captions(settings: Settings): Captions {
   const all = Number(settings.nodes)
@@ -33,6 +33,8 @@ export function captions(settings: Settings): Captions {
     const index = lengthOf(own) - 1
     const entry = entryAt(own, index)
     const copies = entry ? copiesOf(now.logs, index, entry) : 0
+    const replaced = own.isLeader ? firstReplaced(own, was.committed, before.committed) : null
+    if (replaced !== null) return commitsAnother(node, replaced + 1)
     if (own.isLeader && now.committed !== before.committed) {
       const change = now.committed.slice(before.committed.length).find((one) => /[+−]s/.test(one))
       if (change) return changesMembers(node, change.slice(change.indexOf(' ') + 1))
@@ -61,12 +63,27 @@ export function captions(settings: Settings): Captions {
   return bothTold(ofEntries, ofElections(settings))
 }
 
+/** The first place, from `from` on, where this server commits another entry than the one that was committed there. */
+function firstReplaced(server: Shown, from: number, committed: readonly string[]): number | null {
+  for (let place = Math.max(from, server.compacted); place < Math.min(server.committed, committed.length); place++)
+    if (entryAt(server, place) !== committed[place]) return place
+  return null
+}
+
+const commitsAnother = (node: string, entry: number): Caption => ({
+  node,
+  says: {
+    en: `${node} was elected without the committed entry ${entry}, and commits another one in its place.`,
+    fr: `${node} a été élu sans l’entrée ${entry}, pourtant validée, et en valide une autre à sa place.`,
+  },
+})
+
 /** Without the safeguard. */
 const countsCopies = (node: string, entry: number, term: number): Caption => ({
   node,
   says: {
-    en: `${node} only counts copies, and takes entry ${entry} for committed, though it is of term ${term}.`,
-    fr: `${node} ne fait que compter les copies${THIN}: il croit validée l’entrée ${entry}, qui est pourtant du mandat ${term}.`,
+    en: `${node} only counts copies and commits entry ${entry}, of the earlier term ${term}: a server without it may yet be elected.`,
+    fr: `${node} compte les copies et valide l’entrée ${entry}, de l’ancien mandat ${term}${THIN}: un serveur sans elle peut encore être élu.`,
   },
 })
 

@@ -74,8 +74,44 @@ describe('figure 8', () => {
   it('a leader that counts copies says “saved”, and the entry is lost', () => {
     const { trace, metrics } = situated(pattern, 'counting-copies')
     expect(told(trace)).toContain('client ok')
-    expect(metrics.lost).toBe(2)
+    expect(metrics.lost).toBe(1)
   })
+
+  it.each([
+    [true, 'held'],
+    [false, 'violated'],
+  ])('the no-op does not replace the commit rule (rule on: %s)', (commitOnlyOwnTerm, verdict) => {
+    const story = {
+      parameters: { ...BY_HAND, nodes: 3, preVote: false, checkQuorum: false, commitOnlyOwnTerm },
+      interventions: [
+        // s1 leads term 1 and s3 term 2; neither no-op reaches anybody.
+        ...['do s1 startElection at 100ms', 'cut s1->* from 115ms to 400ms'],
+        ...['do s3 startElection at 200ms', 'cut s3->* from 215ms to 700ms', 'cut s1->s3 from 400ms to 700ms'],
+        // In term 3, s2 gets the entry of term 1, but not the no-op after it.
+        ...['do s1 startElection at 500ms', 'cut s1->s2 from 560ms to 1s', 'crash s1 at 600ms'],
+        ...['crash s3 at 600ms', 'restart s3 at 700ms', 'do s3 startElection at 750ms', 'do s3 startElection at 800ms'],
+      ],
+      untilMs: 1000,
+    }
+    const { trace, verdicts } = tellOf(pattern, story)
+    expect(termsAt(trace, 590)).toEqual({ s1: '13', s2: '1', s3: '2' })
+    expect(verdicts).toMatchObject({ 'leader-completeness': verdict, 'state-machine-safety': verdict })
+    expect(/only counts copies.*in its place/.test(captionsOf(pattern, story).join())).toBe(!commitOnlyOwnTerm)
+  })
+})
+
+it('an entry is lost when a leader lacks it, not when one follower’s disk is wiped', () => {
+  const interventions = [
+    'do s1 startElection at 100ms',
+    'crash s2 at 300ms',
+    'disk lose s2 at 400ms',
+    'restart s2 at 500ms',
+  ]
+  expect(tellOf(pattern, { parameters: BY_HAND, interventions, untilMs: 600 }).metrics).toMatchObject({
+    deleted: 1,
+    lost: 0,
+  })
+  expect(situated(pattern, 'lost-disk').metrics.lost).toBe(2)
 })
 
 it('a leader with one follower takes writes and answers none; they vanish when the network is mended', () => {

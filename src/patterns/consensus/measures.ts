@@ -4,7 +4,7 @@ import type { Chart } from '../chart.ts'
 import { chartedBy } from '../common/folds.ts'
 import type { Metrics } from '../common/metrics.ts'
 import { past } from './ballot.ts'
-import { entryAt, lengthOf, parting } from './logs.ts'
+import { entryAt, lengthOf, parting, type Shown } from './logs.ts'
 
 export const entries: Chart = chartedBy(past, {
   id: 'entries',
@@ -21,22 +21,31 @@ export const entries: Chart = chartedBy(past, {
   },
 })
 
-/** `deleted`: entries that a server had and gave up; `lost`: those of them that were committed. */
+/** `deleted`: copies of entries that servers had and no longer have; `lost`: committed entries that a later leader lacked. */
 export function metrics(trace: Iterable<TraceEvent>): Metrics {
-  let [known, id, leaders, term, deleted, lost] = [past.start, 0, 0, 0, 0, 0]
+  let [known, id, leaders, term, deleted, commitTerm] = [past.start, 0, 0, 0, 0, 0]
+  const lost = new Set<number>()
   for (const event of trace) {
     const before = known
     known = past.next(known, event, id++)
-    if (event.type === 'node.state' && event.state === 'leader') leaders += 1
+    if (event.type === 'node.state' && event.state === 'leader') {
+      leaders += 1
+      const leader = known.logs[event.node] as Shown
+      // Late votes can elect the leader of a term that is over, which need not have what was committed since.
+      if (leader.term >= commitTerm) for (const place of missingFrom(leader, known.committed)) lost.add(place)
+    }
     if (event.type !== 'node.context') continue
     const [was, is] = [before.logs[event.node], known.logs[event.node]]
     if (!is || was === is) continue
     term = Math.max(term, is.term)
-    if (!was || was.log === is.log) continue
-    for (let place = parting(was, is) ?? lengthOf(was); place < lengthOf(was); place++) {
-      deleted += 1
-      if (before.committed[place] === entryAt(was, place)) lost += 1
-    }
+    if (known.committed !== before.committed) commitTerm = is.term
+    if (was && was.log !== is.log) deleted += lengthOf(was) - (parting(was, is) ?? lengthOf(was))
   }
-  return { committed: known.committed.length, leaders, highestTerm: term, deleted, lost }
+  return { committed: known.committed.length, leaders, highestTerm: term, deleted, lost: lost.size }
+}
+
+function missingFrom(server: Shown, committed: readonly string[]): number[] {
+  return committed.flatMap((entry, place) =>
+    place >= server.compacted && entryAt(server, place) !== entry ? place : [],
+  )
 }

@@ -1,5 +1,7 @@
 // A server of the replicated log: what it does as a follower and as the leader (Ongaro and Ousterhout 2014, §5.3, §5.4,
 // figure 2). Elections and the log's own rules are in ../common/raft/.
+// Simplified: a message is limited to the entries of one term, not to a number of bytes. Either limit lets an old entry reach
+// a majority before the new leader's no-op does, so the no-op is no substitute for the commit rule of §5.4.2.
 import type { NodeInput } from '../../sim/model.ts'
 import type { Received } from '../../sim/node.ts'
 import type { Json } from '../../sim/run.ts'
@@ -54,12 +56,14 @@ const start = (input: NodeInput): Server => ({
 
 const entries: Entries<Server> = {
   hasSnapshots: true,
+  oneTermPerMessage: true,
   membership,
 
   // Entries that are gone: "the leader must occasionally send snapshots to followers that lag behind" (extended version, §7).
-  carries: (node, { prevLogIndex }): Readonly<Record<string, Json>> => {
+  carries: (node, { prevLogIndex, entries: sent }): Readonly<Record<string, Json>> => {
     const { compacted, snapshot, log, round, commitIndex: leaderCommit } = node
-    if (prevLogIndex >= compacted) return { commands: after(node, prevLogIndex), leaderCommit, round }
+    const count = (sent.at(-1)?.lastIndex ?? prevLogIndex) - prevLogIndex
+    if (prevLogIndex >= compacted) return { commands: after(node, prevLogIndex).slice(0, count), leaderCommit, round }
     const whole = { prevLogIndex: 0, prevLogTerm: 0, entries: upTo(log, snapshot.index) }
     return { ...whole, type: 'InstallSnapshot', snapshot, round }
   },

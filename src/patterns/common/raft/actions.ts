@@ -121,7 +121,9 @@ const startQuorumTimer = base.enqueueActions(({ context: { safeguards, timing },
 
 /** All that the states of machine.ts name, for entries of this kind. */
 export function raftWith<Node extends Voter>(entries: Entries<Node>) {
-  function send(enqueue: Enqueue, context: Voter, to: string | readonly string[], appended: Appended) {
+  function send(enqueue: Enqueue, context: Voter, to: string | readonly string[], missing: Appended) {
+    const isTooLong = entries.oneTermPerMessage && missing.entries.length > 1
+    const appended = isTooLong ? { ...missing, entries: missing.entries.slice(0, 1) } : missing
     const { term, id: leaderId } = context
     const carried = entries.carries?.(context as Node, appended)
     const { prevLogIndex, prevLogTerm } = appended
@@ -166,7 +168,7 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (event.type === 'request') react(enqueue, entries.takes(context as Node, event))
   })
 
-  // Who refused is sent at once what it lacks.
+  // A follower that refused, or is catching up term by term, is sent the next entries at once.
   const takeAnswer = base.enqueueActions(({ context, event, enqueue }) => {
     if (event.type !== 'AppendEntriesResponse') return
     const { from, message } = event
@@ -181,7 +183,9 @@ export function raftWith<Node extends Voter>(entries: Entries<Node>) {
     if (progress === context.progress) return
     const { now, acts = [] } = entries.advances(context as Node, progress)
     react(enqueue, { now: { progress, ...now }, acts })
-    if (!message.success) send(enqueue, context, from, entriesFrom(context.log, message.nextIndex))
+    const missing = entriesFrom(context.log, message.nextIndex)
+    const isCatchingUp = entries.oneTermPerMessage && missing.prevLogTerm < lastEntry(context.log).lastLogTerm
+    if (!message.success || isCatchingUp) send(enqueue, context, from, missing)
   })
 
   const { membership } = entries

@@ -14,6 +14,8 @@ export interface Entries<Node extends Voter> {
   carries?(node: Node, appended: Appended): Readonly<Record<string, Json>>
   /** Whether that may be a snapshot. */
   readonly hasSnapshots?: boolean
+  /** Whether messages are limited in size, to the entries of one term; otherwise one holds all that a follower lacks. */
+  readonly oneTermPerMessage?: boolean
   /** The leader has spoken, and by the log's own rules a follower's is `log` now. */
   follows(node: Node, message: AppendEntries, log: Log): Reaction<Node>
   /** It has been elected. */
