@@ -24,4 +24,9 @@ test('a search is stopped, finds the fault once the safeguard is gone, and plays
   await dialog.getByRole('button', { name: words.play }).click()
   await expect(studio.marker(/^Violated at/).first()).toBeVisible()
   await expect(page).toHaveURL(/votesOnDisk/)
+
+  await studio.node('n1').press('Enter')
+  await studio.inspector.getByText('Coverage').click()
+  await studio.inspector.getByRole('radio', { name: 'Search' }).check()
+  await expect(studio.inspector).toContainText(/[1-9]\d* of \d+ transitions Reached by your searches/)
 })

@@ -1,6 +1,8 @@
 // Runs for the transitions that no situation takes.
 import type { TestCoverage } from '../testCoverage.ts'
 
+const TRANSFER = 'ask client transfer from=a to=b amount=100 at 100ms'
+
 export const coverage: TestCoverage = {
   runs: [
     {
@@ -32,7 +34,7 @@ export const coverage: TestCoverage = {
       parameters: { participants: 2, cooperativeTermination: true, lockTimeout: 0, latency: 0 },
       interventions: [
         'delay +3s on p2->* from 100ms to 200ms',
-        'ask client transfer from=a to=b amount=100 at 100ms',
+        TRANSFER,
         'crash coordinator at 200ms',
         'pause p2 from 500ms to 1.5s',
         'restart coordinator at 1s',
@@ -126,11 +128,7 @@ export const coverage: TestCoverage = {
       reaches: { participant: ['working: always [anyInDoubt] -> prepared'] },
       variant: 'presumed-nothing',
       parameters: { requestRate: 0, jitter: 0 },
-      interventions: [
-        'ask client transfer from=a to=b amount=100 at 100ms',
-        'crash p1 at 190ms',
-        'restart p1 at 200ms',
-      ],
+      interventions: [TRANSFER, 'crash p1 at 190ms', 'restart p1 at 200ms'],
       untilMs: 500,
     },
     {
@@ -150,7 +148,7 @@ export const coverage: TestCoverage = {
       variant: 'presumed-nothing',
       parameters: { cooperativeTermination: true },
       interventions: [
-        'ask client transfer from=a to=b amount=100 at 100ms',
+        TRANSFER,
         'ask client transfer from=a to=b amount=100 at 120ms',
         'cut coordinator->p2 from 160ms to 180ms',
         'crash coordinator at 200ms',
@@ -162,7 +160,7 @@ export const coverage: TestCoverage = {
       variant: 'presumed-nothing',
       parameters: { requestRate: 0 },
       interventions: [
-        'ask client transfer from=a to=b amount=100 at 100ms',
+        TRANSFER,
         'reorder on * from 0s',
         'delay +1s on coordinator->p1 from 0s to 300ms',
         'crash p1 at 800ms',
@@ -175,7 +173,7 @@ export const coverage: TestCoverage = {
       variant: 'presumed-nothing',
       parameters: { requestRate: 0, cooperativeTermination: true },
       interventions: [
-        'ask client transfer from=a to=b amount=100 at 100ms',
+        TRANSFER,
         'do p2 voteAbort at 0s',
         'delay +1s on p1--* from 120ms to 420ms',
         'crash p2 at 200ms',
@@ -189,7 +187,7 @@ export const coverage: TestCoverage = {
       parameters: { requestRate: 0 },
       interventions: [
         'do p2 voteAbort at 50ms',
-        'ask client transfer from=a to=b amount=100 at 100ms',
+        TRANSFER,
         'cut p1->coordinator from 0s to 500ms',
         'crash p1 at 400ms',
         'restart p1 at 450ms',
@@ -197,6 +195,7 @@ export const coverage: TestCoverage = {
       untilMs: 1000,
     },
     {
+      // An end record is not forced: a hundred more transactions reserve new numbers, which takes it to the disk.
       reaches: { coordinator: ['init: request [decidedBefore]'] },
       variant: 'presumed-nothing',
       parameters: { requestRate: 1, voteTimeout: 5000 },
