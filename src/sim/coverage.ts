@@ -1,7 +1,7 @@
 // Which transitions of a model's machines have been taken. The kernel records it beside the trace, which cannot tell:
 // it shows neither which guard held nor a transition that changes nothing.
+import { definitionsOf } from './definitions.ts'
 import type { Model } from './model.ts'
-import { hasStatechart, statechartOf } from './picture/statechart.ts'
 
 /** When each transition was first taken (µs), by its id in `statechartOf`. */
 export type RoleCoverage = Readonly<Record<number, number>>
@@ -44,9 +44,9 @@ export function countCoverage({ roles }: Pick<Model, 'roles'>, coverage: Coverag
   const count = { reached: 0, total: 0 }
   for (const [role, { machine }] of Object.entries(roles)) {
     const taken = coverage[role]
-    if (!taken || !hasStatechart(machine)) continue
+    if (!taken || 'step' in machine) continue
     count.reached += Object.keys(taken).length
-    count.total += statechartOf(machine).transitions.length
+    count.total += definitionsOf(machine).length
   }
   return count
 }

@@ -2,8 +2,8 @@
 // program that does the same by itself. Leaves out `invoke`, `spawn` and promises: a node acts through effects and timers. Relies on how xstate keeps
 // a machine's definition, so xstate is pinned: host.test.ts compares what machines do here with createActor.
 import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, InspectionEvent } from 'xstate'
+import { transitionId } from '../definitions.ts'
 import type { NodeInput, Role } from '../model.ts'
-import { transitionId } from '../picture/statechart.ts'
 import type { Json } from '../run.ts'
 import type { Action, MachineEvent, Snapshot, Step } from '../step.ts'
 import { createStepper, type Stepper } from './stepper.ts'

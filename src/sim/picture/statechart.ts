@@ -1,7 +1,15 @@
 // The chart of a node's machine: its states and transitions as XState itself holds them, so that what is drawn is what
-// runs. Beside the kernel's stepper and ways this is the only file that knows how XState keeps a machine.
+// runs. Beside the kernel and definitions.ts this is the only file that knows how XState keeps a machine.
 
-import { type AnyStateMachine, type AnyStateNode, and, not, or } from 'xstate'
+import {
+  type AnyStateMachine,
+  type AnyStateNode,
+  and,
+  type AnyTransitionDefinition as Definition,
+  not,
+  or,
+} from 'xstate'
+import { definitionsOf, withInner } from '../definitions.ts'
 import type { Role } from '../model.ts'
 
 export interface ChartState {
@@ -50,7 +58,6 @@ export interface Statechart {
 export const UNNAMED = '…'
 
 const charts = new WeakMap<AnyStateMachine, Statechart>()
-const ids = new WeakMap<Definition, number>()
 
 /** Whether there is a statechart to draw: a node may run a program that has none. */
 export function hasStatechart(machine: Role['machine']): machine is AnyStateMachine {
@@ -62,23 +69,12 @@ export function statechartOf(machine: AnyStateMachine): Statechart {
   const known = charts.get(machine)
   if (known) return known
   const nodes = withInner(machine.root)
-  const transitions = nodes.flatMap(transitionsOf).map(({ definition, ...one }, id) => {
-    if (definition) ids.set(definition, id)
-    return { ...one, id }
-  })
+  // A history's default is only a target to XState, and has no definition.
+  const defaults = nodes.filter(({ type }) => type === 'history').flatMap(historyDefault)
+  const transitions = [...definitionsOf(machine).map(transitionOf), ...defaults].map((one, id) => ({ ...one, id }))
   const chart = { id: machine.id, states: nodes.map(stateOf), transitions }
   charts.set(machine, chart)
   return chart
-}
-
-/** The id that a transition of a machine has in its chart. */
-export function transitionId(definition: Definition): number {
-  statechartOf(definition.source.machine)
-  return ids.get(definition) as number
-}
-
-function withInner(node: AnyStateNode): AnyStateNode[] {
-  return [node, ...Object.values(node.states).flatMap(withInner)]
 }
 
 function pathOf(node: AnyStateNode): string {
@@ -97,35 +93,23 @@ function stateOf(node: AnyStateNode): ChartState {
   }
 }
 
-type Definition = AnyStateNode['always'] extends readonly (infer T)[] | undefined ? T : never
-type Unnumbered = Omit<ChartTransition, 'id'> & { readonly definition?: Definition }
+type Unnumbered = Omit<ChartTransition, 'id'>
 
-// XState keeps `on`, `after` and `onDone` under the machine events they answer; a history's default is a target only.
-function transitionsOf(node: AnyStateNode): Unnumbered[] {
-  if (node.type === 'history') return historyDefault(node)
-  const heard = [...node.transitions].flatMap(([event, list]) => alternatives(node, triggerOf(event), list))
-  return [...heard, ...alternatives(node, { kind: 'always' }, node.always ?? [])]
-}
-
-function alternatives(node: AnyStateNode, trigger: Trigger, list: readonly Definition[]) {
-  return list.map((one, place) => transitionOf(node, trigger, one, place > 0 && one.guard === undefined))
-}
-
-function transitionOf(node: AnyStateNode, trigger: Trigger, definition: Definition, otherwise: boolean) {
-  const { target, reenter, guard, actions } = definition
+function transitionOf(definition: Definition, place: number, all: readonly Definition[]): Unnumbered {
+  const { source: node, eventType, target, reenter, guard, actions } = definition
+  const before = all[place - 1]
   const source = pathOf(node)
   const targets = (target ?? []).map((one: AnyStateNode) => pathOf(one))
   // To itself without entering again: it stays.
   const stays = targets.length === 1 && targets[0] === source && !reenter
   return {
-    definition,
     source,
     targets: stays ? [] : targets,
-    trigger,
+    trigger: triggerOf(eventType),
     guard: guard === undefined ? null : guardName(guard),
     reenters: targets.includes(source) && reenter,
     ignores: targets.length === 0 && actions.length === 0,
-    otherwise,
+    otherwise: guard === undefined && before?.source === node && before.eventType === eventType,
   }
 }
 
@@ -154,6 +138,7 @@ function historyDefault(node: AnyStateNode): Unnumbered[] {
 }
 
 function triggerOf(event: string): Trigger {
+  if (event === '') return { kind: 'always' }
   if (event === '*') return { kind: 'anything' }
   if (event.startsWith('xstate.done.')) return { kind: 'done' }
   const delay = /^xstate\.after\.([^.]+)\./.exec(event)?.[1]
