@@ -56,6 +56,9 @@ test('a statechart shows what the run has reached so far, and why no test reache
   await expect(unreached).toHaveAccessibleName(/^working/)
   await studio.seek(0)
   await expect(chart).toContainText('1 of 3 states, 0 of 9 transitions')
+  await chart.getByText(studio.m.inspect.transitions(9), { exact: true }).click()
+  await expect(chart.getByRole('cell', { name: 'Not reached.' })).toHaveCount(5)
+  expect(await page.evaluate(() => document.documentElement.scrollHeight - window.innerHeight)).toBe(0)
 
   await chart.getByRole('radio', { name: 'Search' }).check()
   await expect(chart).toContainText('No search has run this machine yet.')
@@ -65,7 +68,6 @@ test('a statechart shows what the run has reached so far, and why no test reache
   await chart.getByRole('button', { name: studio.m.inspect.enlarge }).click()
   await expect(studio.dialog).toContainText('5 of 9 transitions')
   await studio.dialog.getByText(studio.m.inspect.transitions(9), { exact: true }).click()
-  await expect(studio.dialog.getByRole('cell', { name: 'no', exact: true })).toHaveCount(4)
   await expect(studio.dialog.getByRole('cell', { name: /^No test reaches it\..*single worker/ })).toHaveCount(4)
 })
 

@@ -20,7 +20,6 @@ interface Props {
 
 export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUntested }, from }: Props) {
   const m = useMessages()
-  const words = coverageWords[m.language]
   const titleOf = (path: string) => {
     const state = chart.states.find((one) => one.path === path)
     return state && state.parent !== null ? wording.title(state) : wording.any
@@ -35,7 +34,6 @@ export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUn
         <tr>
           <th scope="col">{m.inspect.on}</th>
           <th scope="col">{m.inspect.to}</th>
-          {missed && <th scope="col">{words.reached}</th>}
         </tr>
       </thead>
       {chart.states.map(({ path }) => {
@@ -45,7 +43,7 @@ export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUn
           shown && (
             <tbody key={path}>
               <tr>
-                <th scope="rowgroup" colSpan={missed ? 3 : 2}>
+                <th scope="rowgroup" colSpan={2}>
                   {titleOf(path)}
                 </th>
               </tr>
@@ -57,9 +55,8 @@ export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUn
                       {lit.has(transition.id) && <span className="visually-hidden">{`, ${m.inspect.lastOne}`}</span>}
                     </td>
                     <td>{goesTo(transition)}</td>
-                    {missed && <ReachedCell isMissed={missed.transitions.has(transition.id)} />}
                   </tr>
-                  {missed && <ReasonRow why={whyUntested(transition)} />}
+                  {missed?.transitions.has(transition.id) && <MissedRow why={whyUntested(transition)} />}
                 </Fragment>
               ))}
             </tbody>
@@ -70,18 +67,14 @@ export function TransitionTable({ chart, wording, lit, coverage: { missed, whyUn
   )
 }
 
-function ReachedCell({ isMissed }: { readonly isMissed: boolean }) {
-  const words = coverageWords[useMessages().language]
-  return <td className={isMissed ? css.missed : css.quiet}>{isMissed ? words.no : words.yes}</td>
-}
-
-function ReasonRow({ why }: { readonly why: Text | undefined }) {
+/** A row of its own: the panel is too narrow for a third column. */
+function MissedRow({ why }: { readonly why: Text | undefined }) {
   const { language } = useMessages()
-  if (!why) return null
+  const words = coverageWords[language]
   return (
     <tr>
-      <td colSpan={3} className={css.reason}>
-        {coverageWords[language].untested(why[language])}
+      <td colSpan={2} className={css.missed}>
+        <strong>{why ? words.untested : words.missed}</strong> {why?.[language]}
       </td>
     </tr>
   )

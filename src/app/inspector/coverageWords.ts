@@ -13,10 +13,8 @@ interface CoverageWords {
   readonly transitions: (count: CoverageCount) => string
   readonly legend: string
   readonly seeReasons: string
-  readonly reached: string
-  readonly yes: string
-  readonly no: string
-  readonly untested: (why: string) => string
+  readonly missed: string
+  readonly untested: string
 }
 
 export const coverageWords: Readonly<Record<Language, CoverageWords>> = {
@@ -38,10 +36,8 @@ export const coverageWords: Readonly<Record<Language, CoverageWords>> = {
     transitions: ({ reached, total }) => `${reached} of ${total} ${total === 1 ? 'transition' : 'transitions'}`,
     legend: 'The rest is dotted.',
     seeReasons: 'The table of transitions says why.',
-    reached: 'Reached',
-    yes: 'yes',
-    no: 'no',
-    untested: (why) => `No test reaches it. ${why}`,
+    missed: 'Not reached.',
+    untested: 'No test reaches it.',
   },
   fr: {
     title: 'Couverture',
@@ -61,9 +57,7 @@ export const coverageWords: Readonly<Record<Language, CoverageWords>> = {
     transitions: ({ reached, total }) => `${reached} ${reached < 2 ? 'transition' : 'transitions'} sur ${total}`,
     legend: 'Le reste est en pointillé.',
     seeReasons: 'Le tableau des transitions dit pourquoi.',
-    reached: 'Atteinte',
-    yes: 'oui',
-    no: 'non',
-    untested: (why) => `Aucun test ne l’atteint. ${why}`,
+    missed: 'Non atteinte.',
+    untested: 'Aucun test ne l’atteint.',
   },
 }
