@@ -42,6 +42,10 @@ export function entriesIn<V>(map: PersistentMap<V>): readonly Entry<V>[] {
   return 'children' in map ? map.children.flatMap(entriesIn) : map.entries
 }
 
+export function countIn(map: PersistentMap<unknown>): number {
+  return 'children' in map ? map.children.reduce((sum, child) => sum + countIn(child), 0) : map.entries.length
+}
+
 function putAt<V>(node: PersistentMap<V>, hash: number, depth: number, entry: Entry<V>): PersistentMap<V> {
   if ('children' in node) return withChild(node, hash, putAt(childAt(node, hash), hash >>> BITS, depth + BITS, entry))
   const entries = [...node.entries.filter(([key]) => key !== entry[0]), entry]

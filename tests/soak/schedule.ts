@@ -7,19 +7,27 @@ import { DRAWN, randomInterventions } from '../../src/sim/check/randomInterventi
 import type { Claim } from '../../src/sim/claim.ts'
 import { concerns, promised, tolerates } from '../../src/sim/promised.ts'
 import { randomStream } from '../../src/sim/random.ts'
-import { type Run, US_PER_S } from '../../src/sim/run.ts'
+import { type Run, type Settings, US_PER_S } from '../../src/sim/run.ts'
 
 const MINUTE_US = 60 * US_PER_S
 /** Each takes up to two lines: an hour of them still fits into a run file. */
 const FAULTS_A_MINUTE = 4
 const DRAWS_MAX = 100
 
+/** By pattern, where its defaults cannot last an hour. */
+const PARAMETERS: Readonly<Record<string, Settings>> = {
+  // The shop retries for ever. Once the database's usual queue is full, every answer comes after the timeout, retries keep
+  // it full (a metastable failure), and orders pile up without end.
+  'async-messaging': { queue: 2 },
+}
+
 /** The run as it stands after each minute: each continues the one before. */
 export function scheduleOf(pattern: Pattern, variant: string, seed: number, minutes: number): Run[] {
-  const settings = settingsOf(pattern, variant, {})
+  const parameters = PARAMETERS[pattern.card.id] ?? {}
+  const settings = settingsOf(pattern, variant, parameters)
   const topology = pattern.topology(settings, variant, seed)
   const random = randomStream(seed, `soak ${pattern.card.id} ${variant}`)
-  let run: Run = { ...defaultRun(pattern, variant), seed, until: 0, interventions: [] }
+  let run: Run = { ...defaultRun(pattern, variant), parameters, seed, until: 0, interventions: [] }
   const claims = pattern.claims
     .filter((claim) => concerns(claim, variant) && promised(run, claim, settings))
     .sort((a, b) => a.tolerates.length - b.tolerates.length)

@@ -25,7 +25,7 @@ export function soak(pattern: Pattern, variant: string, seed: number, minutes: n
   const meter = createMeter()
   let run = schedule.at(-1) as Run
   return watchingConsole(failures, () => {
-    const simulation = createSimulation(run, pattern, settingsOf(pattern, variant, {}))
+    const simulation = createSimulation(run, pattern, settingsOf(pattern, variant, run.parameters))
     for (let minute = 1; minute <= minutes && failures.length === 0; minute++) {
       run = schedule[minute - 1] as Run
       failures.push(...play(simulation, run.until), ...violations(simulation, pattern, run))
@@ -53,7 +53,7 @@ function play(simulation: Simulation, until: number): string[] {
 }
 
 function violations(simulation: Simulation, pattern: Pattern, run: Run): string[] {
-  const settings = settingsOf(pattern, run.variant, {})
+  const settings = settingsOf(pattern, run.variant, run.parameters)
   const isPromised = (id: string) => pattern.claims.some((claim) => claim.id === id && promised(run, claim, settings))
   return simulation
     .verdicts()

@@ -30,7 +30,13 @@ export function without<T>(record: Readonly<Record<string, T>>, key: string | nu
   return others
 }
 
-export const countOf = ({ open }: Calls<unknown>) => Object.keys(open).length
+// Each step asks several times, and in an outage thousands may be open.
+let counted = { open: {}, count: 0 }
+
+export function countOf({ open }: Calls<unknown>): number {
+  if (counted.open !== open) counted = { open, count: Object.keys(open).length }
+  return counted.count
+}
 
 /** The states of a client, as `ruled` takes them: `idle`, or the other one while something is under way. */
 export const idleOr = (waiting: string) => ({

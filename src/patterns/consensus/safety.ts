@@ -91,32 +91,40 @@ export const stateMachineSafety = watching<Seen>(EMPTY, ({ before = NOTHING, now
 interface Committed extends Told {
   readonly place: number
   readonly term: number
+  readonly previous: Committed | null
 }
 
 interface Completeness {
-  /** In the order of the log: what was committed, and in which term first. */
-  readonly committed: readonly Committed[]
+  /** What was committed, and in which term first: a list linked from its end, which grows without being copied. */
+  readonly committed: Committed | null
   /** The logs with which leaders were elected. */
   readonly elected: readonly Reign[]
 }
 
+/** In the order of the log. */
+function committedFrom(place: number, last: Committed | null): Committed[] {
+  const all: Committed[] = []
+  for (let one = last; one && one.place >= place; one = one.previous) all.push(one)
+  return all.reverse()
+}
+
 /** "If an entry is committed in a given term, then it will be present in the logs of the leaders for all higher terms." */
 export const leaderCompleteness = watching<Completeness>(
-  { committed: [], elected: [] },
+  { committed: null, elected: [] },
   ({ before, now, known, id }, broken) => {
     let { committed, elected } = known
     const lacks = (log: Shown, { place, what, term }: Committed) =>
       term < log.term && place >= log.compacted && entryAt(log, place) !== what
     if (now.isLeader && !before?.isLeader) {
-      const lost = committed.find((one) => lacks(now, one))
+      const lost = committedFrom(now.compacted, committed).find((one) => lacks(now, one))
       if (lost) broken(lost.id, id)
       elected = [...elected, { shown: now, id }]
     }
-    for (let place = committed.length; place < now.committed; place++) {
-      const one = { place, what: entryAt(now, place) as string, term: now.term, id }
+    for (let place = (committed?.place ?? -1) + 1; place < now.committed; place++) {
+      const one: Committed = { place, what: entryAt(now, place) as string, term: now.term, id, previous: committed }
       const leader = elected.find(({ shown }) => lacks(shown, one))
       if (leader) broken(id, leader.id)
-      committed = [...committed, one]
+      committed = one
     }
     return committed === known.committed && elected === known.elected ? known : { committed, elected }
   },

@@ -1,5 +1,6 @@
 // Which server has what, what clients were told is saved, and what of that is gone: a fold over the trace, from which the claim,
 // captions, measures and the picture follow.
+import { countIn, EMPTY, entriesIn, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import type { Past } from '../../sim/picture/past.ts'
 import { type Json, US_PER_MS } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
@@ -28,7 +29,7 @@ export interface Copies {
   readonly servers: Readonly<Record<string, Copy>>
   /** Who leads: of two, the later one. */
   readonly leader: string
-  readonly saved: readonly Saved[]
+  readonly saved: PersistentMap<Saved>
   /** Of those, what the leader does not have. */
   readonly lost: readonly Saved[]
   /** What was read last, by server. */
@@ -46,10 +47,16 @@ export const copyOf = ({ servers }: Copies, id: string) => servers[id] ?? NEW
 /** What an entry holds: "x=7"; nothing, where a leader begins. */
 export const heldBy = (entry: string | undefined) => entry?.slice(entry.indexOf(' ') + 1) ?? ''
 
+const keyOf = (index: number, entry: string | undefined) => `${index} ${entry}`
+
+/** Whether a client was told that this entry, at this place of the log, is saved. */
+export const wasSaved = ({ saved }: Copies, index: number, entry: string | undefined) =>
+  lookUp(saved, keyOf(index, entry)) !== undefined
+
 const isIn = (log: readonly string[], { index, entry }: Saved) => log[index - 1] === entry
 
 export const copiesBefore: Past<Copies> = {
-  start: { servers: {}, leader: 'leader', saved: [], lost: [], reads: {}, written: [], lagUs: 0 },
+  start: { servers: {}, leader: 'leader', saved: EMPTY, lost: [], reads: {}, written: [], lagUs: 0 },
   next: (before, event, id) => {
     if (event.type === 'node.state' && (event.state === 'leader' || event.state === 'alone')) {
       const { term, log, reached } = copyOf(before, event.node)
@@ -57,16 +64,23 @@ export const copiesBefore: Past<Copies> = {
       return {
         ...before,
         leader: event.node,
-        lost: before.saved.filter((one) => !isIn(log, one)),
+        lost: entriesIn(before.saved)
+          .map(([, one]) => one)
+          .filter((one) => !isIn(log, one))
+          .sort((a, b) => a.id - b.id),
         written: before.written.slice(0, log.length),
         lagUs: Math.max(before.lagUs, event.t - (before.written[reached] ?? event.t)),
       }
     }
     if (event.type === 'message.delivered' && event.message.type === 'saved') {
       const one = { index: (event.message.at as Position).lastLogIndex, entry: String(event.message.entry), id }
-      if (before.saved.some(({ index, entry }) => index === one.index && entry === one.entry)) return before
+      if (wasSaved(before, one.index, one.entry)) return before
       const isLost = !isIn(copyOf(before, before.leader).log, one)
-      return { ...before, saved: [...before.saved, one], lost: isLost ? [...before.lost, one] : before.lost }
+      return {
+        ...before,
+        saved: put(before.saved, keyOf(one.index, one.entry), one),
+        lost: isLost ? [...before.lost, one] : before.lost,
+      }
     }
     if (event.type === 'message.delivered' && event.message.type === 'found')
       return { ...before, reads: { ...before.reads, [event.from]: event.message.value ?? null } }
@@ -84,7 +98,8 @@ function shown(before: Copies, { node, changes, t }: Extract<TraceEvent, { type:
   const now = { term: term ?? was.term, log: log ?? was.log, applied: applied ?? was.applied, reached }
   const servers = { ...before.servers, [node]: now }
   if (node === before.leader) {
-    const written = now.log.map((_, at) => before.written[at] ?? t)
+    const written =
+      now.log.length === before.written.length ? before.written : now.log.map((_, at) => before.written[at] ?? t)
     return { ...before, servers, written: log ? written : before.written }
   }
   const since = reached > was.reached ? (before.written[was.reached] ?? t) : t
@@ -107,7 +122,7 @@ export function metrics(trace: Iterable<TraceEvent>, untilUs: number): Metrics {
     server === leader ? 0 : untilUs - (written[reached] ?? untilUs),
   )
   const lagMs = Math.round(Math.max(lagUs, ...still) / US_PER_MS)
-  return { lagMs, failovers, saved: saved.length, savedLost: lost.length }
+  return { lagMs, failovers, saved: countIn(saved), savedLost: lost.length }
 }
 
 /** How many entries each follower lacks. */

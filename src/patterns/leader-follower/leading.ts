@@ -9,7 +9,7 @@ import type { Json } from '../../sim/run.ts'
 import { type Act, after, cancel, SYNC, send, type TimeUp, write } from '../common/acts.ts'
 import { withEntry } from '../common/raft/log.ts'
 import { startProgress, toAppend, withAnswer } from '../common/raft/progress.ts'
-import { type Heard, keeping, leads, type Reacted, refuse, type Server, told } from './node.ts'
+import { type Heard, keeping, leads, type Reacted, refuse, type Server } from './node.ts'
 import { positionAt } from './positions.ts'
 
 /** How often (ms) a leader sends again what a follower has not confirmed. */
@@ -23,7 +23,13 @@ const showsAtOnce = (node: Server) =>
   !waits(node) || (node.about.variant === 'semiSync' && node.about.settings.waitPoint === 'afterCommit')
 
 const saved = (node: Server, index: number, call: number) =>
-  send('client', { type: 'saved', call, value: null, at: positionAt(node.log, index), entry: told(node, index) })
+  send('client', {
+    type: 'saved',
+    call,
+    value: null,
+    at: positionAt(node.log, index),
+    entry: node.lines[index - 1] ?? '',
+  })
 
 /** Sends each follower what it has not confirmed. */
 function copies({ progress, log, entries, term }: Server): Act[] {

@@ -20,6 +20,8 @@ export interface Server {
   readonly log: Log
   /** What the log's entries hold. */
   readonly entries: readonly Entry[]
+  /** The same as people read it: kept, because writing the whole log out at each step is slow once it is long. */
+  readonly lines: readonly string[]
   /** Up to which entry readers see it. */
   readonly applied: number
   /** As a leader: how far the others are, which writes still wait for them, and whether it has given up waiting. */
@@ -38,13 +40,16 @@ export const refuse = (call: Json | undefined) => ({ acts: [send('client', { typ
 /** The log is this one now, with these entries after `from`; what is new goes to the disk's buffer. */
 export function keeping(node: Server, log: Log, from: number, entries: readonly Entry[]) {
   return {
-    now: { log, entries: [...node.entries.slice(0, from), ...entries] },
+    now: {
+      log,
+      entries: node.entries.slice(0, from).concat(entries),
+      lines: node.lines.slice(0, from).concat(linesOf(log, from, entries)),
+    },
     acts: [write('log', log), ...entries.map((entry, at) => write(`entry ${from + at + 1}`, entry))],
   }
 }
 
-/** An entry as people read it: the number of its leader, and what it holds. */
-export function told({ log, entries }: Pick<Server, 'log' | 'entries'>, index: number): string {
-  const entry = entries[index - 1]
-  return `${termAt(log, index)} ${entry ? `${entry.key}=${entry.value}` : ''}`
+/** The entries after `from` as people read them: the number of their leader, and what they hold. */
+export function linesOf(log: Log, from: number, entries: readonly Entry[]): string[] {
+  return entries.map((entry, at) => `${termAt(log, from + at + 1)} ${entry ? `${entry.key}=${entry.value}` : ''}`)
 }

@@ -7,7 +7,7 @@ import { NodeBox } from '../common/shapes/NodeBox.tsx'
 import { Cross, Crown } from '../common/shapes/signs.tsx'
 import { Words, widthOf } from '../common/shapes/Words.tsx'
 import type { PatternPicture, PictureProps } from '../drawing.ts'
-import { type Copies, copiesBefore, copyOf, heldBy } from './copies.ts'
+import { type Copies, copiesBefore, copyOf, heldBy, wasSaved } from './copies.ts'
 
 type Props = PictureProps<Copies>
 
@@ -36,14 +36,13 @@ type Fate = 'saved' | 'open' | 'missing' | 'apart'
 function serversIn({ topology, picture, past }: Props) {
   const whole = copyOf(past, past.leader).log
   const longest = Math.max(whole.length, ...Object.values(past.servers).map(({ log }) => log.length))
-  const saved = new Set(past.saved.map(({ index, entry }) => `${index} ${entry}`))
   const servers = topology.nodes.flatMap(({ id, role }) => {
     if (role !== 'server') return []
     const { log } = copyOf(past, id)
     const cells = Array.from({ length: longest }, (_, at): { fate: Fate; holds: string } | null => {
       const entry = log[at]
       if (entry === undefined) return at < whole.length ? { fate: 'missing', holds: '' } : null
-      const isSaved = saved.has(`${at + 1} ${entry}`)
+      const isSaved = wasSaved(past, at + 1, entry)
       const fate = entry !== whole[at] ? 'apart' : isSaved || heldBy(entry) === '' ? 'saved' : 'open'
       return { fate, holds: heldBy(entry) }
     })

@@ -8,15 +8,20 @@ import { idsOf } from '../common/topologies.ts'
 import type { Role } from '../role.ts'
 import { append, apply, follow, get } from './following.ts'
 import { ack, again, giveUp, lead, put } from './leading.ts'
-import { type Entry, type Heard, leads, type Server, told } from './node.ts'
+import { type Entry, type Heard, leads, linesOf, type Server } from './node.ts'
 import { positionAt } from './positions.ts'
 
 function start({ disk, ...about }: NodeInput): Server {
   const log = Array.isArray(disk.log) ? (disk.log as unknown as Log) : EMPTY_LOG
+  const entries = Array.from(
+    { length: lastEntry(log).lastLogIndex },
+    (_, at) => (disk[`entry ${at + 1}`] || null) as Entry,
+  )
   const others = idsOf(about.nodes, 'server').filter((id) => id !== about.id)
   return {
     ...{ about, others, log, term: Number(disk.term ?? 1) },
-    entries: Array.from({ length: lastEntry(log).lastLogIndex }, (_, at) => (disk[`entry ${at + 1}`] || null) as Entry),
+    entries,
+    lines: linesOf(log, 0, entries),
     // All know who leads at first; who comes back has to be told.
     leader: about.restarted ? null : 'leader',
     ...{ applied: 0, progress: startProgress(others, log), waiting: [], waitsForNobody: false },
@@ -60,7 +65,7 @@ export const server: Role = {
   syncMs: 2,
   show: (node: Server) => ({
     ...{ term: node.term, leader: node.leader, applied: node.applied, waiting: node.waiting.length },
-    log: node.entries.map((_, at) => told(node, at + 1)),
+    log: node.lines,
   }),
   states: {
     follower: { title: { en: 'follows', fr: 'suit' }, tone: 'calm' },

@@ -72,13 +72,20 @@ type Face = <Value>(stored: Stored<Value>) => Stored<Value>
 
 function changed(disks: Disks, node: string, face: Face): Disks {
   const isSettled = <Value>(one: Stored<Value>) => one.node !== node || one.now === one.durable
-  const stored = [...disks.records.values()].flat()
-  if (stored.every(isSettled) && [...disks.balances.values()].every(isSettled)) return disks
   const turn = <Value>(one: Stored<Value>) => (isSettled(one) ? one : face(one))
-  return {
-    records: new Map([...disks.records].map(([tx, known]) => [tx, known.every(isSettled) ? known : known.map(turn)])),
-    balances: new Map([...disks.balances].map(([account, one]) => [account, turn(one)])),
+  const records = mapped(disks.records, (known) => (known.every(isSettled) ? known : known.map(turn)))
+  const balances = mapped(disks.balances, turn)
+  return records === disks.records && balances === disks.balances ? disks : { records, balances }
+}
+
+/** The same reference where no value changes. */
+function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value) => Value): ReadonlyMap<Key, Value> {
+  let copy: Map<Key, Value> | undefined
+  for (const [key, value] of map) {
+    const next = change(value)
+    if (next !== value) copy = (copy ?? new Map(map)).set(key, next)
   }
+  return copy ?? map
 }
 
 /** What the participants know of the transaction. */

@@ -25,9 +25,9 @@ const CLOSE = 1000
 /** At most so many between any two: simulating them takes a second or two. */
 const FAR = 4 * SEGMENT
 /** Of what has happened since, so much (share) may lie between two: going back far takes a little longer. */
-const SPREAD = 1 / 64
+const SPREAD = 1 / 32
 /** So many more than after the last thinning, and it is done again. */
-const MORE = 64
+const MORE = 16
 
 /** `world` is that of the beginning, after `length` trace events. */
 export function createCheckpoints(world: World, length: number): Checkpoints {

@@ -1,7 +1,7 @@
 // A node's disk: records by key, written to a buffer, durable once synced. Pure functions over plain values.
 // This is a simplification of a file system: a record is written whole or not at all, unless it says of itself that it is
 // bytes (`0x…`), which reach the disk one after the other.
-import { EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
+import { countIn, EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
 import type { Json } from '../run.ts'
 
 interface DiskRecord {
@@ -38,11 +38,11 @@ export function erased(disk: Disk, key: string): Disk {
 
 /** How many records there are. */
 export function sizeOf({ records }: Disk): number {
-  return entriesIn(records).length
+  return countIn(records)
 }
 
 export function isSynced({ unsynced }: Disk): boolean {
-  return entriesIn(unsynced).length === 0
+  return countIn(unsynced) === 0
 }
 
 export function unsyncedKeys({ unsynced }: Disk): string[] {
