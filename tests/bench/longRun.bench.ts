@@ -1,4 +1,4 @@
-// An hour of busy runs, simulated and taken in as worker and page do: how much the heap grows after the first million
+// An hour of three runs, simulated and taken in as worker and page do: how much the heap grows after the first million
 // trace events, and how long it takes until a moment long past is there again. In minutes: BENCH_MINUTES, else 60.
 import { join } from 'node:path'
 import type { Settings } from '../../src/sim/run.ts'
@@ -7,13 +7,11 @@ import type { Measured } from './run.ts'
 
 const UNTIL = Number(process.env.BENCH_MINUTES ?? 60) * 60_000_000
 
+// Each makes two to three times as many trace events as a page holds.
 const scenes: readonly { readonly id: string; readonly parameters: Settings }[] = [
-  { id: 'circuit-breaker', parameters: { requestRate: 200 } },
-  { id: 'quorum-store', parameters: { replicas: 50, keys: 12, requestRate: 40 } },
-  {
-    id: 'partitioned-log',
-    parameters: { partitions: 12, consumers: 12, producers: 3, keys: 100, requestRate: 500, processingTime: 5 },
-  },
+  { id: 'circuit-breaker', parameters: { requestRate: 80 } },
+  { id: 'quorum-store', parameters: { requestRate: 12 } },
+  { id: 'partitioned-log', parameters: {} },
 ]
 
 export async function measure(): Promise<Measured> {
