@@ -37,6 +37,10 @@ test('a challenge is set by a link, judged by the run, and handed in as a link',
   await page.reload()
   await press(words.show)
   await expect(studio.leaders()).toHaveCount(2)
+  await press(words.copyTask)
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /\/#\/leader-election\?challenge=two-leaders$/,
+  )
   await press(words.copy)
   const link = await page.evaluate(() => navigator.clipboard.readText())
   expect(link).toBe((await studio.shared()).link)
@@ -50,4 +54,18 @@ test('a challenge is set by a link, judged by the run, and handed in as a link',
 
   await page.goto(link)
   await expect(verdict).toContainText(words.solved)
+})
+
+test('on a phone the task makes room for the stage once a tool is picked', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const studio = studioOf(page)
+  const words = challengeWords.en
+  const task = page.getByRole('region', { name: words.challenge })
+  const hint = task.getByRole('button', { name: words.hint })
+  await studio.open('#/monolith-to-microservices?challenge=single-point')
+  await expect(hint).toBeVisible()
+  await page.getByRole('toolbar').getByRole('button', { name: 'Crash' }).click()
+  await expect(hint).toBeHidden()
+  await studio.node('p2').click()
+  await expect(task.getByRole('status')).toContainText('the goal is not reached')
 })

@@ -10,9 +10,11 @@ import { nameOf } from '../../view/nodeNames.ts'
 import { useMessages, useText } from '../i18n/messages.ts'
 import { clearViewToStage } from '../learn/showSituation.ts'
 import notes from '../notes/Notes.module.css'
+import { CopyButton } from '../parts/CopyButton.tsx'
 import controls from '../parts/controls.module.css'
 import css from './Challenge.module.css'
 import { showChallenge } from './showChallenge.ts'
+import { useFoldForStage } from './useFoldForStage.ts'
 import { Verdict } from './Verdict.tsx'
 import { challengeWords, kindNames } from './words.ts'
 
@@ -27,12 +29,15 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
   const words = challengeWords[language]
   const text = useText()
   const [hinted, setHinted] = useState(false)
+  const details = useFoldForStage()
+  // The address bar is no link to give a class: it holds the faults that the teacher has tried.
+  const taskLink = `${location.origin}${location.pathname}#/${run.pattern}?challenge=${challenge.id}`
   const { most, kinds, spared } = challenge.limits
   const allowed = kinds.map((kind) => text(kindNames[kind]))
   const canBeEnded = kinds.some((kind) => kind === 'crash' || kind === 'partition')
   return (
     <section className={`${notes.task} ${css.challenge}`} aria-label={words.challenge}>
-      <details open>
+      <details ref={details} open>
         <summary>{words.titled(text(challenge.title))}</summary>
         <p>{text(challenge.task)}</p>
         <p className={css.limits}>
@@ -51,6 +56,9 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
           </button>
         </div>
         <div aria-live="polite">{hinted && <p ref={reveal}>{text(challenge.hint)}</p>}</div>
+        <div className={css.row}>
+          <CopyButton text={taskLink} title={words.copyTask} />
+        </div>
       </details>
       <Verdict challenge={challenge} pattern={pattern} run={run} />
     </section>

@@ -21,6 +21,7 @@ const en = {
   solved: 'Solved',
   reachedAt: (us: number) => `The goal is reached at ${english.seconds(us)}.`,
   show: 'See it',
+  copyTask: 'Copy the link for a class',
   copy: 'Copy the link of my solution',
 }
 
@@ -40,6 +41,7 @@ const fr: typeof en = {
   solved: 'Réussi',
   reachedAt: (us) => `Le but est atteint à ${french.seconds(us)}.`,
   show: 'Voir',
+  copyTask: 'Copier le lien pour la classe',
   copy: 'Copier le lien de ma solution',
 }
 

@@ -101,6 +101,7 @@ export function TimelineArea({ pattern, run }: Props) {
         ref={area}
         className={css.timeline}
         data-dock={dock}
+        data-challenge={run.challenge !== undefined}
         data-comparing={comparing}
         style={style as CSSProperties}
       >
