@@ -1,4 +1,5 @@
 // What proves a violation: the trace events it rests on, told in words, each to be gone to.
+import { noLongerHolds } from '../../patterns/common/captions.ts'
 import type { Pattern } from '../../patterns/definePattern.ts'
 import { captionNear } from '../../session/captions.ts'
 import { captions, usePlayback } from '../../session/playback.ts'
@@ -26,7 +27,10 @@ export function Evidence({ pattern, ids, side = openSide }: Props) {
     return event && text ? [{ id, t: event.t, text }] : []
   })
   if (proof.length === 0) return null
-  const why = side === openSide && topology && captionNear(captions(), events, ids)
+  // A caption that only announces a verdict explains nothing, and may be about another claim violated at the same instant.
+  const verdicts = pattern.claims.map((claim) => noLongerHolds(claim).en)
+  const causes = captions().filter(({ says }) => !verdicts.includes(says.en))
+  const why = side === openSide && topology && captionNear(causes, events, ids)
   const goTo = (t: number) => {
     usePlayback.getState().pause()
     usePlayback.getState().seek(t)
