@@ -131,7 +131,7 @@ function inWords(searched: Searched, shown: Counterexample | null, language: key
           shown.link,
         ]
       : [coverage, waysOn(searched)[language]]
-  return `${[head, tellOutcome(result)[language], ...lines].join('\n    ')}\n`
+  return `${[head, tellOutcome(result, pattern)[language], ...lines].join('\n    ')}\n`
 }
 
 function waysOn({ target, pattern, claim }: Searched): Text {

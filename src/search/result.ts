@@ -39,24 +39,29 @@ export function tellBlame({ run }: Violation, pattern: Pattern, claim: Claim): T
       }
 }
 
-export function tellOutcome({ tried, promised: inside, cutShort, found }: Progress): Text {
+export function tellOutcome({ tried, promised: inside, cutShort, found }: Progress, pattern: Pattern): Text {
   if (!found) {
     const short = cutShort > 0
+    const advice =
+      inside > 0
+        ? { en: 'That is evidence, not proof.', fr: 'C’est un indice, pas une preuve.' }
+        : { en: 'A longer search may well break it.', fr: 'Une recherche plus longue pourrait en trouver une.' }
     return {
-      en: `Not broken in ${tried} schedule${tried === 1 ? '' : 's'}; the claim was promised in ${inside}${short ? `, and a limit cut ${cutShort} short` : ''}. That is evidence, not proof.`,
-      fr: `Pas rompue en ${tried} essai${tried < 2 ? '' : 's'} ; la promesse valait dans ${inside}${short ? `, et une limite en a écourté ${cutShort}` : ''}. C’est un indice, pas une preuve.`,
+      en: `Not broken in ${tried} schedule${tried === 1 ? '' : 's'}; the claim was promised in ${inside}${short ? `, and a limit cut ${cutShort} short` : ''}. ${advice.en}`,
+      fr: `Aucune faille en ${tried} essai${tried < 2 ? '' : 's'} ; les hypothèses de la promesse étaient réunies ${inside} fois${short ? `, et une limite a écourté ${cutShort} de ces essais` : ''}. ${advice.fr}`,
     }
   }
-  const { length } = found.run.interventions
+  // A search that was stopped early may still have lines after the end of the run that is shown.
+  const { length } = runToShow(found, pattern, '').interventions
   if (length === 0)
     return {
       en: `Broken by schedule ${tried}, without any fault.`,
-      fr: `Rompue à l’essai ${tried}, sans aucune panne.`,
+      fr: `Faille trouvée à l’essai ${tried}, sans aucune panne.`,
     }
   const [s, from] = [length > 1 ? 's' : '', found.shrunkFrom]
   return {
     en: `Broken by schedule ${tried}, ${from > length ? `shrunk from ${from} to` : 'with'} ${length} line${s}.`,
-    fr: `Rompue à l’essai ${tried}, ${from > length ? `réduit de ${from} à` : 'avec'} ${length} ligne${s}.`,
+    fr: `Faille trouvée à l’essai ${tried}, ${from > length ? `réduite de ${from} à` : 'avec'} ${length} ligne${s}.`,
   }
 }
 

@@ -19,7 +19,7 @@ test('a search is stopped, finds the fault once the safeguard is gone, and plays
   await expect.poll(() => page.workers().length).toBe(1)
 
   await dialog.getByRole('checkbox', { name: /^Take the safeguard away/ }).check()
-  await expect(dialog.getByRole('list', { name: words.lines })).toContainText(/crash .*restart /)
+  await expect(dialog.getByRole('list', { name: words.lines })).toContainText(/crash of .*restart of /)
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([])
   await dialog.getByRole('button', { name: words.play }).click()
   await expect(studio.marker(/^Violated at/).first()).toBeVisible()
@@ -29,4 +29,11 @@ test('a search is stopped, finds the fault once the safeguard is gone, and plays
   await studio.inspector.getByText('Coverage').click()
   await studio.inspector.getByRole('radio', { name: 'Search' }).check()
   await expect(studio.inspector).toContainText(/[1-9]\d* of \d+ transitions Reached by your searches/)
+
+  await panel.getByRole('button', { name: m.claims.breakIt }).nth(1).click()
+  await dialog.getByRole('checkbox', { name: /^Switch the safeguard on/ }).check()
+  await dialog.getByRole('combobox', { name: words.budget }).selectOption('10000')
+  await expect(dialog.getByRole('progressbar', { name: /^[1-9]/ })).toBeVisible()
+  await dialog.getByRole('button', { name: words.stop }).click()
+  await expect(dialog).toContainText(/the claim was promised in [1-9]/)
 })

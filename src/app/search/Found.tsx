@@ -5,7 +5,7 @@ import type { Violation } from '../../search/attempt.ts'
 import { runToShow, tellBlame } from '../../search/result.ts'
 import { useSession } from '../../session/run.ts'
 import type { Claim } from '../../sim/claim.ts'
-import { printIntervention } from '../../sim/interventions/print.ts'
+import { sayFault } from '../../view/faultWords.ts'
 import { Icon } from '../../view/icons.tsx'
 import { closeDialog, useDesk } from '../desk.ts'
 import { useMessages } from '../i18n/messages.ts'
@@ -43,9 +43,7 @@ export function Found({ violation, pattern, claim }: Props) {
       {run.interventions.length > 0 && (
         <ol className={css.lines} aria-label={words.lines}>
           {run.interventions.map((one, index) => (
-            <li key={index}>
-              <code>{printIntervention(one)}</code>
-            </li>
+            <li key={index}>{sayFault(one, m.language)}</li>
           ))}
         </ol>
       )}

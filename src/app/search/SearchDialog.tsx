@@ -1,7 +1,7 @@
 // "Break it for me": searches for faults that violate a claim as soon as it opens, and offers to play what it found.
 import { useEffect, useState } from 'react'
 import type { Pattern } from '../../patterns/definePattern.ts'
-import { safeguardsInTheWay, tellCoverage, tellOutcome } from '../../search/result.ts'
+import { tellCoverage, tellOutcome } from '../../search/result.ts'
 import { USUAL_BUDGET } from '../../search/search.ts'
 import { type Target, withoutFaults } from '../../search/target.ts'
 import { usePlayback } from '../../session/playback.ts'
@@ -13,6 +13,7 @@ import controls from '../parts/controls.module.css'
 import { Dialog } from '../parts/Dialog.tsx'
 import { Found } from './Found.tsx'
 import css from './Search.module.css'
+import { safeguardSwitch } from './safeguardSwitch.ts'
 import { type SearchRequest, useSearch } from './useSearch.ts'
 import { searchWords } from './words.ts'
 
@@ -38,17 +39,18 @@ export function SearchDialog({ run, pattern, claim }: Props) {
   useEffect(() => usePlayback.getState().pause(), [])
 
   const retarget = (changes: Partial<Target>) => setRequest({ ...request, target: { ...target, ...changes } })
-  const safeguards = safeguardsInTheWay(run, pattern, claim)
-  const setUnguarded = (isOff: boolean) => {
-    const off = isOff ? Object.fromEntries(safeguards.map(([{ id }, value]) => [id, value])) : {}
-    retarget({ run: withoutFaults({ ...run, parameters: { ...run.parameters, ...off } }, pattern, claim) })
+  const safeguard = safeguardSwitch(run, pattern, claim)
+  const switched = pattern.parameters.filter(({ id }) => safeguard && id in safeguard.parameters)
+  const setSwitched = (isSwitched: boolean) => {
+    const parameters = { ...run.parameters, ...(isSwitched && safeguard?.parameters) }
+    retarget({ run: withoutFaults({ ...run, parameters }, pattern, claim) })
   }
   const isRunning = status === 'running'
   const tried = words.tried(m.format.number(progress.tried), m.format.number(budget))
   const says = {
     running: progress.found ? words.shrinking : words.searching,
-    done: text(tellOutcome(progress)),
-    stopped: `${words.stopped} ${progress.tried > 0 ? text(tellOutcome(progress)) : ''}`,
+    done: text(tellOutcome(progress, pattern)),
+    stopped: `${words.stopped} ${progress.tried > 0 ? text(tellOutcome(progress, pattern)) : ''}`,
     failed: words.failed,
   }
   return (
@@ -59,10 +61,13 @@ export function SearchDialog({ run, pattern, claim }: Props) {
         </p>
         <p className={css.soft}>{words.help}</p>
         <div className={css.options}>
-          {safeguards.length > 0 && (
+          {safeguard && (
             <label>
-              <input type="checkbox" onChange={(event) => setUnguarded(event.target.checked)} />
-              {words.without(safeguards.map(([{ title }]) => text(title)))}
+              <input type="checkbox" onChange={(event) => setSwitched(event.target.checked)} />
+              {words.safeguard(
+                safeguard.to,
+                switched.map(({ title }) => text(title)),
+              )}
             </label>
           )}
           <label>
@@ -108,7 +113,11 @@ export function SearchDialog({ run, pattern, claim }: Props) {
             </label>
           )}
           {!isRunning && progress.found && <Found violation={progress.found} pattern={pattern} claim={claim} />}
-          {progress.tried > 0 && <p className={css.soft}>{text(tellCoverage(progress, pattern))}</p>}
+          {progress.tried > 0 && (
+            <p className={css.soft}>
+              {text(tellCoverage(progress, pattern))} {!isRunning && words.seeCoverage}
+            </p>
+          )}
         </div>
       </div>
     </Dialog>

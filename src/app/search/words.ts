@@ -2,7 +2,7 @@
 const en = {
   help: 'With this run’s settings and requests, the search tries other seeds, faults and moments, then makes what it finds as small as it can.',
   budget: 'Schedules to try',
-  allFaults: 'Every kind of fault, not only partitions and those the claim tolerates',
+  allFaults: 'Also try faults that the claim does not tolerate (partitions are always tried)',
   searching: 'Searching…',
   shrinking: 'Found. Making it smaller…',
   tried: (tried: string, budget: string) => `${tried} of ${budget} schedules tried`,
@@ -12,14 +12,15 @@ const en = {
   failed: 'The search could not go on: check the connection, then search again.',
   lines: 'What it takes',
   play: 'Play it',
-  without: (safeguards: readonly string[]) =>
-    `Take the safeguard away: ${safeguards.map((one) => `“${one}”`).join(', ')}`,
+  seeCoverage: 'To see which, select a node and open “Coverage” under its statechart.',
+  safeguard: (to: 'on' | 'off', safeguards: readonly string[]) =>
+    `${to === 'on' ? 'Switch the safeguard on' : 'Take the safeguard away'}: ${safeguards.map((one) => `“${one}”`).join(', ')}`,
 }
 
 const fr: typeof en = {
   help: 'Avec les réglages et les requêtes de cette exécution, la recherche essaie d’autres graines, pannes et instants, puis réduit autant que possible ce qu’elle trouve.',
   budget: 'Nombre d’essais',
-  allFaults: 'Toutes les pannes, pas seulement les partitions et celles que la promesse tolère',
+  allFaults: 'Essayer aussi les pannes hors hypothèses (les partitions sont toujours essayées)',
   searching: 'Recherche en cours…',
   shrinking: 'Trouvé. Réduction en cours…',
   tried: (tried, budget) => `Essais\u202f: ${tried} sur ${budget}`,
@@ -29,7 +30,10 @@ const fr: typeof en = {
   failed: 'La recherche n’a pas pu continuer\u202f: vérifiez la connexion, puis relancez-la.',
   lines: 'Ce qu’il faut pour cela',
   play: 'Voir l’exécution',
-  without: (safeguards) => `Retirer la protection\u202f: ${safeguards.map((one) => `«\u202f${one}\u202f»`).join(', ')}`,
+  seeCoverage:
+    'Pour voir lesquelles, choisissez un nœud et ouvrez «\u202fCouverture\u202f» sous son diagramme d’états.',
+  safeguard: (to, safeguards) =>
+    `${to === 'on' ? 'Activer' : 'Retirer'} le garde-fou\u202f: ${safeguards.map((one) => `«\u202f${one}\u202f»`).join(', ')}`,
 }
 
 export const searchWords = { en, fr }
