@@ -56,7 +56,8 @@ function completed(before: Answers, event: OperationCompleted, id: number): Answ
     })
   if (asked.isOrder) {
     const confirmed = account.confirmed + 1
-    return { ...before, orders: before.orders + 1, accounts: knowing(confirmed, { confirmed }) }
+    // It comes on top of all that the user knew of before, which may include orders that were never confirmed.
+    return { ...before, orders: before.orders + 1, accounts: knowing(Math.max(confirmed, known + 1), { confirmed }) }
   }
   const shown = (event.value as { readonly orders: number }).orders
   const accounts = knowing(shown, { missing: Math.max(0, known - shown) })

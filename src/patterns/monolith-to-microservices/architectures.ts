@@ -50,8 +50,8 @@ export const variants: readonly Variant[] = [
     id: 'migration',
     title: { en: 'Migration', fr: 'Migration' },
     summary: {
-      en: 'Old and new run side by side, and the gateway moves users over: the strangler fig.',
-      fr: 'L’ancien et le nouveau tournent côte à côte, et la passerelle fait migrer les utilisateurs : le figuier étrangleur.',
+      en: 'Old and new run side by side, and the gateway moves users over: one step of a strangler fig.',
+      fr: 'L’ancien et le nouveau tournent côte à côte, et la passerelle fait migrer les utilisateurs : une étape du figuier étrangleur.',
     },
   },
 ]

@@ -60,6 +60,14 @@ describe('a migration', () => {
     expect(moved(25)).toEqual(expect.arrayContaining(moved(10)))
   })
 
+  test('is caught losing an order that was seen but never confirmed, though a new one makes up the count', () => {
+    const lines = [
+      ...['cut gateway->client from 0s to 1s', 'ask client order user=u1 at 500ms', 'ask client request user=u1 at 2s'],
+      ...['do gateway rollBack at 3s', 'ask client order user=u1 at 4s', 'ask client request user=u1 at 5s'],
+    ]
+    expect(byHand('migration', lines, { movedShare: 100 }).verdicts['same-answers']).toBe('violated')
+  })
+
   test('that crashes between its two writes leaves the new side one order short', () => {
     expect(valuesOf(situated(pattern, 'crash-between-writes')).slice(-2)).toMatchObject([{ orders: 2 }, { orders: 1 }])
     expect(captionsOf(pattern, storyOf(pattern, 'crash-between-writes')).at(-1)).toContain('counts 1 of 2 orders')
