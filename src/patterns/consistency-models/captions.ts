@@ -1,4 +1,5 @@
 // What is told of a run: each anomaly by its name, and what the stronger stores do to avoid it.
+import { isReadOnly, type Result } from '../../sim/history/transactions.ts'
 import type { Settings, Text } from '../../sim/run.ts'
 import type { Caption, Captions } from '../caption.ts'
 import { toldBy } from '../common/folds.ts'
@@ -8,6 +9,17 @@ import { type Judged, judged, violationOf } from './judges.ts'
 const HOLDS_BACK: Text = {
   en: 'holds an update back: something it depends on has not arrived',
   fr: 'retient une mise à jour : ce dont elle dépend n’est pas arrivé',
+}
+
+const IN_DOUBT: Text = {
+  en: 'gets no answer from the primary: the write may have taken effect, or may yet',
+  fr: 'n’a pas de réponse du primaire : l’écriture a pu prendre effet, ou le peut encore',
+}
+
+/** For a reader who only witnesses an anomaly between writers. */
+const WITNESSES: Text = {
+  en: 'sees only a part of writes that have no serial order',
+  fr: 'ne voit qu’une partie d’écritures sans ordre séquentiel',
 }
 
 /** By the value with which an operation fails. */
@@ -21,8 +33,8 @@ const FAILURES: Readonly<Record<string, Text>> = {
     fr: 'n’a pas de réponse du primaire, et abandonne plutôt que de deviner',
   },
   invalid: {
-    en: 'refuses: the keys are x and y, and amounts are numbers, as in “get key=x” or “deposit y=10”',
-    fr: 'refuse : les clés sont x et y, et les montants des nombres, comme dans « get key=x » ou « deposit y=10 »',
+    en: 'refuses: the keys are x and y, as in “get key=x” or “deposit y=10”',
+    fr: 'refuse : les clés sont x et y, comme dans « get key=x » ou « deposit y=10 »',
   },
 }
 
@@ -34,12 +46,16 @@ export function captions(settings: Settings): Captions<Judged> {
   return toldBy(judged(settings), (event, _, { operations }) => {
     if (event.type === 'node.context' && event.changes.held) return about(event.node, HOLDS_BACK)
     if (event.type !== 'operation.completed') return null
+    if (event.outcome === 'unknown' && event.value === 'timeout') return about(event.client, IN_DOUBT)
     const failure = typeof event.value === 'string' && FAILURES[event.value]
     if (failure) return about(event.client, failure)
     const operation = operations.find(({ invoked }) => invoked.id === event.id)
     const violation = operation && violationOf(operation)
     if (!violation) return null
-    const { name, does } = ANOMALIES[violation.anomaly]
+    const { anomaly } = violation
+    const isReader = isReadOnly(event.value as Result)
+    const { name } = ANOMALIES[anomaly]
+    const does = isReader && (anomaly === 'lostUpdate' || anomaly === 'writeSkew') ? WITNESSES : ANOMALIES[anomaly].does
     return about(event.client, { en: `${does.en}: ${name.en}`, fr: `${does.fr}\u202f: ${name.fr}` })
   })
 }

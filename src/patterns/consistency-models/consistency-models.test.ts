@@ -58,6 +58,20 @@ test.each([
   expect(violated(told)).toEqual(Object.keys(expected))
 })
 
+test.each([
+  ['lost update', 'deposit x=10', 'deposit x=20'],
+  ['write skew', 'withdraw x=80', 'withdraw y=80'],
+])('a reader who sees one half of a %s does not make it a read-only anomaly', (name, bens, cleos) => {
+  const before = ['ask ann put x=100 at 0s', 'partition ann,ben | cleo,dan at 500ms']
+  const run = story('causal', ...before, `ask ben ${bens} at 1s`, `ask cleo ${cleos} at 2s`, 'ask ann get at 4s')
+  expect(captionsOf(pattern, run).at(-1)).toContain(`ann sees only a part of writes that have no serial order: ${name}`)
+})
+
+test('a commit that times out is said to be in doubt, not given up', () => {
+  const run = story('strong', 'cut ann->ben from 0s', 'ask ben put x=1 at 1s')
+  expect(captionsOf(pattern, run).at(-1)).toContain('may have taken effect')
+})
+
 test('anti-entropy makes up for the lost message', () => {
   const told = tellOf(pattern, { ...storyOf(pattern, 'never-repaired'), parameters: BY_HAND })
   expect(answers(told).at(-1)).toBe('8000 ok 1 null')
@@ -85,7 +99,7 @@ test('a write whose answer is lost may be read, and no judge objects', () => {
   expect(violated(told)).toEqual([])
 })
 
-test.each(['put z=1', 'get x=1', 'delete', 'deposit x=much'])('“%s” is refused with the way on', (line) => {
+test.each(['put z=1', 'get x=1', 'delete'])('“%s” is refused with the way on', (line) => {
   expect(captionsOf(pattern, story('causal', `ask ben ${line} at 1s`)).at(-1)).toContain('the keys are x and y')
 })
 

@@ -1,7 +1,8 @@
 // A replica, which runs its owner's operations. The variants differ in two decisions:
 // - whose copy serves an operation: the primary's in `strong`, its own otherwise;
 // - whether an update waits for all that its writer had seen: only in `causal`.
-// Simplified: nobody replaces a primary that is down, aborted transactions are not retried, and the disk takes no time.
+// Simplified: nobody replaces a primary that is down, aborted transactions are not retried, and the disk takes no time. A
+// commit request that a later one of the same sender overtakes is dropped like a duplicate.
 import { newest } from '../../sim/history/transactions.ts'
 import type { NodeInput } from '../../sim/model.ts'
 import type { Invoked, Received } from '../../sim/node.ts'

@@ -15,6 +15,7 @@ import {
   type Effects,
   type History,
   isOlder,
+  isReadOnly,
   NO_HISTORY,
   nextHistory,
   type Transaction,
@@ -103,27 +104,35 @@ export const checkSnapshotIsolation: Check = (history, one) => {
   return worst(states.map((state) => named(cycleThrough(history, one, step, [state, state]), snapshotAnomaly)))
 }
 
+const anyDependency: Step = (a, b) => (mustPrecede(a, b) ? 0 : null)
+
 /** Serializable: there is no cycle of dependencies at all (Adya's PL-3). */
 export const checkSerializable: Check = (history, one) => {
-  const cycle = cycleThrough(history, one, (a, b) => (mustPrecede(a, b) ? 0 : null))
+  const cycle = cycleThrough(history, one, anyDependency)
   // What snapshot isolation forbids as well keeps its own name: a lost update is not write skew.
   return cycle && worst([checkSnapshotIsolation(history, one), named(cycle, serialAnomaly)])
 }
 
 function snapshotAnomaly(cycle: readonly Transaction[]): Anomaly {
-  if (cycle.some((a) => cycle.some((b) => overwritesUnseen(a, b)))) return 'lostUpdate'
+  if (losesUpdate(cycle)) return 'lostUpdate'
   const antiDependencies = cycle.filter((b, index) => !isVisibleTo(cycle.at(index - 1) ?? b, b)).length
   if (antiDependencies === 0) return 'circularFlow'
   return antiDependencies === 1 ? 'readSkew' : 'longFork'
+}
+
+function losesUpdate(cycle: readonly Transaction[]): boolean {
+  return cycle.some((a) => cycle.some((b) => overwritesUnseen(a, b)))
 }
 
 function overwritesUnseen(a: Transaction, b: Transaction): boolean {
   return Object.entries(b.writes).some(([key, lost]) => isOlder(a.reads[key], lost) && isOlder(lost, a.writes[key]))
 }
 
-/** The read-only anomaly is that of Fekete, O'Neil and O'Neil, 2004. */
+/** The read-only anomaly is that of Fekete, O'Neil and O'Neil, 2004: without the readers there would be no cycle. */
 function serialAnomaly(cycle: readonly Transaction[]): Anomaly {
-  return cycle.some(({ writes }) => Object.keys(writes).length === 0) ? 'readOnlyAnomaly' : 'writeSkew'
+  if (losesUpdate(cycle)) return 'lostUpdate'
+  const writers = { ...NO_HISTORY, recent: cycle.filter((one) => !isReadOnly(one)) }
+  return writers.recent.some((one) => cycleThrough(writers, one, anyDependency)) ? 'writeSkew' : 'readOnlyAnomaly'
 }
 
 function named(cycle: ReturnType<typeof cycleThrough>, nameOf: (cycle: readonly Transaction[]) => Anomaly): Finding {

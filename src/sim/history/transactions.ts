@@ -28,6 +28,8 @@ export function newest<V extends Version>(mine: ByKey<V>, theirs: ByKey<V>): ByK
 /** The value with which a successful operation completes. Its reads come before its writes. */
 export type Result<V = Version> = { readonly reads: ByKey<V>; readonly writes: ByKey<V> }
 
+export const isReadOnly = ({ writes }: Result): boolean => Object.keys(writes).length === 0
+
 export interface Effects extends Result {
   /** By when they had certainly happened: the answer, or else the latest read that revealed one of the writes. */
   readonly known: Moment
