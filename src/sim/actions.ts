@@ -1,6 +1,6 @@
 // What an operator may tell a node with `do`: the actions of its role, and to join and to leave where it may do that.
 import type { NodeSpec, Role } from './model.ts'
-import type { Text } from './run.ts'
+import type { Json, Text } from './run.ts'
 
 type Actions = Readonly<Record<string, Text>>
 
@@ -12,6 +12,11 @@ export function actionsOf({ member }: NodeSpec, role: Role | undefined): Actions
 }
 
 /** Those that make sense now. */
-export function actionsNow({ member }: NodeSpec, role: Role | undefined, isAway: boolean): Actions {
-  return isAway ? JOIN : { ...(member && LEAVE), ...role?.actions }
+export function actionsNow(
+  { member }: NodeSpec,
+  role: Role | undefined,
+  isAway: boolean,
+  shown: Readonly<Record<string, Json>> = {},
+): Actions {
+  return isAway ? JOIN : { ...(member && LEAVE), ...role?.actions, ...role?.actionTitles?.(shown) }
 }

@@ -86,6 +86,8 @@ export interface Role {
   readonly answersErrors?: boolean
   /** Machine events an operator may send with `do`, with their titles. */
   readonly actions?: Readonly<Record<string, Text>>
+  /** More precise titles for some of them, from the fields that the node shows at the moment. */
+  actionTitles?(shown: Readonly<Record<string, Json>>): Readonly<Record<string, Text>>
   /** How long a forced write takes (ms); default 1. */
   readonly syncMs?: number
   // biome-ignore lint/suspicious/noExplicitAny: each role knows its own context
@@ -101,7 +103,14 @@ export interface Workload {
 export interface OperationForm {
   readonly arguments: 'none' | 'named' | 'assignment'
   readonly title: Text
+  /** For an operation that takes only numbers: all its arguments, by name. That of an assignment is called `value`. */
+  readonly numbers?: Readonly<Record<string, NumberForm>>
+  /** Keys that it cannot be used on. */
+  readonly reservedKeys?: readonly string[]
 }
+
+/** Any number, or a whole one from `least` on. */
+export type NumberForm = 'any' | { readonly least: number }
 
 export interface Model {
   readonly roles: Readonly<Record<string, Role>>

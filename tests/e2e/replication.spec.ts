@@ -23,7 +23,7 @@ test('the name that the learner picks in one city is the name in both', async ({
   await expect(page.getByText(/^Without clocks/).first()).toBeVisible()
   await page.getByRole('button', { name: 'Take the controls' }).click()
   await studio.node('lyon', 'has several versions').click()
-  await studio.inspector.getByRole('button', { name: 'Keep this city’s version' }).click()
+  await studio.inspector.getByRole('button', { name: 'Keep “Red shoes”' }).click()
   await studio.seek('end')
   for (const city of ['lyon', 'oslo']) await expect(studio.node(city, 'name Red shoes')).toBeVisible()
 })

@@ -81,7 +81,7 @@ function Asking({ node, spec, role, operations }: Omit<Props, 'topology'>) {
   const bare = Object.entries(role.client ? operations : {}).filter(([, form]) => form.arguments === 'none')
   return (
     <>
-      {Object.entries(actionsNow(spec, role, status === 'away')).map(([action, title]) => (
+      {Object.entries(actionsNow(spec, role, status === 'away', node.context)).map(([action, title]) => (
         <button
           key={action}
           type="button"

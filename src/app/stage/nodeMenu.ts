@@ -84,7 +84,7 @@ function operatorItems(id: string, { m, pattern, topology, side }: MenuScene): (
   const spec = topology.nodes.find((node) => node.id === id)
   const role = pattern.roles[spec?.role ?? '']
   const words = actWords[m.language]
-  const status = side.frames.current().picture.nodes[id]?.status
+  const { status, context } = side.frames.current().picture.nodes[id] ?? {}
   const offer = (icon: IconName, title: string, make: (at: number) => Intervention): MenuItem => ({
     icon,
     title,
@@ -92,7 +92,7 @@ function operatorItems(id: string, { m, pattern, topology, side }: MenuScene): (
     why: status === 'crashed' ? m.hands.isDown(id) : undefined,
     pick: () => doNow(make),
   })
-  const actions = Object.entries(spec ? actionsNow(spec, role, false) : {}).map(([action, title]) =>
+  const actions = Object.entries(spec ? actionsNow(spec, role, false, context) : {}).map(([action, title]) =>
     offer('settings', words.operate(id, title[m.language]), (at) => ({ kind: 'do', node: id, action, at })),
   )
   const bare = role?.client ? Object.entries(pattern.operations).filter(([, form]) => form.arguments === 'none') : []

@@ -46,7 +46,7 @@ function onNode(spec: NodeSpec, open: Open, { frame, compact }: Scene): readonly
   const { pattern, topology } = open
   const { id, role } = spec
   const { title, client = false } = pattern.roles[role] ?? { title: same(role) }
-  const status = frame.picture.nodes[id]?.status
+  const { status, context } = frame.picture.nodes[id] ?? {}
   const isAway = status === 'away'
   const part = { kind: 'node', id } as const
   const name = inBoth(({ language }) => nameOf(id, language))
@@ -63,7 +63,7 @@ function onNode(spec: NodeSpec, open: Open, { frame, compact }: Scene): readonly
         run: () => perform(isolate([id], all, frames.current())),
       },
       ...Object.fromEntries(
-        Object.entries(actionsNow(spec, pattern.roles[role], isAway)).map(([action, does]) => [
+        Object.entries(actionsNow(spec, pattern.roles[role], isAway, context)).map(([action, does]) => [
           `do.${action}`,
           operate(id, name, action, does),
         ]),

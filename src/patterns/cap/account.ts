@@ -31,7 +31,7 @@ export interface Asked {
 
 /** By how much (€) an operation wants to change the account. */
 export function changeOf({ type, amount = 100 }: Operation): number {
-  const euros = Math.max(0, Math.round(Number(amount)) || 0)
+  const euros = Number(amount)
   return { withdraw: -euros, deposit: euros }[type] ?? 0
 }
 

@@ -78,8 +78,16 @@ export default definePattern({
   untilMs: 20_000,
   speed: 0.5,
   operations: {
-    withdraw: { arguments: 'named', title: { en: 'Take money out', fr: 'Retirer de l’argent' } },
-    deposit: { arguments: 'named', title: { en: 'Pay money in', fr: 'Déposer de l’argent' } },
+    withdraw: {
+      arguments: 'named',
+      numbers: { amount: { least: 1 } },
+      title: { en: 'Take money out', fr: 'Retirer de l’argent' },
+    },
+    deposit: {
+      arguments: 'named',
+      numbers: { amount: { least: 1 } },
+      title: { en: 'Pay money in', fr: 'Déposer de l’argent' },
+    },
     balance: { arguments: 'none', title: { en: 'Look at the account', fr: 'Consulter le compte' } },
   },
   workload: (settings) => ({

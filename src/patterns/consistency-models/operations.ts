@@ -9,17 +9,21 @@ export const operations: Model['operations'] = {
   put: { arguments: 'assignment', title: { en: 'Write x or y', fr: 'Écrire x ou y' } },
   get: { arguments: 'named', title: { en: 'Read one key, or both', fr: 'Lire une clé, ou les deux' } },
   delete: { arguments: 'named', title: { en: 'Delete x or y', fr: 'Supprimer x ou y' } },
-  deposit: { arguments: 'assignment', title: { en: 'Deposit into x or y', fr: 'Déposer sur x ou y' } },
+  deposit: {
+    arguments: 'assignment',
+    numbers: { value: { least: 1 } },
+    title: { en: 'Deposit into x or y', fr: 'Déposer sur x ou y' },
+  },
   withdraw: {
     arguments: 'assignment',
+    numbers: { value: { least: 1 } },
     title: { en: 'Withdraw, if x + y covers it', fr: 'Retirer, si x + y le permet' },
   },
 }
 
-export function isValid({ type, key, value, ...unknown }: Operation): boolean {
+export function isValid({ type, key, value: _, ...unknown }: Operation): boolean {
   const hasKey = KEYS.includes(String(key)) || (type === 'get' && key === undefined)
-  const needsAmount = type === 'deposit' || type === 'withdraw'
-  return hasKey && (!needsAmount || typeof value === 'number') && Object.keys(unknown).length === 0
+  return hasKey && Object.keys(unknown).length === 0
 }
 
 export function keysRead({ type, key }: Operation): readonly string[] {

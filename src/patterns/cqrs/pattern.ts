@@ -20,11 +20,10 @@ import { nineOrders } from './walkthroughs/nineOrders.ts'
 /** `order pieces=2`, `return pieces=2`, `get`; `get upTo=7` asks what was so after event 7. */
 const client = askingClient({
   ask: ({ type, pieces = 1, upTo }, { variant }, _, seen): { to: string; message: Message } => {
-    // What is no number of pieces is one.
-    const count = Math.round(Number(pieces)) || 1
+    const count = Number(pieces)
     if (type !== 'get')
       return { to: 'commands', message: { type: 'order', pieces: type === 'return' ? -count : count } }
-    if (upTo !== undefined) return { to: 'commands', message: { type, upTo: Number(upTo) || 0 } }
+    if (upTo !== undefined) return { to: 'commands', message: { type, upTo } }
     return variant === 'eventSourcing'
       ? { to: 'commands', message: { type } }
       : { to: 'queries', message: { type, seen } }
@@ -66,9 +65,13 @@ export default definePattern({
   captions,
   metrics,
   operations: {
-    order: { arguments: 'named', title: { en: 'Order', fr: 'Commander' } },
-    return: { arguments: 'named', title: { en: 'Send back', fr: 'Renvoyer' } },
-    get: { arguments: 'named', title: { en: 'See what was ordered', fr: 'Voir les commandes' } },
+    order: { arguments: 'named', numbers: { pieces: { least: 1 } }, title: { en: 'Order', fr: 'Commander' } },
+    return: { arguments: 'named', numbers: { pieces: { least: 1 } }, title: { en: 'Send back', fr: 'Renvoyer' } },
+    get: {
+      arguments: 'named',
+      numbers: { upTo: { least: 0 } },
+      title: { en: 'See what was ordered', fr: 'Voir les commandes' },
+    },
   },
   untilMs: 30_000,
   speed: 0.1,

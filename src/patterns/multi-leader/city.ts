@@ -4,7 +4,7 @@
 // away are kept for ever.
 import type { NodeInput } from '../../sim/model.ts'
 import type { Received, Signal } from '../../sim/node.ts'
-import type { Json } from '../../sim/run.ts'
+import type { Json, Text } from '../../sim/run.ts'
 import type { Message } from '../../sim/trace.ts'
 import { type Act, after, SYNC, send, write } from '../common/acts.ts'
 import { type Reaction, ruled } from '../common/ruled.ts'
@@ -50,7 +50,7 @@ const CHANGES: Readonly<Record<string, (city: City, asked: Asked) => News>> = {
   unlike: (city, asked) => liked(city, asked, 0, 1),
   tag: (_, { message }) => ({ tags: { added: { [message.call]: String(message.value) }, removed: {} } }),
   untag: ({ product }, { message }) => {
-    const those = Object.entries(product.tags.added).filter(([, tag]) => tag === message.value)
+    const those = Object.entries(product.tags.added).filter(([, tag]) => tag === String(message.value))
     return { tags: { added: {}, removed: Object.fromEntries(those.map(([op]) => [op, true as const])) } }
   },
 }
@@ -93,25 +93,41 @@ function asked(city: City, heard: Asked): Reaction<City> {
   return change(city, call, news, [send(from, { type: 'saved', call })])
 }
 
+/** Of the first key in conflict, the value that each action keeps. A city that wrote none of them takes the first for its own. */
+function choicesOf(city: City): Readonly<Record<string, Json>> | null {
+  const [key] = openKeys(city)
+  if (key === undefined) return null
+  const versions = shownIn(city, key)
+  const own = versions.find(({ by }) => by === city.about.id) ?? versions[0]
+  return { keepOwn: own?.value ?? null, keepOther: versions.find((one) => one !== own)?.value ?? null }
+}
+
+function keepTitle(value: Json): Text {
+  if (value === null) return { en: 'Keep the deletion', fr: 'Garder la suppression' }
+  return { en: `Keep “${value}”`, fr: `Garder « ${value} »` }
+}
+
 /** Somebody here picks one of the versions that know nothing of each other. That makes a new one, which has seen them all. */
-const pick =
-  (isOwn: boolean) =>
-  (city: City, { now }: Signal<string>): Reaction<City> => {
-    const [key] = openKeys(city)
-    if (key === undefined) return {}
-    const { id, nodes } = city.about
-    const those = shownIn(city, key)
-    const one = those.find(({ by }) => (by === id) === isOwn) ?? those[0]
-    // No client has asked for it: it has a number of its own below 0.
-    const op = -(nodes.length * (city.written[key] ?? 0) + nodes.findIndex((node) => node.id === id) + 1)
-    return change(city, op, version(city, key, one?.value ?? null, op, now))
-  }
+const pick = (city: City, { type, now }: Signal<string>): Reaction<City> => {
+  const [key] = openKeys(city)
+  if (key === undefined) return {}
+  const { id, nodes } = city.about
+  // No client has asked for it: it has a number of its own below 0.
+  const op = -(nodes.length * (city.written[key] ?? 0) + nodes.findIndex((node) => node.id === id) + 1)
+  return change(city, op, version(city, key, choicesOf(city)?.[type] ?? null, op, now))
+}
 
 function hear(city: City, { message }: Told): Reaction<City> {
   const reaction = learn(city, message.product)
   const told = ({ product, forgotten }: Partial<City>) => JSON.stringify([product, forgotten])
   // Mostly, comparing brings nothing new.
   return told(reaction.now ?? {}) === told(city) ? {} : reaction
+}
+
+function read(city: City, key: string): Json {
+  if (BUILT_IN.includes(key)) return show(city)[key] ?? null
+  const values = shownIn(city, key).map(({ value }) => value)
+  return values.length > 1 ? values : (values[0] ?? null)
 }
 
 const waiting = ({ about }: City): readonly Act[] => {
@@ -131,17 +147,19 @@ const machine = ruled<City>({
   begin: waiting,
   hears: {
     ...Object.fromEntries(Object.keys(CHANGES).map((type) => [type, asked])),
-    get: (city, { from, message: { call, key } }: Asked) => {
-      const values = shownIn(city, key).map(({ value }) => value)
-      return { acts: [send(from, { type: 'value', call, value: values.length > 1 ? values : (values[0] ?? null) })] }
-    },
+    get: (city, { from, message: { call, key } }: Asked) => ({
+      acts: [send(from, { type: 'value', call, value: read(city, key) })],
+    }),
     ...{ change: hear, all: hear },
     compare: (city) => ({ acts: [send(city.others, { type: 'all', product: city.product }), ...waiting(city)] }),
-    ...{ keepOwn: pick(true), keepOther: pick(false) },
+    ...{ keepOwn: pick, keepOther: pick },
   },
   states: { settled: 'oneOfEach', undecided: 'severalOfOne' },
   conditions: { oneOfEach: (city) => openKeys(city).length === 0, severalOfOne: (city) => openKeys(city).length > 0 },
 })
+
+/** Fields that `put` may not write: they have rules of their own, under which its value would be hidden or lost. */
+export const BUILT_IN: readonly string[] = [ONE_NUMBER, 'rows', 'tags', 'writtenAt', 'forgotten', 'choices']
 
 /** What a city shows: of each key its value, or all that know nothing of each other. */
 function show(city: City): Readonly<Record<string, Json>> {
@@ -157,6 +175,7 @@ function show(city: City): Readonly<Record<string, Json>> {
     ...(isCounted && { rows: Object.fromEntries(rows) }),
     tags: shownTags(product.tags),
     forgotten,
+    choices: choicesOf(city),
   }
 }
 
@@ -175,6 +194,7 @@ export const city: Role = {
     rows: { en: 'Likes by city', fr: 'J’aime par ville' },
     tags: { en: 'Tags', fr: 'Étiquettes' },
     forgotten: { en: 'Saved and forgotten', fr: 'Enregistré puis oublié' },
+    choices: { en: 'To pick from', fr: 'Au choix' },
   },
   labels: [
     { field: 'name', title: { en: 'names', fr: 'noms' }, one: { en: 'name', fr: 'nom' } },
@@ -184,6 +204,8 @@ export const city: Role = {
     keepOwn: { en: 'Keep this city’s version', fr: 'Garder la version de cette ville' },
     keepOther: { en: 'Keep the other version', fr: 'Garder l’autre version' },
   },
+  actionTitles: ({ choices }) =>
+    Object.fromEntries(Object.entries(choices ?? {}).map(([action, value]) => [action, keepTitle(value)])),
   messages: {
     saved: { title: { en: 'It is saved.', fr: 'C’est enregistré.' }, tone: 'answer' },
     value: { title: { en: 'What this city has.', fr: 'Ce qu’a cette ville.' }, tone: 'answer' },

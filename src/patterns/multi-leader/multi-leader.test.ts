@@ -90,6 +90,22 @@ describe('where no clock decides', () => {
     expect(shown(other, 'name')).toEqual({ lyon: ['Warm shoes'], oslo: ['Warm shoes'] })
   })
 
+  test.each([
+    ['keepOwn', 'Warm'],
+    ['keepOther', 'Red'],
+  ])('a third city can pick either name: %s says and keeps %s', (action, name) => {
+    const writes = ['ask client put name=Red at 1s', 'ask client2 put name=Warm at 1s']
+    const run = (...picks: string[]) =>
+      tellOf(pattern, {
+        parameters: { ...story.parameters, cities: 3 },
+        interventions: [...writes, ...picks],
+        untilMs: 4000,
+      })
+    const titles = pattern.roles.city?.actionTitles?.({ choices: shown(run(), 'choices').porto ?? null })
+    expect(titles?.[action]?.en).toBe(`Keep “${name}”`)
+    expect(shown(run(`do porto ${action} at 3s`), 'name').lyon).toEqual([name])
+  })
+
   test('two who pick differently at once are a conflict again', () => {
     expect(shown(pickedBy('do lyon keepOwn at 10s', 'do oslo keepOwn at 10s'), 'name').lyon).toHaveLength(2)
   })
@@ -99,6 +115,16 @@ describe('where no clock decides', () => {
     expect(shown(told, 'name')).toEqual({ lyon: ['Warm red shoes'], oslo: ['Warm red shoes'] })
     expect(told.metrics.savedAndForgotten).toBe(0)
   })
+})
+
+test('likes and tags can be read, and a tag that is a number can be taken away', () => {
+  const asks = ['like', 'tag value=42', 'untag value=42', 'get key=likes', 'get key=tags']
+  const interventions = asks.map((ask, second) => `ask client ${ask} at ${second}s`)
+  const { trace } = tellOf(pattern, { parameters: { requestRate: 0 }, interventions, untilMs: 5000 })
+  expect(trace.filter(({ type }) => type === 'operation.completed').slice(-2)).toMatchObject([
+    { value: 1 },
+    { value: [] },
+  ])
 })
 
 test('what was taken away before it came does not come back', () => {

@@ -6,7 +6,7 @@ import { definePattern } from '../definePattern.ts'
 import { card } from './card.ts'
 import { challenges } from './challenges.ts'
 import { CLIENTS, citiesOf } from './cities.ts'
-import { city } from './city.ts'
+import { BUILT_IN, city } from './city.ts'
 import { claims } from './claims.ts'
 import { parameters } from './parameters.ts'
 import { captions, metrics } from './shown.ts'
@@ -59,9 +59,9 @@ export default definePattern({
   untilMs: 20_000,
   speed: 0.5,
   operations: {
-    put: { arguments: 'assignment', title: { en: 'Write a value', fr: 'Écrire une valeur' } },
+    put: { arguments: 'assignment', reservedKeys: BUILT_IN, title: { en: 'Write a value', fr: 'Écrire une valeur' } },
     get: { arguments: 'named', title: { en: 'Read a value', fr: 'Lire une valeur' } },
-    delete: { arguments: 'named', title: { en: 'Delete a value', fr: 'Supprimer une valeur' } },
+    delete: { arguments: 'named', reservedKeys: BUILT_IN, title: { en: 'Delete a value', fr: 'Supprimer une valeur' } },
     like: { arguments: 'none', title: { en: 'Like it', fr: 'Aimer' } },
     unlike: { arguments: 'none', title: { en: 'Take a like back', fr: 'Retirer un « j’aime »' } },
     tag: { arguments: 'named', title: { en: 'Add a tag', fr: 'Ajouter une étiquette' } },

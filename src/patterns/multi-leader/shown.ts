@@ -24,10 +24,10 @@ export const shownByCities: Past<Shown> = {
   },
 }
 
-/** What a city has forgotten is its own; all else should be the same everywhere. */
+/** What a city has forgotten and its choices are its own; all else should be the same everywhere. */
 export function areSame({ cities }: Shown, ids: readonly string[]): boolean {
   const [first, ...others] = ids.map((id) => {
-    const { forgotten: _, ...product } = cities[id] ?? {}
+    const { forgotten: _, choices: __, ...product } = cities[id] ?? {}
     return JSON.stringify(Object.entries(product).sort(([a], [b]) => (a < b ? -1 : 1)))
   })
   return others.every((other) => other === first)

@@ -74,7 +74,11 @@ export default definePattern({
   claims,
   operations: {
     put: { arguments: 'assignment', title: { en: 'Set a value', fr: 'Fixer une valeur' } },
-    add: { arguments: 'assignment', title: { en: 'Add to a value', fr: 'Ajouter à une valeur' } },
+    add: {
+      arguments: 'assignment',
+      numbers: { value: 'any' },
+      title: { en: 'Add to a value', fr: 'Ajouter à une valeur' },
+    },
     get: { arguments: 'named', title: { en: 'Read a key', fr: 'Lire une clé' } },
     delete: { arguments: 'named', title: { en: 'Delete a key', fr: 'Supprimer une clé' } },
   },

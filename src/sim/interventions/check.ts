@@ -108,13 +108,17 @@ function checkAsk(one: Extract<Intervention, { kind: 'ask' }>, scene: Scene): Te
   const form = known.includes(one.operation) ? operations[one.operation] : undefined
   if (!form) return objections.unknownOperation(one.operation, known, nearest(one.operation, known))
   const isStore = Object.values(operations).some((other) => other.arguments === 'assignment')
-  return checkArguments(one.operation, form, one.arguments) ?? (isStore ? checkKey(form, one.arguments) : undefined)
+  return (
+    checkArguments(one.operation, form, one.arguments) ??
+    checkNumeric(form, one.arguments) ??
+    (isStore ? checkKey(form, one.arguments) : undefined)
+  )
 }
 
 /** Stores keep their values in plain objects, where a key such as `constructor` would seem to have one already. */
 function checkKey(form: OperationForm, given: readonly AskArgument[]): Text | undefined {
   const key = String(form.arguments === 'assignment' ? given[0]?.[0] : given.find(([name]) => name === 'key')?.[1])
-  return key in Object.prototype ? objections.reservedKey(key) : undefined
+  return key in Object.prototype || form.reservedKeys?.includes(key) ? objections.reservedKey(key) : undefined
 }
 
 function checkArguments(operation: string, form: OperationForm, given: readonly AskArgument[]): Text | undefined {
@@ -123,6 +127,18 @@ function checkArguments(operation: string, form: OperationForm, given: readonly 
   const names = given.map(([name]) => name)
   const twice = names.find((name, index) => names.indexOf(name) < index)
   return twice === undefined ? undefined : objections.argumentTwice(twice)
+}
+
+function checkNumeric({ arguments: kind, numbers }: OperationForm, given: readonly AskArgument[]): Text | undefined {
+  if (!numbers) return undefined
+  for (const [name, value] of given) {
+    const field = kind === 'assignment' ? 'value' : name
+    const form = Object.hasOwn(numbers, field) && numbers[field]
+    if (!form) return objections.unknownArgument(name, Object.keys(numbers))
+    const fits = typeof value === 'number' && (form === 'any' || (Number.isSafeInteger(value) && value >= form.least))
+    if (!fits) return objections.needsNumber(name, form)
+  }
+  return undefined
 }
 
 function checkAction(node: string, action: string, scene: Scene): Text | undefined {
