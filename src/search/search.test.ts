@@ -36,7 +36,7 @@ test.each<[string, string, string, Settings, number]>([
   ['partitioned-log', 'kafka', 'acked-not-lost', { acks: '1' }, 3],
   ['quorum-store', 'cassandra', 'read-your-quorum', { R: 1, W: 1 }, 1],
   ['leader-election', 'raft', 'one-leader-per-term', { votesOnDisk: false }, 8],
-  ['consensus', 'raft', 'leader-completeness', { commitOnlyOwnTerm: false }, 9],
+  ['consensus', 'raft', 'leader-completeness', { commitOnlyOwnTerm: false, nodes: 3 }, 8],
 ])('breaks %s %s %s with %o in at most %i lines, each of them needed', async (id, variant, claim, parameters, most) => {
   const { pattern, target } = await targetOf(id, variant, claim, parameters)
   const { found } = await search(target, { budget: USUAL_BUDGET, simulate: attempt })
