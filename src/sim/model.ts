@@ -1,6 +1,7 @@
 // What the kernel needs of a pattern: who the nodes are, how they are linked, what clients ask, what is claimed.
 import type { AnyStateMachine } from 'xstate'
 import type { Claim } from './claim.ts'
+import type { AskArgument } from './intervention.ts'
 import type { Random } from './random.ts'
 import type { Json, Settings, Text } from './run.ts'
 import type { MachineEvent, Snapshot, Step } from './step.ts'
@@ -103,14 +104,11 @@ export interface Workload {
 export interface OperationForm {
   readonly arguments: 'none' | 'named' | 'assignment'
   readonly title: Text
-  /** For an operation that takes only numbers: all its arguments, by name. That of an assignment is called `value`. */
-  readonly numbers?: Readonly<Record<string, NumberForm>>
+  /** What is wrong with these arguments, with the way on. */
+  check?(given: readonly AskArgument[]): Text | undefined
   /** Keys that it cannot be used on. */
   readonly reservedKeys?: readonly string[]
 }
-
-/** Any number, or a whole one from `least` on. */
-export type NumberForm = 'any' | { readonly least: number }
 
 export interface Model {
   readonly roles: Readonly<Record<string, Role>>

@@ -1,6 +1,7 @@
 // The CAP theorem: one bank account, cash machines with a copy each, and a cut between them.
 import type { Operation } from '../../sim/trace.ts'
 import { knownAfter } from '../common/folds.ts'
+import { takesNumber } from '../common/takesNumber.ts'
 import { linking, mesh } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
@@ -80,12 +81,12 @@ export default definePattern({
   operations: {
     withdraw: {
       arguments: 'named',
-      numbers: { amount: { least: 1 } },
+      check: takesNumber({ name: 'amount', least: 1 }),
       title: { en: 'Take money out', fr: 'Retirer de l’argent' },
     },
     deposit: {
       arguments: 'named',
-      numbers: { amount: { least: 1 } },
+      check: takesNumber({ name: 'amount', least: 1 }),
       title: { en: 'Pay money in', fr: 'Déposer de l’argent' },
     },
     balance: { arguments: 'none', title: { en: 'Look at the account', fr: 'Consulter le compte' } },

@@ -2,6 +2,7 @@
 import type { Model, Workload } from '../../sim/model.ts'
 import type { Json, Settings } from '../../sim/run.ts'
 import type { Operation } from '../../sim/trace.ts'
+import { takesNumber } from '../common/takesNumber.ts'
 import { PEOPLE } from './parameters.ts'
 import { type Data, KEYS } from './store.ts'
 
@@ -11,12 +12,12 @@ export const operations: Model['operations'] = {
   delete: { arguments: 'named', title: { en: 'Delete x or y', fr: 'Supprimer x ou y' } },
   deposit: {
     arguments: 'assignment',
-    numbers: { value: { least: 1 } },
+    check: takesNumber({ least: 1 }),
     title: { en: 'Deposit into x or y', fr: 'Déposer sur x ou y' },
   },
   withdraw: {
     arguments: 'assignment',
-    numbers: { value: { least: 1 } },
+    check: takesNumber({ least: 1 }),
     title: { en: 'Withdraw, if x + y covers it', fr: 'Retirer, si x + y le permet' },
   },
 }

@@ -2,6 +2,7 @@
 import type { Message, TraceEvent } from '../../sim/trace.ts'
 import { askingClient } from '../common/client.ts'
 import type { Metrics } from '../common/metrics.ts'
+import { takesNumber } from '../common/takesNumber.ts'
 import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions, missesOwn } from './captions.ts'
@@ -65,11 +66,19 @@ export default definePattern({
   captions,
   metrics,
   operations: {
-    order: { arguments: 'named', numbers: { pieces: { least: 1 } }, title: { en: 'Order', fr: 'Commander' } },
-    return: { arguments: 'named', numbers: { pieces: { least: 1 } }, title: { en: 'Send back', fr: 'Renvoyer' } },
+    order: {
+      arguments: 'named',
+      check: takesNumber({ name: 'pieces', least: 1 }),
+      title: { en: 'Order', fr: 'Commander' },
+    },
+    return: {
+      arguments: 'named',
+      check: takesNumber({ name: 'pieces', least: 1 }),
+      title: { en: 'Send back', fr: 'Renvoyer' },
+    },
     get: {
       arguments: 'named',
-      numbers: { upTo: { least: 0 } },
+      check: takesNumber({ name: 'upTo', least: 0 }),
       title: { en: 'See what was ordered', fr: 'Voir les commandes' },
     },
   },

@@ -1,5 +1,6 @@
 // Write-ahead log: a store that writes each change to a log on its disk before it counts, and reads the log after a crash.
 import { askingClient } from '../common/client.ts'
+import { takesNumber } from '../common/takesNumber.ts'
 import { linking } from '../common/topologies.ts'
 import { definePattern } from '../definePattern.ts'
 import { captions } from './captions.ts'
@@ -76,7 +77,7 @@ export default definePattern({
     put: { arguments: 'assignment', title: { en: 'Set a value', fr: 'Fixer une valeur' } },
     add: {
       arguments: 'assignment',
-      numbers: { value: 'any' },
+      check: takesNumber(),
       title: { en: 'Add to a value', fr: 'Ajouter à une valeur' },
     },
     get: { arguments: 'named', title: { en: 'Read a key', fr: 'Lire une clé' } },

@@ -110,7 +110,7 @@ function checkAsk(one: Extract<Intervention, { kind: 'ask' }>, scene: Scene): Te
   const isStore = Object.values(operations).some((other) => other.arguments === 'assignment')
   return (
     checkArguments(one.operation, form, one.arguments) ??
-    checkNumeric(form, one.arguments) ??
+    form.check?.(one.arguments) ??
     (isStore ? checkKey(form, one.arguments) : undefined)
   )
 }
@@ -127,18 +127,6 @@ function checkArguments(operation: string, form: OperationForm, given: readonly 
   const names = given.map(([name]) => name)
   const twice = names.find((name, index) => names.indexOf(name) < index)
   return twice === undefined ? undefined : objections.argumentTwice(twice)
-}
-
-function checkNumeric({ arguments: kind, numbers }: OperationForm, given: readonly AskArgument[]): Text | undefined {
-  if (!numbers) return undefined
-  for (const [name, value] of given) {
-    const field = kind === 'assignment' ? 'value' : name
-    const form = Object.hasOwn(numbers, field) && numbers[field]
-    if (!form) return objections.unknownArgument(name, Object.keys(numbers))
-    const fits = typeof value === 'number' && (form === 'any' || (Number.isSafeInteger(value) && value >= form.least))
-    if (!fits) return objections.needsNumber(name, form)
-  }
-  return undefined
 }
 
 function checkAction(node: string, action: string, scene: Scene): Text | undefined {

@@ -1,5 +1,4 @@
 // Why an intervention makes no sense where it stands, and the way on: the sentences, in both languages.
-import type { NumberForm } from '../model.ts'
 import type { Text } from '../run.ts'
 import { printTime } from './print.ts'
 import { didYouMean, quoted } from './problem.ts'
@@ -154,22 +153,6 @@ export function argumentTwice(argument: string): Text {
   return {
     en: `The argument ${name.en} is given twice: keep one of them.`,
     fr: `L’argument ${name.fr} est donné deux fois : gardez-en un.`,
-  }
-}
-
-export function unknownArgument(argument: string, known: readonly string[]): Text {
-  const name = quoted(argument)
-  return {
-    en: `There is no argument ${name.en} here; there is ${list(known)}.`,
-    fr: `Il n’y a pas d’argument ${name.fr} ici ; il y a ${list(known)}.`,
-  }
-}
-
-export function needsNumber(argument: string, form: NumberForm): Text {
-  const [name, sample] = [quoted(argument), quoted(`${argument}=7`)]
-  return {
-    en: `${name.en} takes ${form === 'any' ? 'a number' : `a whole number, ${form.least} or more`}, as in ${sample.en}.`,
-    fr: `${name.fr} prend un nombre${form === 'any' ? '' : ` entier, ${form.least} ou plus`}, comme dans ${sample.fr}.`,
   }
 }
 

@@ -1,0 +1,38 @@
+// For operations whose only argument is a number: anything else is refused before the run, and not read as 0.
+import { quoted } from '../../sim/interventions/problem.ts'
+import type { OperationForm } from '../../sim/model.ts'
+import type { Text } from '../../sim/run.ts'
+
+interface NumberForm {
+  /** Left out for an assignment, where the name is a key. */
+  readonly name?: string
+  /** Only whole numbers, from this one on. */
+  readonly least?: number
+}
+
+export function takesNumber({ name, least }: NumberForm = {}): NonNullable<OperationForm['check']> {
+  return (given) => {
+    for (const [found, value] of given) {
+      if (name !== undefined && found !== name) return unknownArgument(found, name)
+      const fits = typeof value === 'number' && (least === undefined || (Number.isSafeInteger(value) && value >= least))
+      if (!fits) return needsNumber(found, least)
+    }
+    return undefined
+  }
+}
+
+function unknownArgument(argument: string, known: string): Text {
+  const name = quoted(argument)
+  return {
+    en: `There is no argument ${name.en} here; there is ${known}.`,
+    fr: `Il n’y a pas d’argument ${name.fr} ici ; il y a ${known}.`,
+  }
+}
+
+function needsNumber(argument: string, least: number | undefined): Text {
+  const [name, sample] = [quoted(argument), quoted(`${argument}=7`)]
+  return {
+    en: `${name.en} takes ${least === undefined ? 'a number' : `a whole number, ${least} or more`}, as in ${sample.en}.`,
+    fr: `${name.fr} prend un nombre${least === undefined ? '' : ` entier, ${least} ou plus`}, comme dans ${sample.fr}.`,
+  }
+}
