@@ -1,6 +1,7 @@
 // What retrying promises, and what it must not do.
 import { ALL_BUT_DISK_LOSS, type Claim, heldUnless } from '../../sim/claim.ts'
 import type { Settings } from '../../sim/run.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import { without } from '../common/calls.ts'
 import { atMostOne, operationsSucceed } from '../common/promises.ts'
 import { longestTripMs } from '../common/topologies.ts'
@@ -73,14 +74,33 @@ const noDoubleEffect: Claim = {
     }),
 }
 
-/** By request under way that fails for good, the trace event that told its client so. */
-const refusals = heldUnless<Readonly<Record<string, number>>>({}, (told, event, id, broken) => {
-  if (event.type === 'operation.completed') return event.id in told ? without(told, event.id) : told
-  if (event.type !== 'message.delivered' && event.type !== 'message.sent') return told
+interface Refusals {
+  /** By request under way that fails for good, the trace event that told its client so. */
+  readonly told: Readonly<Record<string, number>>
+  /** Whether the client has been paused or slow: what is delivered to it may then wait unread, behind a timeout. */
+  readonly mayLag: boolean
+  /** The request of each such refusal, by its trace event. It counts once the client acts on it. */
+  readonly unread: Readonly<Record<number, string>>
+}
+
+function nextRefusals(state: Refusals, event: TraceEvent, id: number): Refusals {
+  const { told, mayLag, unread } = state
+  const { cause = -1 } = event
+  const read = unread[cause]
+  if (read !== undefined) return { mayLag, told: { ...told, [read]: cause }, unread: without(unread, cause) }
+  if (event.type === 'intervention' && /^(pause|slow) client /.test(event.text)) return { ...state, mayLag: true }
+  if (event.type === 'operation.completed' && event.id in told) return { ...state, told: without(told, event.id) }
+  if (event.type !== 'message.delivered' || event.message.permanent !== true) return state
   const call = String(event.message.call)
-  if (event.type === 'message.delivered') return event.message.permanent === true ? { ...told, [call]: id } : told
-  if (event.message.type === 'request' && told[call] !== undefined) broken(told[call], id)
-  return told
+  return mayLag ? { ...state, unread: { ...unread, [id]: call } } : { ...state, told: { ...told, [call]: id } }
+}
+
+const refusals = heldUnless<Refusals>({ told: {}, mayLag: false, unread: {} }, (before, event, id, broken) => {
+  const now = nextRefusals(before, event, id)
+  if (event.type !== 'message.sent' || event.message.type !== 'request') return now
+  const refusal = now.told[String(event.message.call)]
+  if (refusal !== undefined) broken(refusal, id)
+  return now
 })
 
 const permanentErrorsNotRetried: Claim = {
