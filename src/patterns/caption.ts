@@ -13,6 +13,8 @@ export interface Caption {
   readonly says: Text
   /** What happens over and over is told the first time only: once by this name. */
   readonly once?: string
+  /** Ids of claims: where one of them is violated afterwards, this moment is given as the reason. */
+  readonly explains?: readonly string[]
 }
 
 export interface Captions<State = unknown> {

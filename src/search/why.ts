@@ -1,11 +1,19 @@
-// Why a claim was violated, in the words of the pattern's own captions: nothing is written for the search alone.
+// Why a claim was violated, in the words of the pattern's own captions.
 import type { Caption, Captions } from '../patterns/caption.ts'
 import { noLongerHolds } from '../patterns/common/captions.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { Text } from '../sim/run.ts'
 import type { ClaimViolated, TraceEvent } from '../sim/trace.ts'
 
-/** The last two captions of the moments that prove the violation, or else the last before it; then the verdict. */
+interface Told extends Caption {
+  readonly event: TraceEvent
+}
+
+/**
+ * In the order of the run: the last fault, the last caption that `explains` the claim, and what went wrong, which is the
+ * claim's `failure` or else the last caption of a moment that proves the violation; then the verdict. Other captions are
+ * left out even if nothing remains: one that merely came before would be read as the cause.
+ */
 export function whyViolated(
   claim: Claim,
   violation: ClaimViolated,
@@ -13,16 +21,34 @@ export function whyViolated(
   captions: Captions,
 ): Text {
   const verdict = noLongerHolds(claim)
+  const told = captionsIn(trace, captions).filter(({ says }) => says.en !== verdict.en)
   const moments = new Set([violation.t, ...violation.evidence.map((id) => trace[id]?.t)])
-  const told: { readonly t: number; readonly says: Text }[] = []
-  let state = captions.start
-  for (const [id, event] of trace.entries()) {
-    const say = ({ says }: Caption) => {
-      if (says.en !== verdict.en) told.push({ t: event.t, says })
-    }
-    state = captions.next(state, event, say, id)
-  }
-  const proving = told.filter(({ t }) => moments.has(t)).slice(-2)
-  const sentences = [...(proving.length > 0 ? proving : told.slice(-1)).map(({ says }) => says), verdict]
-  return { en: sentences.map(({ en }) => en).join(' '), fr: sentences.map(({ fr }) => fr).join(' ') }
+  const chosen = [
+    told.findLast(({ event }) => beginsFault(event)),
+    told.findLast(({ explains }) => explains?.includes(claim.id)),
+    claim.failure ? undefined : told.findLast(({ event }) => moments.has(event.t)),
+  ]
+  const sentences = [
+    ...told.filter((one) => chosen.includes(one)).map(({ says }) => says),
+    ...(claim.failure ? [claim.failure] : []),
+    verdict,
+  ]
+  return { en: paragraph(sentences.map(({ en }) => en)), fr: paragraph(sentences.map(({ fr }) => fr)) }
+}
+
+function captionsIn(trace: readonly TraceEvent[], { start, next }: Captions): Told[] {
+  const told: Told[] = []
+  let state = start
+  for (const [id, event] of trace.entries()) state = next(state, event, (one) => told.push({ ...one, event }), id)
+  return told
+}
+
+function beginsFault(event: TraceEvent): boolean {
+  if (event.type === 'intervention') return !event.text.startsWith('heal')
+  return event.type === 'node.crashed' || event.type === 'node.paused'
+}
+
+/** The caption of a partition ends in a list of nodes, without a full stop. */
+function paragraph(sentences: readonly string[]): string {
+  return sentences.map((one) => one.replace(/\w$/, '$&.')).join(' ')
 }

@@ -89,6 +89,8 @@ export interface Claim {
   readonly title: Text
   readonly sentence: Text
   readonly assumes: Text
+  /** What has gone wrong, for a claim whose violation no caption describes. Must be true of every violation. */
+  readonly failure?: Text
   readonly tolerates: readonly InterventionKind[]
   readonly counterexample: string
   /** Variants the claim speaks of; without it, all. In others it is neither checked nor shown. */

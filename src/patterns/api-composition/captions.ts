@@ -31,7 +31,8 @@ function composed(one: Followed, { gaps }: Settings, variant: string): Told {
   const here = parts.length - missing.length
   const without = missing.join(', ')
   if (outcome === 'unknown') return null
-  if (outcome === 'fail') return { once: 'refused', says: said.refused(here, parts.length, took, without) }
+  if (outcome === 'fail')
+    return { once: 'refused', explains: ['answers-in-time'], says: said.refused(here, parts.length, took, without) }
   if (missing.length > 0 && gaps === 'hidden') return { once: 'gaps', says: said.hidden(took, without) }
   if (missing.length > 0) return { once: 'gaps', says: said.named(here, parts.length, took, without) }
   if (names.length > 1) return { once: 'names', says: said.twoNames(names) }

@@ -36,6 +36,10 @@ const realOffersWin: Claim = {
     fr: 'L’offre choisie a un prix supérieur à 0 €, quoi qu’envoient les marchands.',
   },
   assumes: { en: 'Offers are checked.', fr: 'Les offres sont vérifiées.' },
+  failure: {
+    en: 'A shop has sent a price that makes no sense: nobody checks it and none is lower, so it wins.',
+    fr: 'Une boutique a envoyé un prix absurde : personne ne le vérifie et aucun n’est plus bas, il l’emporte donc.',
+  },
   tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
   variants: ['withRules'],
   counterexample: 'a-broken-shop-wins',

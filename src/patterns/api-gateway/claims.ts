@@ -63,6 +63,10 @@ export const claims: readonly Claim[] = [
       fr: 'Qui ne peut prouver son identité n’obtient rien d’un service.',
     },
     assumes: { en: 'Authentication is on.', fr: 'L’authentification est active.' },
+    failure: {
+      en: 'A call has no valid token, but nobody checks it: it is served like any other.',
+      fr: 'Un appel n’a pas de jeton valide, mais personne ne le vérifie : il est servi comme les autres.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'open-door',
     promised: ({ authentication }) => authentication === true,
@@ -79,6 +83,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'The limit is on, and there is one gateway, which stays up: each one counts for itself, and forgets in a crash.',
       fr: 'La limite est active, et il n’y a qu’une passerelle, qui reste debout : chacune compte pour soi, et oublie si elle tombe.',
+    },
+    failure: {
+      en: 'One user has got more calls through in a second than the rate and the burst allow.',
+      fr: 'Un utilisateur a fait passer en une seconde plus d’appels que le débit et la rafale n’en permettent.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'three-gateways',

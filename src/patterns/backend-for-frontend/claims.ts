@@ -58,6 +58,10 @@ export const claims: readonly Claim[] = [
       en: 'The rule for prices stands in one place. What is under way at that moment may still be old.',
       fr: 'La règle des prix se trouve à un seul endroit. Ce qui est en route à ce moment peut encore être ancien.',
     },
+    failure: {
+      en: 'One screen has been told the new price, and the old one is still being sent.',
+      fr: 'Un écran a reçu le nouveau prix, et l’ancien est encore envoyé.',
+    },
     tolerates: [
       ...(['crash', 'restart', 'partition', 'heal', 'cut', 'drop', 'duplicate'] as const),
       ...(['delay', 'reorder', 'skew', 'fail'] as const),

@@ -25,7 +25,12 @@ export function captions(settings: Settings): Captions<Telling> {
         if (says) say({ node: 'breaker', once, says })
       }
       if (event.type === 'node.state' && event.state === 'exhausted') {
-        say({ node: event.node, once: 'exhausted', says: full(Number(settings.threadPool)) })
+        say({
+          node: event.node,
+          once: 'exhausted',
+          explains: ['failing-service-shielded'],
+          says: full(Number(settings.threadPool)),
+        })
       }
       if (!('node' in event) || event.node !== 'breaker') return before
       if (event.type === 'node.state') {

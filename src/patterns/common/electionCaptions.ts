@@ -2,6 +2,7 @@
 import type { Settings, Text } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Captions } from '../caption.ts'
+import { rank } from './rank.ts'
 import { lasting, THIN } from './told.ts'
 
 /** What a leader lets others hear. */
@@ -95,7 +96,7 @@ function tell(node: string, before: Seat, now: Seat, event: TraceEvent, seats: S
     }
   }
   if (event.type !== 'node.state') return null
-  if (event.state === 'leader') return leads(node, before, now)
+  if (event.state === 'leader') return leads(node, before, now, seats)
   if (before.state === 'leader') return event.state === 'left' ? null : stepsDown(node, now)
   const isAlone = !Object.values(seats).some(({ state }) => state === 'electing')
   if (before.state === 'preCandidate' || now.last !== 'electionTimeout' || !isAlone) return null
@@ -116,8 +117,16 @@ const ASKS: Readonly<Record<string, readonly [en: string, fr: string]>> = {
 }
 
 /** A bully or a ring's node; in Raft, votes say it. */
-function leads(node: string, before: Seat, { last }: Seat): Text | null {
+function leads(node: string, before: Seat, { last }: Seat, seats: Seats): Text | null {
   if (before.state === 'candidate') return null
+  // A leader of lower rank is only about to hand over.
+  const rival = Object.keys(seats).find((id) => rank(id) > rank(node) && seats[id]?.state === 'leader')
+  if (rival) {
+    return {
+      en: `${node} takes the silence of ${rival} for a crash, and leads. But ${rival} has not crashed, and still leads too.`,
+      fr: `${node} prend le silence de ${rival} pour une panne et devient leader. Mais ${rival} n’est pas en panne, et reste leader lui aussi.`,
+    }
+  }
   if (last === 'answerTimeout') {
     return {
       en: `Nobody above ${node} has answered: it leads.`,

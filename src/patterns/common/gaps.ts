@@ -86,6 +86,10 @@ export function completeOrMarked({ by, count, counterexample }: Gatherer): Claim
       fr: 'Une réponse a toutes ses parts, ou nomme celles qui lui manquent.',
     },
     assumes: { en: 'Missing parts are not hidden.', fr: 'Les parts manquantes ne sont pas cachées.' },
+    failure: {
+      en: 'Some parts have not come, and the answer goes out as if it were complete.',
+      fr: 'Des parts ne sont pas arrivées, et la réponse part comme si elle était complète.',
+    },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
     counterexample,
     promised: (settings) => settings.gaps !== 'hidden',

@@ -98,6 +98,10 @@ export const claims: readonly Claim[] = [
       en: 'Whoever adds something names the version seen.',
       fr: 'Qui ajoute quelque chose nomme la version vue.',
     },
+    failure: {
+      en: 'A change was decided on an outdated version, and the store accepts it all the same.',
+      fr: 'Un changement a été décidé sur une version périmée, et il est enregistré quand même.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'two-at-once',
     promised: ({ expectedVersion }) => expectedVersion === true,
@@ -112,6 +116,10 @@ export const claims: readonly Claim[] = [
       fr: 'L’instantané et les événements suivants donnent le même état que tous les événements depuis le premier.',
     },
     assumes: { en: 'Events are only ever added.', fr: 'On ne fait qu’ajouter des événements.' },
+    failure: {
+      en: 'The events are no longer those from which the snapshot was made.',
+      fr: 'Les événements ne sont plus ceux dont l’instantané a été tiré.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'overwritten',
     variants: WITH_EVENTS,
@@ -144,6 +152,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'They go on from where they were, and events come more slowly than they can be counted.',
       fr: 'Elles reprennent là où elles en étaient, et les événements arrivent moins vite qu’on ne peut les compter.',
+    },
+    failure: {
+      en: 'Nothing disturbs the nodes, yet a projection still lacks an event that was stored.',
+      fr: 'Rien ne perturbe les nœuds, mais il manque toujours à une projection un événement enregistré.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'missed-for-good',

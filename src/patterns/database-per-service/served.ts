@@ -50,7 +50,7 @@ export function captions(settings: Settings, variant: string): Captions {
     const isTaken = inWork.length === count && inWork.every(({ call }) => lookUp(of, String(call)) === 'reports')
     if (!isTaken) return null
     return {
-      ...{ node: event.to, once: 'taken' },
+      ...{ node: event.to, once: 'taken', explains: ['others-unharmed'] },
       says: {
         en: `Reports hold all ${count} connections of ${event.to}: whoever else needs it has to wait.`,
         fr: `Les rapports tiennent les ${count} connexions de ${event.to}${THIN}: tous les autres doivent attendre.`,

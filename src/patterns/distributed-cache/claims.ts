@@ -98,6 +98,10 @@ export const claims: readonly Claim[] = [
       en: 'Who loads has a lease, and is done before it ends.',
       fr: 'Celui qui charge a un bail, et finit avant son terme.',
     },
+    failure: {
+      en: 'The price is already being loaded, and another request asks the database for it too.',
+      fr: 'Le prix est déjà en cours de chargement, et une autre requête le demande aussi à la base.',
+    },
     tolerates: ['crash', 'restart', 'skew', 'fail'],
     counterexample: 'stampede',
     variants: BY_READERS,

@@ -9,8 +9,8 @@ import type { NodeInput } from '../../sim/model.ts'
 import { effects, type Received, type Signal, timerEvent } from '../../sim/node.ts'
 import { randomTimeoutMs } from '../common/electionTiming.ts'
 import { type Request, redirect } from '../common/leaderClient.ts'
+import { rank } from '../common/rank.ts'
 import type { Answer, BullyElection, Coordinator, Heartbeat } from './messages.ts'
-import { rank } from './rank.ts'
 import { coordinatorTimeoutMs, type Timing, timingOf } from './timing.ts'
 
 export interface BullyContext {

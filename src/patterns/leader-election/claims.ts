@@ -56,6 +56,10 @@ export const claims: readonly Claim[] = [
       en: 'Each node finds on its disk what it forced there. Nothing is assumed of the network, of clocks or of speed.',
       fr: 'Chaque nœud retrouve sur son disque ce qu’il y a forcé. Rien n’est supposé du réseau, des horloges ni des vitesses.',
     },
+    failure: {
+      en: 'A node is elected although its log lacks work that was confirmed to the client.',
+      fr: 'Un nœud est élu alors qu’il manque à son journal un travail confirmé au client.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'stale-log-wins',
     promised: (settings) => settings.votesOnDisk === true && settings.upToDateOnly === true,
@@ -90,6 +94,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'Messages arrive well within the timeouts, and heartbeats are on. Raft also needs a majority that is up and connected, and timeouts drawn from a wide enough range.',
       fr: 'Les messages arrivent bien avant la fin des délais et les battements de cœur sont actifs. Raft demande en plus une majorité debout et reliée, et des délais tirés dans un intervalle assez large.',
+    },
+    failure: {
+      en: 'The nodes have had the time that an election needs, and still have not agreed on a leader.',
+      fr: 'Les nœuds ont eu le temps qu’il faut à une élection, et ne se sont toujours pas accordés sur un leader.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'split-votes',

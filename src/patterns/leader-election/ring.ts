@@ -7,9 +7,9 @@ import type { NodeInput } from '../../sim/model.ts'
 import { effects, type Received, type Signal, timerEvent } from '../../sim/node.ts'
 import { randomTimeoutMs } from '../common/electionTiming.ts'
 import { type Request, redirect } from '../common/leaderClient.ts'
+import { rank } from '../common/rank.ts'
 import { idsOf } from '../common/topologies.ts'
 import type { Ack, Elected, Heartbeat, RingElection, Token } from './messages.ts'
-import { rank } from './rank.ts'
 import { circulationMs, type Timing, timingOf } from './timing.ts'
 
 export interface RingContext {

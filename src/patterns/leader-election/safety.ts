@@ -10,7 +10,7 @@ import { type Cluster, leadersOf, nextCluster } from './watch.ts'
 export const votesSurviveRestart = atMostOne(voteIn)
 
 // A candidate's first vote is its own: it shows in its asking for others.
-function voteIn(event: TraceEvent): readonly [voterAndTerm: string, candidate: string] | null {
+export function voteIn(event: TraceEvent): readonly [voterAndTerm: string, candidate: string] | null {
   if (event.type !== 'message.sent') return null
   const { from, to, message } = event
   if (message.type === 'RequestVote') return [`${from} ${message.term}`, from]

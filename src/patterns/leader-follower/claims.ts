@@ -69,6 +69,10 @@ export const claims: readonly Claim[] = [
       en: 'Who was told that a write is saved, and then reads, sees it, or a later one.',
       fr: 'Qui apprend que son écriture est enregistrée, puis lit, la voit, ou en voit une plus récente.',
     },
+    failure: {
+      en: 'A client reads from a copy that lacks its own write, although that was confirmed.',
+      fr: 'Un client lit sur une copie à laquelle manque sa propre écriture, pourtant confirmée.',
+    },
     counterexample: 'where-is-my-comment',
     monitor: () => readYourWrites(accessOf),
   },
@@ -79,6 +83,10 @@ export const claims: readonly Claim[] = [
     sentence: {
       en: 'Who has read a value never reads an older one after it.',
       fr: 'Qui a lu une valeur n’en lit jamais ensuite une plus ancienne.',
+    },
+    failure: {
+      en: 'A client reads from a copy that is behind what it has read before.',
+      fr: 'Un client lit sur une copie en retard sur ce qu’il a déjà lu.',
     },
     counterexample: 'back-in-time',
     monitor: () => monotonicReads(accessOf),

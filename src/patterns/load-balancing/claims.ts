@@ -70,6 +70,10 @@ export const claims: readonly Claim[] = [
       en: 'Health checks are on and always believed, and the balancer itself stays up: it forgets who was down.',
       fr: 'Les contrôles de santé sont actifs et toujours crus, et le répartiteur reste debout : il oublie qui était en panne.',
     },
+    failure: {
+      en: 'The balancer still sends requests to a server that health checks should have ruled out by now.',
+      fr: 'Le répartiteur envoie encore des requêtes à un serveur que des contrôles de santé auraient déjà dû écarter.',
+    },
     tolerates: ['crash', 'restart', 'pause', 'partition', 'heal', 'cut', 'drop', 'duplicate', 'skew', 'fail'],
     counterexample: 'without-checks',
     promised: (settings, _, interventions) =>

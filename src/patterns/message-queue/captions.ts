@@ -28,7 +28,7 @@ function failure(consumer: string, message: number | undefined, isGivenBack: boo
     ? `le rend${THIN}: il reprend sa place, devant les autres`
     : `ne dit rien${THIN}: son bail doit s’écouler`
   return {
-    ...{ node: consumer, once: 'failure' },
+    ...{ node: consumer, once: 'failure', explains: ['queue-drains'] },
     says: {
       en: `${consumer} fails at message ${message} and ${en}.`,
       fr: `${consumer} échoue au message ${message} et ${fr}.`,
@@ -50,7 +50,8 @@ const TOLD_MOST = 3
 function givenTo(consumer: string, { message, receipt }: Message, work: Work, isKept: boolean): Caption | null {
   const [id, times] = [Number(message), Number(receipt)]
   if (times > TOLD_MOST) return null
-  if (times > 1) return { node: 'queue', says: givenAgain(id, consumer, workersOn(work, id)) }
+  if (times > 1)
+    return { node: 'queue', says: givenAgain(id, consumer, workersOn(work, id)), explains: ['one-at-a-time'] }
   return { node: 'queue', once: 'given', says: isKept ? givenOnLease(id, consumer) : givenAway(id, consumer) }
 }
 

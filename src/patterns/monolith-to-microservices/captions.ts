@@ -29,6 +29,7 @@ function ofQueue({ node, changes: { queue } }: NodeContext): Caption | null {
   return {
     node,
     once: 'full',
+    explains: ['requests-succeed'],
     says: {
       en: `${node} has ${queue} requests waiting: its queue is full, so further ones are refused.`,
       fr: `${node} a ${queue} requêtes en attente : sa file est pleine, les suivantes sont refusées.`,

@@ -21,6 +21,10 @@ export const claims: readonly Claim[] = [
       en: 'Cities compare what they have from time to time, and no disk forgets.',
       fr: 'Les villes comparent de temps en temps ce qu’elles ont, et aucun disque n’oublie.',
     },
+    failure: {
+      en: 'Nothing disturbs the cities, yet they still differ: a change has not reached them all.',
+      fr: 'Rien ne perturbe les villes, mais elles diffèrent toujours : un changement ne les a pas toutes atteintes.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'never-compared',
     promised: ({ compareInterval }) => Number(compareInterval) > 0,

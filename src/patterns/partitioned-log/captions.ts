@@ -70,7 +70,9 @@ function sentBy({ from: node, to, message }: MessageSent, acks: string): Caption
     }
     return { node, once: error, says }
   }
-  if (type === 'PRODUCE_ACK' && error === null) return { node, once: type, says: acknowledged(node, acks) }
+  if (type === 'PRODUCE_ACK' && error === null) {
+    return { node, once: type, says: acknowledged(node, acks), explains: acks === 'all' ? [] : ['acked-not-lost'] }
+  }
   if (type !== 'FETCH_RESPONSE' || !Object.values(Object(message.partitions)).some(diverges)) return null
   const says = {
     en: `${to} has records that ${node}, which leads, never had: it has to drop them.`,

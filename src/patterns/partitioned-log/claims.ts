@@ -44,6 +44,10 @@ export const claims: readonly Claim[] = [
       en: 'The partition follows from the key, their number does not change, and producers are idempotent (so acks=all).',
       fr: 'La partition découle de la clé, leur nombre ne change pas, et les producteurs sont idempotents (donc acks=all).',
     },
+    failure: {
+      en: 'A group processes two records of one key in another order than they were sent in.',
+      fr: 'Un groupe traite deux enregistrements d’une même clé dans un autre ordre que celui de leur envoi.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'keys-ignored',
     promised: (settings) => settings.partitioner !== 'roundRobin' && configOf(settings).idempotence,
@@ -77,6 +81,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'Every consumer can process clearly more than the partitions it is given receive; timeouts cover round trips; everybody who left is back.',
       fr: 'Chaque consommateur peut traiter nettement plus que ce que reçoivent ses partitions ; les délais couvrent les allers-retours ; tous ceux qui étaient partis sont revenus.',
+    },
+    failure: {
+      en: 'Nothing disturbs the nodes, yet a group is getting no closer to the end of the log.',
+      fr: 'Rien ne perturbe les nœuds, mais un groupe ne se rapproche pas de la fin du journal.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'overload',

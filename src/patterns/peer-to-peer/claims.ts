@@ -27,6 +27,10 @@ export const claims: readonly Claim[] = [
       en: 'Nodes go on telling for as long as they run. Flooding tells once, so nothing may go wrong meanwhile.',
       fr: 'Les nœuds continuent tant qu’ils tournent. L’inondation ne parle qu’une fois : rien ne doit la gêner.',
     },
+    failure: {
+      en: 'The news has had time to spread, and some node still has not heard it.',
+      fr: 'La nouvelle a eu le temps de se répandre, et un nœud l’ignore toujours.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'told-too-few',
     promised: ({ keepTelling }, variant, interventions) =>

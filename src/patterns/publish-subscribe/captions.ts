@@ -24,7 +24,7 @@ function captionOf(event: TraceEvent, before: Deliveries, now: Deliveries): Capt
     }
     case 'operation.completed':
       return event.outcome === 'fail' && event.client === publisherOf('inTurn')
-        ? { once: 'stopped', says: STOPPED }
+        ? { once: 'stopped', says: STOPPED, explains: ['handlers-isolated'] }
         : null
     default:
       return null

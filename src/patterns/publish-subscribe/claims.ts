@@ -129,6 +129,10 @@ export const claims: readonly Claim[] = [
       en: 'QoS 1 or 2 on both hops, a broker that writes to its disk, and subscribers who keep up.',
       fr: 'QoS 1 ou 2 sur les deux trajets, un courtier qui écrit sur son disque, et des abonnés qui suivent le rythme.',
     },
+    failure: {
+      en: 'A message was published, and a durable subscriber still has not got it.',
+      fr: 'Un message a été publié, et un abonné durable ne l’a toujours pas reçu.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     variants: MQTT,
     counterexample: 'qos-0-waits-for-nobody',

@@ -12,7 +12,7 @@ import { storeSettings } from './rules.ts'
 
 export function captions(settings: Settings): Captions<Reads> {
   const history = noStaleReads(accessOf)
-  const { r, w } = storeSettings(settings)
+  const { n, r, w } = storeSettings(settings)
   return {
     start: history.start,
     next(before, event, say, id) {
@@ -27,7 +27,7 @@ export function captions(settings: Settings): Captions<Reads> {
       }
       const { latest } = reads
       if (reads !== before && latest?.missed && latest.due) {
-        say({ node: latest.call.client, once: 'stale', says: stale(latest.call, latest.due) })
+        say({ node: latest.call.client, once: 'stale', says: stale(latest.call, latest.due, whyMissed(n, r, w)) })
       }
       return reads
     },
@@ -41,11 +41,19 @@ function unconfirmed({ client, key, values }: Call, w: number): Text {
   }
 }
 
-function stale({ client, key, values }: Call, due: Call): Text {
+function stale({ client, key, values }: Call, due: Call, why: Text): Text {
   const read = values.join(', ')
   return {
-    en: `${client} reads ${read ? `${key} = ${read}` : `nothing of ${key}`}, though ${due.values} was confirmed before: who answered never had it.`,
-    fr: `${client} lit ${read ? `${key} = ${read}` : `${key} sans valeur`}, alors que ${due.values} était confirmé avant${THIN}: qui a répondu ne l’avait pas.`,
+    en: `${client} reads ${read ? `${key} = ${read}` : `nothing of ${key}`}, though ${due.values} was confirmed before: ${why.en}`,
+    fr: `${client} lit ${read ? `${key} = ${read}` : `${key} sans valeur`}, alors que ${due.values} était confirmé avant${THIN}: ${why.fr}`,
+  }
+}
+
+function whyMissed(n: number, r: number, w: number): Text {
+  if (r + w > n) return { en: 'who answered never had it.', fr: 'qui a répondu ne l’avait pas.' }
+  return {
+    en: `with R + W ≤ N (${r} + ${w} ≤ ${n}), a read can miss every node that has the write.`,
+    fr: `avec R + W ≤ N (${r} + ${w} ≤ ${n}), une lecture peut manquer tous les nœuds qui ont l’écriture.`,
   }
 }
 

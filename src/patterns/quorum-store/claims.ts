@@ -74,6 +74,10 @@ export const claims: readonly Claim[] = [
       en: 'As above, with timestamps; and read repair is blocking, with R more than half of N: a read writes back what it returns (Attiya, Bar-Noy and Dolev 1995).',
       fr: 'Comme ci-dessus, avec des horodatages ; et la réparation de lecture est bloquante, R dépassant la moitié de N : une lecture réécrit ce qu’elle rend (Attiya, Bar-Noy et Dolev 1995).',
     },
+    failure: {
+      en: 'A read returns a value that no single copy could have held, given what was read and written before.',
+      fr: 'Une lecture renvoie une valeur qu’une copie unique n’aurait pas pu avoir, vu ce qui a été lu et écrit avant.',
+    },
     tolerates: HONEST,
     counterexample: 'goes-back',
     variants: ['cassandra'],
@@ -112,6 +116,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'Writes go to all N nodes, and anti-entropy is on. With hinted handoff alone: no node crashes or loses its disk, and in Cassandra every silence ends within the hint window.',
       fr: 'On écrit aux N nœuds, et l’anti-entropie est active. Avec le seul transfert de responsabilité : aucun nœud ne tombe ni ne perd son disque, et, dans Cassandra, tout silence finit dans la fenêtre des indices.',
+    },
+    failure: {
+      en: 'A node lacks a version that others have, and nothing has brought it up to date in time.',
+      fr: 'Il manque à un nœud une version que d’autres ont, et rien ne l’a mis à jour à temps.',
     },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
     counterexample: 'window-exceeded',

@@ -22,6 +22,8 @@ export function captions(settings: Settings): Captions {
         return now.wasted > before.wasted && said('service', TOO_LATE, 'late')
       case 'intervention.ended':
         return event.text.startsWith('traffic') && settings.dropExpired !== true && stillFull(before, settings)
+      case 'claim.violated':
+        return event.claim === 'recovers' && retryStorm(before)
       case 'operation.completed': {
         const silenceUs = event.t - (before.answered.at(-1)?.t ?? 0)
         if (event.outcome !== 'ok' || before.failed < DOWN || silenceUs < US_PER_S) return null
@@ -82,6 +84,18 @@ function answering({ orders, jobs }: Attempts, { message }: MessageSent): Captio
     fr: `Le service reconnaît la clé${THIN}: c’est la commande ${message.order}, déjà prise. Il ne la prend pas deux fois.`,
   }
   return said('service', says, 'known')
+}
+
+/** A metastable failure: its trigger is gone, and the retries that it caused sustain it. */
+function retryStorm({ jobs, made, failed }: Attempts): Caption | null {
+  const waiting = loadOf(jobs, 'service').queue.length
+  const retries = made.filter(({ attempt }) => attempt > 1).length
+  if (failed < DOWN || waiting < DOWN || retries < made.length / 3) return null
+  const percent = Math.round((100 * retries) / made.length)
+  return said('service', {
+    en: `Nothing disturbs the service now, yet ${percent}% of the attempts are retries and ${waiting} are waiting: late answers cause retries, and retries make answers late (a metastable failure).`,
+    fr: `Plus rien ne perturbe le service, mais ${percent}${THIN}% des tentatives sont des relances et ${waiting} attendent${THIN}: les retards causent des relances, et les relances des retards (panne métastable).`,
+  })
 }
 
 /** The rush is over, and the queue is longer than clients are patient. */

@@ -63,6 +63,10 @@ const noDoubleEffect: Claim = {
     en: 'Each request has its idempotency key, and the service does not crash: it has the keys in memory.',
     fr: 'Chaque requête a sa clé d’idempotence, et le service ne tombe pas en panne : il garde les clés en mémoire.',
   },
+  failure: {
+    en: 'The same request reaches the service again and is not recognized: it becomes a second order.',
+    fr: 'La même requête arrive de nouveau au service, qui ne la reconnaît pas : elle devient une seconde commande.',
+  },
   tolerates: ALL_BUT_DISK_LOSS,
   counterexample: 'ordered-twice',
   promised: ({ idempotencyKey }, _, interventions) =>

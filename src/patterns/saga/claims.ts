@@ -40,6 +40,10 @@ export const claims: readonly Claim[] = [
       en: 'Services recognize what they have done already; the orchestrator logs its progress. Disks keep what was forced there. Nothing is assumed of network, clocks and crashes.',
       fr: 'Les services reconnaissent ce qu’ils ont déjà fait ; l’orchestrateur journalise sa progression. Les disques gardent ce qui y est forcé. Rien n’est supposé du réseau, des horloges ni des pannes.',
     },
+    failure: {
+      en: 'A saga has ended, but its steps are neither all done exactly once nor all undone.',
+      fr: 'Une saga est terminée, mais ses étapes ne sont ni toutes faites une seule fois, ni toutes annulées.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'charged-twice',
     promised: isSound,
@@ -56,6 +60,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'Services recognize what they have done already, and what was undone before it came.',
       fr: 'Les services reconnaissent ce qu’ils ont déjà fait, et ce qui a été défait avant même d’arriver.',
+    },
+    failure: {
+      en: 'A step is undone while a later step of the same saga is still in effect.',
+      fr: 'Une étape est annulée alors qu’une étape ultérieure de la même saga tient encore.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'charged-twice',
@@ -74,6 +82,10 @@ export const claims: readonly Claim[] = [
       en: 'Services keep, in the same local transaction as the effect, a record of the saga it was for.',
       fr: 'Les services conservent, dans la même transaction locale que l’effet, une trace de la saga concernée.',
     },
+    failure: {
+      en: 'A service is asked again for what it has already done, does not recognize it, and does it twice.',
+      fr: 'Un service se voit redemander ce qu’il a déjà fait, ne le reconnaît pas, et le refait.',
+    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'charged-twice',
     promised: (settings, _, interventions) => remembers(settings) && isBearable(settings, interventions),
@@ -90,6 +102,10 @@ export const claims: readonly Claim[] = [
     assumes: {
       en: 'Crashed nodes return, with their disks; no more than 200 requests a second. Orchestration: the progress is logged. Choreography: events go through the outbox.',
       fr: 'Les nœuds en panne reviennent, avec leurs disques ; pas plus de 200 requêtes par seconde. Orchestration : la progression est journalisée. Chorégraphie : les événements passent par l’outbox.',
+    },
+    failure: {
+      en: 'Nothing disturbs the nodes, yet a saga is left half done.',
+      fr: 'Rien ne perturbe les nœuds, mais une saga reste à moitié faite.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'lost-event',

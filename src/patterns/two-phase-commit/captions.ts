@@ -1,7 +1,9 @@
 // How one transfer is decided, the first time it goes so; and whoever has promised and cannot know what was decided.
+import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import type { Json, Text } from '../../sim/run.ts'
 import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
 import type { Caption, Captions } from '../caption.ts'
+import { bothTold } from '../common/folds.ts'
 import { lasting, THIN } from '../common/told.ts'
 import type { Refusal } from './messages.ts'
 
@@ -24,8 +26,26 @@ const told: Captions<Telling> = {
   },
 }
 
+/** The coordinator goes back on a decision. Its state is the transactions for which it has announced a commit. */
+const forgotten: Captions<PersistentMap<boolean>> = {
+  start: EMPTY,
+  next(committed, event, say) {
+    if (event.type !== 'message.sent' || event.from !== 'coordinator') return committed
+    const { from: node, to, message } = event
+    const tx = `t${message.tx}`
+    if (message.type === 'GLOBAL_ABORT' && lookUp(committed, tx)) {
+      const says = {
+        en: `The coordinator said yes to transfer ${tx} before it crashed, but that is not in its log: now it tells ${to} no.`,
+        fr: `Le coordinateur a dit oui au virement ${tx} avant sa panne, mais son journal n’en dit rien${THIN}: il répond maintenant non à ${to}.`,
+      }
+      say({ node, says, once: `forgot ${tx}`, explains: ['atomic', 'money-conserved'] })
+    }
+    return message.type === 'GLOBAL_COMMIT' ? put(committed, tx, true) : committed
+  },
+}
+
 export function captions(): Captions {
-  return told
+  return bothTold(forgotten, told)
 }
 
 function nextTelling(telling: Telling, event: TraceEvent): Telling {
