@@ -1,9 +1,10 @@
 // What retrying promises, and what it must not do.
 import { ALL_BUT_DISK_LOSS, type Claim, heldUnless } from '../../sim/claim.ts'
+import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import type { Settings } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { without } from '../common/calls.ts'
-import { atMostOne, operationsSucceed } from '../common/promises.ts'
+import { operationsSucceed } from '../common/promises.ts'
 import { longestTripMs } from '../common/topologies.ts'
 
 /** Which share of its time the service needs for the requests and the retries that the budget allows. */
@@ -51,6 +52,24 @@ const recovers = operationsSucceed({
   withinMs: longestCallMs,
 })
 
+interface Ordered {
+  readonly crashes: number
+  /** By request, its first order and the trace event that confirmed it. */
+  readonly first: PersistentMap<{ readonly order: string; readonly id: number }>
+}
+
+const oneOrderEach = heldUnless<Ordered>({ crashes: 0, first: EMPTY }, (state, event, id, broken) => {
+  if (event.type === 'node.crashed' && event.node === 'service') return { ...state, crashes: state.crashes + 1 }
+  if (event.type !== 'message.sent' || event.message.type !== 'response') return state
+  // Order numbers start again after a crash, so the number alone does not identify an order.
+  const order = `${state.crashes}.${event.message.order}`
+  const call = String(event.message.call)
+  const first = lookUp(state.first, call)
+  if (!first) return { ...state, first: put(state.first, call, { order, id }) }
+  if (first.order !== order) broken(first.id, id)
+  return state
+})
+
 const noDoubleEffect: Claim = {
   id: 'no-double-effect',
   kind: 'safety',
@@ -71,11 +90,7 @@ const noDoubleEffect: Claim = {
   counterexample: 'ordered-twice',
   promised: ({ idempotencyKey }, _, interventions) =>
     idempotencyKey === true && !interventions.some((one) => one.kind === 'crash' && one.node === 'service'),
-  monitor: () =>
-    atMostOne((event) => {
-      if (event.type !== 'message.sent' || event.message.type !== 'response') return null
-      return [String(event.message.call), String(event.message.order)]
-    }),
+  monitor: () => oneOrderEach,
 }
 
 interface Refusals {

@@ -74,3 +74,12 @@ test('a network that stutters for two seconds keeps the service down until peopl
   expect(ended(trace, 15, 30).ok).toBe(0)
   expect(ended(trace, 46).failed).toBe(0)
 })
+
+test('a request done again after a crash is done twice, though its order gets the same number', () => {
+  const lostAnswer = ['ask client request at 1s', 'cut service->client from 1s to 1.5s']
+  const crash = ['crash service at 1.3s', 'restart service at 1.5s']
+  const story = { variant: 'fixed', seed: 101, parameters: { requestRate: 0 }, untilMs: 5000 }
+  const verdict = (interventions: string[]) => tellOf(pattern, { ...story, interventions }).verdicts['no-double-effect']
+  expect(verdict(lostAnswer)).toBe('held')
+  expect(verdict([...lostAnswer, ...crash])).toBe('violated')
+})
