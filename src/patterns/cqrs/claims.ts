@@ -71,6 +71,8 @@ function nextCounting(before: Counting, event: TraceEvent, id: number): Counting
   const one = countedIn(event)
   if (one) {
     const reach = reachOf(one.counted)
+    // Counting beyond a hole is no progress: the missing event goes on waiting.
+    if (reach === before.places[one.node]?.reach) return before
     return {
       ...before,
       places: { ...before.places, [one.node]: { reach, since: reach < before.version ? now : null } },

@@ -138,3 +138,15 @@ test('a page made anew is never seen half counted, unless it takes the place of 
   expect(least('rebuilt-beside')).toBeGreaterThan(35)
   expect(least('rebuilt-in-sight')).toBeLessThan(15)
 })
+
+test('a projection that skips an event and goes on counting has not caught up', () => {
+  const verdict = (catchUp: boolean) =>
+    tellOf(pattern, {
+      variant: 'eventSourcing',
+      parameters: { catchUp, requestRate: 1, readShare: 0 },
+      interventions: ['cut store--broker from 1s to 3s'],
+      untilMs: 14_000,
+    }).verdicts['projection-catches-up']
+  expect(verdict(false)).toBe('violated')
+  expect(verdict(true)).not.toBe('violated')
+})
