@@ -39,6 +39,11 @@ test('a cut link swallows neither the next student nor the next cell', () => {
   expect(read(`link,name\n${CUT},ada`)).toMatchObject([{ name: 'ada', links: findLinks(CUT) }])
 })
 
+test('names beside links and names above links may be mixed', () => {
+  const rows = read(`Ada ${LINK}\nBob\n${LINK}\nCleo\nDan ${LINK}\n${LINK}`)
+  expect(rows.map(({ name, links }) => `${name}:${links.length}`)).toEqual(['Ada:1', 'Bob:1', 'Cleo:0', 'Dan:1', ':1'])
+})
+
 test('a title is not the name of the first of many bare links', () => {
   expect(read(`Homework\n${LINK}\n${LINK}`).map(({ name }) => name)).toEqual(['Homework', '', ''])
 })

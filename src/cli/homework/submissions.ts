@@ -107,13 +107,13 @@ function fromLines(lines: readonly string[]): Submission[] {
       const name = nameIn(before) || nameIn(after.replace(HASH, ''))
       return { row: index + 1, name, id: '', ...linksIn([text]), hashes: hashesIn(after) }
     })
-  // A name on the line above its link is only taken for one where the whole list is written so.
   const isAnswer = (one?: Submission) => one !== undefined && (one.links.length > 0 || one.hasAddress)
-  const areNamesAbove = all.every((one, at) => !isAnswer(one) || (one.name === '' && at > 0 && !isAnswer(all[at - 1])))
-  if (!areNamesAbove) return all
+  const isBare = (at: number) => isAnswer(all[at]) && all[at]?.name === ''
+  // A line without a link names the bare link below it. Above several of them it may be a title, and stays a row of its own.
+  const namesNext = (at: number) => at >= 0 && !isAnswer(all[at]) && isBare(at + 1) && !isBare(at + 2)
   return all
-    .map((one, at) => (isAnswer(one) ? { ...one, name: all[at - 1]?.name ?? '' } : one))
-    .filter((_, at) => !isAnswer(all[at + 1]))
+    .map((one, at) => (namesNext(at - 1) ? { ...one, name: all[at - 1]?.name ?? '' } : one))
+    .filter((_, at) => !namesNext(at))
 }
 
 /**
