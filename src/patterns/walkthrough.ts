@@ -76,6 +76,8 @@ export interface Step {
   readonly numbers?: (now: Instant) => Readonly<Record<string, number | string>>
   /** Its nodes stand out; the first one acts. */
   readonly nodes?: readonly string[]
+  /** Fields that the nodes' labels show beside their state, among those that their role has labels for. */
+  readonly fields?: readonly string[]
   /** What is looked at: the nodes, or the pattern's own picture. */
   readonly shows?: 'topology' | 'picture'
   readonly question?: Question

@@ -20,7 +20,7 @@ import css from './StepStage.module.css'
 interface Props {
   readonly pattern: Pattern
   readonly walkthrough: Pick<Walkthrough, 'places'>
-  readonly step: Pick<Step, 'nodes'>
+  readonly step: Pick<Step, 'nodes' | 'fields'>
   readonly side: Side
 }
 
@@ -48,7 +48,7 @@ function StageOf({ pattern, topology, walkthrough, step, side }: Props & { reado
   const shown = useMemo(() => (places ? only(topology, places) : topology), [topology, places])
   const scale = (projected ? projectedScale : scaleOf)(width, height, places !== null || topology.nodes.length <= FEW)
   const actor = step.nodes?.[0] ?? null
-  const faces = useMemo(() => plain(pattern), [pattern])
+  const faces = useMemo(() => plain(pattern, step.fields), [pattern, step.fields])
   const told = useMemo(() => ({ scale, places, actor }), [scale, places, actor])
   return (
     <div ref={root} className={css.room}>
@@ -121,9 +121,15 @@ function lowered(places: Places): Places {
   return mapped(places, ([across, down]) => [across, 0.07 + 0.93 * down] as const)
 }
 
-/** Labels say what a node is, and no more. */
-function plain({ roles, messages }: Pattern): Faces {
-  return { messages, roles: mapped(roles, ({ labels: _, ...role }) => role) }
+/** Labels say what a node is, and only those of its fields that the step speaks of. */
+function plain({ roles, messages }: Pattern, fields = NONE): Faces {
+  return {
+    messages,
+    roles: mapped(roles, ({ labels = [], ...role }) => ({
+      ...role,
+      labels: labels.filter(({ field }) => fields.includes(field)),
+    })),
+  }
 }
 
 function mapped<A, B>(all: Readonly<Record<string, A>>, change: (one: A) => B): Record<string, B> {

@@ -17,7 +17,9 @@ export const oneChatThreeJudges: Walkthrough = {
       },
       short: { en: 'Ann’s question travels to each phone.', fr: 'La question d’Ann part vers chaque téléphone.' },
       nodes: ['ann', 'dan'],
+      fields: ['x'],
       shows: 'topology',
+      holds: [({ nodes }) => nodes.ben?.context.x === 'Pizza?' && nodes.dan?.context.x === null],
     },
     {
       until: 2200,
