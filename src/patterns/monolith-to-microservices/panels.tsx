@@ -1,6 +1,6 @@
 // The lower part of the picture: the four steps side by side, or the users of a migration.
 import type { Text } from '../../sim/run.ts'
-import { Words } from '../common/shapes/Words.tsx'
+import { Words, widthOf } from '../common/shapes/Words.tsx'
 import type { PictureProps } from '../drawing.ts'
 import { NEW_ACCOUNT } from './answers.ts'
 import { capacityOf, programsOf, variants } from './architectures.ts'
@@ -31,12 +31,25 @@ function programsText(count: number): Text {
   return { en: `${count} program${plural}`, fr: `${count} programme${plural}` }
 }
 
+/** What the numbers in a narrow house need (px). */
+const NUMBERS_WIDTH = 66
+
+/** Each house gets what its words need and an equal share of the rest: a quarter of a phone is too narrow for some titles. */
+function housesOf(props: Props, gap: number) {
+  const steps = stepsOf(props).map((step) => ({ ...step, needs: Math.max(NUMBERS_WIDTH, widthOf(step.title, 16)) }))
+  const neededBefore = (end: number) => steps.slice(0, end).reduce((sum, { needs }) => sum + needs, 0)
+  const spare = (props.width - neededBefore(steps.length)) / steps.length
+  return steps.map((step, at) => ({
+    ...step,
+    x: neededBefore(at) + step.needs / 2 + (at + 0.5) * spare,
+    half: (step.needs + spare - gap) / 2,
+  }))
+}
+
 export function Steps(props: Props) {
-  const each = props.width / 4
-  const isWide = each >= 140
-  const half = each / 2 - (isWide ? 6 : 1)
-  return stepsOf(props).map(({ title, isRunning, isReached, limit, programs }, at) => (
-    <g key={title} transform={`translate(${each * (at + 0.5)} 0)`}>
+  const isWide = props.width >= 560
+  return housesOf(props, isWide ? 12 : 2).map(({ title, isRunning, isReached, limit, programs, x, half }) => (
+    <g key={title} transform={`translate(${x} 0)`}>
       <path
         d={`M0 0L${half} 10V${PANEL_HEIGHT - 2}H${-half}V10Z`}
         fill="none"

@@ -3,6 +3,7 @@
 import type { Text } from '../../sim/run.ts'
 import { edge, Link, Nodes, type Place } from '../common/shapes/Network.tsx'
 import { duration } from '../common/shapes/numbers.ts'
+import { Dot } from '../common/shapes/Queue.tsx'
 import { messageColour, Words } from '../common/shapes/Words.tsx'
 import type { PatternPicture, PictureProps } from '../drawing.ts'
 import { calleesOf } from './architectures.ts'
@@ -83,6 +84,19 @@ function Pipes({ of, places }: { readonly of: Props; readonly places: Readonly<R
   })
 }
 
+/** A dot for each waiting request, piled up on the server in rows of ten. */
+function Pile({ count, on }: { readonly count: number; readonly on: Place }) {
+  return Array.from({ length: count }, (_, at) => (
+    <Dot
+      key={at}
+      x={on.x + 10 * ((at % 10) - 4.5)}
+      y={on.y - SERVER.height / 2 - 10 * (Math.floor(at / 10) + 1)}
+      radius={4}
+      isHollow={false}
+    />
+  ))
+}
+
 function headline({ past: { traffic, answers }, t, variant, lang }: Props): string {
   if (variant === 'migration') {
     const { orders, emails } = answers
@@ -102,6 +116,8 @@ function draw(all: Props) {
         {headline(props)}
       </Words>
       <Pipes of={props} places={places} />
+      {/* Only a server that stands alone has room above it. */}
+      {places.shop && !places.users && <Pile count={queueOf(props, 'shop')} on={places.shop} />}
       <Nodes of={props} places={places} />
       <g transform={`translate(0 ${props.height - PANEL_HEIGHT})`}>
         {props.variant === 'migration' ? <Users {...props} /> : <Steps {...props} />}
