@@ -1,6 +1,9 @@
 // The primer is held to what the patterns' own stories are, over the patterns that it plays.
 import { expect, test } from 'vitest'
 import { sim } from '../../src/cli/testing.ts'
+import { tellOf } from '../../src/patterns/common/testing.ts'
+import { lately } from '../../src/patterns/load-balancing/lately.ts'
+import loadBalancing from '../../src/patterns/load-balancing/pattern.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { primer } from '../../src/patterns/registry.ts'
 import { readLink } from '../../src/runs/link.ts'
@@ -15,6 +18,13 @@ test('its story plays, in both languages', async () => {
   if (!first) throw new Error('The primer plays no pattern.')
   await expectPlayable(first, story, others)
   expect(textsWrong({ card, story }, 'primer')).toEqual([])
+})
+
+test('every failure that its fourth step counts is still in the picture', () => {
+  const step = story.steps[3]
+  const { trace, metrics } = tellOf(loadBalancing, { ...step?.run, untilMs: Number(step?.until) })
+  const drawn = trace.reduce(lately.next, lately.start).given.filter(({ outcome }) => outcome === 'failed')
+  expect([drawn.length, Number(metrics.failed) + Number(metrics.unknown)]).toEqual([12, 12])
 })
 
 test('the link of each step names the primer, and opens the pattern of that step', async () => {
@@ -43,6 +53,12 @@ test.each(['list', 'run primer', 'run primer --json'])('“%s” names the patte
   const { code, out } = await sim(command)
   expect(code).toBe(0)
   for (const id of played) expect(out).toContain(`run ${id} --variant`)
+})
+
+test('“list --json” ends with it, and gives it every field of a pattern', async () => {
+  const rows = JSON.parse((await sim('list --json')).out)
+  expect(rows.at(-1)).toMatchObject({ id: 'primer', variants: [], plays: played.map((id) => ({ id })) })
+  expect(Object.keys(rows.at(-1)).sort()).toEqual([...Object.keys(rows[0]), 'plays'].sort())
 })
 
 test.each(['check primer', 'run primer --seed 3'])('“%s” says that it has no run', async (command) => {

@@ -9,10 +9,10 @@ interface Primer extends Walkthrough {
 const TRAFFIC = { requestRate: 30, arrivals: 'regular', jitter: 0 }
 const BY_HAND = { requestRate: 0, jitter: 0 }
 
-/** Each as fast as the one server before. */
+/** Each as fast as the one server before. Checks are frequent, so that the outage fits in the 100 requests that are drawn. */
 const FOUR_SERVERS: StoryRun = {
   variant: 'roundRobin',
-  parameters: { ...TRAFFIC, serviceTime: 50, workers: 1 },
+  parameters: { ...TRAFFIC, serviceTime: 50, workers: 1, checkInterval: 500 },
   untilMs: 8000,
   interventions: ['crash s2 at 2500ms'],
 }
@@ -43,6 +43,7 @@ export const story: Primer = {
       },
       numbers: ({ metrics }) => ({ asked: Number(metrics.askedLastSecond), served: Number(metrics.servedLastSecond) }),
       nodes: ['shop', 'client'],
+      shows: 'picture',
       holds: [({ nodes }) => Number(nodes.shop?.context.queue) > 20],
     },
     {
@@ -54,6 +55,7 @@ export const story: Primer = {
       },
       short: { en: 'One crash, and nobody is served.', fr: 'Une panne, et plus personne n’est servi.' },
       nodes: ['shop', 'client'],
+      shows: 'picture',
       holds: [({ metrics }) => metrics.servedLastSecond === 0],
     },
     {
@@ -108,7 +110,7 @@ export const story: Primer = {
     {
       pattern: 'load-balancing',
       run: FOUR_SERVERS,
-      until: 8000,
+      until: 5700,
       says: {
         en: 'In all, {lost} requests failed before the crash was noticed. Now the other three serve everybody: a part has failed, and the whole goes on.',
         fr: 'En tout, {lost} requêtes ont échoué avant que la panne soit remarquée. Les trois autres servent à présent tout le monde : une partie est tombée, l’ensemble continue.',
