@@ -4,7 +4,7 @@ import { registry } from '../patterns/registry.ts'
 import { quoted } from '../sim/interventions/problem.ts'
 import { type Io, UsageError } from './io.ts'
 import { readOptions } from './options.ts'
-import { primerInWords, primerListing } from './primer.ts'
+import { primerInWords } from './primer.ts'
 import { table } from './table.ts'
 
 export async function list(args: readonly string[], io: Io): Promise<number> {
@@ -12,7 +12,7 @@ export async function list(args: readonly string[], io: Io): Promise<number> {
   const [extra] = options.words
   if (extra !== undefined) throw notTaken(extra)
   const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
-  if (options.flag('json')) io.out(`${JSON.stringify([...patterns.map(listing), await primerRow()], null, 2)}\n`)
+  if (options.flag('json')) io.out(`${JSON.stringify(patterns.map(listing), null, 2)}\n`)
   else
     io.out([await primerInWords(io.language), ...patterns.map((pattern) => inWords(pattern, io.language))].join('\n'))
   return 0
@@ -56,23 +56,6 @@ function listing(pattern: Pattern) {
       ...{ id, title, task, limits },
       link: `#/${card.id}?challenge=${id}`,
     })),
-  }
-}
-
-/** The primer has no run, but every field of a pattern, so that a script can read all rows alike. `plays` tells it apart. */
-async function primerRow() {
-  return {
-    ...(await primerListing()),
-    family: null,
-    parts: [],
-    untilMs: null,
-    variants: [],
-    parameters: [],
-    claims: [],
-    roles: {},
-    operations: {},
-    situations: [],
-    challenges: [],
   }
 }
 

@@ -55,12 +55,6 @@ test.each(['list', 'run primer', 'run primer --json'])('“%s” names the patte
   for (const id of played) expect(out).toContain(`run ${id} --variant`)
 })
 
-test('“list --json” ends with it, and gives it every field of a pattern', async () => {
-  const rows = JSON.parse((await sim('list --json')).out)
-  expect(rows.at(-1)).toMatchObject({ id: 'primer', variants: [], plays: played.map((id) => ({ id })) })
-  expect(Object.keys(rows.at(-1)).sort()).toEqual([...Object.keys(rows[0]), 'plays'].sort())
-})
-
 test.each(['check primer', 'run primer --seed 3'])('“%s” says that it has no run', async (command) => {
   expect(await sim(command)).toMatchObject({ code: 2, err: expect.stringContaining('no run of its own') })
 })
