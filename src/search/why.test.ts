@@ -12,7 +12,7 @@ test.each([
   ['two-phase-commit', 'atomic', /said yes to transfer t\d+ before it crashed, but that is not in its log/],
   ['partitioned-log', 'acked-not-lost', /With acks=1 .* acknowledged, and gone/],
   ['quorum-store', 'read-your-quorum', /R \+ W ≤ N \(1 \+ 1 ≤ 3\)/],
-  ['retry', 'recovers', /retries make answers late \(a metastable failure\)/],
+  ['retry', 'recovers', /The rush is over.* retries make answers late \(a metastable failure\)/],
   ['message-queue', 'one-at-a-time', /The lease of message 1 is over/],
   ['api-gateway', 'only-authenticated-pass', /^A call has no valid token/],
 ])('%s, %s: the counterexample is explained, briefly enough for a note', async (id, claim, cause) => {

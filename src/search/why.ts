@@ -23,9 +23,15 @@ export function whyViolated(
   const verdict = noLongerHolds(claim)
   const told = captionsIn(trace, captions).filter(({ says }) => says.en !== verdict.en)
   const moments = new Set([violation.t, ...violation.evidence.map((id) => trace[id]?.t)])
+  const reason = told.findLast(({ explains }) => explains?.includes(claim.id))
+  const faults = told.filter(({ event }) => beginsFault(event))
+  const lastChange = told.findLast(({ event }) => beginsFault(event) || endsFault(event))
   const chosen = [
-    told.findLast(({ event }) => beginsFault(event)),
-    told.findLast(({ explains }) => explains?.includes(claim.id)),
+    // Of several faults, one that hit the node to blame says most.
+    faults.findLast(({ node }) => node !== undefined && node === reason?.node) ?? faults.at(-1),
+    // Where progress fails, it matters that the fault was over.
+    claim.kind === 'liveness' ? lastChange : undefined,
+    reason,
     claim.failure ? undefined : told.findLast(({ event }) => moments.has(event.t)),
   ]
   const sentences = [
@@ -44,8 +50,13 @@ function captionsIn(trace: readonly TraceEvent[], { start, next }: Captions): To
 }
 
 function beginsFault(event: TraceEvent): boolean {
-  if (event.type === 'intervention') return !event.text.startsWith('heal')
+  if (event.type === 'intervention') return !endsFault(event)
   return event.type === 'node.crashed' || event.type === 'node.paused'
+}
+
+function endsFault(event: TraceEvent): boolean {
+  if (event.type === 'intervention') return event.text.startsWith('heal')
+  return event.type === 'intervention.ended' || event.type === 'node.restarted' || event.type === 'node.resumed'
 }
 
 /** The caption of a partition ends in a list of nodes, without a full stop. */

@@ -86,6 +86,10 @@ export const claims: readonly Claim[] = [
       fr: 'Aucun appel n’est abandonné pendant que son service y travaille : sa place serait libre, et le travail continuerait.',
     },
     tolerates: ['partition', 'heal', 'cut', 'drop', 'skew', 'fail'],
+    failure: {
+      en: 'A service is working on more calls than the app has places for it.',
+      fr: 'Un service traite plus d’appels que l’application n’a de places pour lui.',
+    },
     counterexample: 'given-up-and-going-on',
     promised: (settings, variant) =>
       heldMs(settings, SERVICES.length * roomOf(settings, variant).most) < Number(settings.callTimeout),

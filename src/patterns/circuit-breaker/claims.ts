@@ -89,6 +89,10 @@ export const claims: readonly Claim[] = [
       fr: 'Rien d’autre n’est perturbé, des appels continuent d’arriver, et une réponse normale n’est ni tardive ni lente selon les limites du disjoncteur.',
     },
     tolerates: [...HARMLESS, 'duplicate', 'skew', 'drift'],
+    failure: {
+      en: 'The service is well again, but the breaker has not seen enough calls succeed to close.',
+      fr: 'Le service va de nouveau bien, mais le disjoncteur n’a pas vu assez d’appels réussir pour se refermer.',
+    },
     counterexample: 'no-traffic',
     variants: ['rate', 'consecutive', 'timed', 'count', 'adaptive'],
     promised: (settings, variant) => Number(settings.requestRate) >= 1 && fitsHealthyService(settings, variant),

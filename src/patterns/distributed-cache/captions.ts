@@ -29,7 +29,9 @@ export function captions({ keepOnError }: Settings, variant: string): Captions {
       case 'query':
         return last?.does === 'query' && last.times > 1 ? { node: event.from, once: 'also', says: ALSO } : null
       case 'failed':
-        return keepOnError === false ? { node: to, once: 'failed', says: distrusts(to) } : null
+        return keepOnError === false
+          ? { node: to, once: 'failed', says: distrusts(to), explains: ['requests-succeed'] }
+          : null
       default:
         return null
     }

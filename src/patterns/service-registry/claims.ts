@@ -74,6 +74,10 @@ const newcomerIsFound: Claim = {
     fr: 'Le registre est debout, et il y a des appels à répartir.',
   },
   tolerates: ['crash', 'restart', 'pause', 'skew', 'fail'],
+  failure: {
+    en: 'A server has joined, and still nobody calls it.',
+    fr: 'Un serveur est arrivé, et personne ne l’appelle encore.',
+  },
   counterexample: 'registry-down',
   promised: ({ requestRate, ...settings }, _, interventions) =>
     isRegular({ requestRate: 0, ...settings }) &&

@@ -89,6 +89,10 @@ export const claims: readonly Claim[] = [
       en: 'No shard is asked more than it can do: no key has more requests than one shard can answer.',
       fr: 'Aucun shard n’est trop sollicité : aucune clé n’a plus de requêtes qu’un shard ne peut traiter.',
     },
+    failure: {
+      en: 'A shard is up, but does not serve a request in time.',
+      fr: 'Un shard est en marche, mais ne sert pas une requête à temps.',
+    },
     counterexample: 'hot-key',
     // One shard may have all keys, where the others leave.
     promised: (settings, _, interventions) =>

@@ -88,6 +88,10 @@ export const claims: readonly Claim[] = [
       fr: 'Le sidecar est natif, et le service suit le rythme.',
     },
     tolerates: ['crash', 'restart', 'skew'],
+    failure: {
+      en: 'The app is running, but a call through its sidecar does not succeed.',
+      fr: 'L’application tourne, mais un appel qui passe par son sidecar n’aboutit pas.',
+    },
     counterexample: 'proxy-too-late',
     promised: (settings, _, interventions) =>
       settings.nativeSidecar === true &&

@@ -81,6 +81,10 @@ export const claims: readonly Claim[] = [
       fr: 'Les délais d’attente sont actifs, et le client lui-même va bien.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    failure: {
+      en: 'The client has no answer, and is still waiting when it should have given up.',
+      fr: 'Le client n’a pas de réponse, et attend toujours alors qu’il aurait dû abandonner.',
+    },
     counterexample: 'waiting-for-ever',
     promised: ({ timeouts }, _, interventions) => timeouts === true && !befalls(interventions, 'client'),
     monitor: everyRequestEnds,

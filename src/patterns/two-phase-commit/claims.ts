@@ -50,6 +50,10 @@ export const claims: readonly Claim[] = [
       fr: 'Personne ne reste en panne : qui tombe est de retour dans les cinq secondes. Qui est dans le doute demande (délai de la décision non nul), et aucune autre panne ne dure.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    failure: {
+      en: 'A participant has voted yes and has not learnt the decision: it cannot decide alone, so its locks stay.',
+      fr: 'Un participant a voté oui sans apprendre la décision : il ne peut décider seul, et garde donc ses verrous.',
+    },
     counterexample: 'blocked-for-good',
     promised: (settings, _, interventions) => Number(settings.decisionTimeout) > 0 && nobodyStaysDown(interventions),
     monitor: decides,
