@@ -4,6 +4,7 @@ import type { Outcome, TraceEvent } from '../../sim/trace.ts'
 import type { Seen } from '../common/seen.ts'
 import type { Conflict, Version } from '../common/versions.ts'
 import { ackedNotLost } from './durability.ts'
+import { tell } from './testing.ts'
 
 /** What a version says of itself is made up: the monitor must not go by it. */
 const version = (op: number, seen: Seen = {}): Version => ({ value: op, op, at: op, by: 'r1', n: op, seen })
@@ -110,6 +111,11 @@ describe('with version vectors, an acknowledged write', () => {
     expect(judge([...first, ...hint, put('b', 2), ...keeps('r1', version(2)), done('b', 2)])).toEqual(HELD)
     expect(judge([...first, ...hint, put('b', 2), ...keeps('r1', version(2)), ...without])).toEqual(lost(3, 10))
     expect(judge([...first, put('b', 2), ...keeps('r1', version(1), version(2)), done('b', 2)])).toEqual(HELD)
+  })
+
+  test('may be replaced by its own writer, who was paused when the acknowledgement came', () => {
+    const interventions = ['pause client from 100ms to 1.7s', 'pause client from 1.72s to 2.5s']
+    expect(tell({ variant: 'dynamo', seed: 13, interventions, untilMs: 3000 }).verdicts['acked-not-lost']).toBe('held')
   })
 
   test('that was never acknowledged may be gone', () => {

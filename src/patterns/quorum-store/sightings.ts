@@ -37,10 +37,12 @@ export function nextSightings(sightings: Sightings, event: TraceEvent, id: numbe
     }
     case 'message.delivered': {
       // A client that is answered twice or too late takes no notice.
-      const { type, id: asked, versions } = event.message
-      const call = type === 'GET_RESPONSE' ? lookUp(underWay, String(asked))?.call : undefined
+      // One that is paused reads its answers later, but still before it sends a write that was asked for after them.
+      const { type, id: asked, ok, versions } = event.message
+      const isOwnWrite = type === 'PUT_RESPONSE' && ok === true
+      const call = type === 'GET_RESPONSE' || isOwnWrite ? lookUp(underWay, String(asked))?.call : undefined
       if (call?.client !== event.to) return sightings
-      const ops = (versions as GetResponse['versions']).map(({ op }) => op)
+      const ops = isOwnWrite ? [Number(asked)] : (versions as GetResponse['versions']).map(({ op }) => op)
       return { ...sightings, [call.key]: seen(sightingsOf(sightings, call.key), call.client, ops, underWay) }
     }
     case 'operation.completed': {
