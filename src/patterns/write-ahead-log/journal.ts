@@ -28,7 +28,7 @@ interface Restart {
   readonly isDamaged: boolean
   /** Changes that were answered and are gone. */
   readonly lost: readonly Entry[]
-  /** Its table is not what was written; `isTouched`: a record had been damaged or torn. */
+  /** Its table is not what was written; `isTouched`: a record or a table file had been damaged or torn. */
   readonly isWrong: boolean
   readonly isTouched: boolean
 }
@@ -42,6 +42,8 @@ export interface Journal {
   readonly last: number
   /** When the log is to be forced to the disk next, or was when the power failed (µs). */
   readonly due: number | null
+  /** The table file that is being forced to the disk. */
+  readonly unforced: string | null
   readonly isStarting: boolean
   readonly isDamaged: boolean
   readonly isTouched: boolean
@@ -62,6 +64,7 @@ export const journalBefore: Past<Journal> = {
     base: { last: 0, table: {} },
     last: 0,
     due: null,
+    unforced: null,
     isStarting: false,
     isDamaged: false,
     isTouched: false,
@@ -74,9 +77,9 @@ export const journalBefore: Past<Journal> = {
     if (!('node' in event) || event.node !== 'store') return journal
     switch (event.type) {
       case 'disk.written':
-        return pieceOf(event.key) ? written(journal, event) : journal
+        return pieceOf(event.key) ? written(journal, event) : tableWritten(journal, event)
       case 'disk.synced':
-        return onDisk(journal, event.keys, true)
+        return { ...onDisk(journal, event.keys, true), unforced: null }
       case 'disk.lost':
         return { ...onDisk(journal, event.keys, false), isTouched: true }
       case 'disk.corrupted':
@@ -86,7 +89,7 @@ export const journalBefore: Past<Journal> = {
       case 'timer.set':
         return event.timer === 'flush' ? { ...journal, due: event.due } : journal
       case 'node.restarted':
-        return { ...journal, isStarting: true }
+        return { ...journal, isStarting: true, unforced: null }
       case 'node.state':
         return {
           ...journal,
@@ -125,6 +128,11 @@ function written(journal: Journal, { key, value }: DiskWritten): Journal {
   const change = records.map(decoded).join()
   const entry: Entry = { key, number, change, answered: null, isOnDisk: false, fate: 'kept' }
   return { ...journal, last: number, entries: [...journal.entries, entry] }
+}
+
+/** A crash tears a table file as it does a record of the log. */
+function tableWritten(journal: Journal, { key }: DiskWritten): Journal {
+  return key === journal.unforced ? { ...journal, isTouched: true } : { ...journal, unforced: key }
 }
 
 /** The table up to this record, as it was written. */
