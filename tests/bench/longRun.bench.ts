@@ -7,7 +7,7 @@ import type { Measured } from './run.ts'
 
 const UNTIL = Number(process.env.BENCH_MINUTES ?? 60) * 60_000_000
 
-// Each makes two to three times as many trace events as a page holds.
+// Each makes more trace events than a page holds.
 const scenes: readonly { readonly id: string; readonly parameters: Settings }[] = [
   { id: 'circuit-breaker', parameters: { requestRate: 80 } },
   { id: 'quorum-store', parameters: { requestRate: 12 } },
