@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Judgement, Monitor } from '../../sim/claim.ts'
 import { type Settings, US_PER_MS } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import { tellOf } from '../common/testing.ts'
 import { settingsOf } from '../definePattern.ts'
 import pattern from './pattern.ts'
 import { closesAgain, recoveryUs } from './recovery.ts'
@@ -220,4 +221,15 @@ describe('recovers', () => {
     expect(judged(monitor(), [...history, one, asked(400)]).verdict).toBe('held')
     expect(judged(monitor(), [...history, one, asked(400), asked(500)]).verdict).toBe('pending')
   })
+})
+
+it('a breaker that wakes to two actions of an operator may follow both', () => {
+  const interventions = [
+    'pause breaker from 100ms to 300ms',
+    'do breaker forceOpen at 110ms',
+    'do breaker reset at 200ms',
+  ]
+  const { trace } = tellOf(pattern, { variant: 'rate', untilMs: 2000, interventions })
+  expect(trace).toContainEqual(expect.objectContaining({ state: 'closed', previous: 'forcedOpen', t: at(300) }))
+  expect(trace.filter(({ type }) => type === 'claim.violated')).toEqual([])
 })

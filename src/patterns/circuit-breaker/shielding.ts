@@ -24,8 +24,8 @@ function operatorActs(event: TraceEvent): boolean {
 interface OpenState {
   /** The wait that runs: trace event that began it, and its end (µs). */
   readonly wait: { readonly opening: number; readonly until: number } | null
-  /** An operator has acted; the breaker, asleep or slow, may not have heard it yet. */
-  readonly operator: boolean
+  /** The trace event of an operator's latest action, while the breaker, asleep or slow, may not have heard it yet. */
+  readonly operator: number | null
   readonly proof: readonly number[] | null
 }
 
@@ -33,22 +33,24 @@ interface OpenState {
 export function nothingWhileOpen(settings: Settings): Monitor<OpenState> {
   const waitUs = breakerSettings(settings).waitDurationInOpenState * US_PER_MS
   return {
-    start: { wait: null, operator: false, proof: null },
+    start: { wait: null, operator: null, proof: null },
     next: (state, event, id) => {
       if (state.wait && callSent(event) !== null && event.t < state.wait.until) {
         return { ...state, proof: [state.wait.opening, id] }
       }
-      if (operatorActs(event)) return { ...state, operator: true, wait: null }
+      if (operatorActs(event)) return { ...state, operator: id, wait: null }
+      // A breaker that wakes may be answering an earlier action, with the latest still to come.
+      const operator = state.operator !== null && (event.cause ?? id) < state.operator ? state.operator : null
       switch (breakerState(event)) {
         case 'open':
           return { ...state, wait: { opening: id, until: event.t + waitUs } }
         case 'forcedOpen':
-          return { ...state, operator: false, wait: { opening: id, until: Number.POSITIVE_INFINITY } }
+          return { ...state, operator, wait: { opening: id, until: Number.POSITIVE_INFINITY } }
         case 'forcedClosed':
         case 'crashed':
-          return { ...state, operator: false, wait: null }
+          return { ...state, operator, wait: null }
         case 'closed':
-          return state.operator ? { ...state, operator: false, wait: null } : state
+          return state.operator !== null ? { ...state, operator, wait: null } : state
         default:
           return state
       }
