@@ -41,7 +41,8 @@ const LOW_RADIUS = 20
 
 /** Without room for a label under each node of the longest column, nodes may stand closer, too. */
 function low(nodes: readonly Unplaced[], columns: Columns, stage: Area): Arranged {
-  const area = within(stage, 56, 40, { over: 34, under: 24 })
+  const lastHalves = (columns.at(-1) ?? []).map((at) => halfFor(nodes[at]?.title ?? ''))
+  const area = within(stage, 56, Math.max(40, ...lastHalves), { over: 34, under: 24 })
   const fits = columns.every((column, at) => column.length * STEP <= heightOf(area) || isStaggered(columns, at, area))
   const places = fits ? spread(nodes, columns, area) : packed(columns, stage)
   const spacing = spacingOf(places)
