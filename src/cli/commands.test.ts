@@ -294,7 +294,7 @@ describe('bad usage ends with 2 and one line that says what and how to mend it',
 
   test.each([
     ['', 'list, run, check'],
-    ['explore circuit-breaker', 'There is no command “explore”; there are: list, run, check, verify.'],
+    ['simulate circuit-breaker', 'There is no command “simulate”; there are: list, run, check, explore, verify.'],
     ['chek', 'There is no command “chek”: did you mean “check”?'],
     ['toString', 'There is no command “toString”'],
     ['run', 'Say one thing to run'],

@@ -5,7 +5,8 @@ import { toyPattern } from '../patterns/common/toyPattern.ts'
 
 // Other files' tests have loaded the commands with the patterns that there are.
 vi.resetModules()
-vi.doMock('../patterns/registry.ts', () => ({
+vi.doMock('../patterns/registry.ts', async (original) => ({
+  ...(await original<object>()),
   registry: [{ id: toyPattern.card.id, load: async () => ({ default: toyPattern }) }],
 }))
 const { carryOut } = await import('./commands.ts')

@@ -6,7 +6,7 @@ test.each([
   [['--prot', '80'], 'There is no option “--prot”: did you mean “--port”?'],
   [['--port', '80000'], '“--port” takes a whole number from 1 to 65535, not “80000”.'],
   [['--host', '10.0.0.1'], '“10.0.0.1” says nothing to the page: remove it, or write a command before its options.'],
-  [['8080'], 'There is no command “8080”; there are: list, run, check, verify.'],
+  [['8080'], 'There is no command “8080”; there are: list, run, check, explore, verify.'],
 ])('%j is refused', async (args, why) => {
   const { code, err } = await sim(args, {}, 'en', (rest, io) => page(rest, io, '/nowhere'))
   expect([code, err]).toEqual([2, `${why}\n`])
