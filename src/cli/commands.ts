@@ -26,7 +26,7 @@ ${UNDER}each claim in N runs or more under random interventions; of four shards,
   ${TYPED} verify <links.txt | table.csv> [--challenge pattern[/id]]… [--name HEADING]… [--csv FILE] [--json]
 ${UNDER}replays the links that a class handed in, and says which challenges each solves
   ${TYPED} explore <pattern | run.json | link> --claim ID [--variant V] [--set name=value]… [--seed N] [--until 30s]
-${UNDER}[--do "…"]… [--budget 1000] [--all-faults] [--shard 1/4] [--json]
+${UNDER}[--do "…"]… [--budget N] [--all-faults] [--shard 1/4] [--json]
 ${UNDER}searches so many schedules for faults that break the claim, and shrinks what it finds
 
 Exit 0: held. 1: a claim was violated where it was promised, or was not as expected. 2: bad usage, or a limit stopped the run.
@@ -41,7 +41,7 @@ ${UNDER}chaque promesse dans au moins N exécutions, sous des pannes au hasard ;
   ${TYPED} verify <liens.txt | tableau.csv> [--challenge pattern[/id]]… [--name EN-TÊTE]… [--csv FICHIER] [--json]
 ${UNDER}rejoue les liens rendus par une classe et dit quels défis chacun résout
   ${TYPED} explore <pattern | run.json | lien> --claim ID [--variant V] [--set nom=valeur]… [--seed N] [--until 30s]
-${UNDER}[--do "…"]… [--budget 1000] [--all-faults] [--shard 1/4] [--json]
+${UNDER}[--do "…"]… [--budget N] [--all-faults] [--shard 1/4] [--json]
 ${UNDER}cherche en autant d’essais des pannes qui rompent la promesse, et réduit ce qui est trouvé
 
 Code 0 : tenu. 1 : une promesse a été violée là où elle était promise, ou n’était pas comme attendu. 2 : mauvais usage, ou exécution arrêtée par une limite.

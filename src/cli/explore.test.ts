@@ -25,11 +25,11 @@ test('says how many schedules did not break a claim, and what would', async () =
 })
 
 test('tries what a claim assumes away only when asked to', async () => {
-  const breaker =
-    'explore circuit-breaker --variant rate --claim open-lets-nothing-through --until 6s --budget 150 --json'
-  const words = [...breaker.split(' '), '--do', 'fail 100% at service from 0s']
-  expect(JSON.parse((await sim(words)).out).found).toBeNull()
-  expect(JSON.parse((await sim([...words, '--all-faults'])).out).found).toMatchObject({ promised: false })
+  const votes = 'explore leader-election --variant raft --claim votes-survive-restart --set nodes=3 --until 2s --json'
+  const { found, tried } = JSON.parse((await sim(`${votes} --all-faults`)).out)
+  expect(found.promised).toBe(false)
+  expect(found.run.interventions).toContainEqual(expect.stringMatching(/^disk (lose|corrupt) /))
+  expect(JSON.parse((await sim(`${votes} --budget ${tried}`)).out)).toMatchObject({ found: null, promisedIn: tried })
 })
 
 test.each([

@@ -13,7 +13,7 @@ export interface Caption {
   readonly says: Text
   /** What happens over and over is told the first time only: once by this name. */
   readonly once?: string
-  /** Ids of claims: where one of them is violated afterwards, this moment is given as the reason. */
+  /** Ids of claims: where one of them is violated afterwards, this moment is given as the reason; the search aims at it. */
   readonly explains?: readonly string[]
 }
 

@@ -10,7 +10,7 @@ import type { ClaimViolated, TraceEvent } from '../sim/trace.ts'
 import { strike } from './strike.ts'
 import type { Rule } from './tactic.ts'
 import { type LoadedTarget, loadTarget, type Target } from './target.ts'
-import { type Trigger, triggerReader } from './triggers.ts'
+import { dangerReader, type Trigger, triggerReader } from './triggers.ts'
 import { whyViolated } from './why.ts'
 
 /** Without rules, it replays the run as it is. */
@@ -46,7 +46,13 @@ export async function attempt({ rules, ...target }: Attempt): Promise<Attempted>
   const simulation = createSimulation(run, { ...pattern, claims: [claim] }, settings)
   const adversary = createAdversary(loaded, rules, simulation)
   const triggersOf = triggerReader(simulation.topology)
+  const captions = pattern.captions(settings, run.variant)
+  const dangersOf = dangerReader(captions, claim.id)
   const triggers = new Map<string, number>()
+  const see = (trigger: Trigger) => {
+    triggers.set(trigger.name, (triggers.get(trigger.name) ?? 0) + 1)
+    adversary.see(trigger)
+  }
   let violated: ClaimViolated | null = null
   let [read, done] = [0, false]
   while (!done && !violated && read < EVENTS_MAX) {
@@ -54,17 +60,15 @@ export async function attempt({ rules, ...target }: Attempt): Promise<Attempted>
     for (; read < simulation.trace.length; read++) {
       const event = simulation.trace[read] as TraceEvent
       if (event.type === 'claim.violated') violated = event
-      for (const trigger of triggersOf(event)) {
-        triggers.set(trigger.name, (triggers.get(trigger.name) ?? 0) + 1)
-        adversary.see(trigger)
-      }
+      triggersOf(event).forEach(see)
+      if (rules.length > 0) dangersOf(event, read).forEach(see)
     }
   }
   return {
     run: { ...run, interventions: adversary.schedule() },
     violation: violated && {
       at: violated.t,
-      why: whyViolated(claim, violated, simulation.trace, pattern.captions(settings, run.variant)),
+      why: whyViolated(claim, violated, simulation.trace, captions),
     },
     cutShort: !violated && simulation.now < run.until,
     triggers,
@@ -103,7 +107,9 @@ function createAdversary(target: LoadedTarget, rules: readonly Rule[], simulatio
         if (one.left === 0 || simulation.now < one.readyAt || (rule.trigger ?? trigger.name) !== trigger.name) continue
         const from = (Math.floor(simulation.now / US_PER_MS) + 1 + random.int(0, rule.withinMs)) * US_PER_MS
         const lasts = random.int(Math.ceil(rule.lastsMs / 2), Math.ceil(rule.lastsMs * 1.5)) * US_PER_MS
-        add(strike(random, rule.kind, trigger, { from, to: from + lasts }, topology, pattern), from)
+        // A rule that repeats lets some chances pass: the damage often shows only when a node is left to go on.
+        const passes = rule.times > 1 && random.chance(25)
+        if (!passes) add(strike(random, rule.kind, trigger, { from, to: from + lasts }, topology, pattern), from)
         one.left -= 1
         // A pause, or a frequent trigger would use up all strikes at once.
         one.readyAt = from + random.int(0, Math.min(lasts, Math.floor(run.until / 40)))

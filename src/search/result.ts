@@ -8,7 +8,7 @@ import { promised } from '../sim/promised.ts'
 import { type ParameterValue, type Run, type Text, US_PER_S } from '../sim/run.ts'
 import type { Violation } from './attempt.ts'
 import type { Progress } from './search.ts'
-import { withValidLines } from './target.ts'
+import { knownCounterexample, withValidLines } from './target.ts'
 
 /** The run ends soon after the violation, where a note says `why`. It is nobody’s solution to a challenge. */
 export function runToShow({ run: { challenge: _, ...run }, at }: Violation, pattern: Pattern, why: string): Run {
@@ -75,7 +75,7 @@ export function tellCoverage({ coverage }: Progress, pattern: Pattern): Text {
 
 /** A way on where nothing was found: the safeguards that the claim's known counterexample sets otherwise than this run. */
 export function safeguardsInTheWay(run: Run, pattern: Pattern, claim: Claim): [Parameter, ParameterValue][] {
-  const known = pattern.situations.find(({ id }) => id === claim.counterexample)?.parameters ?? {}
+  const known = knownCounterexample(pattern, claim)?.parameters ?? {}
   const settings = settingsOf(pattern, run.variant, run.parameters)
   const off = pattern.parameters.flatMap((one): [Parameter, ParameterValue][] => {
     const value = known[one.id]

@@ -35,7 +35,7 @@ test.each<[string, string, string, Settings, number]>([
   ['two-phase-commit', 'presumed-abort', 'atomic', { decisionLog: false }, 4],
   ['partitioned-log', 'kafka', 'acked-not-lost', { acks: '1' }, 3],
   ['quorum-store', 'cassandra', 'read-your-quorum', { R: 1, W: 1 }, 1],
-  ['leader-election', 'raft', 'one-leader-per-term', { votesOnDisk: false }, 8],
+  ['leader-election', 'raft', 'one-leader-per-term', { votesOnDisk: false, nodes: 3 }, 5],
   ['consensus', 'raft', 'leader-completeness', { commitOnlyOwnTerm: false, nodes: 3 }, 8],
 ])('breaks %s %s %s with %o in at most %i lines, each of them needed', async (id, variant, claim, parameters, most) => {
   const { pattern, target } = await targetOf(id, variant, claim, parameters)

@@ -8,7 +8,7 @@ import { type Run, US_PER_MS } from '../sim/run.ts'
 import type { Attempt, Attempted, Violation } from './attempt.ts'
 import { type Corpus, createCorpus } from './corpus.ts'
 import { shrink } from './shrink.ts'
-import { type Choices, mutated, randomTactic, simplified, type Tactic } from './tactic.ts'
+import { type Choices, mutated, pouncing, randomTactic, simplified, type Tactic } from './tactic.ts'
 import { type LoadedTarget, loadTarget, type Target, withValidLines } from './target.ts'
 
 export interface SearchOptions {
@@ -31,14 +31,14 @@ export interface Progress {
   readonly found: (Violation & { readonly shrunkFrom: number }) | null
 }
 
-export const USUAL_BUDGET = 1000
+export const USUAL_BUDGET = 2000
 export const NOT_BEGUN: Progress = { tried: 0, promised: 0, cutShort: 0, coverage: {}, found: null }
 
 /** Runs under way at once. Each is chosen knowing all but so many of those before it, however many workers there are. */
 export const AT_ONCE = 8
 /** Variations that a successful tactic is given, for each line of its schedule, to succeed with fewer. */
-const RETRIES_PER_LINE = 20
-const RETRIES_MAX = 400
+const RETRIES_PER_LINE = 30
+const RETRIES_MAX = 600
 
 type Success = Violation & { readonly tactic: Tactic }
 
@@ -91,26 +91,29 @@ export async function search(target: Target, options: SearchOptions): Promise<Pr
     const keep = (smallest: Violation) => report({ found: { ...smallest, shrunkFrom: run.interventions.length } })
     const replay = async (smaller: Run) => (await simulate({ ...target, run: smaller, rules: [] })).violation
     keep({ run, ...violation })
-    await shrink(await retry(searcher, { tactic, run, ...violation }), loaded, replay, keep)
+    // A defect of the pattern must not shrink into a run in which nothing is promised.
+    const isPromised = (interventions: Run['interventions']) => promised({ ...run, interventions }, claim, settings)
+    const allows = isPromised(run.interventions) ? isPromised : loaded.allows
+    await shrink(await retry(searcher, { tactic, run, ...violation }, allows), { ...loaded, allows }, replay, keep)
     break
   }
   return progress
 }
 
+function nextTactic({ random, corpus, choices }: Searcher): Tactic {
+  const dangerous = random.chance(50) ? corpus.dangerous(random) : null
+  if (dangerous) return pouncing(random, dangerous, choices)
+  const parent = random.chance(50) ? corpus.promising(random) : null
+  return parent ? mutated(random, parent, choices) : randomTactic(random, choices)
+}
+
 type Played = AsyncGenerator<[Tactic, Attempted]>
 
-async function* explore(
-  { random, corpus, choices, play }: Searcher,
-  { run, claim }: LoadedTarget,
-  budget: number,
-): Played {
+async function* explore(searcher: Searcher, { run, claim }: LoadedTarget, budget: number): Played {
+  const { random, corpus, play } = searcher
   // The run as it is comes first and alone: it may need no fault at all, and it shows what there is to aim at.
   const plain = (index: number) => (index === 0 ? { seed: run.seed, rules: [] } : null)
-  const next = (index: number) => {
-    if (index >= budget - 1) return null
-    const parent = random.chance(50) ? corpus.promising(random) : null
-    return parent ? mutated(random, parent, choices) : randomTactic(random, choices)
-  }
+  const next = (index: number) => (index < budget - 1 ? nextTactic(searcher) : null)
   // Safety mostly breaks soon after the faults or not at all, so three runs in four end early. Progress needs its time.
   const lengthFor = ({ rules }: Tactic) => {
     if (claim.kind === 'liveness' || rules.length === 0 || random.chance(25)) return run.until
@@ -126,19 +129,24 @@ async function* explore(
 }
 
 /** Taking out an early fault upsets the timing of all later ones, so a long schedule is first shortened by its tactic. */
-async function retry({ random, choices, play }: Searcher, first: Success): Promise<Violation> {
+async function retry(searcher: Searcher, first: Success, allows: LoadedTarget['allows']): Promise<Violation> {
+  const { random, corpus, choices, play } = searcher
   if (first.tactic.rules.length === 0) return first
   const size = ({ run, at }: Violation) => run.interventions.filter((one) => beginning(one) <= at).length
   let best = first
   const next = (index: number) => {
     if (index >= Math.min(RETRIES_MAX, RETRIES_PER_LINE * (size(best) - 1))) return null
+    // The tactic may have succeeded by luck, so the search for better ones goes on beside it.
+    if (random.chance(40)) return nextTactic(searcher)
     return simplified(random, random.chance(60) ? mutated(random, best.tactic, choices) : best.tactic)
   }
   const briefly = (tactic: Tactic) =>
     play(tactic, Math.min(best.at, random.int(Math.ceil(best.at / 3), Math.ceil(best.at * 1.5))))
-  for await (const [tactic, { run, violation }] of inOrder(next, briefly)) {
+  for await (const [tactic, attempted] of inOrder(next, briefly)) {
+    corpus.learn(tactic, attempted)
+    const { run, violation } = attempted
     const other = violation && { tactic, run, ...violation }
-    if (other && size(other) <= size(best)) best = other
+    if (other && size(other) <= size(best) && allows(run.interventions)) best = other
   }
   return best
 }

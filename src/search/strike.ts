@@ -17,8 +17,15 @@ export function strike(
   // Now and then somebody else is hit; and the node that an operator has to add sets off nothing while it is away.
   if (random.chance(kind === 'do' ? 60 : 10)) return randomFault(kind, random, topology, span, model)
   if (kind === 'partition') return isolation(random, node, span, topology)
+  // What happened to a disk shows only when the node reads it again.
+  if (kind === 'diskLose' || kind === 'diskCorrupt')
+    return [
+      { kind: 'crash', node, at: span.from },
+      { kind, node, at: span.from },
+      { kind: 'restart', node, at: span.to },
+    ]
   const nodes = topology.nodes.filter(({ id }) => id === node).map(({ member: _, ...present }) => present)
-  const links = topology.links.filter(({ a, b }) => [node, peer ?? node].every((end) => end === a || end === b))
+  const links = topology.links.filter(({ a, b }) => [node, peer].every((end) => end === a || end === b))
   return randomFault(kind, random, { ...topology, nodes, ...(links.length > 0 && { links }) }, span, model)
 }
 

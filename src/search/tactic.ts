@@ -2,6 +2,7 @@
 // The search varies tactics, not schedules: a rule keeps its meaning when an earlier fault shifts everything after it.
 import type { InterventionKind } from '../sim/intervention.ts'
 import { pick, type Random } from '../sim/random.ts'
+import { DANGER } from './triggers.ts'
 
 export interface Rule {
   /** Name of the trigger that sets it off (triggers.ts); null: any. */
@@ -30,11 +31,14 @@ export interface Choices {
 }
 
 const RULES_MAX = 4
-const TIMES = [1, 1, 10, 10, 30]
+const TIMES = [1, 1, 5, 10, 30]
 
 export function randomTactic(random: Random, choices: Choices): Tactic {
   const rules = Array.from({ length: pick(random, [1, 1, 2, 2, 3]) }, () => randomRule(random, choices))
-  return { seed: randomSeed(random), rules }
+  // Some failures need two faults at one moment: a message is lost, and its sender crashes.
+  const { trigger, fromMs, times } = rules[0] as Rule
+  const together = random.chance(40) && { trigger, fromMs, times }
+  return { seed: randomSeed(random), rules: rules.map((rule) => ({ ...rule, ...together })) }
 }
 
 /** The tactic with another seed, and one rule added, replaced, or changed in one respect. */
@@ -45,6 +49,16 @@ export function mutated(random: Random, { rules }: Tactic, choices: Choices): Ta
   const field = pick(random, Object.keys(fresh)) as keyof Rule
   const changed = random.chance(20) ? fresh : { ...(rules[index] as Rule), [field]: fresh[field] }
   return { seed, rules: rules.with(index, changed) }
+}
+
+/** A variation of the tactic that also strikes at once wherever the claim is in danger. */
+export function pouncing(random: Random, tactic: Tactic, choices: Choices): Tactic {
+  const others = { ...tactic, rules: tactic.rules.filter(({ trigger }) => trigger !== DANGER).slice(0, RULES_MAX - 1) }
+  const { seed, rules } = random.chance(50) ? mutated(random, others, choices) : simplified(random, others)
+  const pounce = { ...randomRule(random, choices), trigger: DANGER, fromMs: 0, withinMs: 0, times: 10 }
+  // What the node has just sent is on its way: only a partition still stops it.
+  const kind = choices.kinds.includes('partition') && random.chance(60) ? 'partition' : pounce.kind
+  return { seed, rules: [...rules, { ...pounce, kind }] }
 }
 
 /** The tactic with another seed, starting sooner and perhaps with a rule less. */
@@ -63,7 +77,7 @@ function randomRule(random: Random, { kinds, untilMs, latencyMs, trigger }: Choi
   const plain = kinds.filter((kind) => kind === 'crash' || kind === 'pause' || kind === 'partition')
   return {
     trigger: trigger(random),
-    kind: pick(random, random.chance(60) ? plain : kinds),
+    kind: pick(random, random.chance(60) && plain.length > 0 ? plain : kinds),
     fromMs: random.chance(60) ? 0 : random.int(0, Math.floor(untilMs / 3)),
     times: pick(random, TIMES),
     withinMs: Math.ceil(latencyMs * pick(random, [0, 2, 5, 5])),

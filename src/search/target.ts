@@ -1,5 +1,5 @@
 // What a search is after, and which schedules of faults it may try.
-import { type Pattern, settingsOf } from '../patterns/definePattern.ts'
+import { type Pattern, type Situation, settingsOf } from '../patterns/definePattern.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
 import { DRAWN } from '../sim/check/randomInterventions.ts'
 import type { Claim } from '../sim/claim.ts'
@@ -13,7 +13,7 @@ export interface Target {
   /** Variant, parameters and length of every run that is tried, and the interventions that each begins with. */
   readonly run: Run
   readonly claim: string
-  /** Whether to try faults that the claim assumes away. Partitions are always tried: no network rules them out. */
+  /** Whether to try faults that the claim assumes away. */
   readonly allFaults: boolean
 }
 
@@ -33,10 +33,12 @@ export async function loadTarget({ run, claim: id, allFaults }: Target): Promise
   const claim = pattern?.claims.find((one) => one.id === id)
   if (!pattern || !claim) throw new Error(`There is no claim ${id} of a pattern ${run.pattern}.`)
   const settings = settingsOf(pattern, run.variant, run.parameters)
-  const tolerated: readonly InterventionKind[] = [...claim.tolerates, 'partition', 'do', 'traffic']
+  const beyond = isAboutPartitions(pattern, claim) ? (['partition'] as const) : []
+  const tolerated: readonly InterventionKind[] = [...claim.tolerates, ...beyond, 'do', 'traffic']
+  const assumed = (lines: readonly Intervention[]) => lines.filter(({ kind }) => kind !== beyond[0])
   // With a safeguard off nothing is promised. What shows its worth is a schedule that the claim would survive with it.
   const guarded = [settings, settingsOf(pattern, run.variant, {})].find((one) =>
-    promised({ ...run, interventions: withoutPartitions(run.interventions) }, claim, one),
+    promised({ ...run, interventions: assumed(run.interventions) }, claim, one),
   )
   return {
     run,
@@ -45,17 +47,23 @@ export async function loadTarget({ run, claim: id, allFaults }: Target): Promise
     settings,
     kinds: DRAWN.filter((kind) => allFaults || tolerated.includes(kind)),
     allows: (interventions) =>
-      allFaults || !guarded || claim.promised(guarded, run.variant, withoutPartitions(interventions)),
+      allFaults || !guarded || promised({ ...run, interventions: assumed(interventions) }, claim, guarded),
   }
 }
 
-function withoutPartitions(interventions: readonly Intervention[]): Intervention[] {
-  return interventions.filter(({ kind }) => kind !== 'partition')
+/** A claim that assumes partitions away and is taught by one, as bully's single leader is: those are always tried on it. */
+function isAboutPartitions(pattern: Pattern, claim: Claim): boolean {
+  const lines = knownCounterexample(pattern, claim)?.interventions ?? []
+  return !claim.tolerates.includes('partition') && lines.some((line) => line.startsWith('partition'))
+}
+
+export function knownCounterexample({ situations }: Pattern, claim: Claim): Situation | undefined {
+  return situations.find(({ id }) => id === claim.counterexample)
 }
 
 /** How long the runs of a search are unless people say (µs): some claims need longer than the pattern's usual run to fail. */
 export function usualLength(pattern: Pattern, claim: Claim): number {
-  const known = pattern.situations.find(({ id }) => id === claim.counterexample)
+  const known = knownCounterexample(pattern, claim)
   return Math.max(pattern.untilMs, known?.untilMs ?? 0) * US_PER_MS
 }
 

@@ -27,8 +27,10 @@ export function whyViolated(
   const faults = told.filter(({ event }) => beginsFault(event))
   const lastChange = told.findLast(({ event }) => beginsFault(event) || endsFault(event))
   const chosen = [
-    // Of several faults, one that hit the node to blame says most.
-    faults.findLast(({ node }) => node !== undefined && node === reason?.node) ?? faults.at(-1),
+    // Of a few faults, one that hit the node to blame says most; of many, no single one is the cause.
+    reason && faults.length > 3
+      ? undefined
+      : (faults.findLast(({ node }) => node !== undefined && node === reason?.node) ?? faults.at(-1)),
     // Where progress fails, it matters that the fault was over.
     claim.kind === 'liveness' ? lastChange : undefined,
     reason,

@@ -2,7 +2,7 @@
 const en = {
   help: 'With this run’s settings and requests, the search tries other seeds, faults and moments, then makes what it finds as small as it can.',
   budget: 'Schedules to try',
-  allFaults: 'Also try faults that the claim does not tolerate (partitions are always tried)',
+  allFaults: 'Try every kind of fault, whatever the claim assumes',
   searching: 'Searching…',
   shrinking: 'Found. Making it smaller…',
   tried: (tried: string, budget: string) => `${tried} of ${budget} schedules tried`,
@@ -20,7 +20,7 @@ const en = {
 const fr: typeof en = {
   help: 'Avec les réglages et les requêtes de cette exécution, la recherche essaie d’autres graines, pannes et instants, puis réduit autant que possible ce qu’elle trouve.',
   budget: 'Nombre d’essais',
-  allFaults: 'Essayer aussi les pannes hors hypothèses (les partitions sont toujours essayées)',
+  allFaults: 'Essayer toutes les pannes, quelles que soient les hypothèses',
   searching: 'Recherche en cours…',
   shrinking: 'Trouvé. Réduction en cours…',
   tried: (tried, budget) => `Essais\u202f: ${tried} sur ${budget}`,

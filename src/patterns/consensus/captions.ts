@@ -81,6 +81,7 @@ const commitsAnother = (node: string, entry: number): Caption => ({
 /** Without the safeguard. */
 const countsCopies = (node: string, entry: number, term: number): Caption => ({
   node,
+  explains: ['leader-completeness', 'state-machine-safety', 'linearizable'],
   says: {
     en: `${node} only counts copies and commits entry ${entry}, of the earlier term ${term}: a server without it may yet be elected.`,
     fr: `${node} compte les copies et valide l’entrée ${entry}, de l’ancien mandat ${term}${THIN}: un serveur sans elle peut encore être élu.`,
