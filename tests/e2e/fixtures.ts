@@ -15,8 +15,8 @@ interface Fixtures {
 
 export const test = base.extend<Fixtures>({
   complaints: [
-    async ({ context, serviceWorkers, javaScriptEnabled }, use) => {
-      if (javaScriptEnabled && serviceWorkers === 'block') await hideServiceWorkers(context)
+    async ({ context, serviceWorkers }, use) => {
+      if (serviceWorkers === 'block') await hideServiceWorkers(context)
       const complaints: string[] = []
       listen(context, complaints)
       await use(complaints)

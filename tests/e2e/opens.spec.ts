@@ -33,9 +33,11 @@ test('the page opens with its title, and says nothing while it loads', async ({ 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 
-  test('the page asks for it', async ({ page }) => {
+  test('the page asks for it', async ({ page, complaints }) => {
     await page.goto('.')
     await expectOnly(page, 'needs JavaScript', 'a besoin de JavaScript')
+    // Chromium's own: with scripts off, it refuses to preload them.
+    expect(complaints.splice(0).filter((one) => !/^request: csp .*\.js$/.test(one))).toEqual([])
   })
 })
 

@@ -31,7 +31,12 @@ for (const language of ['en', 'fr'] as const) {
       await page.keyboard.press('Escape')
 
       await reconnect()
-      await page.getByRole('button', { name: m.page.retry }).click()
+      // The palette has asked for every pattern, and a try that joins one of those requests still fails with it.
+      await expect(async () => {
+        const retry = page.getByRole('button', { name: m.page.retry })
+        if (await retry.isVisible()) await retry.click({ timeout: 5000 })
+        await expect(studio.stage).toBeVisible({ timeout: 5000 })
+      }).toPass()
       await studio.simulated()
       await expect(studio.playback.getByText(m.transport.seed(7))).toBeVisible()
       await expect(page.getByRole('alert')).toHaveCount(0)
