@@ -10,7 +10,7 @@ import type { ClaimViolated, TraceEvent } from '../sim/trace.ts'
 import { strike } from './strike.ts'
 import type { Rule } from './tactic.ts'
 import { type LoadedTarget, loadTarget, type Target } from './target.ts'
-import { dangerReader, type Trigger, triggerReader } from './triggers.ts'
+import { DANGER, type Trigger, triggerReader } from './triggers.ts'
 import { whyViolated } from './why.ts'
 
 /** Without rules, it replays the run as it is. */
@@ -33,6 +33,8 @@ export interface Attempted {
   readonly cutShort: boolean
   /** How often each trigger occurred. */
   readonly triggers: ReadonlyMap<string, number>
+  /** Role and state of the nodes that brought the claim into danger. */
+  readonly suspects: ReadonlySet<string>
   readonly coverage: Coverage
 }
 
@@ -45,12 +47,13 @@ export async function attempt({ rules, ...target }: Attempt): Promise<Attempted>
   // Monitors only watch: leaving the others out changes nothing but the speed.
   const simulation = createSimulation(run, { ...pattern, claims: [claim] }, settings)
   const adversary = createAdversary(loaded, rules, simulation)
-  const triggersOf = triggerReader(simulation.topology)
   const captions = pattern.captions(settings, run.variant)
-  const dangersOf = dangerReader(captions, claim.id)
+  const triggersOf = triggerReader(simulation.topology, captions, claim.id)
   const triggers = new Map<string, number>()
+  const suspects = new Set<string>()
   const see = (trigger: Trigger) => {
     triggers.set(trigger.name, (triggers.get(trigger.name) ?? 0) + 1)
+    if (trigger.name === DANGER) suspects.add(trigger.actor)
     adversary.see(trigger)
   }
   let violated: ClaimViolated | null = null
@@ -60,8 +63,7 @@ export async function attempt({ rules, ...target }: Attempt): Promise<Attempted>
     for (; read < simulation.trace.length; read++) {
       const event = simulation.trace[read] as TraceEvent
       if (event.type === 'claim.violated') violated = event
-      triggersOf(event).forEach(see)
-      if (rules.length > 0) dangersOf(event, read).forEach(see)
+      triggersOf(event, read).forEach(see)
     }
   }
   return {
@@ -72,6 +74,7 @@ export async function attempt({ rules, ...target }: Attempt): Promise<Attempted>
     },
     cutShort: !violated && simulation.now < run.until,
     triggers,
+    suspects,
     coverage: simulation.coverage(),
   }
 }

@@ -32,6 +32,8 @@ export function createCorpus(): Corpus {
   const seen = new Map<string, number>()
   /** For each trigger: in how many runs it occurred, and how often in all. */
   const triggers = new Map<string, { runs: number; count: number }>()
+  const suspects = new Set<string>()
+  const isSuspect = (trigger: string) => [...suspects].some((actor) => trigger.startsWith(`${actor} `))
   let learnt = 0
   const rarity = ({ features }: Entry) => features.reduce((sum, one) => sum + 1 / (seen.get(one) ?? 1), 0)
 
@@ -39,6 +41,7 @@ export function createCorpus(): Corpus {
     learn(tactic, attempted) {
       const features = featuresOf(attempted)
       if (features.some((one) => !seen.has(one))) entries.push({ tactic, features })
+      for (const actor of attempted.suspects) suspects.add(actor)
       learnt += 1
       if (learnt % FORGET_EVERY === 0) nearMisses.length = 0
       const dangers = attempted.triggers.get(DANGER)
@@ -56,7 +59,8 @@ export function createCorpus(): Corpus {
       if (random.chance(10)) return null
       // Best is what happens in most runs, but seldom in each: an election rather than a heartbeat.
       const weights = [...triggers].map(([name, { runs, count }]) => {
-        return [name, ((isStateChange(name) ? 6 : 1) * runs) / magnitude(count / runs)] as const
+        const interest = (isStateChange(name) ? 6 : 1) * (isSuspect(name) ? 6 : 1)
+        return [name, (interest * runs) / magnitude(count / runs)] as const
       })
       let left = (random.uint32() / 0x1_0000_0000) * weights.reduce((sum, [, weight]) => sum + weight, 0)
       for (const [name, weight] of weights) {

@@ -58,7 +58,9 @@ export function pouncing(random: Random, tactic: Tactic, choices: Choices): Tact
   const pounce = { ...randomRule(random, choices), trigger: DANGER, fromMs: 0, withinMs: 0, times: 10 }
   // What the node has just sent is on its way: only a partition still stops it.
   const kind = choices.kinds.includes('partition') && random.chance(60) ? 'partition' : pounce.kind
-  return { seed, rules: [...rules, { ...pounce, kind }] }
+  // The fault that finishes it off may well be the one that leads there.
+  const alike = { ...randomRule(random, choices), kind, fromMs: 0, times: 10, lastsMs: pounce.lastsMs }
+  return { seed, rules: [...(random.chance(40) ? [alike] : rules), { ...pounce, kind }] }
 }
 
 /** The tactic with another seed, starting sooner and perhaps with a rule less. */

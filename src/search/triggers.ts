@@ -7,24 +7,31 @@ import type { TraceEvent } from '../sim/trace.ts'
 export interface Trigger {
   /** The node's role, its state, and what it did. */
   readonly name: string
+  /** Role and state alone. */
+  readonly actor: string
   readonly node: string
   /** The other end, where a message was sent or received; else the node itself. */
   readonly peer: string
 }
 
 /** Returns a function that is given the trace in order and names the triggers of each event. */
-export function triggerReader({ nodes }: Topology): (event: TraceEvent) => readonly Trigger[] {
+export function triggerReader(
+  { nodes }: Topology,
+  captions: Captions,
+  claim: string,
+): (event: TraceEvent, id: number) => readonly Trigger[] {
   const roles = new Map(nodes.map(({ id, role }) => [id, role]))
   const actors = new Map(roles)
   const did = (node: string, verb: string, what = '', peer = node): Trigger => {
-    return { name: joined(joined(actors.get(node) as string, verb), what), node, peer }
+    const actor = actors.get(node) as string
+    return { name: joined(joined(actor, verb), what), actor, node, peer }
   }
   // Transitions are those of one node; that two or three are in one state at once is news of its own.
   const alongside = (node: string): Trigger[] => {
     const others = nodes.filter(({ id }) => id !== node && actors.get(id) === actors.get(node)).length
     return others > 0 && others <= CROWD ? [did(node, `beside ${others} more`)] : []
   }
-  return (event) => {
+  const triggersOf = (event: TraceEvent): Trigger[] => {
     if (event.type === 'node.state') actors.set(event.node, joined(roles.get(event.node) as string, event.state))
     // At the start every node enters a state and shows all its fields, which is nothing to aim at.
     if (event.t === 0) return []
@@ -45,23 +52,19 @@ export function triggerReader({ nodes }: Topology): (event: TraceEvent) => reado
         return []
     }
   }
+  let told = captions.start
+  return (event, id) => {
+    const found = triggersOf(event)
+    const say = ({ node, explains }: Caption) => {
+      if (node && explains?.includes(claim)) found.push({ ...did(node, DANGER), name: DANGER })
+    }
+    told = captions.next(told, event, say, id)
+    return found
+  }
 }
 
 /** A node has done what the pattern's captions give as the reason when the claim fails: a near miss, at least. */
 export const DANGER = 'danger'
-
-/** As `triggerReader`, for the moments of danger to one claim. */
-export function dangerReader({ start, next }: Captions, claim: string): (event: TraceEvent, id: number) => Trigger[] {
-  let state = start
-  return (event, id) => {
-    const found: Trigger[] = []
-    const say = ({ node, explains }: Caption) => {
-      if (node && explains?.includes(claim)) found.push({ name: DANGER, node, peer: node })
-    }
-    state = next(state, event, say, id)
-    return found
-  }
-}
 
 const names = new Map<string, Map<string, string>>()
 

@@ -22,6 +22,10 @@ export const claims: readonly Claim[] = [
       en: 'acks=all, at least two in-sync replicas, no unclean election; one broker at a time is down or catching up, and disks keep what was forced to them.',
       fr: 'acks=all, au moins deux réplicas synchronisés, pas d’élection « sale » ; un seul broker à la fois est en panne ou en rattrapage, et les disques gardent ce qu’on y a forcé.',
     },
+    failure: {
+      en: 'The leader of the partition lacks a record: acknowledged, and gone.',
+      fr: 'Il manque un enregistrement au leader de la partition : acquitté, et perdu.',
+    },
     tolerates: without('diskFull'),
     counterexample: 'acks-one',
     promised: (settings, _, interventions) =>
