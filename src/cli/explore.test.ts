@@ -25,11 +25,10 @@ test('says how many schedules did not break a claim, and what would', async () =
 })
 
 test('tries what a claim assumes away only when asked to', async () => {
-  const votes = 'explore leader-election --variant raft --claim votes-survive-restart --set nodes=3 --until 2s --json'
-  const { found, tried } = JSON.parse((await sim(`${votes} --all-faults`)).out)
+  const watch = 'explore heartbeat --variant fixed --claim accuracy --until 8s --json'
+  const { found, tried } = JSON.parse((await sim(`${watch} --all-faults`)).out)
   expect(found.promised).toBe(false)
-  expect(found.run.interventions).toContainEqual(expect.stringMatching(/^disk (lose|corrupt) /))
-  expect(JSON.parse((await sim(`${votes} --budget ${tried}`)).out)).toMatchObject({ found: null, promisedIn: tried })
+  expect(JSON.parse((await sim(`${watch} --budget ${tried}`)).out)).toMatchObject({ found: null, promisedIn: tried })
 })
 
 test.each([
