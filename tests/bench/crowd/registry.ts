@@ -7,3 +7,5 @@ export const registry: readonly RegistryEntry[] = [
   { id: 'peer-to-peer', load: () => import('../../../src/patterns/peer-to-peer/pattern.ts') },
   { id: 'quorum-store', load: () => import('../../../src/patterns/quorum-store/pattern.ts') },
 ]
+
+export { primer } from '../../../src/patterns/registry.ts'

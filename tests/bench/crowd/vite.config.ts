@@ -4,11 +4,12 @@ import { defineConfig, mergeConfig, type Plugin } from 'vite'
 import page from '../../../vite.config.ts'
 
 const root = join(import.meta.dirname, '../../..')
+const standIn = join(import.meta.dirname, 'registry.ts')
 
 const crowd = (): Plugin => ({
   name: 'crowd',
   enforce: 'pre',
-  resolveId: (source) => (source.endsWith('/registry.ts') ? join(import.meta.dirname, 'registry.ts') : null),
+  resolveId: (source, importer) => (source.endsWith('/registry.ts') && importer !== standIn ? standIn : null),
 })
 
 export default mergeConfig(
