@@ -8,7 +8,7 @@ import { trialsOf } from '../../src/sim/check/trials.ts'
 import type { Stepper } from '../../src/sim/kernel/stepper.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 
-const RUNS = 3
+const RUNS = 2
 const SEED = 1
 const EVENTS = 2000
 

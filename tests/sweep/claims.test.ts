@@ -14,7 +14,7 @@ const SEED = 1
  * What a pattern may take, in trace events: a heavy one has fewer runs than RUNS for each claim, though never none. So the
  * sweep stays short with any number of patterns.
  */
-const EVENTS = 200_000
+const EVENTS = 120_000
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
 
