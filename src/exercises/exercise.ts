@@ -9,6 +9,7 @@ import type { Settings } from '../sim/run.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Contract } from './contract.ts'
+import type { Level } from './levels.ts'
 
 /** What the lists of exercises show before one is loaded. */
 export interface ExerciseCard {
@@ -55,6 +56,8 @@ export interface RandomFaults {
 
 /** One run of a check. It fails if the program stops with an error, or violates a claim whose assumptions it meets. */
 export interface Scenario<S extends Settings = Settings> {
+  /** In an exercise with levels, every scenario has one. An answer's cost is measured in the first scene of each. */
+  readonly level?: Level
   readonly parameters?: Partial<S>
   readonly untilMs: number
   readonly interventions: readonly string[]
@@ -93,6 +96,8 @@ export interface Requirement {
    * takes the place of any other requirement on the same claim.
    */
   readonly underFaults?: readonly InterventionKind[]
+  /** It is judged only in the scenarios of this level. */
+  readonly level?: Level
 }
 
 export interface Exercise<S extends Settings = Settings> {
@@ -104,6 +109,8 @@ export interface Exercise<S extends Settings = Settings> {
   readonly hints: readonly LocalizedText[]
   /** The starting code, with comments in each language. It runs without error and fails the first check. */
   readonly template: LocalizedText
+  /** The id of the exercise whose answer a learner can start from. */
+  readonly continues?: string
   readonly variant: string
   /** The parameters that all the scenes share. */
   readonly parameters: Partial<S>

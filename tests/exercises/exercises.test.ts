@@ -1,9 +1,10 @@
 // The checks that every exercise must pass. To run them for one: npx vitest run tests/exercises -t token-bucket
-// The slower ones, on marks and on further random runs, are in tests/sweep/exercises.test.ts.
+// The slower ones, on marks and on further random runs, are in tests/sweep/.
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/api/simulate.ts'
 import { listChecks } from '../../src/exercises/checks.ts'
 import type { LoadedExercise } from '../../src/exercises/exercise.ts'
+import type { Level } from '../../src/exercises/levels.ts'
 import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
 import { sceneRun } from '../../src/exercises/sceneRun.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
@@ -55,6 +56,14 @@ describe.each(exerciseCards.map((card) => [card.id, card] as const))('%s', async
     const accountedFor = [...general.flatMap((requirement) => requirement.claims), ...(UNTESTABLE_CLAIMS[id] ?? [])]
     expect(new Set(accountedFor)).toEqual(new Set(claims))
     expect(claims).toEqual(expect.arrayContaining([...consequences, ...requirements.flatMap((item) => item.claims)]))
+  })
+
+  test('counts the violation of any claim against a requirement, at every level', () => {
+    const claimsAt = (level: Level | undefined) =>
+      exercise.requirements.filter((item) => !item.level || item.level === level).flatMap((item) => item.claims)
+    const levels = new Set(listChecks(exercise).flatMap(({ scenarios }) => scenarios.map(({ level }) => level)))
+    const allClaims = new Set(exercise.requirements.flatMap((item) => item.claims))
+    for (const level of levels) expect(new Set(claimsAt(level)), level).toEqual(allClaims)
   })
 
   test('the solution passes every check, and is seen to meet every requirement', { tags: 'long' }, async () => {

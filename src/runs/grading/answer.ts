@@ -1,7 +1,9 @@
 // An answer to an exercise, and the results of its checks.
+import type { Level } from '../../exercises/levels.ts'
 import type { ProgramProblem } from '../../sim/programError.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import type { Cost } from './cost.ts'
 
 /** Without a `program`, the built-in role is graded. */
 export interface Answer {
@@ -12,6 +14,8 @@ export interface Answer {
 export interface CheckFailure {
   /** The run that shows the failure, with the program and all its faults. */
   readonly run: Run
+  /** The level of the run's scenario. */
+  readonly level?: Level
   /** When the check failed, in µs. */
   readonly at: number
   /** What went wrong. For an error in the program, this includes its line, node and time. */
@@ -32,4 +36,6 @@ export interface Check {
   readonly broken: Readonly<Record<string, readonly CheckFailure[]>>
   /** By requirement id: those of its claims that were put to the test, and held. */
   readonly confirmed: Readonly<Record<string, readonly string[]>>
+  /** The average over its runs, for a check that passes in an exercise with levels. */
+  readonly cost?: Cost
 }

@@ -8,6 +8,7 @@ import { loadPatternOf } from '../patternOfRun.ts'
 import type { Answer, Check, CheckFailure } from './answer.ts'
 import { gradeAnswer } from './gradeAnswer.ts'
 import { type FailedCheck, type Grade, type GradedRequirement, gradingFailed } from './gradeResult.ts'
+import { levelResults } from './levelResults.ts'
 import { markChecks, type RequirementResult } from './mark.ts'
 
 /** Never rejects, so that one answer cannot lose the results of the others. */
@@ -19,6 +20,7 @@ export async function grade(answer: Required<Answer>): Promise<Grade> {
     for await (const check of gradeAnswer(answer)) checks.push(check)
     const failed = checks.find(({ failure }) => failure !== null)
     const { mark, requirements } = markChecks(exercise, checks)
+    const levels = levelResults(exercise, checks)
     return {
       passed: !failed,
       mark,
@@ -27,6 +29,7 @@ export async function grade(answer: Required<Answer>): Promise<Grade> {
       error: null,
       requirements: await Promise.all(requirements.map((result) => toGradedRequirement(result, checks))),
       warnings: findWarnings(answer.program, exercise.contract).map(withLineNumber),
+      ...(levels.length > 0 && { levels }),
     }
   } catch (error) {
     return gradingFailed(error)

@@ -3,6 +3,7 @@
 import { listChecks, type PlannedCheck, RANDOM_CHECK_ID } from '../../exercises/checks.ts'
 import type { Exercise } from '../../exercises/exercise.ts'
 import type { Answer, Check, CheckFailure } from './answer.ts'
+import { averageCost } from './cost.ts'
 import type { RunResult } from './judgeRun.ts'
 import { type LoadedAnswer, loadAnswer } from './loadAnswer.ts'
 import { requirementsBrokenBy, requirementsJudgedBy } from './mark.ts'
@@ -26,7 +27,10 @@ export async function* gradeAnswer(answer: Answer, onlyCheck?: string): AsyncGen
     const failures = id === RANDOM_CHECK_ID ? await shrinkNewFailures(loaded, found, knownBreaches) : found
     const broken = failuresByRequirement(exercise, failures)
     for (const breach of failures.flatMap((failure) => breachesOf(exercise, failure))) knownBreaches.add(breach)
-    yield { id, title, failure: failures[0] ?? null, broken, confirmed: confirmedByRequirement(exercise, results) }
+    const confirmed = confirmedByRequirement(exercise, results)
+    const metrics = results.flatMap((result) => result.metrics ?? [])
+    const hasCost = metrics.length > 0 && failures.length === 0
+    yield { id, title, failure: failures[0] ?? null, broken, confirmed, ...(hasCost && { cost: averageCost(metrics) }) }
   }
 }
 
@@ -82,9 +86,9 @@ function failuresByRequirement(exercise: Exercise, failures: readonly CheckFailu
 
 function confirmedByRequirement(exercise: Exercise, results: readonly RunResult[]): Check['confirmed'] {
   const confirmed: Record<string, string[]> = {}
-  for (const { run, confirmedClaims } of results)
+  for (const { run, level, confirmedClaims } of results)
     for (const claim of confirmedClaims)
-      for (const { id } of requirementsJudgedBy(exercise, claim, run, run.until))
+      for (const { id } of requirementsJudgedBy(exercise, claim, { run, at: run.until, level }))
         confirmed[id] = [...new Set(confirmed[id]).add(claim)]
   return confirmed
 }

@@ -1,5 +1,6 @@
 // The grade of an answer, as plain data. The page imports this file but never grade.ts, which loads the sandbox.
 import type { LocalizedText } from '../../text/localizedText.ts'
+import type { LevelResult } from './levelResults.ts'
 import { NOT_CONFIRMED } from './mark.ts'
 
 export interface FailedCheck {
@@ -36,6 +37,8 @@ export interface Grade {
   readonly requirements: readonly GradedRequirement[]
   /** Likely mistakes that can be seen without running the program. They do not affect the mark. */
   readonly warnings: readonly LocalizedText[]
+  /** Only in an exercise with levels. */
+  readonly levels?: readonly LevelResult[]
 }
 
 export const NO_PROGRAM: LocalizedText = {

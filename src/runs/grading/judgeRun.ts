@@ -1,5 +1,7 @@
 // Reads from a finished run what an answer got wrong, and which claims it was seen to satisfy.
+import type { Level } from '../../exercises/levels.ts'
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
+import type { Metrics } from '../../pattern-api/metrics.ts'
 import type { Run } from '../../sim/run.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { CheckFailure } from './answer.ts'
@@ -14,6 +16,9 @@ export interface RunResult {
   readonly confirmedClaims: readonly string[]
   readonly hasStopped: boolean
   readonly eventCount: number
+  /** These two are set for a scenario that has a level. */
+  readonly level?: Level
+  readonly metrics?: Metrics
 }
 
 export function judgeRun({ exercise, pattern }: LoadedAnswer, run: Run, simulation: Simulation): RunResult {

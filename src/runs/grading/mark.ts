@@ -2,7 +2,6 @@
 // this file, so it must not load the sandbox.
 import type { Exercise, Requirement } from '../../exercises/exercise.ts'
 import { startTime } from '../../sim/intervention.ts'
-import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Check, CheckFailure } from './answer.ts'
 
@@ -74,17 +73,22 @@ function claimsViolatedAnyway({ requirements }: Exercise, checks: readonly Check
 }
 
 /** Returns the requirements that a failure counts against. */
-export function requirementsBrokenBy(exercise: Exercise, { run, at, claim }: CheckFailure): Requirement[] {
-  if (claim === undefined) return [NO_ERRORS]
-  const candidates = requirementsJudgedBy(exercise, claim, run, at)
+export function requirementsBrokenBy(exercise: Exercise, failure: CheckFailure): Requirement[] {
+  if (failure.claim === undefined) return [NO_ERRORS]
+  const candidates = requirementsJudgedBy(exercise, failure.claim, failure)
   const specific = candidates.filter(({ underFaults }) => underFaults)
   return specific.length > 0 ? specific : candidates
 }
 
 /** Returns the requirements that the claim's verdict at time `at` (µs) of this run is evidence for. */
-export function requirementsJudgedBy({ requirements }: Exercise, claim: string, run: Run, at: number): Requirement[] {
+export function requirementsJudgedBy(
+  { requirements }: Exercise,
+  claim: string,
+  { run, at, level }: Pick<CheckFailure, 'run' | 'at' | 'level'>,
+): Requirement[] {
   const faults = run.interventions.filter((fault) => startTime(fault) <= at).map(({ kind }) => kind)
-  return requirements.filter(
+  const atLevel = requirements.filter((requirement) => !requirement.level || requirement.level === level)
+  return atLevel.filter(
     ({ claims, underFaults }) => claims.includes(claim) && (underFaults?.some((kind) => faults.includes(kind)) ?? true),
   )
 }

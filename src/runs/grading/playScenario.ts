@@ -11,7 +11,7 @@ import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import { printTime } from '../../sim/interventions/syntax/print.ts'
 import { checkInterventions } from '../../sim/interventions/validation/checkInterventions.ts'
 import { randomStream } from '../../sim/random.ts'
-import type { Run } from '../../sim/run.ts'
+import type { Run, Settings } from '../../sim/run.ts'
 import { createSimulation, type Simulation } from '../../sim/simulation.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -39,9 +39,17 @@ export function playScenario(loaded: LoadedAnswer, scenario: SeededScenario): Ru
     simulation.edit(run.interventions, run.until)
   }
   simulation.advance(run.until)
-  const result = judgeRun(loaded, run, simulation)
-  if (!missed || result.failures.length > 0) return result
-  return { ...result, failures: [{ run, at: run.until, why: resolveMentions(missed, simulation.topology) }] }
+  let result = judgeRun(loaded, run, simulation)
+  if (missed && result.failures.length === 0)
+    result = { ...result, failures: [{ run, at: run.until, why: resolveMentions(missed, simulation.topology) }] }
+  const { level } = scenario
+  if (!level) return result
+  return {
+    ...result,
+    level,
+    failures: result.failures.map((failure) => ({ ...failure, level })),
+    metrics: pattern.metrics(simulation.trace, run.until, settingsOf(pattern, run), run.variant),
+  }
 }
 
 export function playRun(loaded: LoadedAnswer, run: Run): RunResult {
@@ -51,7 +59,11 @@ export function playRun(loaded: LoadedAnswer, run: Run): RunResult {
 }
 
 function startSimulation(pattern: Pattern, run: Run): Simulation {
-  return createSimulation(run, pattern, resolveSettings(pattern, run.variant, run.parameters))
+  return createSimulation(run, pattern, settingsOf(pattern, run))
+}
+
+function settingsOf(pattern: Pattern, { variant, parameters }: Run): Settings {
+  return resolveSettings(pattern, variant, parameters)
 }
 
 function startingRun({ answer, exercise, pattern }: LoadedAnswer, scenario: SeededScenario): Run {
@@ -63,7 +75,7 @@ function startingRun({ answer, exercise, pattern }: LoadedAnswer, scenario: Seed
 
 function drawFaults(pattern: Pattern, run: Run, groups: readonly RandomFaults[]): Intervention[] {
   const random = randomStream(run.seed, 'faults')
-  const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const topology = pattern.topology(settingsOf(pattern, run), run.variant, run.seed)
   return groups.flatMap(({ kinds, count, fromMs, toMs, nodes }) => {
     const targets = { ...topology, nodes: topology.nodes.filter(({ id }) => nodes?.includes(id) ?? true) }
     const window = { fromUs: fromMs * US_PER_MS, toUs: toMs * US_PER_MS }

@@ -33,5 +33,5 @@ export async function shrinkFailure(
     },
   )
   const until = Math.min(smallest.run.until, (Math.floor(smallest.at / EPILOGUE_US) + 1) * EPILOGUE_US)
-  return { ...smallest, run: withValidInterventions({ ...smallest.run, until }, pattern) }
+  return { ...failure, ...smallest, run: withValidInterventions({ ...smallest.run, until }, pattern) }
 }
