@@ -4,10 +4,12 @@ import { exerciseCards, unknownExercise } from '../../exercises/registry.ts'
 import { explainGrade, formatMark, listUnmet } from '../../marking/explainGrade.ts'
 import { InputError } from '../../marking/inputError.ts'
 import { BYTE_ORDER_MARK, formatCsvLine } from '../../runs/files/csvLine.ts'
+import { COST_METRICS } from '../../runs/grading/cost.ts'
 import type { Grade } from '../../runs/grading/gradeResult.ts'
 import { ENGINE } from '../../sim/run.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { writeText } from '../files.ts'
+import { formatTable } from '../formatTable.ts'
 import { type GradedFile, gradePaths } from '../homework/gradeFiles.ts'
 import { invalidCsvPath } from '../homework/texts.ts'
 import { type Io, toSafeLine, UsageError } from '../io.ts'
@@ -35,6 +37,7 @@ const TEXTS = {
     passed: 'passed',
     failed: 'failed',
     notJudged: 'not judged',
+    level: 'Level',
     firstFailure: (title: string) => `First failed check: ${title}`,
     summary: (passed: number, total: number) => `Answers that pass every check: ${passed} of ${total}.`,
     headings: [
@@ -56,6 +59,7 @@ const TEXTS = {
     passed: 'réussi',
     failed: 'échec',
     notJudged: 'non évalué',
+    level: 'Niveau',
     firstFailure: (title: string) => `Premier échec : ${title}`,
     summary: (passed: number, total: number) =>
       `Réponses qui réussissent toutes les vérifications : ${passed} sur ${total}.`,
@@ -111,11 +115,23 @@ function formatAnswers(answers: readonly GradedFile[], language: Language): stri
     const details = failure ? [texts.firstFailure(failure.title[language]), failure.why[language], failure.link] : []
     const reasons = [...(error ? [error] : []), ...explainGrade(answer)].map((line) => line[language])
     const indented = [...details, ...reasons].map((line) => `    ${line}`)
-    return [`${student || file}  ${mark}${texts[statusOf(answer)]}`, ...indented]
+    return [`${student || file}  ${mark}${texts[statusOf(answer)]}`, ...formatLevels(answer, language), ...indented]
   })
   return [...lines, '', texts.summary(countPassed(answers), answers.length)]
     .map((line) => `${toSafeLine(line)}\n`)
     .join('')
+}
+
+function formatLevels({ levels }: Grade, language: Language): string[] {
+  if (!levels) return []
+  const texts = TEXTS[language]
+  const metrics = COST_METRICS.filter(({ id }) => levels.some(({ cost }) => cost?.[id] !== undefined))
+  const rows = levels.map(({ title, passed, cost }) => [
+    title[language],
+    passed ? texts.passed : texts.failed,
+    ...metrics.map(({ id, format }) => (cost?.[id] === undefined ? '' : format(cost[id], language))),
+  ])
+  return formatTable([[texts.level, '', ...metrics.map(({ title }) => title[language])], ...rows])
 }
 
 /** The mark is a percentage. It is empty for an answer that was not judged. */

@@ -28,7 +28,7 @@ export async function* gradeAnswer(answer: Answer, onlyCheck?: string): AsyncGen
     const broken = failuresByRequirement(exercise, failures)
     for (const breach of failures.flatMap((failure) => breachesOf(exercise, failure))) knownBreaches.add(breach)
     const confirmed = confirmedByRequirement(exercise, results)
-    const metrics = results.flatMap((result) => result.metrics ?? [])
+    const metrics = results.map((result) => result.metrics).filter((measured) => measured !== undefined)
     const hasCost = metrics.length > 0 && failures.length === 0
     yield { id, title, failure: failures[0] ?? null, broken, confirmed, ...(hasCost && { cost: averageCost(metrics) }) }
   }
