@@ -100,6 +100,12 @@ export interface StepSummary {
 export interface Contract {
   /** The pattern's role that the learner writes. Every node with this role runs the program. */
   readonly role: string
+  /**
+   * Lets the program invent its protocol. Its nodes may send each other, and themselves, any message, so `receives` and
+   * `sends` describe only the traffic with other roles. They may save any record on the simulated disk, and be in any
+   * state. The fields that the program lists in `show` are displayed together, as the field `shown`.
+   */
+  readonly isOpen?: true
   /** The values that `node.state` may take, which must be states of the role. If omitted, any value is allowed but not shown. */
   readonly states?: readonly string[]
   /** The fields of the node's memory that the picture or the claims read. */

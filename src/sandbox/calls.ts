@@ -8,6 +8,9 @@ import * as texts from './contractTexts.ts'
 import type { GuestCall } from './guestRuntime.ts'
 import { DELAY_MAX_MS, LOG_LINE_MAX } from './limits.ts'
 import { buildMessage } from './messages.ts'
+import { KERNEL_EVENTS } from './names.ts'
+import { buildOpenMessage } from './openMessages.ts'
+import { otherNodesClient } from './openTexts.ts'
 import { tampered } from './problemTexts.ts'
 import { type SavedRecord, sortRecord } from './records.ts'
 import { decodeValue, printValue, refuse, requireType } from './values.ts'
@@ -26,12 +29,11 @@ export interface StepDraft {
   /** All the program's own records, including those of earlier events. */
   ownRecords: JsonObject
   readonly openOperations: Set<number>
+  /** How many messages the node has sent to itself since it started. */
+  sentToSelf: number
 }
 
 type Args = readonly (Json | undefined)[]
-
-/** The kernel reacts to events with these types itself. */
-const KERNEL_EVENTS = ['invoke', 'join', 'leave', 'diskFull']
 
 const ABOUT_LENGTH_MAX = 60
 
@@ -39,7 +41,7 @@ const effect = (name: string, params?: unknown): MachineAction => ({ type: 'effe
 
 /** Each method receives its arguments both decoded and in the guest's encoding. */
 const METHODS: Readonly<Record<string, (draft: StepDraft, args: Args, encoded: Args) => void>> = {
-  send,
+  send: (draft, args, encoded) => (draft.contract.isOpen ? sendOpen : sendDeclared)(draft, args, encoded),
   save,
   complete,
   after(draft, [delay, name, about]) {
@@ -82,7 +84,7 @@ export function reachableNodes(contract: Contract, input: NodeInput, roles: read
     .map(({ id }) => id)
 }
 
-function send({ contract, input, nodeIds, actions, sent }: StepDraft, [to, type]: Args, encoded: Args): void {
+function sendDeclared({ contract, input, nodeIds, actions, sent }: StepDraft, [to, type]: Args, encoded: Args): void {
   const spec = typeof type === 'string' && Object.hasOwn(contract.sends, type) ? contract.sends[type] : undefined
   if (!spec || typeof type !== 'string')
     refuse('message', texts.unknownMessage(printValue(type), Object.keys(contract.sends)))
@@ -96,10 +98,44 @@ function send({ contract, input, nodeIds, actions, sent }: StepDraft, [to, type]
   }
 }
 
+/** The recipient decides which rules apply, so that other roles only ever receive the messages of the contract. */
+function sendOpen(draft: StepDraft, [to, type]: Args, encoded: Args): void {
+  const { contract, input, nodeIds } = draft
+  const peers = [input.id, ...reachableNodes(contract, input, [contract.role])]
+  const spec = typeof type === 'string' && Object.hasOwn(contract.sends, type) ? contract.sends[type] : undefined
+  let message: Message | undefined
+  for (const recipient of Array.isArray(to) ? to : [to]) {
+    if (spec && !peers.includes(recipient)) {
+      const isOutOfReach = nodeIds.includes(recipient) && !reachableNodes(contract, input, spec.to).includes(recipient)
+      if (isOutOfReach) refuse('recipient', otherNodesClient(recipient))
+      sendDeclared(draft, [[recipient], type], encoded)
+      continue
+    }
+    if (typeof type === 'string' && !peers.includes(recipient))
+      refuse('recipient', texts.wrongRecipient(type, printValue(recipient), peers))
+    message ??= buildOpenMessage(type, encoded[2], draft)
+    draft.actions.push(recipient === input.id ? loopBack(draft, message) : effect('send', { to: recipient, message }))
+    draft.sent.push(message)
+  }
+}
+
+/** A message to oneself does not cross the network. A timer delivers it, as soon as the current event is over. */
+function loopBack(draft: StepDraft, message: Message): MachineAction {
+  const { type } = message
+  const from = draft.input.id
+  draft.sentToSelf += 1
+  return {
+    type: 'timer',
+    id: `${type} ${from}→${from} #${draft.sentToSelf}`,
+    delayMs: 0,
+    event: { type, message, from },
+  }
+}
+
 /** The arguments alternate between keys and values. All the records are synced together. */
 function save(draft: StepDraft, args: Args, encoded: Args): void {
   const { contract, nodeIds, actions, savedRecords, ownRecords } = draft
-  const context = { records: contract.records ?? {}, ownRecords, nodeIds }
+  const context = { records: contract.records ?? {}, isOpen: contract.isOpen, ownRecords, nodeIds }
   const records: SavedRecord[] = []
   for (let index = 0; index < args.length; index += 2)
     records.push(sortRecord(args[index], encoded[index + 1], context))

@@ -1,7 +1,7 @@
 // What a learner reads when their program breaks the exercise's contract. Each text says what to do instead.
 import type { LocalizedText } from '../text/localizedText.ts'
 
-const code = (text: string) => `\`${text.slice(0, 60)}\``
+export const code = (text: string) => `\`${text.slice(0, 60)}\``
 const list = (names: readonly string[]) => names.map(code).join(', ')
 
 export const wrongType = (subject: string, type: string, value: string): LocalizedText => ({

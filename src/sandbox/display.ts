@@ -1,8 +1,12 @@
 // Computes what the stage and the inspector show for a learner's node, from its memory.
 import type { Contract, Display, JsonObject } from '../exercises/contract.ts'
 import { isJsonObject } from '../exercises/valueType.ts'
+import { isBuiltInName, isStateName } from './names.ts'
 import { tampered } from './problemTexts.ts'
 import { decodeValue, refuse, requireType, toJson } from './values.ts'
+
+/** How many fields the stage shows for a program that has no `show`. */
+const DEFAULT_SHOWN_FIELDS = 2
 
 export function readMemory(text: string): JsonObject {
   let parsed: JsonObject
@@ -29,6 +33,15 @@ export function declaredDisplay(
       present.map(([name, { type }]) => [name, requireType(`node.${name}`, type, memory[name], nodeIds)]),
     ),
   }
+}
+
+/** For an open contract. A `node.state` that is not a short name is an ordinary field. */
+export function openDisplay(memory: JsonObject, show: readonly string[] | undefined, declared: Display): Display {
+  const state = isStateName(memory.state) ? memory.state : undefined
+  const isField = (name: string) => !isBuiltInName(name) && !(state && name === 'state')
+  const names = show ?? Object.keys(memory).filter(isField).slice(0, DEFAULT_SHOWN_FIELDS)
+  const shown = Object.fromEntries(names.map((name) => [name, toJson(memory[name] ?? null)]))
+  return { state: state ?? declared.state, fields: { ...declared.fields, shown } }
 }
 
 /**

@@ -19,6 +19,8 @@ export interface GuestStep {
 export interface Guest {
   /** The keys of the program's `on`. */
   readonly handlers: readonly string[]
+  /** The program's `show`, or null if that is not a list of strings. */
+  readonly show: readonly string[] | null | undefined
   step(request: GuestRequest): GuestStep
   /** Returns the line that makes the call with this index. It repeats the step, so use it only to report an error. */
   lineOfCall(request: GuestRequest, index: number): number | undefined
@@ -44,7 +46,7 @@ export async function loadGuest(source: string, contract: Contract): Promise<Gue
   if (failure) fail(failure)
   const call = (request: GuestRequest) => readReply(sandbox.call(JSON.stringify(request)))
   return {
-    handlers: readHandlers(sandbox.call('')),
+    ...readOutline(sandbox.call('')),
     lineOfHandler,
     step(request) {
       const reply = call(request)
@@ -76,9 +78,11 @@ function parseOutput(result: GuestResult): unknown {
 const isStringList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((item) => typeof item === 'string')
 
-function readHandlers(result: GuestResult): readonly string[] {
-  const handlers = parseOutput(result)
-  return isStringList(handlers) ? handlers : tampered()
+function readOutline(result: GuestResult): Pick<Guest, 'handlers' | 'show'> {
+  const { handlers, show } = Object(parseOutput(result))
+  return isStringList(handlers)
+    ? { handlers, show: show === undefined || isStringList(show) ? show : null }
+    : tampered()
 }
 
 function readReply(result: GuestResult): Reply {

@@ -121,7 +121,7 @@ export function guestRuntime(helperSources: Readonly<Record<string, string>>): s
     module(exports, (name) => misuse('import', name))
     program = exports.default
     if (typeof program !== 'object' || program === null) misuse('export')
-    for (const key of keys(program)) if (!['memory', 'start', 'on'].includes(key)) misuse('programKey', key)
+    for (const key of keys(program)) if (!['memory', 'start', 'on', 'show', 'invariant'].includes(key)) misuse('programKey', key)
     for (const [key, handler] of [['start', program.start ?? log], ...entries(program.on ?? {})])
       if (typeof handler !== 'function') misuse('notFunction', key)
     calls = []
@@ -140,8 +140,13 @@ export function guestRuntime(helperSources: Readonly<Record<string, string>>): s
     return '{"calls":[' + output + '],"memory":' + stringify(memory) + '}'
   }
 
+  function listShown() {
+    const names = program.show
+    return names === undefined || (Array.isArray(names) && names.every((name) => typeof name === 'string')) ? names : null
+  }
+
   return (input) => {
-    if (input === '') return stringify(keys(program.on ?? {}))
+    if (input === '') return stringify({ handlers: keys(program.on ?? {}), show: listShown() })
     request = parse(input)
     ;({ seed, throwAtCall } = request)
     try {

@@ -27,3 +27,6 @@ export const ACTIONS_PER_SECOND_MAX = 1000
 
 /** The longest delay of a timer, which is the longest run. */
 export const DELAY_MAX_MS = 3_600_000
+
+/** The most fields in `show`. More would not fit beside a node. */
+export const SHOWN_FIELDS_MAX = 3

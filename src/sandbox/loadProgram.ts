@@ -7,13 +7,17 @@ import type { Json } from '../sim/json.ts'
 import type { MachineAction, MachineEvent, StepResult } from '../sim/machine/step.ts'
 import type { NodeInput, Program } from '../sim/model.ts'
 import { ProgramError } from '../sim/programError.ts'
+import type { Message } from '../sim/trace.ts'
 import { applyCall, reachableNodes, type StepDraft } from './calls.ts'
 import { misspeltHandler } from './contractTexts.ts'
-import { declaredDisplay, otherFields, readMemory } from './display.ts'
+import { declaredDisplay, openDisplay, otherFields, readMemory } from './display.ts'
 import { type Guest, loadGuest } from './guest.ts'
 import type { GuestRequest } from './guestRuntime.ts'
-import { ACTIONS_PER_SECOND_MAX, DATA_MAX } from './limits.ts'
+import { ACTIONS_PER_SECOND_MAX, DATA_MAX, SHOWN_FIELDS_MAX } from './limits.ts'
 import { readOwnFields } from './messages.ts'
+import { isBuiltInName } from './names.ts'
+import { readOpenFields } from './openMessages.ts'
+import { invalidShow, showUnavailable } from './openTexts.ts'
 import { diskTooLarge, storm } from './problemTexts.ts'
 import { mergeRecords } from './records.ts'
 import { refuse } from './values.ts'
@@ -39,6 +43,7 @@ interface NodeContext {
   /** The timers that are cancelled when `state` changes. */
   readonly stateTimers: readonly string[]
   readonly openOperations: readonly number[]
+  readonly sentToSelf: number
   /** How many messages and timers the node has created in one second of its clock. */
   readonly rate: { readonly second: number; readonly count: number }
 }
@@ -48,6 +53,7 @@ interface LoadedProgram {
   readonly contract: Contract
   /** The state to display if the contract declares none. */
   readonly defaultState: string
+  readonly show: readonly string[] | undefined
 }
 
 interface Trigger extends Pick<GuestRequest, 'handler' | 'event' | 'ownFields'> {
@@ -62,12 +68,16 @@ export async function loadProgram(source: string, { contract }: Exercise, { role
   try {
     const guest = await loadGuest(source, contract)
     rejectMisspeltHandlers(guest, events)
-    const program = { guest, contract, defaultState: Object.keys(roles[contract.role]?.states ?? {})[0] ?? '' }
+    const show = atLine(
+      () => guest.lineOfHandler('show'),
+      () => requireShow(guest, contract),
+    )
+    const program = { guest, contract, show, defaultState: Object.keys(roles[contract.role]?.states ?? {})[0] ?? '' }
     return {
       events,
       start: (input) => start(program, input),
       step: (snapshot, event) => {
-        const trigger = triggerOf(contract, event)
+        const trigger = triggerOf(contract, snapshot.context.input, event)
         return trigger ? step(program, withOperation(snapshot.context, event), trigger) : { snapshot, actions: [] }
       },
     }
@@ -93,6 +103,13 @@ function rejectMisspeltHandlers({ handlers, lineOfHandler }: Guest, events: read
   }
 }
 
+function requireShow({ show }: Guest, { isOpen }: Contract): readonly string[] | undefined {
+  if (show === undefined) return undefined
+  if (!isOpen) refuse('shape', showUnavailable)
+  const isFieldName = (name: string) => /^[\p{L}\w$]{1,40}$/u.test(name) && !isBuiltInName(name)
+  return show && show.length <= SHOWN_FIELDS_MAX && show.every(isFieldName) ? show : refuse('shape', invalidShow)
+}
+
 function start(program: LoadedProgram, input: NodeInput): StepResult {
   const { role, others = [role], settings } = program.contract
   const values = Object.entries(settings).map(([name, { value }]) => [
@@ -113,6 +130,7 @@ function start(program: LoadedProgram, input: NodeInput): StepResult {
     display: null,
     stateTimers: [],
     openOperations: [],
+    sentToSelf: 0,
     rate: { second: 0, count: 0 },
   }
   return step(program, context, {
@@ -125,10 +143,12 @@ function start(program: LoadedProgram, input: NodeInput): StepResult {
 }
 
 /** Returns null for an event that is not part of the contract, which the node then ignores. */
-function triggerOf({ receives }: Contract, event: MachineEvent): Trigger | null {
+function triggerOf({ receives, isOpen, role }: Contract, { nodes }: NodeInput, event: MachineEvent): Trigger | null {
   const { type, now, elapsed, random } = event as MachineEvent & Trigger
   const trigger = { handler: type, now, elapsed, random }
   if (event.isTimer) return { ...trigger, event: { about: event.about as Json } }
+  if (isOpen && event.message && nodes.some((node) => node.id === event.from && node.role === role))
+    return { ...trigger, event: { from: event.from as string }, ownFields: readOpenFields(event.message as Message) }
   const spec = Object.hasOwn(receives, type) ? receives[type] : undefined
   if (!spec) return null
   const source = (event.message ?? event.operation ?? event) as JsonObject
@@ -160,6 +180,7 @@ function step(program: LoadedProgram, context: NodeContext, trigger: Trigger): S
     savedRecords: new Map(),
     ownRecords: disk.own,
     openOperations: new Set(context.openOperations),
+    sentToSelf: context.sentToSelf,
   }
   for (const [index, call] of calls.entries())
     atLine(
@@ -173,7 +194,7 @@ function step(program: LoadedProgram, context: NodeContext, trigger: Trigger): S
 }
 
 function finishStep(
-  { contract, defaultState }: LoadedProgram,
+  { contract, defaultState, show }: LoadedProgram,
   context: NodeContext,
   { handler, event, elapsed }: Trigger,
   draft: StepDraft,
@@ -182,6 +203,7 @@ function finishStep(
   const memory = readMemory(memoryText)
   const { input, display: previous } = context
   const declared = declaredDisplay(memory, contract, defaultState, draft.nodeIds)
+  const display = contract.isOpen ? openDisplay(memory, show, declared) : declared
   const disk = updateDisk(context.disk, draft)
   const summary = {
     input,
@@ -192,7 +214,7 @@ function finishStep(
     sent: draft.sent,
     openOperations: draft.openOperations.size,
   }
-  const { state, fields } = contract.display?.({ ...summary, display: declared, disk: disk.declared }) ?? declared
+  const { state, fields } = contract.display?.({ ...summary, display, disk: disk.declared }) ?? display
   const pendingTimers = context.stateTimers.filter((name) => name !== handler)
   // Timers that this event has started belong to the new state, so they are not affected.
   const endedTimers = JSON.stringify(memory.state) === JSON.stringify(context.state) ? [] : pendingTimers
@@ -204,6 +226,7 @@ function finishStep(
     display: { state, fields: { ...fields, ...otherFields(memory, disk.own, contract, previous?.fields ?? {}) } },
     stateTimers: [...new Set([...pendingTimers.filter((name) => !endedTimers.includes(name)), ...draft.startedTimers])],
     openOperations: [...draft.openOperations],
+    sentToSelf: draft.sentToSelf,
     rate: countActions(context.rate, elapsed, draft.actions),
   }
   const cancellations = endedTimers.map((id): MachineAction => ({ type: 'cancel', id }))

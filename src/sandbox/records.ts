@@ -1,16 +1,18 @@
 // Sorts what a program saves into the contract's records and the program's own. Own records are kept apart from the
-// disk that the trace describes, so that no picture or monitor can mistake them for the pattern's.
+// disk that the trace describes, so that no picture or monitor can mistake them for the pattern's. With an open
+// contract the pattern reads no record, so they all go to that disk.
 // Simplified: a save of own records alone takes no time and never fails, and they are lost with the disk but never corrupted.
 import type { DiskRecord, JsonObject, ValueType } from '../exercises/contract.ts'
 import { isJsonObject } from '../exercises/valueType.ts'
 import type { Json } from '../sim/json.ts'
 import { invalidRecordKey, unknownRecord } from './contractTexts.ts'
+import { isBuiltInName } from './names.ts'
 import { decodeValue, pickEncoded, printValue, refuse, requireEncoded, requireType } from './values.ts'
 
 /** What one key of a `node.save` call writes. */
 export interface SavedRecord {
   readonly key: string
-  /** The value of the contract's record. */
+  /** The value for the simulated disk. With an open contract, it is in the guest's encoding. */
   readonly declared?: Json
   /** In the guest's encoding: a whole own record, or the fields that the program has added to a declared one. */
   readonly own?: Json
@@ -18,6 +20,7 @@ export interface SavedRecord {
 
 interface SaveContext {
   readonly records: Readonly<Record<string, DiskRecord>>
+  readonly isOpen: boolean | undefined
   readonly ownRecords: JsonObject
   readonly nodeIds: readonly string[]
 }
@@ -26,12 +29,12 @@ interface SaveContext {
 export function sortRecord(
   key: Json | undefined,
   encoded: Json | undefined,
-  { records, ownRecords, nodeIds }: SaveContext,
+  { records, isOpen, ownRecords, nodeIds }: SaveContext,
 ): SavedRecord {
-  if (typeof key !== 'string' || key === '' || key in Object.prototype)
-    refuse('record', invalidRecordKey(printValue(key)))
+  if (typeof key !== 'string' || key === '' || isBuiltInName(key)) refuse('record', invalidRecordKey(printValue(key)))
   const value = decodeValue(encoded)
   const ownRecord = () => ({ key, own: value === undefined ? null : requireEncoded(encoded as Json) })
+  if (isOpen) return { key, declared: ownRecord().own }
   const patterns = Object.keys(records)
   const spec = records[patterns.find((pattern) => matchesKey(pattern, key)) ?? '']
   if (!spec) {

@@ -27,7 +27,7 @@ export function findWarnings(source: string, contract: Contract): readonly Warni
   const findings = [
     ...findModuleVariables(parsed),
     ...findUnknownSettings(parsed, contract),
-    ...findUnknownMessages(parsed, contract),
+    ...(contract.isOpen ? [] : findUnknownMessages(parsed, contract)),
     ...findUnsetFields(parsed, contract),
   ]
   return findings
