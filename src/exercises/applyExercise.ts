@@ -7,11 +7,13 @@ import type { Claim } from '../sim/claim.ts'
 import type { Program } from '../sim/model.ts'
 import type { Contract, Display } from './contract.ts'
 import type { Exercise } from './exercise.ts'
+import { invariantClaim } from './invariantClaim.ts'
 
 /** Without a `program`, the built-in role plays, and is judged by the same claims. */
 export function applyExercise(pattern: Pattern, exercise: Exercise, program?: Program): Pattern {
   const { contract } = exercise
-  const claims = claimsOf(pattern, exercise)
+  const ownClaims = program?.invariant ? [invariantClaim({ role: contract.role, holds: program.invariant })] : []
+  const claims = [...claimsOf(pattern, exercise), ...ownClaims]
   const builtIn = pattern.roles[contract.role] as Role
   return withNodeNames<Pattern>({
     ...pattern,

@@ -1,7 +1,7 @@
 // Turns a contract into the reference that learners read, in the editor and on the command line.
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Contract, Fields } from './contract.ts'
-import { FROM_HELP, NODE_API, OPERATION_ID_HELP, STATE_HELP } from './nodeApi.ts'
+import { FROM_HELP, INVARIANT, NODE_API, OPEN_NODE_API, OPERATION_ID_HELP, SHOW, STATE_HELP } from './nodeApi.ts'
 import { printType } from './valueType.ts'
 
 export interface ReferenceEntry {
@@ -22,6 +22,7 @@ const SECTION_TITLES = {
   fields: { en: 'Displayed fields', fr: 'Champs affichés' },
   records: { en: 'Disk records', fr: 'Enregistrements sur disque' },
   node: { en: 'The node object', fr: 'L’objet node' },
+  program: { en: 'Optional parts of the program', fr: 'Parties facultatives du programme' },
 } as const
 
 export interface ReferenceSection {
@@ -32,7 +33,7 @@ export interface ReferenceSection {
 
 /** Empty sections are left out. */
 export function describeContract(contract: Contract): readonly ReferenceSection[] {
-  const { receives, sends, timers = {}, settings, states, fields, records } = contract
+  const { receives, sends, timers = {}, settings, states, fields, records, isOpen } = contract
   const entries: Record<ReferenceSection['id'], readonly ReferenceEntry[]> = {
     receives: Object.entries(receives).map(([name, event]) => {
       const origin: Fields =
@@ -56,6 +57,7 @@ export function describeContract(contract: Contract): readonly ReferenceSection[
     ),
     records: describeFields(records ?? {}, (key) => `node.disk['${key}']`),
     node: describeNode(contract),
+    program: [...(isOpen ? [{ name: 'show', ...SHOW }] : []), { name: 'invariant', ...INVARIANT }],
   }
   return (Object.keys(entries) as ReferenceSection['id'][])
     .map((id) => ({ id, title: SECTION_TITLES[id], entries: entries[id] }))
@@ -76,13 +78,13 @@ function describeFields(fields: Fields, printName = (name: string) => name): Ref
 }
 
 /** Leaves out the members that the exercise has no use for. */
-function describeNode({ receives, sends, records, helpers }: Contract): ReferenceEntry[] {
+function describeNode({ receives, sends, records, helpers, isOpen }: Contract): ReferenceEntry[] {
   const unused = [
-    ...(records ? [] : ['disk', 'save']),
+    ...(records || isOpen ? [] : ['disk', 'save']),
     ...('invoke' in receives ? [] : ['complete']),
-    ...(Object.keys(sends).length > 0 ? [] : ['send']),
+    ...(Object.keys(sends).length > 0 || isOpen ? [] : ['send']),
   ]
-  return Object.entries({ ...helpers, ...NODE_API })
+  return Object.entries({ ...helpers, ...NODE_API, ...(isOpen && OPEN_NODE_API) })
     .filter(([name]) => !unused.includes(name))
     .map(([name, { signature, help }]) => ({ name, signature: `node.${name}${signature}`, help }))
 }

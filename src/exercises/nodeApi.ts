@@ -93,6 +93,47 @@ export const NODE_API = {
   },
 } as const satisfies Readonly<Record<string, Member>>
 
+/** The members that work differently with an open contract. */
+export const OPEN_NODE_API: Readonly<Record<string, Member>> = {
+  send: {
+    signature: NODE_API.send.signature,
+    help: {
+      en: 'Sends a message to one node, or to an array of nodes. Choose any type, and any fields except `type` and `from`. The recipient’s handler of that name receives the fields, and the sender as `from`. The network may lose, delay or duplicate the message, unless a node sends it to itself.',
+      fr: 'Envoie un message à un nœud ou à un tableau de nœuds. Le type est libre, ainsi que les champs, sauf `type` et `from`. Chez le destinataire, le gestionnaire du même nom reçoit ces champs, et l’expéditeur dans `from`. Le réseau peut perdre, retarder ou dupliquer le message, sauf si un nœud se l’envoie à lui-même.',
+    },
+  },
+  save: {
+    signature: NODE_API.save.signature,
+    help: {
+      en: 'Writes a record under any key, and syncs the disk. Messages and replies sent after this call leave once the sync has finished. To save several records atomically, pass one object: `node.save({ a: 1, b: 2 })`.',
+      fr: 'Écrit un enregistrement sous la clé de votre choix et synchronise le disque. Les messages et les réponses envoyés après cet appel partent une fois la synchronisation terminée. Pour écrire plusieurs enregistrements de façon atomique, passez un seul objet : `node.save({ a: 1, b: 2 })`.',
+    },
+  },
+  state: {
+    signature: '?: string',
+    help: {
+      en: "A short name of your choice, such as `'leader'`, which the picture shows. Changing it cancels the earlier timers that have no `about`.",
+      fr: "Un nom court de votre choix, comme `'leader'`, affiché à l’écran. Le modifier annule les temporisateurs antérieurs qui n’ont pas de `about`.",
+    },
+  },
+}
+
+export const SHOW: Member = {
+  signature: "show: ['field']",
+  help: {
+    en: 'Up to three fields of the memory to draw with each node. By default, the first two are drawn.',
+    fr: 'Les champs de la mémoire à afficher sur chaque nœud, trois au plus. Par défaut, ce sont les deux premiers.',
+  },
+}
+
+export const INVARIANT: Member = {
+  signature: 'invariant(nodes)',
+  help: {
+    en: 'A claim of your own, checked after every change: return `true` or `false`. `nodes` is the array of the nodes that run your program and are not down, each with its memory’s fields, `id` and `disk`. The fault search can try to violate it. It never affects a mark.',
+    fr: 'Votre propre propriété, vérifiée après chaque modification : renvoyez `true` ou `false`. `nodes` est le tableau des nœuds qui exécutent votre programme et ne sont pas à l’arrêt, chacun avec les champs de sa mémoire, `id` et `disk`. La recherche de pannes peut tenter de la violer. Elle ne compte jamais dans la note.',
+  },
+}
+
 export const STATE_HELP: LocalizedText = {
   en: 'The state of the node, which the picture shows. Changing it cancels the earlier timers that have no `about`.',
   fr: 'L’état du nœud, affiché à l’écran. Le modifier annule les temporisateurs antérieurs qui n’ont pas de `about`.',

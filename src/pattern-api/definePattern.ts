@@ -147,6 +147,8 @@ export interface Pattern extends Model {
   readonly ratioMetrics?: readonly string[]
   /** Only the pattern of a design has this. It compiles another design, without waiting for any code to load. */
   openDesign?(document: unknown): DesignResult
+  /** Only a pattern with a learner's program has this. It returns the pattern to display after an edit of the source. */
+  forProgram?(source: string): Pattern
 }
 
 /** A valid design in its shortest form, with the pattern that simulates it, or else the design's first mistake. */

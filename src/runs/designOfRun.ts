@@ -14,9 +14,11 @@ export async function loadDesign(document: unknown): Promise<DesignResult> {
 
 /**
  * Given the pattern of a related run, such as another branch or the other side of a comparison, returns that of `run`.
- * The two differ only if the runs have different designs. Throws if the run's design is invalid.
+ * The two differ only if the runs have different designs, or if only one of their programs has an invariant.
+ * Throws if the run's design is invalid.
  */
-export function patternFor({ design }: Pick<Run, 'design'>, related: Pattern): Pattern {
+export function patternFor({ design, program }: Pick<Run, 'design' | 'program'>, related: Pattern): Pattern {
+  if (related.forProgram) return related.forProgram(program ?? '')
   const result = design && related.openDesign?.(design)
   if (result && 'why' in result) throw new Error(result.why.en)
   return result?.pattern ?? related

@@ -18,7 +18,7 @@ const loadInertProgram: ProgramLoader = async (_, { contract }) => {
   const refuse = () => {
     throw new Error('A program can only run in the sandbox.')
   }
-  return { events: Object.keys(contract.receives), start: refuse, step: refuse }
+  return { events: Object.keys(contract.receives), start: refuse, step: refuse, invariant: refuse }
 }
 
 /**
@@ -38,6 +38,15 @@ export async function loadPatternOf(run: RunIdentity, loadProgram = loadInertPro
     import('../exercises/applyExercise.ts'),
   ])
   if (!pattern || !exercise) return null
-  const program = run.program === undefined ? undefined : await loadProgram(run.program, exercise, pattern)
-  return applyExercise(pattern, exercise, program)
+  if (run.program === undefined) return applyExercise(pattern, exercise)
+  const [program, { declaresInvariant }] = await Promise.all([
+    loadProgram(run.program, exercise, pattern),
+    import('../sandbox/programParts.ts'),
+  ])
+  // The page and the simulation must list the same claims, so both read them from the source.
+  const { invariant: _, ...bareProgram } = program
+  const forProgram = (source: string): Pattern => (declaresInvariant(source) ? withInvariant : withoutInvariant)
+  const withInvariant = { ...applyExercise(pattern, exercise, program), forProgram }
+  const withoutInvariant = { ...applyExercise(pattern, exercise, bareProgram), forProgram }
+  return forProgram(run.program)
 }

@@ -2,6 +2,7 @@
 import type { ProgramProblem } from '../sim/programError.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { MISUSE } from './guestRuntime.ts'
+import { invariantNotBoolean, invariantNotFunction } from './openTexts.ts'
 import * as texts from './problemTexts.ts'
 import type { GuestFailure } from './quickjs.ts'
 
@@ -37,6 +38,8 @@ const RULES: readonly (readonly [pattern: RegExp, kind: string, text: Explanatio
   [misuse('export'), 'shape', texts.noExport],
   [misuse('programKey'), 'shape', texts.unknownProgramKey],
   [misuse('notFunction'), 'shape', texts.handlerNotFunction],
+  [misuse('invariant'), 'shape', invariantNotFunction],
+  [misuse('notBoolean'), 'type', invariantNotBoolean],
   [misuse('readOnly'), 'readOnly', texts.readOnly],
   [misuse('notData'), 'notData', texts.notData],
   [misuse('calls'), 'output', texts.tooManyCalls],

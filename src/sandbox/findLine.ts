@@ -9,6 +9,12 @@ export function findDefinition(lines: readonly string[], name: string): number |
   return lines.findIndex((line) => definition.test(line)) + 1 || undefined
 }
 
+/** The invariant may also be a top-level function that the exported object only names. */
+export function findInvariantLine(lines: readonly string[]): number | undefined {
+  const declaration = lines.findIndex((line) => /^(function|const)\s+invariant\b/.test(line)) + 1
+  return findDefinition(lines, 'invariant') ?? (declaration || undefined)
+}
+
 /** Returns the innermost line of the program in the failure's stack trace. */
 export function findFailureLine(lines: readonly string[], { name, message, stack }: GuestFailure): number | undefined {
   const [kind, subject = ''] = message.split(' ')

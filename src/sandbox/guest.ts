@@ -4,8 +4,8 @@ import type { Contract } from '../exercises/contract.ts'
 import { ProgramError } from '../sim/programError.ts'
 import { compile } from './compile.ts'
 import { describeFailure } from './describeFailure.ts'
-import { findDefinition, findFailureLine } from './findLine.ts'
-import { type GuestCall, type GuestRequest, guestRuntime, PROGRAM_FILE } from './guestRuntime.ts'
+import { findDefinition, findFailureLine, findInvariantLine } from './findLine.ts'
+import { type GuestCall, type GuestNode, type GuestRequest, guestRuntime, PROGRAM_FILE } from './guestRuntime.ts'
 import { CALLS_MAX, DATA_MAX, LOG_LINE_MAX } from './limits.ts'
 import * as texts from './problemTexts.ts'
 import { createSandbox, type GuestFailure, type GuestResult } from './quickjs.ts'
@@ -22,13 +22,18 @@ export interface Guest {
   /** The program's `show`, or null if that is not a list of strings. */
   readonly show: readonly string[] | null | undefined
   step(request: GuestRequest): GuestStep
+  /** Returns the result of the program's `invariant`. */
+  check(nodes: readonly GuestNode[]): boolean
   /** Returns the line that makes the call with this index. It repeats the step, so use it only to report an error. */
   lineOfCall(request: GuestRequest, index: number): number | undefined
   /** Returns the line on which a handler is defined. Null stands for `start`. */
   lineOfHandler(handler: string | null): number | undefined
 }
 
-type Reply = GuestStep | { readonly failure: GuestFailure; readonly logs?: readonly string[] }
+interface FailedReply {
+  readonly failure: GuestFailure
+  readonly logs: readonly string[]
+}
 
 /** Rejects with a `ProgramError` if the program cannot be compiled, or fails before its first event. */
 export async function loadGuest(source: string, contract: Contract): Promise<Guest> {
@@ -44,13 +49,17 @@ export async function loadGuest(source: string, contract: Contract): Promise<Gue
 
   const failure = sandbox.evaluate(script, PROGRAM_FILE)
   if (failure) fail(failure)
-  const call = (request: GuestRequest) => readReply(sandbox.call(JSON.stringify(request)))
+  const call = (request: GuestRequest) => readReply(sandbox.call(JSON.stringify(request)), readStep)
   return {
     ...readOutline(sandbox.call('')),
     lineOfHandler,
     step(request) {
       const reply = call(request)
       return 'failure' in reply ? fail(reply.failure, lineOfHandler(request.handler), reply.logs) : reply
+    },
+    check(nodes) {
+      const reply = readReply(sandbox.call(JSON.stringify({ nodes })), readVerdict)
+      return 'failure' in reply ? fail(reply.failure, findInvariantLine(lines), reply.logs) : reply.holds
     },
     lineOfCall(request, index) {
       const reply = call({ ...request, throwAtCall: index })
@@ -85,8 +94,11 @@ function readOutline(result: GuestResult): Pick<Guest, 'handlers' | 'show'> {
     : tampered()
 }
 
-function readReply(result: GuestResult): Reply {
-  const { calls, memory, failure, logs } = Object(parseOutput(result))
+type Output = Readonly<Record<string, unknown>>
+
+function readReply<Reply>(result: GuestResult, readSuccess: (output: Output) => Reply): Reply | FailedReply {
+  const output = Object(parseOutput(result))
+  const { failure, logs } = output
   if (failure) {
     const read = (key: string) => (typeof failure[key] === 'string' ? failure[key] : '')
     return {
@@ -98,6 +110,12 @@ function readReply(result: GuestResult): Reply {
       logs: isStringList(logs) ? logs.slice(-5).map((line) => line.slice(0, LOG_LINE_MAX)) : [],
     }
   }
+  return readSuccess(output)
+}
+
+const readVerdict = ({ holds }: Output) => (typeof holds === 'boolean' ? { holds } : tampered())
+
+function readStep({ calls, memory }: Output): GuestStep {
   const isValid =
     typeof memory === 'string' && Array.isArray(calls) && calls.length <= CALLS_MAX && calls.every(Array.isArray)
   return isValid ? { calls: calls as unknown as GuestCall[], memory } : tampered()

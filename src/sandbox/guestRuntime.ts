@@ -23,6 +23,9 @@ export interface GuestRequest {
   readonly throwAtCall?: number
 }
 
+/** A running node, as the program's `invariant` sees it. */
+export type GuestNode = Pick<GuestRequest, 'facts' | 'memory' | 'disk'>
+
 /** The name of a method of `node`, followed by its arguments. */
 export type GuestCall = readonly [method: string, ...args: (Json | undefined)[]]
 
@@ -140,6 +143,14 @@ export function guestRuntime(helperSources: Readonly<Record<string, string>>): s
     return '{"calls":[' + output + '],"memory":' + stringify(memory) + '}'
   }
 
+  function checkInvariant() {
+    if (typeof program.invariant !== 'function') misuse('invariant')
+    const nodes = request.nodes.map(({ facts, memory, disk }) => ({ ...decode(memory), ...facts, disk: decode(disk) }))
+    const holds = program.invariant(nodes)
+    if (typeof holds !== 'boolean') misuse('notBoolean', typeof holds === 'string' ? stringify(holds) : show(holds))
+    return '{"holds":' + holds + '}'
+  }
+
   function listShown() {
     const names = program.show
     return names === undefined || (Array.isArray(names) && names.every((name) => typeof name === 'string')) ? names : null
@@ -150,7 +161,7 @@ export function guestRuntime(helperSources: Readonly<Record<string, string>>): s
     request = parse(input)
     ;({ seed, throwAtCall } = request)
     try {
-      return step()
+      return request.nodes ? checkInvariant() : step()
     } catch (error) {
       if (error === null) throw error
       const { name = '', message = show(error), stack = '' } = Object(error)

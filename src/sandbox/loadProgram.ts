@@ -2,6 +2,7 @@
 // the sandbox, so checkpoints and rewinding work as they do for a built-in role.
 import type { Contract, Display, JsonObject } from '../exercises/contract.ts'
 import type { Exercise } from '../exercises/exercise.ts'
+import { NODE_API } from '../exercises/nodeApi.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Json } from '../sim/json.ts'
 import type { MachineAction, MachineEvent, StepResult } from '../sim/machine/step.ts'
@@ -12,10 +13,9 @@ import { applyCall, reachableNodes, type StepDraft } from './calls.ts'
 import { misspeltHandler } from './contractTexts.ts'
 import { declaredDisplay, openDisplay, otherFields, readMemory } from './display.ts'
 import { type Guest, loadGuest } from './guest.ts'
-import type { GuestRequest } from './guestRuntime.ts'
+import type { GuestNode, GuestRequest } from './guestRuntime.ts'
 import { ACTIONS_PER_SECOND_MAX, DATA_MAX, SHOWN_FIELDS_MAX } from './limits.ts'
 import { readOwnFields } from './messages.ts'
-import { isBuiltInName } from './names.ts'
 import { readOpenFields } from './openMessages.ts'
 import { invalidShow, showUnavailable } from './openTexts.ts'
 import { diskTooLarge, storm } from './problemTexts.ts'
@@ -75,6 +75,7 @@ export async function loadProgram(source: string, { contract }: Exercise, { role
     const program = { guest, contract, show, defaultState: Object.keys(roles[contract.role]?.states ?? {})[0] ?? '' }
     return {
       events,
+      invariant: createInvariant(guest),
       start: (input) => start(program, input),
       step: (snapshot, event) => {
         const trigger = triggerOf(contract, snapshot.context.input, event)
@@ -86,7 +87,7 @@ export async function loadProgram(source: string, { contract }: Exercise, { role
     const fail = () => {
       throw error
     }
-    return { events, start: fail, step: fail }
+    return { events, start: fail, step: fail, invariant: fail }
   }
 }
 
@@ -106,8 +107,23 @@ function rejectMisspeltHandlers({ handlers, lineOfHandler }: Guest, events: read
 function requireShow({ show }: Guest, { isOpen }: Contract): readonly string[] | undefined {
   if (show === undefined) return undefined
   if (!isOpen) refuse('shape', showUnavailable)
-  const isFieldName = (name: string) => /^[\p{L}\w$]{1,40}$/u.test(name) && !isBuiltInName(name)
+  // `in` also rules out the names that every object inherits.
+  const isFieldName = (name: string) => /^[\p{L}\w$]{1,40}$/u.test(name) && !(name in NODE_API)
   return show && show.length <= SHOWN_FIELDS_MAX && show.every(isFieldName) ? show : refuse('shape', invalidShow)
+}
+
+/** Most events change no memory and no disk, so the latest result is kept. */
+function createInvariant(guest: Guest): (contexts: readonly unknown[]) => boolean {
+  let latest = { nodes: [] as readonly GuestNode[], holds: true }
+  const isUnchanged = ({ facts, memory, disk }: GuestNode, index: number) => {
+    const before = latest.nodes[index]
+    return before?.facts === facts && before.memory === memory && before.disk === disk
+  }
+  return (contexts) => {
+    const nodes = (contexts as NodeContext[]).map(({ facts, memory, disk }) => ({ facts, memory, disk: disk.text }))
+    if (nodes.length !== latest.nodes.length || !nodes.every(isUnchanged)) latest = { nodes, holds: guest.check(nodes) }
+    return latest.holds
+  }
 }
 
 function start(program: LoadedProgram, input: NodeInput): StepResult {

@@ -42,3 +42,18 @@ export const showUnavailable: LocalizedText = {
   en: 'This exercise has its own picture, so remove `show`. To see the whole memory of a node, select that node.',
   fr: 'Cet exercice a sa propre illustration : supprimez `show`. Pour voir toute la mémoire d’un nœud, sélectionnez-le.',
 }
+
+export const invariantNotFunction: LocalizedText = {
+  en: '`invariant` must be a function, such as `invariant(nodes) { return … }`.',
+  fr: '`invariant` doit être une fonction, par exemple `invariant(nodes) { return … }`.',
+}
+
+export const invariantNotBoolean = (value: string): LocalizedText => ({
+  en: `\`invariant\` must return \`true\` or \`false\`, but it returned ${code(value)}.`,
+  fr: `\`invariant\` doit renvoyer \`true\` ou \`false\`, mais a renvoyé ${code(value)}.`,
+})
+
+export const misplacedInvariant: LocalizedText = {
+  en: 'This invariant is not checked. Write it directly in the exported object, beside `on`.',
+  fr: 'Cet invariant n’est pas vérifié. Écrivez-le directement dans l’objet exporté, à côté de `on`.',
+}

@@ -85,8 +85,8 @@ export const noExport: LocalizedText = {
 }
 
 export const unknownProgramKey = (key: string): LocalizedText => ({
-  en: `The exported object can only contain \`memory\`, \`start\` and \`on\`. If \`${key}\` is a handler, move it inside \`on\`. If it is a helper function, define it above \`export default\`.`,
-  fr: `L’objet exporté ne peut contenir que \`memory\`, \`start\` et \`on\`. Si \`${key}\` est un gestionnaire, déplacez-le dans \`on\`. Si c’est une fonction utilitaire, définissez-la avant \`export default\`.`,
+  en: `The exported object cannot contain \`${key}\`. Check its spelling. If it is a handler, move it inside \`on\`. If it is a helper function, define it above \`export default\`.`,
+  fr: `L’objet exporté ne peut pas contenir \`${key}\`. Vérifiez son orthographe. Si c’est un gestionnaire, déplacez-le dans \`on\`. Si c’est une fonction utilitaire, définissez-la avant \`export default\`.`,
 })
 
 export const handlerNotFunction = (key: string): LocalizedText => ({

@@ -1,5 +1,6 @@
 // Parses a learner's source code without running it. The parser recovers from errors, so unfinished code has a tree too.
 import { parser } from '@lezer/javascript'
+import type { LocalizedText } from '../text/localizedText.ts'
 
 export type SyntaxNode = ReturnType<typeof parser.parse>['topNode']
 
@@ -17,6 +18,13 @@ export interface PropertyAccess {
   /** A name, or a string with its quotes. */
   readonly property: SyntaxNode
   readonly name: string
+}
+
+/** A mistake at one node of the tree. */
+export interface Finding {
+  readonly node: SyntaxNode
+  readonly severity: 'warning' | 'error'
+  readonly text: LocalizedText
 }
 
 const typeScriptParser = parser.configure({ dialect: 'ts' })
@@ -48,4 +56,12 @@ export function readAccess(parsed: ParsedSource, node: SyntaxNode | null): Prope
 export function readNodeMember(parsed: ParsedSource, expression: SyntaxNode | null): string | undefined {
   const access = readAccess(parsed, expression)
   return access && parsed.textOf(access.object) === 'node' ? access.name : undefined
+}
+
+/** Returns the message types that the calls of `node.send` spell out. */
+export function findSentTypes(parsed: ParsedSource): SyntaxNode[] {
+  return parsed.nodes
+    .filter((node) => node.name === 'CallExpression' && readNodeMember(parsed, node.firstChild) === 'send')
+    .flatMap((call) => call.getChild('ArgList')?.getChild(',')?.nextSibling ?? [])
+    .filter((node) => node.name === 'String')
 }

@@ -3,8 +3,17 @@
 import type { Contract } from '../exercises/contract.ts'
 import { NODE_API } from '../exercises/nodeApi.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import { findMisplacedInvariant, findOpenMessageMistakes, findShownNames } from './openWarnings.ts'
 import { findSettingReads } from './settingReads.ts'
-import { nameOf, type ParsedSource, parseSource, readNodeMember, type SyntaxNode } from './syntaxTree.ts'
+import {
+  type Finding,
+  findSentTypes,
+  nameOf,
+  type ParsedSource,
+  parseSource,
+  readNodeMember,
+  type SyntaxNode,
+} from './syntaxTree.ts'
 import * as texts from './warningTexts.ts'
 
 export interface Warning {
@@ -17,17 +26,14 @@ export interface Warning {
   readonly text: LocalizedText
 }
 
-interface Finding extends Pick<Warning, 'severity' | 'text'> {
-  readonly node: SyntaxNode
-}
-
 /** Returns the warnings in the order of the source. */
 export function findWarnings(source: string, contract: Contract): readonly Warning[] {
   const parsed = parseSource(source)
   const findings = [
     ...findModuleVariables(parsed),
     ...findUnknownSettings(parsed, contract),
-    ...(contract.isOpen ? [] : findUnknownMessages(parsed, contract)),
+    ...(contract.isOpen ? findOpenMessageMistakes : findUnknownMessages)(parsed, contract),
+    ...findMisplacedInvariant(parsed),
     ...findUnsetFields(parsed, contract),
   ]
   return findings
@@ -62,10 +68,8 @@ function findUnknownSettings(parsed: ParsedSource, { settings }: Contract): Find
 
 function findUnknownMessages(parsed: ParsedSource, { sends }: Contract): Finding[] {
   const known = Object.keys(sends)
-  return parsed.nodes
-    .filter((node) => node.name === 'CallExpression' && readNodeMember(parsed, node.firstChild) === 'send')
-    .flatMap((call) => call.getChild('ArgList')?.getChild(',')?.nextSibling ?? [])
-    .filter((node) => node.name === 'String' && !['', ...known].includes(nameOf(parsed, node)))
+  return findSentTypes(parsed)
+    .filter((node) => !['', ...known].includes(nameOf(parsed, node)))
     .map((node) => ({ node, severity: 'error', text: texts.unknownName(nameOf(parsed, node), known) }))
 }
 
@@ -80,7 +84,8 @@ function findUnsetFields(parsed: ParsedSource, { states, fields, helpers }: Cont
     node.name === 'PropertyDefinition' ||
     (node.name === 'PropertyName' && ASSIGNMENTS.includes(textOf(node.parent?.nextSibling)))
   const defined = new Set([...provided, ...nodes.filter(isDefinition).map(textOf)])
-  return nodes
-    .filter((node) => node.name === 'PropertyName' && readNodeMember(parsed, node.parent) && !defined.has(textOf(node)))
-    .map((node) => ({ node, severity: 'warning', text: texts.unsetField(textOf(node)) }))
+  const members = nodes.filter((node) => node.name === 'PropertyName' && readNodeMember(parsed, node.parent))
+  return [...members, ...findShownNames(parsed)]
+    .filter((node) => !defined.has(nameOf(parsed, node)))
+    .map((node) => ({ node, severity: 'warning', text: texts.unsetField(nameOf(parsed, node)) }))
 }

@@ -41,6 +41,11 @@ export function describeViolationCause({ run, at }: Violation, pattern: Pattern,
           en: `This goes beyond what the design must survive: “${claim.assumes.en}”`,
           fr: `Cela dépasse ce à quoi l’architecture doit résister : « ${claim.assumes.fr} »`,
         }
+  if (isGuaranteed && claim.invariant)
+    return {
+      en: 'Either the program has a bug, or the invariant asks for too much.',
+      fr: 'Soit le programme contient un bug, soit l’invariant est trop exigeant.',
+    }
   if (isGuaranteed && run.program !== undefined)
     return {
       en: 'A correct program satisfies the claim in this run, so this program has a bug.',

@@ -167,6 +167,12 @@ export const ALL_BUT_DISK_LOSS: readonly InterventionKind[] = [
   'fail',
 ]
 
+/** A condition on all the running nodes of one role. `holds` receives their machines' contexts, and must be pure. */
+export interface Invariant {
+  readonly role: string
+  holds(contexts: readonly unknown[]): boolean
+}
+
 /** A property that a pattern guarantees under stated assumptions. */
 export interface Claim<S extends Settings = Settings> {
   readonly id: string
@@ -202,5 +208,7 @@ export interface Claim<S extends Settings = Settings> {
    * already checked the kinds of the interventions against `tolerates`.
    */
   promised(settings: S, variant: string, interventions: readonly Intervention[]): boolean
+  /** Set only on a learner's own claim, which the kernel marks as violated as soon as this is false. */
+  readonly invariant?: Invariant
   monitor(settings: S, variant: string): Monitor<unknown>
 }

@@ -98,6 +98,8 @@ export interface Program {
   readonly events: readonly string[]
   start(input: NodeInput): StepResult
   step(snapshot: MachineSnapshot, event: MachineEvent): StepResult
+  /** Evaluates a learner's `invariant` on the contexts of the running nodes. */
+  invariant?(contexts: readonly unknown[]): boolean
 }
 
 /** A kind of node. `show` selects the fields of its context that users see, which should be small JSON values. */

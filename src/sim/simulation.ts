@@ -153,6 +153,7 @@ function createKernel(run: Run, model: Model, settings: Settings): Kernel {
     topology,
     channels: channelsOf(topology),
     claims,
+    invariantIndex: claims.findIndex(({ invariant }) => invariant),
     monitors,
     streams,
     world: createWorld(

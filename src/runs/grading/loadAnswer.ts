@@ -16,5 +16,6 @@ export async function loadAnswer(answer: Answer): Promise<LoadedAnswer> {
   const exercise = await loadExercise(answer.exercise)
   const pattern = exercise && (await loadRunnablePattern({ ...answer, pattern: exercise.pattern }))
   if (!exercise || !pattern) throw new Error(unknownExercise(answer.exercise).en)
-  return { answer, exercise, pattern }
+  // The learner's own invariant is never evaluated, so it can neither change a mark nor slow the grading.
+  return { answer, exercise, pattern: { ...pattern, claims: pattern.claims.filter(({ invariant }) => !invariant) } }
 }

@@ -3,6 +3,7 @@
 import type { Json } from '../json.ts'
 import type { Outcome } from '../trace.ts'
 import { afterCrash, partiallySyncedRecords, persistRecord } from './disk.ts'
+import { checkInvariant } from './invariant.ts'
 import { Halt, type Kernel, type NewEvent } from './kernel.ts'
 import { record } from './record.ts'
 import type { NodeRuntime, PendingSync } from './world.ts'
@@ -49,7 +50,7 @@ function stopNode(kernel: Kernel, node: NodeRuntime, status: 'crashed' | 'away',
   })
   node.incarnation += 1
   node.disk = afterCrash(node.disk)
-  record(kernel, event)
+  checkInvariant(kernel, node, record(kernel, event))
   for (const [operation, client] of [...kernel.world.openOperations]) {
     if (client === node.id) completeOperation(kernel, node, operation, 'unknown', null)
   }

@@ -38,7 +38,7 @@ function untestedReasonOf(judgement: Judgement | undefined): Untested | undefine
 }
 
 /** Stores a claim's new judgement. Adds a trace event if the verdict changed or the monitor gave up undecided. */
-function updateJudgement(kernel: Kernel, index: number, judgement: Judgement): void {
+export function updateJudgement(kernel: Kernel, index: number, judgement: Judgement): void {
   const { world } = kernel
   const before = world.judgements[index] as Judgement
   world.judgements[index] = judgement

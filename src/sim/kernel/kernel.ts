@@ -2,7 +2,7 @@
 import type { Claim, Monitor } from '../claim.ts'
 import type { Faults } from '../interventions/activeFaults.ts'
 import type { Model, RequestStream, Topology } from '../model.ts'
-import type { ProgramProblem } from '../programError.ts'
+import { ProgramError, type ProgramProblem } from '../programError.ts'
 import type { Run, Settings } from '../run.ts'
 import type { LimitName, TraceEvent } from '../trace.ts'
 import { push } from './queue.ts'
@@ -23,6 +23,8 @@ export interface Kernel {
   /** The channels (one per direction of each link), indexed by sender and then by receiver. */
   readonly channels: ReadonlyMap<string, ReadonlyMap<string, Channel>>
   readonly claims: readonly Claim[]
+  /** The index of the claim that has an `invariant`, or -1. */
+  readonly invariantIndex: number
   readonly monitors: readonly Monitor<unknown>[]
   readonly streams: readonly RequestStream[]
   world: World
@@ -46,6 +48,16 @@ export class Halt extends Error {
     this.problem = problem
     this.limit = limit
     this.node = node
+  }
+}
+
+/** Runs a pattern's code. If it throws, the run stops and reports the node and the error. */
+export function runPatternCode<T>(node: NodeRuntime, step: () => T): T {
+  try {
+    return step()
+  } catch (error) {
+    const problem = error instanceof ProgramError ? error.problem : undefined
+    throw new Halt('machine', node.id, error instanceof Error ? error.message : String(error), problem)
   }
 }
 

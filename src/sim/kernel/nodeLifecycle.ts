@@ -13,11 +13,11 @@ import { US_PER_MS } from '../time.ts'
 import { monotonicTime, timeOfDay } from './clock.ts'
 import { diskContents, syncDisk, unsyncedKeys } from './disk.ts'
 import { executeActions } from './effects.ts'
-import { Halt, type Kernel, nodeOf, schedule, withCause } from './kernel.ts'
+import { Halt, type Kernel, nodeOf, runPatternCode, schedule, withCause } from './kernel.ts'
 import { LEAVE_ACTIONS, leavesAfterStep } from './membership.ts'
 import { dropMessage } from './network.ts'
 import { record } from './record.ts'
-import { recordVisibleState, roleOf, runPatternCode } from './visibleState.ts'
+import { recordVisibleState, roleOf } from './visibleState.ts'
 import type { InboxItem, NodeRuntime, PendingEffect } from './world.ts'
 
 /** Starts the machine in its initial state, with the contents of the node's disk as input. */

@@ -3,23 +3,13 @@
 
 import { changesBetween, stateName } from '../machine/adapter.ts'
 import type { Role } from '../model.ts'
-import { ProgramError } from '../programError.ts'
-import { Halt, type Kernel } from './kernel.ts'
+import { checkInvariant } from './invariant.ts'
+import { eventCount, type Kernel, runPatternCode } from './kernel.ts'
 import { record } from './record.ts'
 import type { NodeRuntime } from './world.ts'
 
 export function roleOf(kernel: Kernel, node: NodeRuntime): Role {
   return kernel.model.roles[node.role] as Role
-}
-
-/** Runs a pattern's code. If it throws, the run stops and reports the node and the error. */
-export function runPatternCode<T>(node: NodeRuntime, step: () => T): T {
-  try {
-    return step()
-  } catch (error) {
-    const problem = error instanceof ProgramError ? error.problem : undefined
-    throw new Halt('machine', node.id, error instanceof Error ? error.message : String(error), problem)
-  }
 }
 
 /**
@@ -29,6 +19,7 @@ export function runPatternCode<T>(node: NodeRuntime, step: () => T): T {
 export function recordVisibleState(kernel: Kernel, node: NodeRuntime, previous: string | null = node.state): void {
   const { snapshot } = node
   if (!snapshot) return
+  const firstEvent = eventCount(kernel)
   const state = stateName(snapshot.value)
   if (state !== node.state || previous !== node.state) {
     node.state = state
@@ -40,4 +31,5 @@ export function recordVisibleState(kernel: Kernel, node: NodeRuntime, previous: 
   const changes = changesBetween(node.shownFields, shownFields)
   node.shownFields = shownFields
   if (changes) record(kernel, { type: 'node.context', node: node.id, changes })
+  checkInvariant(kernel, node, firstEvent)
 }
