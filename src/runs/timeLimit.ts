@@ -33,3 +33,28 @@ export function withTimeLimit<Job, Result, Id>(runner: Runner<Job, Result>, time
     },
   }
 }
+
+/**
+ * For a pool whose jobs all run the same program. Once one job has exceeded the time limit, all the others are rejected
+ * too. Otherwise, the caller could wait for a minute behind each stuck job in the queue.
+ */
+export function stopAtFirstTimeLimit<Job, Result>(pool: Runner<Job, Result>): Runner<Job, Result> {
+  const unfinished = new Set<(error: unknown) => void>()
+  let timeLimit: TimeLimitError | undefined
+  const stop = (error: TimeLimitError) => {
+    timeLimit = error
+    for (const reject of unfinished) reject(error)
+  }
+  return {
+    run: (job) =>
+      new Promise((resolve, reject) => {
+        if (timeLimit) return reject(timeLimit)
+        unfinished.add(reject)
+        void pool
+          .run(job)
+          .then(resolve, (error) => (error instanceof TimeLimitError ? stop(error) : reject(error)))
+          .finally(() => unfinished.delete(reject))
+      }),
+    close: pool.close,
+  }
+}

@@ -28,6 +28,8 @@ export interface Violation {
   /** The time of the violation (µs). */
   readonly at: number
   readonly why: LocalizedText
+  /** Set if a learner's program stopped the run, instead of violating the claim. */
+  readonly isProgramError?: true
 }
 
 export interface AttemptResult {
@@ -95,7 +97,9 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
 /** For a learner's program, an error or a message storm is as much a counterexample as a violation is. */
 function findProgramFailure({ program }: Run, { trace, topology }: Simulation): AttemptResult['violation'] {
   const last = trace.at(-1)
-  return program !== undefined && last?.type === 'limit' ? { at: last.t, why: describeStop(last, topology) } : null
+  return program !== undefined && last?.type === 'limit'
+    ? { at: last.t, why: describeStop(last, topology), isProgramError: true }
+    : null
 }
 
 interface Adversary {

@@ -29,7 +29,16 @@ export function toPresentableRun({ run: { challenge: _, ...run }, at }: Violatio
 }
 
 /** Explains whether the settings, the faults or the pattern itself caused a violation. */
-export function describeViolationCause({ run, at }: Violation, pattern: Pattern, claim: Claim): LocalizedText {
+export function describeViolationCause(
+  { run, at, isProgramError }: Violation,
+  pattern: Pattern,
+  claim: Claim,
+): LocalizedText {
+  if (isProgramError)
+    return {
+      en: 'The run stops there. Fix this error, then search again.',
+      fr: 'L’exécution s’arrête là. Corrigez cette erreur, puis relancez la recherche.',
+    }
   const isGuaranteed = isGuaranteedAt(run, pattern, claim, at)
   if (run.design)
     return isGuaranteed
@@ -80,9 +89,12 @@ export function describeSearchOutcome(progress: SearchProgress, pattern: Pattern
     { en: 'A single fault is enough to cause it.', fr: 'Une seule panne suffit à la provoquer.' },
   ][count] ?? { en: `It takes ${count} faults.`, fr: `Il faut ${count} pannes pour la provoquer.` }
   const runs = countRuns(tried)
+  const found = counterexample.isProgramError
+    ? { en: 'Program error', fr: 'Erreur du programme' }
+    : { en: 'Violation', fr: 'Violation' }
   return {
-    en: `Violation found after ${runs.en}. ${faults.en}`,
-    fr: `Violation trouvée après ${runs.fr}. ${faults.fr}`,
+    en: `${found.en} found after ${runs.en}. ${faults.en}`,
+    fr: `${found.fr} trouvée après ${runs.fr}. ${faults.fr}`,
   }
 }
 
@@ -90,7 +102,7 @@ function describeEmptySearch({ tried, withinAssumptions, cutShort }: SearchProgr
   const runs = countRuns(tried)
   const shortRuns = countRuns(cutShort)
   const meaning =
-    pattern.card.id === DESIGN_ID
+    pattern.card.id === DESIGN_ID || (pattern.forProgram && withinAssumptions === tried)
       ? { en: 'A search is not a proof, though.', fr: 'Une recherche ne constitue toutefois pas une preuve.' }
       : withinAssumptions === tried
         ? {
@@ -120,6 +132,9 @@ function countRuns(count: number): LocalizedText {
     fr: `${frFormat.number(count)} ${frFormat.plural(count, 'exécution', 'exécutions')}`,
   }
 }
+
+/** Neither the components of a design nor a learner's program has a statechart for the search to cover. */
+export const hasStatecharts = ({ design, program }: Run) => design === undefined && program === undefined
 
 export function describeSearchCoverage({ coverage }: SearchProgress, pattern: Pattern): LocalizedText {
   const { reached, total } = countCoverage(pattern, coverage)

@@ -1,5 +1,5 @@
 // A pool of workers for a search.
-import { withTimeLimit } from '../runs/timeLimit.ts'
+import { stopAtFirstTimeLimit, withTimeLimit } from '../runs/timeLimit.ts'
 import { createPool, type Runner } from '../runs/workerPool.ts'
 import type { Attempt, AttemptResult } from '../search/attempt.ts'
 import type { Run } from '../sim/run.ts'
@@ -7,8 +7,9 @@ import { createJobRunner } from './jobRunner.ts'
 
 /** If the run has a learner's program, an attempt that takes too long is rejected with a TimeLimitError. */
 export function createSearchPool(count: number, { program }: Run): Runner<Attempt, AttemptResult> {
-  return createPool(count, () => {
+  const pool = createPool(count, () => {
     const runner = createJobRunner<Attempt, AttemptResult>((attempt) => ({ type: 'attempt', attempt }))
     return program === undefined ? runner : withTimeLimit(runner, globalThis)
   })
+  return stopAtFirstTimeLimit(pool)
 }

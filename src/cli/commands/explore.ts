@@ -7,13 +7,14 @@ import { printParameter, UNTIL_MAX_US } from '../../runs/checkRun.ts'
 import { type RunFile, toRunFile } from '../../runs/files/runFile.ts'
 import { writeLink } from '../../runs/links/link.ts'
 import { parseTime } from '../../runs/parseTime.ts'
-import { TimeLimitError } from '../../runs/timeLimit.ts'
+import { stopAtFirstTimeLimit, TimeLimitError } from '../../runs/timeLimit.ts'
 import type { Attempt } from '../../search/attempt.ts'
 import {
   blockingSafeguards,
   describeSearchCoverage,
   describeSearchOutcome,
   describeViolationCause,
+  hasStatecharts,
   PROGRAM_TOO_SLOW,
   toPresentableRun,
 } from '../../search/result.ts'
@@ -162,7 +163,9 @@ async function searchOnThreads(
 ): Promise<Pick<FinishedSearch, 'result' | 'outOfTime'>> {
   const cores = Math.min(io.cores ?? 1, CONCURRENT_ATTEMPTS)
   const threads =
-    target.run.program === undefined ? createThreadPool('attempt', budget, cores) : createProgramPool('attempt', cores)
+    target.run.program === undefined
+      ? createThreadPool('attempt', budget, cores)
+      : stopAtFirstTimeLimit(createProgramPool('attempt', cores))
   const endsAt = performance.now() + timeMs
   let latest = INITIAL_PROGRESS
   // The first run always counts, so that there is something to report.
@@ -186,7 +189,10 @@ async function searchOnThreads(
     return { result: await search(target, { budget, shard, simulate, onProgress }), outOfTime: false }
   } catch (error) {
     if (error instanceof OutOfTime) return { result: latest, outOfTime: true }
-    throw error instanceof TimeLimitError ? new UsageError(PROGRAM_TOO_SLOW) : error
+    if (!(error instanceof TimeLimitError)) throw error
+    if (!latest.counterexample) throw new UsageError(PROGRAM_TOO_SLOW)
+    printToStderr(io, PROGRAM_TOO_SLOW)
+    return { result: latest, outOfTime: false }
   } finally {
     threads.close()
     io.progress?.('')
@@ -247,8 +253,7 @@ function formatSearch(
   const mark = counterexample ? '✗' : isUntested ? '–' : '✓'
   const subject = target.run.design ? pattern.card.id : `${pattern.card.id} ${target.run.variant}`
   const heading = `${mark} ${subject} ${claim.id} · ${claim.title[language]}`
-  // The nodes of a design have no state machines.
-  const coverage = target.run.design ? [] : [describeSearchCoverage(result, pattern)[language]]
+  const coverage = hasStatecharts(target.run) ? [describeSearchCoverage(result, pattern)[language]] : []
   const timeNote = outOfTime ? [(counterexample ? NOT_FULLY_REDUCED : OUT_OF_TIME)[language]] : []
   const lines =
     counterexample && summary

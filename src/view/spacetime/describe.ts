@@ -1,4 +1,5 @@
 // Text descriptions of the diagram, for tooltips and screen readers.
+import { plainValue } from '../../sim/plainValue.ts'
 import type { Message, TraceEvent } from '../../sim/trace.ts'
 import { formatExactTime, formatInstant } from '../../text/axisTime.ts'
 import { messageLabel } from '../../text/messageNames.ts'
@@ -55,7 +56,7 @@ function nameOf(node: string, { layout }: DiagramConfig): string {
 
 function formatFields({ type: _, ...fields }: Message): string {
   return Object.entries(fields)
-    .map(([name, value]) => `${name} ${typeof value === 'object' ? JSON.stringify(value) : value}`)
+    .map(([name, value]) => `${name} ${typeof value === 'object' ? JSON.stringify(plainValue(value)) : value}`)
     .join(' · ')
 }
 

@@ -1,10 +1,12 @@
 // Formats JSON values compactly for display. Only nested values keep their quotation marks and braces.
 import type { Json } from '../../../sim/json.ts'
+import { plainValue } from '../../../sim/plainValue.ts'
 
 /**
  * Returns, for example, "n2:7 n3:6", "n1, n2" or "term:1 index:3, term:4 index:5". Deeper levels are printed as JSON.
  */
-export function formatValue(value: Json): string {
+export function formatValue(encoded: Json): string {
+  const value = plainValue(encoded)
   if (value === null) return '—'
   if (typeof value !== 'object') return String(value)
   if (Array.isArray(value)) return value.length === 0 ? '—' : value.map(formatArrayItem).join(', ')

@@ -1,8 +1,12 @@
 // The second step of a search: runs it, shows its progress, and then its result.
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { DESIGN_ID } from '../../../runs/designOfRun.ts'
-import { describeSearchCoverage, describeSearchOutcome, PROGRAM_TOO_SLOW } from '../../../search/result.ts'
+import {
+  describeSearchCoverage,
+  describeSearchOutcome,
+  hasStatecharts,
+  PROGRAM_TOO_SLOW,
+} from '../../../search/result.ts'
 import type { Claim } from '../../../sim/claim.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -37,7 +41,7 @@ export function SearchProgress({ pattern, claim, options: { plan, budget }, onBa
     running: counterexample ? texts.shrinking : texts.searching,
     done: outcome,
     stopped: `${texts.stopped} ${outcome}`,
-    tooSlow: text(PROGRAM_TOO_SLOW),
+    tooSlow: counterexample ? `${outcome} ${text(PROGRAM_TOO_SLOW)}` : text(PROGRAM_TOO_SLOW),
     failed: texts.failed,
   }
   return (
@@ -61,8 +65,7 @@ export function SearchProgress({ pattern, claim, options: { plan, budget }, onBa
           {texts.back}
         </button>
       </div>
-      {/* The components of a design have no statecharts to cover. */}
-      {!isRunning && tried > 0 && pattern.card.id !== DESIGN_ID && (
+      {!isRunning && tried > 0 && hasStatecharts(plan.target.run) && (
         <p className={css.muted}>
           {text(describeSearchCoverage(progress, pattern))} {texts.seeCoverage}
         </p>

@@ -37,7 +37,7 @@ export function SearchResult({ violation, pattern, claim }: Props) {
   const run = useMemo(() => toPresentableRun(violation, pattern, explanation), [violation, pattern, explanation])
   const link = useLink(run, pattern)
   const cause =
-    describeExpectedViolation(violation, pattern, claim, language) ??
+    (violation.isProgramError ? undefined : describeExpectedViolation(violation, pattern, claim, language)) ??
     describeViolationCause(violation, pattern, claim)[language]
   const show = (skip: boolean) => void showViolation(run, claim.id, violation.at, skip)
   return (

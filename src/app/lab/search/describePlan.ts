@@ -28,6 +28,7 @@ export function describePlan(
     case 'anyFault':
       return { title: texts.anyFault, help: texts.anyFaultHelp(claim.assumes[lang]) }
     case 'keep':
+      if (target.run.program !== undefined) return { title: texts.keepAssumptions, help: texts.keepProgramHelp }
       return { title: texts.keepAssumptions, help: target.run.design ? texts.keepDesignHelp : texts.keepHelp }
     case 'example':
     case 'current':

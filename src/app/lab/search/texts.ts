@@ -21,6 +21,7 @@ const en = {
   keepHelp:
     'The claim is guaranteed, so the search finds nothing if the implementation is correct. This shows which faults the protocol tolerates.',
   keepDesignHelp: 'Tries only the faults that the design must survive, so any violation is one of its weak points.',
+  keepProgramHelp: 'Tries only the faults that your program must survive.',
   current: 'Keep the current settings',
   budget: 'Max runs',
   start: 'Start the search',
@@ -64,6 +65,7 @@ const fr: typeof en = {
     'La propriété étant garantie, la recherche ne trouve rien si l’implémentation est correcte. Elle montre alors quelles pannes le protocole tolère.',
   keepDesignHelp:
     'Essaie seulement les pannes auxquelles l’architecture doit résister. Toute violation révèle donc un point faible.',
+  keepProgramHelp: 'Essaie seulement les pannes auxquelles votre programme doit résister.',
   current: 'Garder les paramètres actuels',
   budget: 'Nombre max. d’exécutions',
   start: 'Lancer la recherche',

@@ -8,8 +8,6 @@ import { describeContract } from '../../../../exercises/describeContract.ts'
 import { contract } from '../../../../exercises/token-bucket/contract.ts'
 import { completeFrom } from './completion.ts'
 
-const reference = describeContract(contract)
-
 /** CodeMirror stops parsing after a few milliseconds, so the parse is finished explicitly. */
 function parse(doc: string): EditorState {
   const state = EditorState.create({ doc, extensions: javascript({ typescript: true }) })
@@ -18,9 +16,10 @@ function parse(doc: string): EditorState {
 }
 
 /** Returns the completions at the `|` in the code. */
-function complete(code: string): readonly string[] {
+function complete(code: string, isOpen?: true): readonly string[] {
   const context = new CompletionContext(parse(code.replace('|', '')), code.indexOf('|'), false)
-  const result = completeFrom(reference, 'en')(context) as CompletionResult | null
+  const reference = describeContract({ ...contract, ...(isOpen && { isOpen }) })
+  const result = completeFrom(reference, 'en', isOpen)(context) as CompletionResult | null
   return result?.options.map(({ label }) => label) ?? []
 }
 
@@ -32,6 +31,7 @@ test.each([
   [inHandler("node.send('client', 'rejected', { call, r| })"), ['call', 'retryAfter']],
   ['export default { on: { response(node, { c| }) {} } }', ['from', 'call']],
   ['export default { on: {\n  request(node) {},\n  r|\n} }', ['request', 'response', 'error']],
+  ['export default { on: {},\n  i|\n}', ['invariant']],
   [inHandler('\n r|'), []],
   [inHandler("node.send('client', 'rejected', {|})"), []],
 ])('completes %s', (code, expected) => {
@@ -42,4 +42,17 @@ test('completes the API and the program’s own fields after `node.`, but not th
   const labels = complete(inHandler('node.count = 1; node.sen|'))
   expect(labels).toEqual(expect.arrayContaining(['send', 'tokens', 'settings', 'seen', 'count']))
   expect(labels).not.toContain('sen')
+})
+
+const GOSSIP = "node.send(node.others, 'Gossip', { seen, round: 1 }); node.save('log', []);"
+
+test.each([
+  ['export default { on: {},\n  s|\n}', ['show', 'invariant']],
+  ["export default { memory: { seen: {}, total: 0 }, show: ['total', '|'] }", ['seen', 'total']],
+  [inHandler(`${GOSSIP} node.send(to, 'Go|')`), ['request', 'response', 'error', 'rejected', 'Gossip']],
+  [inHandler(`${GOSSIP} node.send(to, 'Gossip', { s| })`), ['seen', 'round']],
+  [inHandler(`${GOSSIP} node.disk.|`), ['log']],
+  [inHandler(`${GOSSIP} }, Gossip(node, { s| }) {`), ['from', 'seen', 'round']],
+])('with an open contract, completes %s', (code, expected) => {
+  expect(complete(code, true)).toEqual(expected)
 })

@@ -4,10 +4,10 @@ import { syntaxTree } from '@codemirror/language'
 import type { EditorState } from '@codemirror/state'
 import type { ReferenceEntry, ReferenceSection } from '../../../../exercises/describeContract.ts'
 
-export type Reference = readonly ReferenceSection[]
+export type Reference = readonly Pick<ReferenceSection, 'id' | 'entries'>[]
 
 export interface Slot {
-  readonly kind: 'member' | 'setting' | 'message' | 'name' | 'field' | 'handler'
+  readonly kind: 'member' | 'setting' | 'message' | 'name' | 'field' | 'handler' | 'part' | 'shown'
   readonly entries: readonly ReferenceEntry[]
 }
 
@@ -28,18 +28,19 @@ export function entriesAt(state: EditorState, position: number, reference: Refer
   if (/\bnode\.$/.test(before)) return { kind: 'member', entries: entriesOf('fields', 'node') }
   if (/\bnode\.send\([^,()[\]]+,\s*['"]$/.test(before)) return { kind: 'message', entries: entriesOf('sends') }
   if (/\bnode\.(after\([^,]+,\s*|cancel\()['"]$/.test(before)) return { kind: 'name', entries: entriesOf('timers') }
+  if (/\bshow:\s*\[([^\]]*,)?\s*['"]$/.test(before)) return { kind: 'shown', entries: [] }
   const [, message] = /['"](\w+)['"],\s*\{([^{}]*,)?\s*$/.exec(before) ?? []
   if (message) return fieldsOf('sends', message)
   const [, event] = /(\w+)(?::\s*)?\(node(?::\s*\w+)?,\s*\{([^{}]*,)?\s*$/.exec(before) ?? []
   if (event) return fieldsOf('receives', event)
-  return /[{,\n]\s*$/.test(before) && isDirectlyInHandlers(state, position)
-    ? { kind: 'handler', entries: entriesOf('receives', 'timers') }
-    : null
+  const opening = /[{,\n]\s*$/.test(before) ? textBeforeObject(state, position) : ''
+  if (/\bon:\s*$/.test(opening)) return { kind: 'handler', entries: entriesOf('receives', 'timers') }
+  return /^export\s+default\s*$/.test(opening) ? { kind: 'part', entries: entriesOf('program') } : null
 }
 
-/** True if the innermost braces around the position are those of `on: { … }`. */
-function isDirectlyInHandlers(state: EditorState, position: number): boolean {
+/** If the innermost braces around the position are an object's, returns what introduces it, such as `on: `. */
+function textBeforeObject(state: EditorState, position: number): string {
   let node = syntaxTree(state).resolveInner(position, 0)
   while (node.parent && node.name !== 'ObjectExpression' && node.name !== 'Block') node = node.parent
-  return node.name === 'ObjectExpression' && /\bon:\s*$/.test(state.sliceDoc(node.parent?.from, node.from))
+  return node.name === 'ObjectExpression' ? state.sliceDoc(node.parent?.from, node.from) : ''
 }

@@ -46,7 +46,7 @@ export function createExtensions({ contract, language, readOnly, helpId, onRun }
   }
   return [
     javascript({ typescript: true }),
-    javascriptLanguage.data.of({ autocomplete: completeFrom(reference, language) }),
+    javascriptLanguage.data.of({ autocomplete: completeFrom(reference, language, contract.isOpen) }),
     autocompletion({ icons: false }),
     hoverHelp(reference, language),
     diagnostics(contract, language),
