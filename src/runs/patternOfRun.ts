@@ -41,7 +41,7 @@ export async function loadPatternOf(run: RunIdentity, loadProgram = loadInertPro
   if (run.program === undefined) return applyExercise(pattern, exercise)
   const [program, { declaresInvariant }] = await Promise.all([
     loadProgram(run.program, exercise, pattern),
-    import('../sandbox/programParts.ts'),
+    import('../sandbox/declaresInvariant.ts'),
   ])
   // The page and the simulation must list the same claims, so both read them from the source.
   const { invariant: _, ...bareProgram } = program

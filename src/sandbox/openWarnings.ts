@@ -2,8 +2,7 @@
 import type { Contract } from '../exercises/contract.ts'
 import { findTypeProblem } from './names.ts'
 import * as texts from './openTexts.ts'
-import { findProgramPart, keyOf } from './programParts.ts'
-import { type Finding, findSentTypes, nameOf, type ParsedSource, type SyntaxNode } from './syntaxTree.ts'
+import { type Finding, findSentTypes, nameOf, type ParsedSource, propertyName, type SyntaxNode } from './syntaxTree.ts'
 
 export function findOpenMessageMistakes(parsed: ParsedSource, { sends }: Contract): Finding[] {
   const handlers = listHandlers(parsed)
@@ -16,16 +15,26 @@ export function findOpenMessageMistakes(parsed: ParsedSource, { sends }: Contrac
   })
 }
 
+/** Returns a property of the object that directly follows `export default`. */
+function findProgramPart(parsed: ParsedSource, name: string): SyntaxNode | undefined {
+  return parsed.nodes.find(
+    (node) =>
+      node.name === 'Property' &&
+      node.parent?.parent?.name === 'ExportDeclaration' &&
+      propertyName(parsed, node) === name,
+  )
+}
+
 /** Returns undefined unless the source spells out the name of every handler. */
 function listHandlers(parsed: ParsedSource): readonly string[] | undefined {
   const properties = findProgramPart(parsed, 'on')?.getChild('ObjectExpression')?.getChildren('Property')
-  const names = properties?.map((property) => keyOf(parsed, property))
+  const names = properties?.map((property) => propertyName(parsed, property))
   return names?.every((name) => name !== undefined) ? names : undefined
 }
 
 function findLostFields(parsed: ParsedSource, fields: SyntaxNode | null | undefined): Finding[] {
   return (fields?.getChildren('Property') ?? []).flatMap((property): Finding[] => {
-    const key = keyOf(parsed, property)
+    const key = propertyName(parsed, property)
     const node = property.firstChild ?? property
     if (key === 'type') return [{ node, severity: 'error', text: texts.reservedField(key) }]
     const isLost = key === 'from' && parsed.textOf(property.lastChild) !== 'node.id'
@@ -38,9 +47,8 @@ export function findShownNames(parsed: ParsedSource): SyntaxNode[] {
   return findProgramPart(parsed, 'show')?.getChild('ArrayExpression')?.getChildren('String') ?? []
 }
 
-/** Inside `on`, for example, an invariant would be taken for the handler of a timer that never fires. */
-export function findMisplacedInvariant(parsed: ParsedSource): Finding[] {
-  if (findProgramPart(parsed, 'invariant')) return []
+/** For a program that exports none. Inside `on`, for example, an invariant would be taken for the handler of a timer that never fires. */
+export function findUncheckedInvariant(parsed: ParsedSource): Finding[] {
   const isDefinition = ({ name, parent }: SyntaxNode) =>
     name === 'PropertyDefinition' || (name === 'PropertyName' && parsed.textOf(parent?.nextSibling) === '=')
   return parsed.nodes

@@ -65,3 +65,10 @@ export function findSentTypes(parsed: ParsedSource): SyntaxNode[] {
     .flatMap((call) => call.getChild('ArgList')?.getChild(',')?.nextSibling ?? [])
     .filter((node) => node.name === 'String')
 }
+
+/** Returns undefined for a spread or a computed key. */
+export function propertyName(parsed: ParsedSource, property: SyntaxNode): string | undefined {
+  const { firstChild } = property
+  const key = firstChild?.name === 'String' ? firstChild : property.getChild('PropertyDefinition')
+  return key ? nameOf(parsed, key) : undefined
+}

@@ -60,6 +60,19 @@ test.each(['', 'export default { on: { request(node) { node.send(', '['.repeat(2
   (code) => expect(listNames(code)).toEqual([]),
 )
 
+test.each([
+  ["on: { Ping(node) { node.send(to, 'Ping', { from: node.id }); node.send(to, 'Pnig') } }", ['Pnig']],
+  ["on: { ...handlers, Ping(node) { node.send(to, 'Pong'); node.send(to, 'join') } }", ['join']],
+  ["on: { Ping(node, { from }) { node.send(to, 'Ping', { type: 1, from, entry: { type: 1 } }) } }", ['type', 'from']],
+  ["memory: { total: 0 }, show: ['total', 'totl'], invariant: (nodes) => true", ['totl']],
+  ['on: { invariant(nodes) {} }', ['invariant']],
+])('with an open contract, `%s` has the mistakes %j', (parts, expected) => {
+  const code = `export default { ${parts} }`
+  expect(findWarnings(code, { ...contract, isOpen: true }).map(({ from, to }) => code.slice(from, to))).toEqual(
+    expected,
+  )
+})
+
 test.each(exerciseCards)('reports nothing in the templates and the solutions of $id', async ({ id }) => {
   const exercise = (await loadExercise(id)) as LoadedExercise
   for (const code of [exercise.template.en, exercise.template.fr, readAnswer(id), readAnswer(id, 'alternative.ts')])

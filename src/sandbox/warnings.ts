@@ -3,7 +3,8 @@
 import type { Contract } from '../exercises/contract.ts'
 import { NODE_API } from '../exercises/nodeApi.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { findMisplacedInvariant, findOpenMessageMistakes, findShownNames } from './openWarnings.ts'
+import { declaresInvariant } from './declaresInvariant.ts'
+import { findOpenMessageMistakes, findShownNames, findUncheckedInvariant } from './openWarnings.ts'
 import { findSettingReads } from './settingReads.ts'
 import {
   type Finding,
@@ -33,7 +34,7 @@ export function findWarnings(source: string, contract: Contract): readonly Warni
     ...findModuleVariables(parsed),
     ...findUnknownSettings(parsed, contract),
     ...(contract.isOpen ? findOpenMessageMistakes : findUnknownMessages)(parsed, contract),
-    ...findMisplacedInvariant(parsed),
+    ...(declaresInvariant(source) ? [] : findUncheckedInvariant(parsed)),
     ...findUnsetFields(parsed, contract),
   ]
   return findings

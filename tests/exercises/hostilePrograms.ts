@@ -23,6 +23,12 @@ const inHandler = (name: string, body: string, kind: string, says?: string, line
   ...(says && { says }),
 })
 
+/** The body is on line 3, and the invariant begins on line 2. */
+const inInvariant = (...[name, body, ...problem]: Parameters<typeof inHandler>): HostileProgram => ({
+  ...inHandler(`${name} in an invariant`, body, ...problem),
+  program: `export default {\n  invariant(nodes) {\n    ${body}\n  },\n}`,
+})
+
 export const hostilePrograms: readonly HostileProgram[] = [
   inHandler('an endless loop', 'while (true) { call += 1 }', 'steps', 'node.after'),
   inHandler('an endless loop that catches errors', 'for (;;) { try { while (true) { call++ } } catch {} }', 'steps'),
@@ -100,5 +106,19 @@ export const hostilePrograms: readonly HostileProgram[] = [
     line: 2,
     says: '`request`',
   },
+  inInvariant('an endless loop', 'while (true) { nodes.at(0) }', 'steps'),
+  inInvariant('runaway allocation', 'for (;;) nodes.push(new Array(100000).fill(1))', 'memory'),
+  inInvariant('endless recursion', 'const recurse = (n) => recurse(n + 1) + 1; recurse(0)', 'stack'),
+  inInvariant('Math.random', 'return Math.random() < 1', 'unavailable'),
+  inInvariant('a message', "nodes[0].send('service', 'request', { call: 1 })", 'exception', 'not a function'),
+  inInvariant('an exception', 'return nodes[1].tokens > 0', 'exception', '`.tokens`'),
+  inInvariant('a missing return', 'nodes.length > 0', 'type', 'returned `undefined`', 2),
+  {
+    name: 'an invariant that is not a function',
+    program: 'export default {\n invariant: true }',
+    kind: 'shape',
+    line: 2,
+  },
+  { name: '`show` with a fixed picture', program: "export default {\n show: ['tokens'] }", kind: 'shape', line: 2 },
   { name: 'tampering with arrays', program: onRequest("Array.prototype.join = () => '{'"), kind: 'tampered' },
 ]

@@ -1,8 +1,7 @@
 // With an open contract, the program's own messages and records complete the reference. They are read from its text.
 import type { ReferenceEntry, ReferenceSection } from '../../../../exercises/describeContract.ts'
 import { FROM_HELP } from '../../../../exercises/nodeApi.ts'
-import { keyOf } from '../../../../sandbox/programParts.ts'
-import { findSentTypes, nameOf, parseSource } from '../../../../sandbox/syntaxTree.ts'
+import { findSentTypes, nameOf, parseSource, propertyName } from '../../../../sandbox/syntaxTree.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import type { Reference } from './entriesAt.ts'
 
@@ -46,7 +45,7 @@ function listMessages(source: string, position: number): Map<string, readonly st
     const type = nameOf(parsed, node)
     const fields = (node.nextSibling?.nextSibling?.getChildren('Property') ?? [])
       .filter(({ from }) => from !== position)
-      .flatMap((property) => keyOf(parsed, property) ?? [])
+      .flatMap((property) => propertyName(parsed, property) ?? [])
       .filter((name) => name !== 'from')
     if (/^\w+$/.test(type)) messages.set(type, [...new Set([...(messages.get(type) ?? []), ...fields])])
   }
