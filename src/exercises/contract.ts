@@ -17,7 +17,8 @@ export type ValueType =
   | { readonly orNull: ValueType }
   | { readonly listOf: ValueType }
   | { readonly mapOf: ValueType }
-  | { readonly object: Readonly<Record<string, ValueType>> }
+  /** An extensible object may have other fields too. */
+  | { readonly object: Readonly<Record<string, ValueType>>; readonly isExtensible?: true }
 
 export interface Field {
   readonly type: ValueType
@@ -44,6 +45,8 @@ export interface IncomingEvent {
   readonly fields: Fields
   /** Marks an operator's action, which has no sender. */
   readonly isAction?: true
+  /** Derives the fields from a message that the pattern sends in another shape. */
+  read?(message: JsonObject, from: string): JsonObject
 }
 
 export interface OutgoingMessage {

@@ -47,7 +47,7 @@ export function findMismatch(
       : mismatch
   if (!isJsonObject(value)) return mismatch
   if ('mapOf' in type) return firstOf(Object.entries(value).map(([key, item]) => [`${path}.${key}`, type.mapOf, item]))
-  if (Object.keys(value).some((key) => !Object.hasOwn(type.object, key))) return mismatch
+  if (!type.isExtensible && Object.keys(value).some((key) => !Object.hasOwn(type.object, key))) return mismatch
   return firstOf(Object.entries(type.object).map(([key, fieldType]) => [`${path}.${key}`, fieldType, value[key]]))
 }
 

@@ -168,7 +168,9 @@ function triggerOf({ receives, isOpen, role }: Contract, { nodes }: NodeInput, e
   const spec = Object.hasOwn(receives, type) ? receives[type] : undefined
   if (!spec) return null
   const source = (event.message ?? event.operation ?? event) as JsonObject
-  const fields = Object.fromEntries(Object.keys(spec.fields).map((name) => [name, source[name] as Json]))
+  const fields =
+    spec.read?.(source, event.from as string) ??
+    Object.fromEntries(Object.keys(spec.fields).map((name) => [name, source[name] as Json]))
   const ownFields = event.message ? readOwnFields(source) : undefined
   const origin: JsonObject = type === 'invoke' ? { id: event.id as number } : { from: event.from as string }
   return { ...trigger, event: { ...fields, ...origin }, ownFields }

@@ -30,7 +30,7 @@ const vote: Fields = {
 }
 
 /** Every node both sends and receives each of these. */
-const messages = {
+export const messages = {
   RequestVote: {
     help: { en: 'A candidate requests a vote.', fr: 'Un candidat sollicite un vote.' },
     fields: { term },
@@ -60,7 +60,7 @@ const messages = {
 }
 
 /** The picture draws any node that has votes as a candidate or a leader, so a follower's old votes are hidden. */
-function display(step: StepSummary): Display {
+export function displayElection(step: StepSummary): Display {
   const { state, fields } = displayLeader(step)
   return { state, fields: { ...fields, votes: state === 'follower' ? [] : (fields.votes ?? []) } }
 }
@@ -96,5 +96,5 @@ export const contract: Contract = {
   sends: messages,
   timers: ELECTION_TIMERS,
   records: { currentTerm, votedFor },
-  display,
+  display: displayElection,
 }

@@ -2,6 +2,8 @@
 // entry's index minus 1.
 
 import { withKey } from '../../../pattern-parts/node/records.ts'
+import type { Configuration } from '../../../pattern-parts/raft/state.ts'
+import type { Command } from '../../../pattern-parts/raft/stateMachine.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 
 export interface ServerLog {
@@ -52,6 +54,17 @@ export function firstDifference(log: ServerLog, other: ServerLog): number | null
   for (let position = Math.max(log.compacted, other.compacted); position < logLength(log); position++)
     if (entryAt(log, position) !== entryAt(other, position)) return position
   return null
+}
+
+/** Formats an entry as its term and its command: "2 x=7", "2 x?" for a read, "2 x=–" for a deletion. */
+export function formatEntry(
+  term: number,
+  command: Pick<Command, 'does' | 'key' | 'value'> | Configuration | null,
+): string {
+  if (!command) return String(term)
+  if (!('does' in command)) return `${term} ${command.change}`
+  const { does, key, value } = command
+  return `${term} ${key}${does === 'get' ? '?' : `=${does === 'put' ? value : '–'}`}`
 }
 
 export const termOf = (entry: string | undefined) => Number.parseInt(entry ?? '0', 10)

@@ -3,18 +3,12 @@
 import type { Role } from '../../../pattern-api/role.ts'
 import { RAFT_DISPLAY } from '../../../pattern-parts/raft/display.ts'
 import { type Log, termAt } from '../../../pattern-parts/raft/log.ts'
-import { type Entry, isCommand, type Server } from '../../../pattern-parts/raft/state.ts'
+import type { Entry, Server } from '../../../pattern-parts/raft/state.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { createLeaderClientRole } from '../../../pattern-parts/roles/leaderClient.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
+import { formatEntry } from '../claims/serverLogs.ts'
 import { serverMachine } from '../protocol/server.ts'
-
-/** Formats an entry as its term and its command: "2 x=7", "2 x?" for a read, "2 x=–" for a deletion. */
-function formatEntry(term: number, command: Entry): string {
-  if (!isCommand(command)) return command ? `${term} ${command.change}` : String(term)
-  const { does, key, value } = command
-  return `${term} ${key}${does === 'get' ? '?' : `=${does === 'put' ? value : '–'}`}`
-}
 
 // Most steps leave the log alone, and writing it out again would cost more than the step itself.
 const shownLogs = new WeakMap<readonly Entry[], readonly string[]>()
