@@ -56,6 +56,11 @@ export interface OutgoingMessage {
   readonly to: readonly string[]
   /** Fields that the pattern's other nodes expect, but that play no part in the exercise. They are added on sending. */
   readonly constantFields?: JsonObject
+  /** For a message whose form depends on its content: narrows the types of some fields, or says why it is refused. */
+  expects?(
+    fields: JsonObject,
+    input: NodeInput,
+  ): { readonly types: Readonly<Record<string, ValueType>> } | { readonly why: LocalizedText }
 }
 
 export interface Setting {

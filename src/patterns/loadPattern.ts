@@ -4,9 +4,9 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { unknownName } from '../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { primer, type RegistryEntry, registry } from './registry.ts'
+import { blankPage, primer, type RegistryEntry, registry } from './registry.ts'
 
-const ENTRIES: readonly RegistryEntry[] = [...registry, primer]
+const ENTRIES: readonly RegistryEntry[] = [...registry, primer, blankPage]
 
 /** Importing a module again resolves its address again, which costs as much as simulating a short run. */
 const loadedPatterns = new Map<RegistryEntry, Pattern>()

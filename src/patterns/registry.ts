@@ -17,6 +17,9 @@ export const primer = {
   load: () => import('./primer/pattern.ts'),
 } as const
 
+/** The system in which learners write a whole protocol. Like the primer, it is in no list of patterns. */
+export const blankPage = { id: 'blank-page', load: () => import('./blank-page/pattern.ts') } as const
+
 export const registry: readonly RegistryEntry[] = [
   { id: 'circuit-breaker', load: () => import('./circuit-breaker/pattern.ts') },
   { id: 'retry', load: () => import('./retry/pattern.ts') },

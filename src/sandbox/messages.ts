@@ -4,6 +4,7 @@ import type { JsonObject, OutgoingMessage } from '../exercises/contract.ts'
 import { isJsonObject } from '../exercises/valueType.ts'
 import { findNearestWord } from '../sim/interventions/syntax/nearestWord.ts'
 import type { Json } from '../sim/json.ts'
+import type { NodeInput } from '../sim/model.ts'
 import type { Message } from '../sim/trace.ts'
 import { fieldsNotObject, unknownField } from './contractTexts.ts'
 import { decodeValue, pickEncoded, refuse, requireType } from './values.ts'
@@ -17,17 +18,23 @@ export function buildMessage(
   spec: OutgoingMessage,
   encoded: Json | undefined,
   nodeIds: readonly string[],
+  input: NodeInput,
 ): Message {
   const names = Object.keys(spec.fields)
   const fields = decodeValue(encoded) ?? {}
   if (!isJsonObject(fields)) refuse('message', fieldsNotObject(type, names))
+  const expected = spec.expects?.(fields, input)
+  if (expected && 'why' in expected) refuse('message', expected.why)
   // `from` is ignored, so that a program can forward the event that it has received.
   const ownNames = Object.keys(fields).filter((name) => name !== 'from' && !names.includes(name))
   const misspelt = findMisspeltField(spec, fields, ownNames)
   if (misspelt !== undefined) refuse('message', unknownField(type, misspelt, names))
   const declared = Object.entries(spec.fields)
     .filter(([name, { optional }]) => !optional || fields[name] !== undefined)
-    .map(([name, field]) => [name, requireType(`${type}.${name}`, field.type, fields[name], nodeIds)])
+    .map(([name, field]) => [
+      name,
+      requireType(`${type}.${name}`, expected?.types[name] ?? field.type, fields[name], nodeIds),
+    ])
   const message = { type, ...Object.fromEntries(declared), ...spec.constantFields }
   return ownNames.length === 0 ? message : { ...message, own: pickEncoded(encoded, ownNames) }
 }

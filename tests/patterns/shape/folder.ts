@@ -22,7 +22,7 @@ const requiredFiles = (id: string): Readonly<Record<string, string>> => ({
 /** Returns the names of all pattern folders, including incomplete ones. */
 export function patternFolders(): string[] {
   const folders = readdirSync(PATTERNS_DIR, { withFileTypes: true }).filter((entry) => entry.isDirectory())
-  return folders.map(({ name }) => name).filter((name) => name !== 'primer')
+  return folders.map(({ name }) => name).filter((name) => name !== 'primer' && name !== 'blank-page')
 }
 
 /** Returns a message for each required file that is missing. */

@@ -1,0 +1,52 @@
+// The blank page has clients and claims, but no protocol: a learner's program provides it. It runs like any pattern, but
+// the catalogue does not list it.
+import { definePattern } from '../../pattern-api/definePattern.ts'
+import type { OperationForm } from '../../sim/model.ts'
+import { pick } from '../../sim/random.ts'
+import { card } from './content/card.ts'
+import { roles } from './content/roles.ts'
+import { parameters } from './parameters.ts'
+import { metrics } from './picture/metrics.ts'
+import { clientIds, clientRoleOf, topology } from './protocol/cluster.ts'
+import { workloadOf, workloads } from './workloads/workloads.ts'
+
+const UNTIL_MS = 6000
+
+function listOperations(): Record<string, OperationForm> {
+  const forms: Record<string, OperationForm> = {}
+  for (const { variant, operations } of workloads)
+    for (const [name, form] of Object.entries(operations))
+      forms[name] = { ...form, roles: [...(forms[name]?.roles ?? []), clientRoleOf(variant.id)] }
+  return forms
+}
+
+export default definePattern({
+  card,
+  roles,
+  variants: workloads.map(({ variant }) => variant),
+  parameters,
+  situations: workloads.map(({ variant: { id, title, summary } }) => ({
+    id,
+    title,
+    summary,
+    variant: id,
+    untilMs: UNTIL_MS,
+    interventions: [],
+  })),
+  // A counterexample would need a program, which a situation cannot have.
+  claims: workloads.flatMap(({ variant, claims }) =>
+    claims.map((claim) => ({ ...claim, variants: [variant.id], counterexample: '' })),
+  ),
+  operations: listOperations(),
+  topology,
+  workload: ({ nodes }, variant) => ({
+    next: (random, count) => ({
+      client: pick(random, clientIds(nodes)),
+      operation: workloadOf(variant).nextOperation(random, count),
+    }),
+  }),
+  captions: (settings, variant) => workloadOf(variant).captions?.(settings) ?? { start: null, next: () => null },
+  metrics,
+  untilMs: UNTIL_MS,
+  speed: 0.125,
+})

@@ -1,0 +1,27 @@
+// Says who received an id that had already been given out.
+import type { Captions } from '../../../../pattern-api/caption.ts'
+import { EMPTY, lookUp, type PersistentMap, put } from '../../../../sim/persistentMap.ts'
+import type { OperationCompleted } from '../../../../sim/trace.ts'
+import { formatDuration } from '../../../../text/durations.ts'
+import { receivesId } from './claims.ts'
+
+export const captions: Captions<PersistentMap<OperationCompleted>> = {
+  start: EMPTY,
+  next: (given, event, emit) => {
+    if (!receivesId(event)) return given
+    const id = String(event.value)
+    const first = lookUp(given, id)
+    if (!first) return put(given, id, event)
+    const ago = formatDuration(event.t - first.t)
+    emit({
+      node: event.client,
+      once: 'duplicate',
+      explains: ['ids-unique'],
+      says: {
+        en: `@${event.client} gets the id ${id}, which was already given to @${first.client} ${ago.en} earlier.`,
+        fr: `@${event.client} obtient l’identifiant ${id}, déjà attribué à @${first.client} ${ago.fr} plus tôt.`,
+      },
+    })
+    return given
+  },
+}

@@ -1,0 +1,31 @@
+// A workload says what clients ask for, and what they may see in return. Each one is a variant of the pattern.
+import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Variant } from '../../../pattern-api/definePattern.ts'
+import type { Role } from '../../../pattern-api/role.ts'
+import type { Claim } from '../../../sim/claim.ts'
+import type { OperationForm } from '../../../sim/model.ts'
+import type { Random } from '../../../sim/random.ts'
+import type { Operation } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import type { BlankSettings } from '../parameters.ts'
+
+/** Its id is unique among all the workloads. */
+export type WorkloadClaim = Omit<Claim<BlankSettings>, 'counterexample' | 'variants'> & {
+  readonly failure: LocalizedText
+}
+
+export interface Workload {
+  /** Its id is also that of the workload's exercise. */
+  readonly variant: Variant<BlankSettings>
+  /** What a user can ask a client to do. Workloads that use the same name must share the form, as with `READ`. */
+  readonly operations: Readonly<Record<string, OperationForm>>
+  /** Generates the load, each operation of which goes to a random client. `count` grows by one with each call. */
+  nextOperation(random: Random, count: number): Operation
+  readonly claims: readonly WorkloadClaim[]
+  /** Replaces the ordinary client. The picture gives a padlock to a client in the state `holding`. */
+  readonly client?: Role
+  /** Says what the clients saw when they violate a claim, in a caption that `explains` it. */
+  captions?(settings: BlankSettings): Captions
+}
+
+export const READ: OperationForm = { arguments: 'none', title: { en: 'Read', fr: 'Lire' } }

@@ -1,0 +1,11 @@
+// The workloads, from the easiest to the hardest.
+import { uniqueIds } from './unique-ids/workload.ts'
+import type { Workload } from './workload.ts'
+
+export const workloads: readonly Workload[] = [uniqueIds]
+
+export function workloadOf(id: string): Workload {
+  const workload = workloads.find(({ variant }) => variant.id === id)
+  if (!workload) throw new Error(`Unknown workload “${id}”.`)
+  return workload
+}
