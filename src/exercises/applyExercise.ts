@@ -1,24 +1,25 @@
-// Derives the pattern that an exercise's runs use, by adding its claims and by replacing one role with a program.
+// Derives the pattern that an exercise's runs use, by adding its claims and by replacing roles with a program.
 import { withDefaultCaptions } from '../pattern-api/defaultCaptions.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { withNodeNames } from '../pattern-api/nodeMentions.ts'
 import type { Role } from '../pattern-api/role.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { Program } from '../sim/model.ts'
-import type { Contract, Display } from './contract.ts'
+import { type Contract, type Display, programRoles } from './contract.ts'
 import type { Exercise } from './exercise.ts'
 import { invariantClaim } from './invariantClaim.ts'
 
 /** Without a `program`, the built-in role plays, and is judged by the same claims. */
 export function applyExercise(pattern: Pattern, exercise: Exercise, program?: Program): Pattern {
   const { contract } = exercise
-  const ownClaims = program?.invariant ? [invariantClaim({ role: contract.role, holds: program.invariant })] : []
+  const roles = programRoles(contract)
+  const ownClaims = program?.invariant ? [invariantClaim({ roles, holds: program.invariant })] : []
   const claims = [...claimsOf(pattern, exercise), ...ownClaims]
-  const builtIn = pattern.roles[contract.role] as Role
+  const replaced = program ? roles.map((id) => [id, programRole(pattern.roles[id] as Role, contract, program)]) : []
   return withNodeNames<Pattern>({
     ...pattern,
     claims,
-    roles: { ...pattern.roles, [contract.role]: program ? programRole(builtIn, contract, program) : builtIn },
+    roles: { ...pattern.roles, ...Object.fromEntries(replaced) },
     // A learner knows the messages by the types in the contract, so sentences quote those.
     messages: Object.fromEntries(
       Object.entries(pattern.messages).map(([type, { title, tone }]) => [type, { title, tone }]),

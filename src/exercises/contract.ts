@@ -109,6 +109,11 @@ export interface Contract {
   /** The pattern's role that the learner writes. Every node with this role runs the program. */
   readonly role: string
   /**
+   * Further roles that the same program plays. They share the whole contract, so `display` must give each its own
+   * states and fields, and a setting can tell a node which role it has.
+   */
+  readonly extraRoles?: readonly string[]
+  /**
    * Lets the program invent its protocol. Its nodes may send each other, and themselves, any message, so `receives` and
    * `sends` describe only the traffic with other roles. They may save any record on the simulated disk, and be in any
    * state. The fields that the program lists in `show` are displayed together, as the field `shown`.
@@ -137,4 +142,9 @@ export interface Contract {
   readonly result?: ValueType
   /** Derives the state or the fields that the pattern's picture needs, so that the learner does not have to keep them. */
   display?(step: StepSummary): Display
+}
+
+/** The roles whose nodes run the program. */
+export function programRoles({ role, extraRoles = [] }: Contract): readonly string[] {
+  return [role, ...extraRoles]
 }

@@ -167,9 +167,9 @@ export const ALL_BUT_DISK_LOSS: readonly InterventionKind[] = [
   'fail',
 ]
 
-/** A condition on all the running nodes of one role. `holds` receives their machines' contexts, and must be pure. */
+/** A condition on all the running nodes of some roles. `holds` receives their machines' contexts, and must be pure. */
 export interface Invariant {
-  readonly role: string
+  readonly roles: readonly string[]
   holds(contexts: readonly unknown[]): boolean
 }
 

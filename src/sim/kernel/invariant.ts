@@ -8,9 +8,9 @@ export function checkInvariant(kernel: Kernel, changed: NodeRuntime, firstEvent:
   const { world, claims, invariantIndex } = kernel
   if (invariantIndex < 0 || world.judgements[invariantIndex]?.verdict === 'violated') return
   const invariant = claims[invariantIndex]?.invariant
-  if (invariant?.role !== changed.role) return
+  if (!invariant?.roles.includes(changed.role)) return
   const running = [...world.nodes.values()].filter(
-    ({ role, status }) => role === changed.role && (status === 'up' || status === 'paused'),
+    ({ role, status }) => invariant.roles.includes(role) && (status === 'up' || status === 'paused'),
   )
   // When the run begins, the nodes start one after the other.
   if (running.length === 0 || running.some(({ snapshot }) => !snapshot)) return

@@ -1,4 +1,5 @@
 // The lines that the program has written with `node.log` in the open run. Clicking a time moves the playhead there.
+import { programRoles } from '../../../exercises/contract.ts'
 import { pauseAt, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createIncrementalReader } from '../../../sim/replay/incrementalReader.ts'
@@ -33,10 +34,12 @@ export function Output() {
   const { format } = useMessages()
   const texts = useTexts(exerciseTexts)
   const nameOf = useNodeNames()
-  const role = useSession((s) => s.exercise?.contract.role)
+  const contract = useSession((s) => s.exercise?.contract)
   const nodes = useSession((s) => s.topology?.nodes)
   // The pattern's other nodes may write notes too.
-  const writers = new Set(nodes?.filter((node) => node.role === role).map(({ id }) => id))
+  const writers = new Set(
+    nodes?.filter(({ role }) => contract && programRoles(contract).includes(role)).map(({ id }) => id),
+  )
   const lines = useTraceIndex(indexLines).filter(({ node }) => writers.has(node))
   const reachedCount = usePlayback(({ playheadUs }) => lines.findLastIndex(({ t }) => t <= playheadUs) + 1)
   // A long output is shown one page at a time, following the playhead.
