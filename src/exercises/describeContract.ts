@@ -43,12 +43,15 @@ export function describeContract(contract: Contract): readonly ReferenceSection[
       const all = { ...(!event.isAction && origin), ...event.fields }
       return { name, signature: `${name}(node, ${printNames(all)})`, help: event.help, details: describeFields(all) }
     }),
-    sends: Object.entries(sends).map(([name, message]) => ({
-      name,
-      signature: `node.send(to, '${name}', ${printNames(message.fields)})`,
-      help: message.help,
-      details: describeFields(message.fields),
-    })),
+    // A message that has a helper of the same name is only described as that helper.
+    sends: Object.entries(sends)
+      .filter(([name]) => !(isOpen && contract.helpers?.[name]))
+      .map(([name, message]) => ({
+        name,
+        signature: `node.send(to, '${name}', ${printNames(message.fields)})`,
+        help: message.help,
+        details: describeFields(message.fields),
+      })),
     timers: Object.entries(timers).map(([name, help]) => ({ name, signature: `${name}(node, { about })`, help })),
     settings: describeFields(settings, (name) => `node.settings.${name}`),
     fields: describeFields(

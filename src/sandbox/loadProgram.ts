@@ -67,7 +67,7 @@ export async function loadProgram(source: string, { contract }: Exercise, { role
   const events = Object.keys(contract.receives)
   try {
     const guest = await loadGuest(source, contract)
-    rejectMisspeltHandlers(guest, events)
+    rejectMisspeltHandlers(guest, events, contract.isOpen ? quotedWords(source) : [])
     const show = atLine(
       () => guest.lineOfHandler('show'),
       () => requireShow(guest, contract),
@@ -91,11 +91,17 @@ export async function loadProgram(source: string, { contract }: Exercise, { role
   }
 }
 
-/** Any other unknown name may belong to a timer. */
-function rejectMisspeltHandlers({ handlers, lineOfHandler }: Guest, events: readonly string[]): void {
+const quotedWords = (source: string): readonly string[] => source.match(/(?<=['"`])\w+(?=['"`])/g) ?? []
+
+/** Any other unknown name may belong to a timer. `ownNames` may be the program's own messages, like `Read` beside `read`. */
+function rejectMisspeltHandlers(
+  { handlers, lineOfHandler }: Guest,
+  events: readonly string[],
+  ownNames: readonly string[],
+): void {
   const normalize = (name: string) => name.toLowerCase().replaceAll('_', '')
   for (const event of events.filter((name) => !handlers.includes(name))) {
-    const misspelt = handlers.find((handler) => normalize(handler) === normalize(event))
+    const misspelt = handlers.find((handler) => normalize(handler) === normalize(event) && !ownNames.includes(handler))
     if (misspelt)
       atLine(
         () => lineOfHandler(misspelt),
