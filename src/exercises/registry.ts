@@ -92,6 +92,13 @@ const registry: readonly RegistryEntry[] = [
     difficulty: 'hard',
     load: () => import('./raft-election/exercise.ts'),
   },
+  {
+    id: 'unique-ids',
+    pattern: 'blank-page',
+    title: { en: 'Unique ids', fr: 'Identifiants uniques' },
+    difficulty: 'easy',
+    load: () => import('./unique-ids/exercise.ts'),
+  },
 ]
 
 export const exerciseCards: readonly ExerciseCard[] = registry.map(({ load: _, ...card }) => card)

@@ -55,6 +55,6 @@ function describeRequest(name: string, workloads: readonly string[]): IncomingEv
     uses.map(({ title, help }) => (workloads.length > 1 ? `(${title[lang]}) ${help[lang]}` : help[lang])).join(' ')
   return {
     help: { en: helpIn('en'), fr: helpIn('fr') },
-    fields: Object.assign({}, ...uses.map(({ fields }) => fields), REQUEST_FIELDS),
+    fields: Object.assign({}, REQUEST_FIELDS, ...uses.map(({ fields }) => fields)),
   }
 }

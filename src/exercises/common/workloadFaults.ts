@@ -68,8 +68,8 @@ export function crashAfterReply(target: ReplyTarget = {}): AimedFault {
 }
 
 /**
- * Draws faults of the level's own kind only, so that one weakness costs one level. It needs at least two nodes, and a
- * window of 400 ms. At the level `crashes`, any number of nodes may be down at once.
+ * Draws faults of the level's own kind only, so that one weakness costs one level. It needs a window of
+ * 400 ms, and two nodes for a partition. At the level `crashes`, any number of nodes may be down at once.
  */
 export function drawFaults(
   random: Random,

@@ -56,8 +56,10 @@ function trackRequests(state: Requests, event: TraceEvent, id: number, isOwed: I
   if (event.type !== 'message.delivered' || isNode(event.from)) return state
   const { to: node, t } = event
   const key = keyOf(node, event.message)
-  if (lookUp(state.received, key) || !isOwed(node, state.disturbance, t)) return state
-  return { ...state, received: put(state.received, key, true), owed: [...state.owed, { node, key, id, t }] }
+  // `call` tells apart the requests of a client that reuses its numbers.
+  const request = `${key} ${event.message.call ?? ''}`
+  if (lookUp(state.received, request) || !isOwed(node, state.disturbance, t)) return state
+  return { ...state, received: put(state.received, request, true), owed: [...state.owed, { node, key, id, t }] }
 }
 
 /** For a workload in which a node must answer even if it can reach no other node. */

@@ -1,10 +1,10 @@
 // How the nodes, the clients and the messages between them are displayed.
 import type { MessageStyle, Role } from '../../../pattern-api/role.ts'
-import { type Client, clientMachine } from '../protocol/client.ts'
 import { clientRoleOf, NODE_ROLE } from '../protocol/cluster.ts'
 import { nodeMachine } from '../protocol/node.ts'
 import type { Workload } from '../workloads/workload.ts'
 import { workloads } from '../workloads/workloads.ts'
+import { ordinaryClient } from './ordinaryClient.ts'
 
 const node: Role = {
   title: { en: 'Node', fr: 'Nœud' },
@@ -14,18 +14,6 @@ const node: Role = {
   states: { running: { title: { en: 'running', fr: 'en marche' }, tone: 'calm' } },
   messages: {
     reply: { title: { en: 'Answers a client’s request.', fr: 'Répond à la requête d’un client.' }, tone: 'answer' },
-  },
-}
-
-const ordinaryClient: Role = {
-  title: { en: 'Client', fr: 'Client' },
-  client: true,
-  machine: clientMachine,
-  show: ({ open }: Client) => ({ open: open.size }),
-  fields: { open: { en: 'Requests in progress', fr: 'Requêtes en cours' } },
-  states: {
-    idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
-    waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
   },
 }
 

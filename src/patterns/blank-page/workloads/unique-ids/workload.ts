@@ -1,7 +1,12 @@
 // Clients ask for ids, which must all differ. After the `unique-ids` workload of Jepsen's Maelstrom.
+import { ordinaryClient } from '../../content/ordinaryClient.ts'
+import { createClientMachine } from '../../protocol/client.ts'
 import type { Workload } from '../workload.ts'
 import { captions } from './captions.ts'
 import { claims } from './claims.ts'
+
+/** The clients reuse their request numbers, which would otherwise be ready-made unique ids. */
+export const REQUEST_NUMBERS = 16
 
 export const uniqueIds: Workload = {
   variant: {
@@ -15,5 +20,6 @@ export const uniqueIds: Workload = {
   operations: { generate: { arguments: 'none', title: { en: 'Ask for an id', fr: 'Demander un identifiant' } } },
   nextOperation: () => ({ type: 'generate' }),
   claims,
+  client: { ...ordinaryClient, machine: createClientMachine(REQUEST_NUMBERS) },
   captions: () => captions,
 }

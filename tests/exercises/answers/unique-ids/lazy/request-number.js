@@ -1,0 +1,1 @@
+export default { on: { generate: (node, request) => node.reply(request, String(request.id)) } }
