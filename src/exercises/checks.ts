@@ -34,5 +34,5 @@ export function listChecks({ scenes, randomCheck }: Exercise): PlannedCheck[] {
 }
 
 export function drawScenario(randomCheck: RandomCheck, seed: number): SeededScenario {
-  return { ...randomCheck.draw(randomStream(seed, 'scenario')), seed }
+  return { ...randomCheck.draw(randomStream(seed, 'scenario'), seed), seed }
 }

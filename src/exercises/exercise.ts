@@ -77,7 +77,7 @@ export interface Scene<S extends Settings = Settings> extends Scenario<S> {
 export interface RandomCheck<S extends Settings = Settings> {
   readonly runs: number
   /** Draws the settings, the workload and the faults of one run. */
-  draw(random: Random): Scenario<S>
+  draw(random: Random, seed: number): Scenario<S>
 }
 
 /**

@@ -1,7 +1,7 @@
 // Builds the exercise of one of the blank page's workloads. The claims and the captions come from the workload.
 import type { BlankSettings } from '../../patterns/blank-page/parameters.ts'
 import { workloadOf } from '../../patterns/blank-page/workloads/workloads.ts'
-import { pick, type Random } from '../../sim/random.ts'
+import type { Random } from '../../sim/random.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { defineExercise, type Exercise, type Scenario } from '../exercise.ts'
 import { LEVELS, type Level } from '../levels.ts'
@@ -34,8 +34,8 @@ export function defineWorkloadExercise({ task, randomCheck, ...exercise }: Workl
     captions: workloadOf(exercise.variant).captions,
     randomCheck: {
       runs: randomCheck.runs,
-      draw: (random) => {
-        const level = pick(random, LEVELS)
+      draw: (random, seed) => {
+        const level = LEVELS[(seed - 1) % LEVELS.length] as Level
         return { ...randomCheck.draw(random, level), level }
       },
     },
