@@ -239,7 +239,8 @@ function finishStep(
     openOperations: draft.openOperations.size,
   }
   const { state, fields } = contract.display?.({ ...summary, display, disk: disk.declared }) ?? display
-  const pendingTimers = context.stateTimers.filter((name) => name !== handler)
+  // With an open contract, a message may share its handler with a timer.
+  const pendingTimers = context.stateTimers.filter((name) => name !== handler || 'from' in event)
   // Timers that this event has started belong to the new state, so they are not affected.
   const endedTimers = JSON.stringify(memory.state) === JSON.stringify(context.state) ? [] : pendingTimers
   const next: NodeContext = {
