@@ -10,7 +10,8 @@ import type { Exercise } from './exercise.ts'
 import { invariantClaim } from './invariantClaim.ts'
 
 /** Without a `program`, the built-in role plays, and is judged by the same claims. */
-export function applyExercise(pattern: Pattern, exercise: Exercise, program?: Program): Pattern {
+export function applyExercise(original: Pattern, exercise: Exercise, program?: Program): Pattern {
+  const pattern = exercise.adaptPattern?.(original, program !== undefined) ?? original
   const { contract } = exercise
   const roles = programRoles(contract)
   const ownClaims = program?.invariant ? [invariantClaim({ roles, holds: program.invariant })] : []

@@ -140,6 +140,11 @@ export interface Contract {
   readonly helpers?: Readonly<Record<string, Helper>>
   /** For a client: the type of the value that `node.complete` takes. Default: `json`. */
   readonly result?: ValueType
+  /**
+   * For claims that compare a message with its sender's fields. These normally reach the trace after the event's last
+   * save, which is too late if the program sends first.
+   */
+  readonly showsBeforeSending?: true
   /** Derives the state or the fields that the pattern's picture needs, so that the learner does not have to keep them. */
   display?(step: StepSummary): Display
 }

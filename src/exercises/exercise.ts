@@ -2,6 +2,7 @@
 // and the scenes in which the answer is judged. Reference answers are in tests/exercises/answers/, so that the built
 // page does not give them away.
 import type { Captions } from '../pattern-api/caption.ts'
+import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { Random } from '../sim/random.ts'
@@ -112,6 +113,11 @@ export interface Exercise<S extends Settings = Settings> {
   /** The id of the exercise whose answer a learner can start from. */
   readonly continues?: string
   readonly variant: string
+  /**
+   * Removes from the pattern what the exercise leaves out, or adds what its scenes need. `isProgram` is false if
+   * the built-in role plays.
+   */
+  adaptPattern?(pattern: Pattern, isProgram: boolean): Pattern
   /** The parameters that all the scenes share. */
   readonly parameters: Partial<S>
   readonly contract: Contract

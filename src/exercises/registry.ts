@@ -93,6 +93,13 @@ const registry: readonly RegistryEntry[] = [
     load: () => import('./raft-election/exercise.ts'),
   },
   {
+    id: 'raft-log',
+    pattern: 'consensus',
+    title: { en: 'Raft log replication', fr: 'Réplication du journal dans Raft' },
+    difficulty: 'hard',
+    load: () => import('./raft-log/exercise.ts'),
+  },
+  {
     id: 'unique-ids',
     pattern: 'blank-page',
     title: { en: 'Unique ids', fr: 'Identifiants uniques' },

@@ -20,7 +20,7 @@ export interface NodeInput<S extends Settings = Settings> {
   readonly variant: string
   /** All nodes of the topology, in order. */
   readonly nodes: readonly NodeSpec[]
-  /** The contents of the node's disk, which is empty at the first start. */
+  /** The contents of the node's disk, which is normally empty at the first start. */
   readonly disk: Readonly<Record<string, Json>>
   /** For a learner's program: the records that it has saved beyond those of its contract. */
   readonly ownRecords?: Readonly<Record<string, Json>>
@@ -52,6 +52,8 @@ export interface NodeSpec {
   readonly host?: string
   /** Disk capacity in records, shared by all nodes on the same host. Unlimited by default. */
   readonly diskSize?: number
+  /** The records that are on the node's disk when the run begins. Default: none. */
+  readonly disk?: Readonly<Record<string, Json>>
 }
 
 /** An undirected link. `latencyMs` is the one-way median; `jitterMs` scales a right-skewed spread around it. */

@@ -112,8 +112,9 @@ describe.each(exerciseCards.map((card) => [card.id, card] as const))('%s', async
     },
   )
 
-  test('each of its own claims catches one of the mistakes', () => {
-    const caught = mistakes.map(({ fails }) => fails.claim)
+  test('each of its own claims catches one of the mistakes', async () => {
+    const inherited = exercise.continues ? ((await loadExercise(exercise.continues))?.claims ?? []) : []
+    const caught = [...mistakes.map(({ fails }) => fails.claim), ...inherited.map((claim) => claim.id)]
     expect(exercise.claims.map((claim) => claim.id).filter((claim) => !caught.includes(claim))).toEqual([])
   })
 })

@@ -37,7 +37,9 @@ export const SENDS_HEARTBEATS = {
   },
 } as const
 
-export const otherNodes = (node: string, { nodes }: Settings) => ids('n', Number(nodes)).filter((id) => id !== node)
+/** A pattern whose nodes are not called n1, n2… adds `idPrefix` to the settings of its monitors. */
+export const otherNodes = (node: string, { nodes, idPrefix = 'n' }: Settings) =>
+  ids(String(idPrefix), Number(nodes)).filter((id) => id !== node)
 
 export const leaderField: Field = {
   type: { orNull: 'node' },

@@ -6,7 +6,7 @@ import { claims } from './claims.ts'
 import { contract } from './contract.ts'
 import { randomCheck } from './randomCheck.ts'
 import { requirements } from './requirements.ts'
-import { scenes } from './scenes.ts'
+import { ELECTION_TIMING, scenes } from './scenes.ts'
 import { hints, task, template } from './texts.ts'
 
 export const exercise = defineExercise<ElectionSettings>({
@@ -15,7 +15,7 @@ export const exercise = defineExercise<ElectionSettings>({
   hints,
   template,
   variant: 'raft',
-  parameters: { requestRate: 0, heartbeatInterval: 150, electionTimeoutMin: 300, electionTimeoutMax: 450 },
+  parameters: { requestRate: 0, ...ELECTION_TIMING },
   contract,
   claims,
   consequences: ['uses-highest-term', 'one-leader-per-term', 'votes-survive-restart', 'a-leader-emerges'],

@@ -4,6 +4,8 @@
 import type { ElectionSettings } from '../../patterns/leader-election/parameters.ts'
 import type { Exercise } from '../exercise.ts'
 
+export const ELECTION_TIMING = { heartbeatInterval: 150, electionTimeoutMin: 300, electionTimeoutMax: 450 }
+
 const N1_CAMPAIGNS = 'do n1 startElection at 20ms'
 
 export const scenes: Exercise<ElectionSettings>['scenes'] = [

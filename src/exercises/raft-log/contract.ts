@@ -176,5 +176,6 @@ export const contract = {
       help: { en: 'The whole of `node.raftLog`.', fr: 'La totalité de `node.raftLog`.' },
     },
   },
+  showsBeforeSending: true,
   display,
 } satisfies Contract

@@ -7,7 +7,7 @@ import { type Checkpoint, type Checkpoints, createCheckpoints } from './checkpoi
 import { judgeOverdue, nextDeadline } from './judging.ts'
 import { append, eventCount, Halt, type Kernel, nodeOf } from './kernel.ts'
 import { dropMessage } from './network.ts'
-import { continueNode, deliver, dispatch, startNode } from './nodeLifecycle.ts'
+import { continueNode, deliver, dispatch, fillDisk, startNode } from './nodeLifecycle.ts'
 import { pop } from './queue.ts'
 import { record } from './record.ts'
 import { copyWorld, type QueueEntry } from './world.ts'
@@ -121,7 +121,8 @@ export function catchHalt(kernel: Kernel, action: () => void): void {
 }
 
 function startNodesAndWorkload(kernel: Kernel): void {
-  for (const { id, member } of kernel.topology.nodes) {
+  for (const { id, member, disk } of kernel.topology.nodes) {
+    if (disk) fillDisk(kernel, nodeOf(kernel, id), disk)
     if (member === 'away') record(kernel, { type: 'node.away', node: id })
     else startNode(kernel, nodeOf(kernel, id))
   }

@@ -11,7 +11,7 @@ import { merge } from '../merge.ts'
 import type { NodeInput } from '../model.ts'
 import { US_PER_MS } from '../time.ts'
 import { monotonicTime, timeOfDay } from './clock.ts'
-import { diskContents, syncDisk, unsyncedKeys } from './disk.ts'
+import { diskContents, syncDisk, unsyncedKeys, writeRecord } from './disk.ts'
 import { executeActions } from './effects.ts'
 import { Halt, type Kernel, nodeOf, runPatternCode, schedule, withCause } from './kernel.ts'
 import { LEAVE_ACTIONS, leavesAfterStep } from './membership.ts'
@@ -19,6 +19,16 @@ import { dropMessage } from './network.ts'
 import { record } from './record.ts'
 import { recordVisibleState, roleOf } from './visibleState.ts'
 import type { InboxItem, NodeRuntime, PendingEffect } from './world.ts'
+
+/** Gives a node its initial records. The trace shows them as writes that take no time. */
+export function fillDisk(kernel: Kernel, node: NodeRuntime, records: NodeInput['disk']): void {
+  for (const [key, value] of Object.entries(records)) {
+    node.disk = writeRecord(node.disk, key, value)
+    record(kernel, { type: 'disk.written', node: node.id, key, value })
+  }
+  node.disk = syncDisk(node.disk)
+  record(kernel, { type: 'disk.synced', node: node.id, keys: Object.keys(records) })
+}
 
 /** Starts the machine in its initial state, with the contents of the node's disk as input. */
 export function startNode(kernel: Kernel, node: NodeRuntime): void {

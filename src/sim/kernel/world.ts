@@ -57,7 +57,7 @@ export interface RunningTimer {
 }
 
 /** A pending effect: a machine action, a state report, or leaving the cluster. */
-export type PendingEffect = MachineAction | { readonly type: 'reportState' } | { readonly type: 'leave' }
+export type PendingEffect = MachineAction | { readonly type: 'leave' }
 
 /** A disk sync in progress: its start and end (µs), and the actions to execute after it. */
 export interface PendingSync {

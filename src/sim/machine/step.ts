@@ -9,6 +9,8 @@ export interface MachineEvent {
 
 /** A request from a machine to the kernel: set a timer, cancel a timer, or execute an effect. */
 export type MachineAction =
+  /** Records the step's new state in the trace, if that has not been done yet. */
+  | { readonly type: 'reportState' }
   | { readonly type: 'timer'; readonly id: string; readonly delayMs: number; readonly event: MachineEvent }
   | { readonly type: 'cancel'; readonly id: string }
   | { readonly type: 'effect'; readonly name: string; readonly params: unknown }

@@ -4,6 +4,7 @@ import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { Message, MessageDelivered, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import { sharedFold } from '../../common/sharedFold.ts'
 
 /** The first four fields are what the node shows, which can be a few disk syncs behind what it has received. */
 interface Member {
@@ -32,7 +33,7 @@ export function startsElection(event: MessageSent, members: Members): boolean {
   return event.message.type === 'RequestVote' && termOf(event) !== memberOf(members, event.from).electionTerm
 }
 
-export const membersFold: TraceFold<Members> = {
+export const membersFold = sharedFold<Members>({
   start: {},
   next: (members, event) => {
     switch (event.type) {
@@ -53,7 +54,7 @@ export const membersFold: TraceFold<Members> = {
         return members
     }
   },
-}
+})
 
 function withShownFields(members: Members, { node, changes }: NodeContext): Members {
   if (!('term' in changes || 'votedFor' in changes || 'leader' in changes)) return members

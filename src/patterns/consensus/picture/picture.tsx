@@ -15,7 +15,7 @@ import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { commandOf, logLength, termOf } from '../claims/serverLogs.ts'
+import { commandOf, EMPTY_SERVER_LOG, logLength, termOf } from '../claims/serverLogs.ts'
 import type { ConsensusSettings } from '../parameters.ts'
 import { type Cluster, clusterFold, describeElection, describeReplication, type Props, tallyOf } from './cluster.ts'
 import { entryToken, isScripted, replicatedLog, serversWithRows } from './logs.ts'
@@ -81,11 +81,12 @@ function summary({ snapshot, folded, lang }: Props, shownLogs: number, allLogs: 
   )
 }
 
-function messageLook({ folded }: Props, { message, to }: Flight): MessageLook {
+function messageLook({ folded }: Props, { message, from, to }: Flight): MessageLook {
   const { type } = message
   const receiver = folded.logs[to]
   if (type === 'AppendEntries') {
-    const { prevLogIndex, commands, entries } = message as unknown as AppendEntries
+    // A learner's program lists its entries one by one, without `commands`, and may not send any yet.
+    const { prevLogIndex = 0, entries = [], commands = entries } = message as Partial<AppendEntries>
     if (commands.length === 0) return { isMinor: true }
     return { ...entryToken(to, prevLogIndex + commands.length, entries.at(-1)?.term ?? 0), isHollow: true, label: type }
   }
@@ -93,7 +94,10 @@ function messageLook({ folded }: Props, { message, to }: Flight): MessageLook {
   if (type === 'request' && receiver?.isLeader)
     return { key: entryToken(to, logLength(receiver) + 1, receiver.term).key }
   if (message.voteGranted === false || message.success === false) return { shape: 'error' }
-  if (type === 'AppendEntriesResponse') return { isMinor: Number(message.nextIndex) - 1 <= folded.committed.length }
+  if (type === 'AppendEntriesResponse') {
+    const { nextIndex = logLength(folded.logs[from] ?? EMPTY_SERVER_LOG) + 1 } = message
+    return { isMinor: Number(nextIndex) - 1 <= folded.committed.length }
+  }
   return type === 'RequestVote' || type === 'PreVote' || type === 'InstallSnapshot' ? { label: type } : {}
 }
 

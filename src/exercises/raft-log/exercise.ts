@@ -1,0 +1,48 @@
+// The learner adds Raft's log to their leader election, in the `consensus` pattern. There is no state machine yet.
+import { defineExercise } from '../exercise.ts'
+import { captions } from './captions.ts'
+import { claims, failures } from './claims.ts'
+import { type LogSettings, withBasicRaft, withoutStore } from './cluster.ts'
+import { contract } from './contract.ts'
+import { electionClaims, electionScenes } from './electionRules.ts'
+import { randomCheck } from './randomCheck.ts'
+import { requirements } from './requirements.ts'
+import { scenes } from './scenes.ts'
+import { hints, task, template } from './texts.ts'
+
+export const exercise = defineExercise<LogSettings>({
+  task,
+  requirements,
+  hints,
+  template,
+  continues: 'raft-election',
+  variant: 'raft',
+  adaptPattern: (pattern, isProgram) => withoutStore(withBasicRaft(pattern, isProgram)),
+  parameters: {
+    nodes: 3,
+    clients: 1,
+    requestRate: 0,
+    heartbeatInterval: 100,
+    electionTimeoutMin: 300,
+    electionTimeoutMax: 450,
+    requestTimeout: 700,
+  },
+  contract,
+  claims: [...claims, ...electionClaims],
+  consequences: [
+    ...Object.keys(failures),
+    'uses-highest-term',
+    'stores-entries',
+    'copies-leader',
+    'commits-on-majority',
+    'bounds-commit-index',
+    'logs-converge',
+    'commits-in-time',
+    'followers-learn-commit',
+    'responds-in-time',
+  ],
+  failures,
+  captions: () => captions,
+  scenes: [...scenes, ...electionScenes],
+  randomCheck,
+})

@@ -1,0 +1,73 @@
+// The monitors of how a server treats a client's write (figure 2, "Leaders"; §8). A command is known by what it writes.
+import type { Command } from '../../../pattern-parts/raft/stateMachine.ts'
+import { commandOf, formatEntry, termOf } from '../../../patterns/consensus/claims/serverLogs.ts'
+import type { EventRef } from '../../../sim/interventions/disturbance.ts'
+import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
+import type { Message, MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import { backlogDeadlines, deadlineMonitor, ruleMonitor } from '../../common/ruleMonitor.ts'
+import { REACTION_US } from '../../common/sendsPromptly.ts'
+import { sending } from '../../common/sentBy.ts'
+import { foldWithMembers, type Members, memberOf } from '../../raft-election/monitors/members.ts'
+import { foldWithReplicas, type Replicas, replicasFold, serverOf } from './replicas.ts'
+
+/** The delivery of a request. */
+export interface Request extends EventRef {
+  readonly server: string
+  readonly client: string
+  readonly message: Message
+  readonly command: string
+}
+
+export function requestIn(event: TraceEvent, id: number): Request | null {
+  if (event.type !== 'message.delivered' || event.message.type !== 'request') return null
+  const { t, from, to, message } = event
+  return { id, t, server: to, client: from, message, command: commandOf(formatEntry(0, message as Message & Command)) }
+}
+
+export function isReplyTo({ server, client, message }: Request, event: TraceEvent): event is MessageSent {
+  return (
+    event.type === 'message.sent' && event.from === server && event.to === client && event.message.id === message.id
+  )
+}
+
+const hasCommand = (log: readonly string[], command: string | undefined) =>
+  log.some((entry) => commandOf(entry) === command)
+
+/** A leader need not append a repeated command again, provided that it can commit the entry that it has. */
+function isHandled(request: Request, event: TraceEvent, replicas: Replicas, members: Members): boolean {
+  const server = replicas.servers[request.server]
+  if (!server) return true
+  if (!isReplyTo(request, event))
+    return server.isLeader && termOf(server.log.at(-1)) === server.term && hasCommand(server.log, request.command)
+  const { type, leader, attempt = 1 } = event.message
+  const known = memberOf(members, request.server).leader ?? leader
+  return type === 'response' || (!server.isLeader && attempt === (request.message.attempt ?? 1) && leader === known)
+}
+
+const unhandledFold = foldWithMembers(
+  { replicas: replicasFold.start, open: [] as readonly Request[] },
+  (before, event, id, members) => {
+    const replicas = replicasFold.next(before.replicas, event, id)
+    const added = requestIn(event, id)
+    const requests = added ? [...before.open, added] : before.open
+    if (requests.length === 0 && replicas === before.replicas) return before
+    return { replicas, open: requests.filter((request) => !isHandled(request, event, replicas, members)) }
+  },
+)
+
+export const handlesRequests = deadlineMonitor(
+  unhandledFold,
+  (_, { state }) => state.open.length > 0,
+  ({ state }) => backlogDeadlines(state.open[0], REACTION_US),
+)
+
+/** By client and request id. */
+const commandsFold = foldWithReplicas<PersistentMap<string>>(EMPTY, (commands, event, id) => {
+  const request = requestIn(event, id)
+  return request ? put(commands, `${request.client} ${request.message.id}`, request.command) : commands
+})
+
+export const respondsAfterCommit = ruleMonitor(commandsFold, sending('response'), (event, { replicas, state }) => {
+  const { log, committed } = serverOf(replicas, event.from)
+  return hasCommand(log.slice(0, committed), lookUp(state, `${event.to} ${event.message.id}`))
+})
