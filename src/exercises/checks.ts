@@ -3,7 +3,7 @@ import { randomStream } from '../sim/random.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Exercise, RandomCheck, Scenario } from './exercise.ts'
 
-/** Every scene is played with each of these seeds. */
+/** A scene is played with each of these seeds, unless it asks for fewer. */
 const SCENE_SEEDS = [1, 2, 3, 4, 5]
 
 export const RANDOM_CHECK_ID = 'random-runs'
@@ -27,7 +27,7 @@ export function listChecks({ scenes, randomCheck }: Exercise): PlannedCheck[] {
   const checks = scenes.map((scene) => ({
     id: scene.id,
     title: scene.title,
-    scenarios: SCENE_SEEDS.map((seed): SeededScenario => ({ ...scene, seed })),
+    scenarios: SCENE_SEEDS.slice(0, scene.seeds).map((seed): SeededScenario => ({ ...scene, seed })),
   }))
   const scenarios = Array.from({ length: randomCheck.runs }, (_, index) => drawScenario(randomCheck, index + 1))
   return [...checks, { id: RANDOM_CHECK_ID, title: RANDOM_CHECK_TITLE, scenarios }]

@@ -72,6 +72,8 @@ export interface Scene<S extends Settings = Settings> extends Scenario<S> {
   readonly id: string
   /** What a correct answer does, such as "Admits a burst after a quiet period". */
   readonly title: LocalizedText
+  /** Fewer seeds than the usual five, for a costly scene in which chance plays little part. */
+  readonly seeds?: 1 | 2 | 3 | 4
 }
 
 /** The last check of an exercise. It catches the mistakes that the author of the scenes did not think of. */

@@ -34,6 +34,6 @@ export const electionScenes: readonly Scene<LogSettings>[] = scenes.flatMap(
     const untilMs = DURATIONS[id]
     if (untilMs === undefined) return []
     const lines = interventions.map((line) => line.replace(/\bn(?=\d)/g, 's'))
-    return { id, title, parameters: { ...ELECTION_TIMING, ...parameters }, untilMs, interventions: lines }
+    return { id, title, parameters: { ...ELECTION_TIMING, ...parameters }, seeds: 2, untilMs, interventions: lines }
   },
 )

@@ -18,6 +18,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Réplique les écritures, et répare un journal qui a divergé',
     },
     parameters: { clients: 2 },
+    seeds: 2,
     untilMs: 2600,
     interventions: [
       'do s2 startElection at 20ms',
@@ -36,6 +37,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Valide avec une majorité, et non avec des réponses dupliquées',
     },
     parameters: { ...STAGED, nodes: 4 },
+    seeds: 2,
     untilMs: 1650,
     interventions: [
       S1_CAMPAIGNS,
@@ -51,6 +53,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     id: 'election-restriction',
     title: { en: 'Votes only for a log that is up to date', fr: 'Ne vote que pour un journal à jour' },
     parameters: { ...STAGED, nodes: 7, initialLogs: 'figure7' },
+    seeds: 1,
     untilMs: 160,
     // s7 has a long log of old terms, s3 a short one of a later term, and s2 is one entry behind s1.
     interventions: ['do s7 startElection at 20ms', 'do s3 startElection at 80ms', 'do s2 startElection at 140ms'],
@@ -59,6 +62,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     id: 'figure-7',
     title: { en: 'Repairs the logs of the paper’s figure 7', fr: 'Répare les journaux de la figure 7 de l’article' },
     parameters: { ...STAGED, nodes: 7, initialLogs: 'figure7' },
+    seeds: 1,
     untilMs: 3050,
     interventions: [S1_CAMPAIGNS, 'ask client put x=1 at 100ms'],
   },
@@ -69,6 +73,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Ne valide pas une entrée d’un ancien mandat en comptant ses copies (figure 8)',
     },
     parameters: { ...STAGED, nodes: 5, initialLogs: 'figure8' },
+    seeds: 2,
     untilMs: 1800,
     // In (c), s1 copies entry 2 to s3. In (d), s5 overwrites it, unless a no-op has led to (e). Its first election fails,
     // since the others have voted in term 4.
@@ -90,6 +95,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Ne valide une longue suite d’anciennes entrées qu’avec une nouvelle',
     },
     parameters: { ...STAGED, initialLogs: 'backlog' },
+    seeds: 1,
     untilMs: 2500,
     // Figure 8 for a program that sends batches: the first ones reach a majority without the entry of the new term.
     interventions: ['crash s3 at 10ms', S1_CAMPAIGNS, 'ask client put x=1 at 60ms'],
@@ -101,6 +107,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Conserve ses entrées à l’arrivée d’un ancien AppendEntries',
     },
     parameters: STAGED,
+    seeds: 2,
     untilMs: 1000,
     interventions: [
       S1_CAMPAIGNS,
@@ -117,6 +124,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Sait quelles entrées une réponse tardive acquitte',
     },
     parameters: STAGED,
+    seeds: 2,
     untilMs: 800,
     // The responses about the first write arrive after s1 has sent the second, which is lost.
     interventions: [
@@ -135,6 +143,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Oublie les acquittements d’un mandat précédent',
     },
     parameters: { ...STAGED, nodes: 5, clients: 2 },
+    seeds: 2,
     untilMs: 2000,
     // Only s2 stores the entries of term 1, which s3 then overwrites on s1. When s1 leads again, only s3 stores its new
     // entries, and the last responses of s2 arrive.
@@ -184,6 +193,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       fr: 'Conserve une écriture acquittée quand tous les serveurs plantent',
     },
     parameters: STAGED,
+    seeds: 2,
     untilMs: 1200,
     interventions: [S1_CAMPAIGNS, 'ask client put x=1 at 100ms'],
     aimedFaults: [

@@ -69,5 +69,12 @@ const commandsFold = foldWithReplicas<PersistentMap<string>>(EMPTY, (commands, e
 
 export const respondsAfterCommit = ruleMonitor(commandsFold, sending('response'), (event, { replicas, state }) => {
   const { log, committed } = serverOf(replicas, event.from)
-  return hasCommand(log.slice(0, committed), lookUp(state, `${event.to} ${event.message.id}`))
+  const command = lookUp(state, `${event.to} ${event.message.id}`)
+  if (!hasCommand(log.slice(0, committed), command)) return false
+  // A program that commits without replicating anything has had nothing to wait for, so it does not confirm the rule.
+  return (
+    Object.values(replicas.servers).some(
+      (server) => !server.isLeader && server.log[committed - 1] === log[committed - 1],
+    ) || null
+  )
 })
