@@ -90,6 +90,7 @@ function sendDeclared({ contract, input, nodeIds, actions, sent }: StepDraft, [t
     refuse('message', texts.unknownMessage(printValue(type), Object.keys(contract.sends)))
   const allowed = reachableNodes(contract, input, spec.to)
   const message = buildMessage(type, spec, encoded[2], nodeIds, input)
+  if (contract.showsBeforeSending) actions.push({ type: 'reportState' })
   for (const recipient of Array.isArray(to) ? to : [to]) {
     if (recipient === input.id) refuse('recipient', texts.sentToSelf)
     if (!allowed.includes(recipient)) refuse('recipient', texts.wrongRecipient(type, printValue(recipient), allowed))
