@@ -1,10 +1,11 @@
 // Puts nodes on an ellipse that takes the shape of the stage. Unlike a ring, it measures them, so they can be of any size.
 import { max } from 'd3-array'
-import { type Box, distanceBetween, type Point, type Side } from '../canvas/geometry.ts'
+import { distanceBetween, type Point, type Side } from '../canvas/geometry.ts'
 import { pointOnCircle } from '../canvas/primitives.ts'
 import { LINK_LENGTH, SPACE } from '../canvas/style.ts'
 import { arrange } from './arrange.ts'
 import { type Context, type Part, stretch } from './part.ts'
+import { placeSatellite, reachOf } from './satellite.ts'
 
 const MAX_RADII = { x: 330, y: 215 }
 /** The width of the smallest oval, for a height of 1. */
@@ -15,9 +16,11 @@ const MAX_ROOMY_NODES = 6
 interface OvalOptions {
   /** Where the first child is, as a fraction of a turn clockwise from the top. */
   readonly start?: number
+  /** One small part for each child, which goes outside the oval. */
+  readonly satellites?: readonly Part[]
 }
 
-export function oval(children: readonly Part[], { start = 0 }: OvalOptions = {}): Part {
+export function oval(children: readonly Part[], { start = 0, satellites = [] }: OvalOptions = {}): Part {
   const isCrowded = children.length > MAX_ROOMY_NODES
   const directions = children.map((_, index) => pointOnCircle(start + index / children.length, 1))
   return (context) => {
@@ -32,11 +35,16 @@ export function oval(children: readonly Part[], { start = 0 }: OvalOptions = {})
     const minWidth = aspect * minHeight
     const radiusX = stretch(minWidth, Math.max(minWidth, MAX_RADII.x), context.spread.x)
     const radiusY = stretch(minHeight, Math.max(minHeight, MAX_RADII.y), context.spread.y)
-    const placed = seats.map(({ direction, measured }) => ({
+    const placed = seats.map(({ direction, measured, reach }) => ({
+ direction, reach,
       at: { x: Math.round(radiusX * direction.x), y: Math.round(radiusY * direction.y) },
       measured,
     }))
-    return arrange(placed)
+    const outer = placed.flatMap((seat, index) => {
+      const satellite = satellites[index]
+      return satellite ? placeSatellite(satellite, context, { ...seat, nodeCount: children.length }) : []
+    })
+    return arrange([...placed, ...outer])
   }
 }
 
@@ -45,11 +53,6 @@ interface Seat {
   readonly at: Point
   /** Half of the node's width and height. */
   readonly reach: Point
-}
-
-/** Labels are on one side of a node only, so the other side gives its size. */
-function reachOf({ left, top, right, bottom }: Box): Point {
-  return { x: Math.min(-left, right), y: Math.min(-top, bottom) }
 }
 
 /** Returns the factor by which the oval must be enlarged to leave enough room between two neighbours. */

@@ -5,7 +5,7 @@ import { startSentence } from '../../../text/grammar.ts'
 import { fieldTitle } from '../../../view/patternStyles.ts'
 import { describeEvent, type NarrationContext, namerOf, roleOf, stateTitle, wordingOf } from './describeEvent.ts'
 import { describeRecords } from './describeRecords.ts'
-import { formatValue } from './formatValue.ts'
+import { formatValue } from '../../../sim/formatValue.ts'
 import { narrationTexts } from './texts.ts'
 
 /**

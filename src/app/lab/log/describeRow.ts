@@ -12,7 +12,7 @@ import {
   roleOf,
   wordingOf,
 } from '../../display/narration/describeEvent.ts'
-import { formatValue } from '../../display/narration/formatValue.ts'
+import { formatValue } from '../../../sim/formatValue.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { rowEvents } from './rows.ts'
 

@@ -1,6 +1,6 @@
 // Formats JSON values compactly for display. Only nested values keep their quotation marks and braces.
-import type { Json } from '../../../sim/json.ts'
-import { plainValue } from '../../../sim/plainValue.ts'
+import type { Json } from './json.ts'
+import { plainValue } from './plainValue.ts'
 
 /**
  * Returns, for example, "n2:7 n3:6", "n1, n2" or "term:1 index:3, term:4 index:5". Deeper levels are printed as JSON.
@@ -21,4 +21,12 @@ function formatArrayItem(value: Json): string {
 
 function formatNested(value: Json): string {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : formatValue(value)
+}
+
+const SHORT_LENGTH_MAX = 60
+
+/** For a sentence: a long value loses its end. */
+export function formatShortValue(value: Json): string {
+  const text = formatValue(value)
+  return text.length > SHORT_LENGTH_MAX ? `${text.slice(0, SHORT_LENGTH_MAX)}…` : text
 }

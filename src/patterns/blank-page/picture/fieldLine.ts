@@ -1,0 +1,66 @@
+// One field of a node, on a line of fixed size. The value comes first, and the name gets the room that is left.
+import type { Canvas } from '../../../drawing/canvas/canvas.ts'
+import { boxAround, ORIGIN, type Point } from '../../../drawing/canvas/geometry.ts'
+import { drawText, textWidthOf, truncateText } from '../../../drawing/canvas/primitives.ts'
+import { SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
+import { drawToken } from '../../../drawing/canvas/token.ts'
+import type { Part } from '../../../drawing/layout/part.ts'
+import { drawEmptyCell } from '../../../drawing/parts/cell.ts'
+import type { Json } from '../../../sim/json.ts'
+import { colourOfItem, itemsOf, textsOf } from './shownValue.ts'
+
+export interface ShownField {
+  readonly node: string
+  readonly name: string
+  readonly value: Json
+  /** The items that any node has. Each then gets the same place on every node, and a missing one leaves a hole. */
+  readonly slots?: readonly string[] | undefined
+}
+
+const CELL = { size: 11, pitch: 13 }
+/** A name is left out if it would be cut to less than this, in px. */
+const NAME_WIDTH_MIN = 34
+
+/** Without a field, it only keeps the room. */
+export function fieldLine(field: ShownField | undefined, width: number): Part {
+  return () => ({
+    extent: boxAround(ORIGIN, { width, height: TEXT_STYLES.note.height }),
+    draw({ x, y }, canvas) {
+      if (!field) return
+      const room = width - SPACE.text - drawValue(canvas, { x: x + width / 2, y }, field, width)
+      if (room < Math.min(NAME_WIDTH_MIN, textWidthOf(field.name, 'note'))) return
+      const name = truncateText(field.name, 'note', room)
+      drawText(canvas, 'name', { x: x - width / 2, y }, name, { style: 'note', hue: 'soft', anchor: 'start' })
+    },
+  })
+}
+
+/** Draws the value so that it ends at `end`, and returns its width. */
+function drawValue(canvas: Canvas, end: Point, field: ShownField, width: number): number {
+  const items = itemsOf(field.value)
+  const texts = textsOf(field.value)
+  const fitting = texts.find((text) => textWidthOf(text, 'note') <= width)
+  if (items && (field.slots?.length || fitting === undefined)) return drawItems(canvas, end, field, items, width)
+  return drawEndText(canvas, end, fitting ?? truncateText(texts[0] ?? '', 'note', width))
+}
+
+/** A long list shows its last items, followed by its length. */
+function drawItems(canvas: Canvas, end: Point, field: ShownField, items: readonly string[], width: number): number {
+  const slots = field.slots?.length ? field.slots : items
+  const isLong = slots.length * CELL.pitch > width
+  const countWidth = isLong ? textWidthOf('0'.repeat(String(Math.max(slots.length, items.length)).length), 'note') + SPACE.text : 0
+  if (isLong) drawEndText(canvas, end, String(items.length))
+  const shown = slots.slice(-Math.floor((width - countWidth) / CELL.pitch))
+  for (const [index, item] of shown.entries()) {
+    const at = { x: Math.floor(end.x - countWidth) - CELL.size / 2 - (shown.length - 1 - index) * CELL.pitch, y: end.y }
+    const token = { key: `item ${field.node} ${field.name} ${item}`, shape: 'cell', colour: colourOfItem(item) } as const
+    if (items.includes(item)) drawToken(canvas, at, token, CELL)
+    else drawEmptyCell(canvas.child(item), at, CELL.size)
+  }
+  return countWidth + shown.length * CELL.pitch
+}
+
+function drawEndText(canvas: Canvas, end: Point, text: string): number {
+  drawText(canvas, 'value', end, text, { style: 'note', anchor: 'end' })
+  return textWidthOf(text, 'note')
+}

@@ -1,0 +1,31 @@
+// The learner's nodes on an oval, each with its client outside it.
+import { oval } from '../../../drawing/layout/oval.ts'
+import type { Form } from '../../../drawing/layout/part.ts'
+import type { Picture, Scene } from '../../../drawing/picture.ts'
+import type { BlankSettings } from '../parameters.ts'
+import { clientIds, isNode } from '../protocol/cluster.ts'
+import { type Activity, activityFold, type Props } from './activity.ts'
+import { clientNode } from './clientNode.ts'
+import { describe } from './describe.ts'
+import { programNodes } from './programNode.ts'
+
+/** With more nodes than this, the idle links between them would be a tangle. */
+const MESH_NODES_MAX = 5
+
+/** Where n1 goes, in turns from the top. It keeps the clients away from the area's narrow direction. */
+function startOf(nodes: number, isTall: boolean): number {
+  return (isTall ? 0 : -0.25) + (nodes % 4 === 0 ? (isTall ? -0.5 : 0.5) / nodes : 0)
+}
+
+function scene(props: Props & Form): Scene {
+  const { nodes } = props.settings
+  const satellites = clientIds(nodes).map((id) => clientNode(props, id))
+  const isMeshShown = nodes <= MESH_NODES_MAX
+  return {
+    content: oval(programNodes(props), { start: startOf(nodes, props.isTall), satellites }),
+    links: props.topology.links.map(({ a, b }) => ({ a, b, look: isNode(a) && !isMeshShown ? 'onDemand' : undefined })),
+    message: ({ from, to, message }) => ({ label: isNode(from) && isNode(to) ? message.type : undefined }),
+  }
+}
+
+export const picture: Picture<Activity, BlankSettings> = { fold: () => activityFold, scene, describe }

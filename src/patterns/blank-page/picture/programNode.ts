@@ -1,0 +1,72 @@
+// A node that runs the learner's program: its name, its state, its next timer and the fields that it shows.
+import { least } from 'd3-array'
+import { boxAround, ORIGIN, padBox } from '../../../drawing/canvas/geometry.ts'
+import { drawText, truncateText } from '../../../drawing/canvas/primitives.ts'
+import { SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
+import { column } from '../../../drawing/layout/lines.ts'
+import type { Form, Part } from '../../../drawing/layout/part.ts'
+import { centred } from '../../../drawing/layout/wrappers.ts'
+import { drawCountdown } from '../../../drawing/parts/countdown.ts'
+import { node } from '../../../drawing/parts/node.ts'
+import { nodeIds } from '../protocol/cluster.ts'
+import { ownStateOf, type Props, shownOf } from './activity.ts'
+import { describeNode } from './describe.ts'
+import { fieldLine } from './fieldLine.ts'
+import { unionOf } from './shownValue.ts'
+
+/** The width of a node's contents, in px. */
+const WIDTH = { normal: 118, compact: 80, crowded: 66 }
+const NAME_WIDTH = 24
+const TIMER_RADIUS = 5
+
+/** With more nodes than this, a compact picture shows only their first field. */
+const ROOMY_NODES_MAX = 5
+
+export function programNodes(props: Props & Form): Part[] {
+  const ids = nodeIds(props.settings.nodes)
+  const isCrowded = props.isCompact && ids.length > ROOMY_NODES_MAX
+  const width = WIDTH[isCrowded ? 'crowded' : props.isCompact ? 'compact' : 'normal']
+  const lineCount = isCrowded ? 1 : Math.max(1, props.folded.fieldCount)
+  const slots = props.variant === 'broadcast' ? slotsByField(props, ids) : undefined
+  return ids.map((id) => {
+    const fields = Object.entries(shownOf(props, id)).map(([name, value = null]) => ({ node: id, name, value, slots: slots?.get(name) }))
+    const lines = Array.from({ length: lineCount }, (_, index) => fieldLine(fields[index], width))
+    const contents = centred(column([heading(props, id, width), ...lines], { gap: 'text' }))
+    const symbol: Part = (context) => {
+      const { extent, draw } = contents(context)
+      return { extent: padBox(extent, SPACE.box + 2, SPACE.box), draw }
+    }
+    const tone = ownStateOf(props, id) === 'leader' ? 'leading' : undefined
+    return node(id, { symbol, tone, hasNoLabels: true, labelsAt: 'below', detail: describeNode(props, id) })
+  })
+}
+
+/** In a broadcast, what matters is which items a node lacks. In other workloads, a list may be a queue. */
+function slotsByField(props: Props, ids: readonly string[]): ReadonlyMap<string, readonly string[]> {
+  const shown = ids.map((id) => shownOf(props, id))
+  const names = [...new Set(shown.flatMap(Object.keys))]
+  return new Map(names.map((name) => [name, unionOf(shown.map((fields) => fields[name]))]))
+}
+
+/** A state takes the timer's place if there is no room for both. */
+function heading(props: Props & Form, id: string, width: number): Part {
+  const { status, timers = {} } = props.snapshot.nodes[id] ?? {}
+  const state = ownStateOf(props, id)
+  const timer = status === 'up' && !(state && props.isCompact) && least(Object.values(timers), ({ due }) => due)
+  const stateWidth = width - NAME_WIDTH - (props.isCompact ? 0 : 2 * TIMER_RADIUS + SPACE.text)
+  return () => ({
+    extent: boxAround(ORIGIN, { width, height: TEXT_STYLES.label.height }),
+    draw({ x, y }, canvas) {
+      const left = x - width / 2
+      drawText(canvas, 'name', { x: left, y }, id, { style: 'label', anchor: 'start', hue: status === 'crashed' ? 'soft' : 'ink' })
+      if (state) {
+        const text = truncateText(state, 'note', stateWidth)
+        drawText(canvas, 'state', { x: left + NAME_WIDTH, y }, text, { style: 'note', hue: 'soft', anchor: 'start' })
+      }
+      if (timer) {
+        const ring = { t: props.t, radius: TIMER_RADIUS, colour: 'var(--tone-trying-band)' }
+        drawCountdown(canvas, { x: left + width - TIMER_RADIUS, y }, timer, ring)
+      }
+    },
+  })
+}
