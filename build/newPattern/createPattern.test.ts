@@ -57,7 +57,7 @@ test.each(['', 'Ring', 'token ring', 'token_ring', 'ring-', '2pc', 'raft-2', 'é
   (id) => expectRefusal(id, 'is not a valid id'),
 )
 
-test.each(['saga', 'health-check', 'primer', 'glossary', 'starter-pattern'])(
+test.each(['saga', 'health-check', 'primer', 'blank-page', 'glossary', 'starter-pattern'])(
   'refuses the taken id “%s”, and changes nothing',
   (id) => expectRefusal(id, 'is taken'),
 )

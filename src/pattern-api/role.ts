@@ -90,6 +90,8 @@ export interface Role extends NodeRole {
   readonly messages?: Readonly<Record<string, MessageStyle>>
   /** True if the other nodes have removed this one from their group. If it has crashed, the stage shows it as away. */
   isRemoved?(node: string, snapshot: Pick<RunSnapshot, 'nodes'>): boolean
+  /** For a client: the log and a violation's evidence quote the values that its operations return. */
+  readonly showsResults?: true
   /** The inspector shows this statechart above the node's own. */
   readonly instances?: Instances
   /** Parameters that the role adds after the pattern's own. */

@@ -39,14 +39,9 @@ export async function loadPatternOf(run: RunIdentity, loadProgram = loadInertPro
   ])
   if (!pattern || !exercise) return null
   if (run.program === undefined) return applyExercise(pattern, exercise)
-  const [program, { declaresInvariant }] = await Promise.all([
+  const [program, { patternsOfProgram }] = await Promise.all([
     loadProgram(run.program, exercise, pattern),
-    import('../sandbox/declaresInvariant.ts'),
+    import('./patternsOfProgram.ts'),
   ])
-  // The page and the simulation must list the same claims, so both read them from the source.
-  const { invariant: _, ...bareProgram } = program
-  const forProgram = (source: string): Pattern => (declaresInvariant(source) ? withInvariant : withoutInvariant)
-  const withInvariant = { ...applyExercise(pattern, exercise, program), forProgram }
-  const withoutInvariant = { ...applyExercise(pattern, exercise, bareProgram), forProgram }
-  return forProgram(run.program)
+  return patternsOfProgram(pattern, exercise, program)(run.program)
 }

@@ -1,12 +1,11 @@
 // Tells whether a program exports an `invariant`, without running it. The page asks this of any link that it opens, so
 // this is a linear scan: a parser can take seconds on a strange source. warnings.ts reports an invariant that it misses.
 
-/** A comment, a string, a word or any other character. */
-const TOKEN = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|(['"])(?:\\.|(?!\1).)*\1?|`(?:\\.|[^`])*`?|[\w$]+|\\?\S/g
+import { tokensOf } from './tokens.ts'
 
 export function declaresInvariant(source: string): boolean {
   if (!source.includes('invariant')) return false
-  const tokens = (source.match(TOKEN) ?? []).filter((token) => !/^\/[/*]/.test(token))
+  const tokens = tokensOf(source)
   const start = findExportedObject(tokens)
   if (start < 0) return false
   let depth = 1

@@ -48,6 +48,8 @@ export interface NodeSpec {
    * that it receives.
    */
   readonly member?: 'present' | 'away'
+  /** For a client that belongs to one node. The partitions that a user draws, and random ones, do not separate the two. */
+  readonly isAttached?: true
   /** The host that the node shares with others, such as `pod`. A fault can target a whole host. */
   readonly host?: string
   /** Disk capacity in records, shared by all nodes on the same host. Unlimited by default. */
@@ -161,6 +163,8 @@ export interface OperationForm {
   check?(args: readonly AskArgument[], nodes: readonly string[]): ErrorText | undefined
   /** The roles whose menus offer the operation. Default: every client role. */
   readonly roles?: readonly string[]
+  /** True if a fault line may not ask it of the other roles either. */
+  readonly isExclusive?: true
   /** Keys that the operation may not be used on. */
   readonly reservedKeys?: readonly string[]
   /**

@@ -2,6 +2,8 @@
 // `PatternStyles`.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Label, MessageTone, Role, StateStyle, Tone } from '../pattern-api/role.ts'
+import { formatValue } from '../sim/formatValue.ts'
+import type { Json } from '../sim/json.ts'
 import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { Language, LocalizedText } from '../text/localizedText.ts'
@@ -50,6 +52,12 @@ export function messageTone(patternStyles: PatternStyles, type: string): Message
   return patternStyles.messages[type]?.tone ?? 'news'
 }
 
+/** Puts message types in the pattern's order, followed by those that it does not declare. */
+export function sortMessageTypes({ messages }: PatternStyles, types: Iterable<string>): string[] {
+  const present = new Set(types)
+  return [...new Set([...Object.keys(messages).filter((type) => present.has(type)), ...[...present].sort()])]
+}
+
 /** A list of several items is replaced by its item count if its text is longer than this many characters. */
 const MAX_LIST_CHARS = 8
 
@@ -71,7 +79,14 @@ export function formatLabelSuffix(
     const text = typeof value === 'number' ? formatNumber(value, lang) : String(value)
     return `${title[lang]} ${text}${unit === '%' ? percent : ''}`
   })
-  return parts.join(' · ')
+  return [...parts, ...Object.entries(node.context.shown ?? {}).map(formatShownField)].join(' · ')
+}
+
+/** Formats a field that a learner's program has chosen to show. A long list or object is reduced to its size. */
+function formatShownField([name, value]: [string, Json]): string {
+  const text = formatValue(value)
+  if (text.length <= MAX_LIST_CHARS) return `${name} ${text}`
+  return `${name} ${typeof value === 'object' ? `×${Object.keys(value ?? {}).length}` : `${text.slice(0, MAX_LIST_CHARS)}…`}`
 }
 
 // Formats a list for a node's label, or its item count if it is too long. A count goes before the noun ("2

@@ -1,7 +1,7 @@
 // What a program can and cannot do when it invents its own protocol.
 import { expect, test } from 'vitest'
 import { simulate } from '../../src/api/simulate.ts'
-import { formatValue } from '../../src/app/display/narration/formatValue.ts'
+import { formatValue } from '../../src/sim/formatValue.ts'
 import type { Json } from '../../src/sim/json.ts'
 
 const SETUP = { pattern: 'blank-page', exercise: 'unique-ids', parameters: { nodes: 3, requestRate: 0 }, until: '2s' }

@@ -36,7 +36,8 @@ export function oval(children: readonly Part[], { start = 0, satellites = [] }: 
     const radiusX = stretch(minWidth, Math.max(minWidth, MAX_RADII.x), context.spread.x)
     const radiusY = stretch(minHeight, Math.max(minHeight, MAX_RADII.y), context.spread.y)
     const placed = seats.map(({ direction, measured, reach }) => ({
- direction, reach,
+      direction,
+      reach,
       at: { x: Math.round(radiusX * direction.x), y: Math.round(radiusY * direction.y) },
       measured,
     }))

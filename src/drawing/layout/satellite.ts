@@ -16,7 +16,11 @@ interface Orbit {
   readonly nodeCount: number
 }
 
-export function placeSatellite(satellite: Part, context: Context, { at, direction, reach, nodeCount }: Orbit): { at: Point; measured: Measured } {
+export function placeSatellite(
+  satellite: Part,
+  context: Context,
+  { at, direction, reach, nodeCount }: Orbit,
+): { at: Point; measured: Measured } {
   const { isTall, isCompact, spread } = context
   const lean = nodeCount > 2 * MAX_ROOMY_NODES ? 1 : LEAN
   const leaning = { x: direction.x * (isTall ? 1 : lean), y: direction.y * (isTall ? lean : 1) }
@@ -25,7 +29,8 @@ export function placeSatellite(satellite: Part, context: Context, { at, directio
   const measured = satellite({ ...context, outside: way.y < -0.1 ? 'above' : 'below' })
   const exitOf = ({ x, y }: Point) => Math.min(x / Math.abs(way.x), y / Math.abs(way.y))
   const usualLink = (isCompact ? LINK_LENGTH.compact : LINK_LENGTH.min) + 2
-  const link = nodeCount > MAX_ROOMY_NODES ? stretch(SPACE.group, usualLink, Math.min(1, 2 * spread.x, 2 * spread.y)) : usualLink
+  const link =
+    nodeCount > MAX_ROOMY_NODES ? stretch(SPACE.group, usualLink, Math.min(1, 2 * spread.x, 2 * spread.y)) : usualLink
   // A satellite's label can be wider than its body, which is square.
   const half = reachOf(measured.extent).y
   const distance = exitOf(reach) + link + exitOf({ x: half, y: half })

@@ -1,6 +1,7 @@
 // Builds the exercise of one of the blank page's workloads. The claims and the captions come from the workload.
+
+import { captions } from '../../patterns/blank-page/content/captions.ts'
 import type { BlankSettings } from '../../patterns/blank-page/parameters.ts'
-import { workloadOf } from '../../patterns/blank-page/workloads/workloads.ts'
 import type { Random } from '../../sim/random.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { defineExercise, type Exercise, type Scenario } from '../exercise.ts'
@@ -31,7 +32,7 @@ export function defineWorkloadExercise({ task, randomCheck, ...exercise }: Workl
     ...exercise,
     task: [...task, SETTING],
     contract: workloadContract(exercise.variant),
-    captions: workloadOf(exercise.variant).captions,
+    captions: (settings) => captions(settings, exercise.variant),
     randomCheck: {
       runs: randomCheck.runs,
       draw: (random, seed) => {

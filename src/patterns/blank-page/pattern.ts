@@ -3,10 +3,11 @@
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import type { OperationForm } from '../../sim/model.ts'
 import { pick } from '../../sim/random.ts'
+import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { roles } from './content/roles.ts'
 import { parameters } from './parameters.ts'
-import { metrics } from './picture/metrics.ts'
+import { costChart, metrics } from './picture/metrics.ts'
 import { clientIds, clientRoleOf, topology } from './protocol/cluster.ts'
 import { workloadOf, workloads } from './workloads/workloads.ts'
 
@@ -16,7 +17,7 @@ function listOperations(): Record<string, OperationForm> {
   const forms: Record<string, OperationForm> = {}
   for (const { variant, operations } of workloads)
     for (const [name, form] of Object.entries(operations))
-      forms[name] = { ...form, roles: [...(forms[name]?.roles ?? []), clientRoleOf(variant.id)] }
+      forms[name] = { ...form, isExclusive: true, roles: [...(forms[name]?.roles ?? []), clientRoleOf(variant.id)] }
   return forms
 }
 
@@ -45,8 +46,9 @@ export default definePattern({
       operation: workloadOf(variant).nextOperation(random, count),
     }),
   }),
-  captions: (settings, variant) => workloadOf(variant).captions?.(settings) ?? { start: null, next: () => null },
+  captions,
+  charts: () => [costChart],
   metrics,
   untilMs: UNTIL_MS,
-  speed: 0.125,
+  speed: 0.0625,
 })

@@ -166,7 +166,8 @@ function randomNode(random: Random, { nodes }: Topology): string {
 // Splits the nodes into two groups of random sizes, or occasionally three.
 function randomGroups(random: Random, { nodes }: Topology): string[][] {
   const groups: string[][] = Array.from({ length: random.chance(20) ? 3 : 2 }, () => [])
-  for (const { id } of shuffle(random, nodes)) {
+  const free = nodes.filter(({ isAttached }) => !isAttached)
+  for (const { id } of shuffle(random, free.length > 1 ? free : nodes)) {
     const empty = groups.find((group) => group.length === 0)
     const group = empty ?? groups[random.int(0, groups.length - 1)]
     group?.push(id)

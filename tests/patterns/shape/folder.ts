@@ -19,7 +19,7 @@ const requiredFiles = (id: string): Readonly<Record<string, string>> => ({
   'content/situations.test.ts': 'the tests, starting with a call to `testSituations(pattern)`',
 })
 
-/** Returns the names of all pattern folders, including incomplete ones. */
+/** Returns the names of all pattern folders, including incomplete ones. The two unlisted patterns have their own tests. */
 export function patternFolders(): string[] {
   const folders = readdirSync(PATTERNS_DIR, { withFileTypes: true }).filter((entry) => entry.isDirectory())
   return folders.map(({ name }) => name).filter((name) => name !== 'primer' && name !== 'blank-page')

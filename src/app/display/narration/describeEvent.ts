@@ -1,6 +1,7 @@
 // Describes trace events in sentences, for the last-event line, the log and the stage's text alternative.
 
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { formatShortValue } from '../../../sim/formatValue.ts'
 import { describeOperation } from '../../../sim/interventions/wording/describeRequest.ts'
 import { createWording, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import type { Topology } from '../../../sim/model.ts'
@@ -84,7 +85,11 @@ function composeSentence(event: TraceEvent, context: NarrationContext): string |
         ? texts.requested(nameOf(event.client))
         : texts.invoked(nameOf(event.client), describeOperation(event.operation, wordingOf(context)))
     case 'operation.completed':
-      return texts.completed[event.outcome](nameOf(event.client))
+      return event.outcome === 'ok' &&
+        event.value !== null &&
+        pattern.roles[roleOf(context, event.client)]?.showsResults
+        ? texts.returned(nameOf(event.client), formatShortValue(JSON.stringify(event.value)))
+        : texts.completed[event.outcome](nameOf(event.client))
     case 'intervention':
       return texts.intervention[categoryOfLine(event.text)](describeLine(event.text))
     case 'intervention.ended':

@@ -1,11 +1,11 @@
 // Describes the trace events that a claim gives as the evidence for its violation.
 
+import { formatValue } from '../../../sim/formatValue.ts'
 import type { EventLookup } from '../../../sim/replay/traceBuffer.ts'
 import { startSentence } from '../../../text/grammar.ts'
 import { fieldTitle } from '../../../view/patternStyles.ts'
 import { describeEvent, type NarrationContext, namerOf, roleOf, stateTitle, wordingOf } from './describeEvent.ts'
 import { describeRecords } from './describeRecords.ts'
-import { formatValue } from '../../../sim/formatValue.ts'
 import { narrationTexts } from './texts.ts'
 
 /**

@@ -49,6 +49,7 @@ const en = {
   diskFull: (node: string) => `${node}’s disk is full`,
   requested: (client: string) => `${client} starts a request`,
   invoked: (client: string, operation: string) => `${client} starts a request: ${operation}`,
+  returned: (client: string, value: string) => `A request from ${client} returns ${value}`,
   completed: {
     ok: (client: string) => `A request from ${client} succeeds`,
     fail: (client: string) => `A request from ${client} fails`,
@@ -115,6 +116,7 @@ const fr: typeof en = {
   diskFull: (node) => `Le disque ${withDe(node)} est plein`,
   requested: (client) => `${client} lance une requête`,
   invoked: (client, operation) => `${client} lance une requête : ${operation}`,
+  returned: (client, value) => `La requête ${withDe(client)} renvoie ${value}`,
   completed: {
     ok: (client) => `La requête ${withDe(client)} aboutit`,
     fail: (client) => `La requête ${withDe(client)} échoue`,

@@ -7,6 +7,7 @@ import { recording, useSession } from '../../../session/store.ts'
 import { describeOperation } from '../../../sim/interventions/wording/describeRequest.ts'
 import type { OperationSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import { messageLabel } from '../../../text/messageNames.ts'
+import { messageTone, sortMessageTypes } from '../../../view/patternStyles.ts'
 import { useWording } from '../../display/narration/useWording.ts'
 import { useFrame } from '../../display/playback/useFrame.ts'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
@@ -45,23 +46,24 @@ function Legend({ pattern }: { readonly pattern: Pattern }) {
   const version = useSession((session) => session.recordingVersion)
   const [updateTypes] = useState(indexMessageTypes)
   // `version >= 0` is always true. The memo reads `version` only so that it reruns when the recording changes.
-  const types = useMemo(() => (version >= 0 ? updateTypes(recording().events) : new Set()), [updateTypes, version])
+  const types = useMemo(
+    () => (version >= 0 ? updateTypes(recording().events) : new Set<string>()),
+    [updateTypes, version],
+  )
   if (types.size === 0) return <p className={css.muted}>{m.inspector.noMessages}</p>
   return (
     <ul className={css.list}>
-      {Object.entries(pattern.messages)
-        .filter(([type]) => types.has(type))
-        .map(([type, { title, tone }]) => (
-          <li key={type} className={css.legendItem}>
-            <span className={tones.dot} data-tone={tone} />
-            <div>
-              <span className={css.type}>{messageLabel(pattern.messages, type, m.language)}</span>
-              <p className={css.muted}>
-                <TextWithCode text={text(title)} />
-              </p>
-            </div>
-          </li>
-        ))}
+      {sortMessageTypes(pattern, types).map((type) => (
+        <li key={type} className={css.legendItem}>
+          <span className={tones.dot} data-tone={messageTone(pattern, type)} />
+          <div>
+            <span className={css.type}>{messageLabel(pattern.messages, type, m.language)}</span>
+            <p className={css.muted}>
+              {pattern.messages[type] && <TextWithCode text={text(pattern.messages[type].title)} />}
+            </p>
+          </div>
+        </li>
+      ))}
     </ul>
   )
 }

@@ -1,9 +1,9 @@
 // The expanded log row, which also shows the message's fields and the event's cause.
 import { useLayoutEffect, useRef } from 'react'
 import { recording } from '../../../session/store.ts'
+import { formatValue } from '../../../sim/formatValue.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { Icon } from '../../../view/icons.tsx'
-import { formatValue } from '../../../sim/formatValue.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { WaterfallButton } from '../inspector/message/WaterfallButton.tsx'
 import { causeOf } from './causeOf.ts'

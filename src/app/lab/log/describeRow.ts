@@ -1,5 +1,6 @@
 // Describes a log row in a sentence. Extends the shared event descriptions with broadcasts, timers and context changes.
 
+import { formatValue } from '../../../sim/formatValue.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { EventLookup } from '../../../sim/replay/traceBuffer.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
@@ -12,7 +13,6 @@ import {
   roleOf,
   wordingOf,
 } from '../../display/narration/describeEvent.ts'
-import { formatValue } from '../../../sim/formatValue.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
 import { rowEvents } from './rows.ts'
 

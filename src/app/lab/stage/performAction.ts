@@ -4,6 +4,7 @@ import { frames } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
+import { withoutAttachedNodes } from '../../../sim/interventions/attachedNodes.ts'
 import type { Selection } from '../../../view/selection.ts'
 import { applyTool, type StageAction, type Tool } from '../../../view/stage/tools/tools.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
@@ -26,7 +27,7 @@ export function performAction(action: StageAction | null): void {
     case 'intervene':
       if (isRedundantHeal(action.interventions))
         useSession.getState().showToast(toLocalizedText((m) => stageActionTexts(m).nothingToHeal))
-      else reportProblems(intervene(action.interventions))
+      else reportProblems(intervene(action.interventions.map(keepClientsAttached)))
       return
     case 'end': {
       const { run } = useSession.getState()
@@ -39,6 +40,11 @@ export function performAction(action: StageAction | null): void {
       return
     }
   }
+}
+
+function keepClientsAttached(fault: Intervention): Intervention {
+  const nodes = useSession.getState().topology?.nodes ?? []
+  return fault.kind === 'partition' ? { ...fault, groups: withoutAttachedNodes(fault.groups, nodes) } : fault
 }
 
 /**

@@ -24,7 +24,7 @@ const REQUEST: MessageStyle = {
 
 function clientRole({ client = ordinaryClient, operations }: Workload): Role {
   const requests = Object.fromEntries(Object.keys(operations).map((type) => [type, REQUEST]))
-  return { ...client, messages: { ...requests, ...client.messages } }
+  return { ...client, showsResults: true, messages: { ...requests, ...client.messages } }
 }
 
 export const roles: Readonly<Record<string, Role>> = {

@@ -19,7 +19,8 @@ export type Props = SceneProps<Activity, BlankSettings>
 export const activityFold: TraceFold<Activity> = {
   start: { fieldCount: 0, results: {} },
   next: (activity, event) => {
-    if (event.type === 'operation.completed') return { ...activity, results: { ...activity.results, [event.client]: event } }
+    if (event.type === 'operation.completed')
+      return { ...activity, results: { ...activity.results, [event.client]: event } }
     const fieldCount = event.type === 'node.context' ? Object.keys(event.changes.shown ?? {}).length : 0
     return fieldCount > activity.fieldCount ? { ...activity, fieldCount } : activity
   },

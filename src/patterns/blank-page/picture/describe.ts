@@ -26,7 +26,9 @@ function describeFacts({ lang, faultTags }: Props, id: string, facts: readonly (
 }
 
 export function describeNode(props: Props, id: string): string {
-  const fields = Object.entries(shownOf(props, id)).map(([name, value = null]) => `${name} = ${formatShortValue(value)}`)
+  const fields = Object.entries(shownOf(props, id)).map(
+    ([name, value = null]) => `${name} = ${formatShortValue(value)}`,
+  )
   return describeFacts(props, id, [ownStateOf(props, id), ...fields])
 }
 

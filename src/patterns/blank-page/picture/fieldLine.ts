@@ -48,12 +48,18 @@ function drawValue(canvas: Canvas, end: Point, field: ShownField, width: number)
 function drawItems(canvas: Canvas, end: Point, field: ShownField, items: readonly string[], width: number): number {
   const slots = field.slots?.length ? field.slots : items
   const isLong = slots.length * CELL.pitch > width
-  const countWidth = isLong ? textWidthOf('0'.repeat(String(Math.max(slots.length, items.length)).length), 'note') + SPACE.text : 0
+  const countWidth = isLong
+    ? textWidthOf('0'.repeat(String(Math.max(slots.length, items.length)).length), 'note') + SPACE.text
+    : 0
   if (isLong) drawEndText(canvas, end, String(items.length))
   const shown = slots.slice(-Math.floor((width - countWidth) / CELL.pitch))
   for (const [index, item] of shown.entries()) {
     const at = { x: Math.floor(end.x - countWidth) - CELL.size / 2 - (shown.length - 1 - index) * CELL.pitch, y: end.y }
-    const token = { key: `item ${field.node} ${field.name} ${item}`, shape: 'cell', colour: colourOfItem(item) } as const
+    const token = {
+      key: `item ${field.node} ${field.name} ${item}`,
+      shape: 'cell',
+      colour: colourOfItem(item),
+    } as const
     if (items.includes(item)) drawToken(canvas, at, token, CELL)
     else drawEmptyCell(canvas.child(item), at, CELL.size)
   }

@@ -1,15 +1,39 @@
-// What a protocol costs. Every pattern already measures the latency of its operations.
+// What a protocol costs in messages. Every pattern already measures the latency of its operations.
+import type { Chart } from '../../../pattern-api/chart.ts'
 import type { Metrics } from '../../../pattern-api/metrics.ts'
+import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { isNode } from '../protocol/cluster.ts'
 
-/** Counts the messages that nodes send each other, including lost ones, per operation that a client starts. */
+/** The messages that nodes have sent each other, including lost ones, and the operations that clients have started. */
+interface Totals {
+  readonly messages: number
+  readonly operations: number
+}
+
+const NOTHING: Totals = { messages: 0, operations: 0 }
+
+function count(totals: Totals, event: TraceEvent): Totals {
+  if (event.type === 'operation.invoked') return { ...totals, operations: totals.operations + 1 }
+  const isBetweenNodes = event.type === 'message.sent' && isNode(event.from) && isNode(event.to)
+  return isBetweenNodes ? { ...totals, messages: totals.messages + 1 } : totals
+}
+
+const perOperation = ({ messages, operations }: Totals) => (operations === 0 ? null : messages / operations)
+
 export function metrics(trace: Iterable<TraceEvent>): Metrics {
-  let messages = 0
-  let operations = 0
-  for (const event of trace) {
-    if (event.type === 'operation.invoked') operations += 1
-    else if (event.type === 'message.sent' && isNode(event.from) && isNode(event.to)) messages += 1
-  }
-  return { messagesPerOperation: operations === 0 ? null : messages / operations }
+  return { messagesPerOperation: perOperation(foldTrace({ start: NOTHING, next: count }, trace)) }
+}
+
+export const costChart: Chart<Totals> = {
+  id: 'messagesPerOperation',
+  title: { en: 'Messages per operation', fr: 'Messages par opération' },
+  kind: 'level',
+  series: [{ id: 'average', title: { en: 'between nodes', fr: 'entre nœuds' }, tone: 'command' }],
+  start: NOTHING,
+  next: (before, event, record) => {
+    const after = count(before, event)
+    if (after !== before) record('average', perOperation(after))
+    return after
+  },
 }

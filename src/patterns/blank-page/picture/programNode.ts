@@ -1,5 +1,4 @@
 // A node that runs the learner's program: its name, its state, its next timer and the fields that it shows.
-import { least } from 'd3-array'
 import { boxAround, ORIGIN, padBox } from '../../../drawing/canvas/geometry.ts'
 import { drawText, truncateText } from '../../../drawing/canvas/primitives.ts'
 import { SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
@@ -29,7 +28,12 @@ export function programNodes(props: Props & Form): Part[] {
   const lineCount = isCrowded ? 1 : Math.max(1, props.folded.fieldCount)
   const slots = props.variant === 'broadcast' ? slotsByField(props, ids) : undefined
   return ids.map((id) => {
-    const fields = Object.entries(shownOf(props, id)).map(([name, value = null]) => ({ node: id, name, value, slots: slots?.get(name) }))
+    const fields = Object.entries(shownOf(props, id)).map(([name, value = null]) => ({
+      node: id,
+      name,
+      value,
+      slots: slots?.get(name),
+    }))
     const lines = Array.from({ length: lineCount }, (_, index) => fieldLine(fields[index], width))
     const contents = centred(column([heading(props, id, width), ...lines], { gap: 'text' }))
     const symbol: Part = (context) => {
@@ -52,13 +56,17 @@ function slotsByField(props: Props, ids: readonly string[]): ReadonlyMap<string,
 function heading(props: Props & Form, id: string, width: number): Part {
   const { status, timers = {} } = props.snapshot.nodes[id] ?? {}
   const state = ownStateOf(props, id)
-  const timer = status === 'up' && !(state && props.isCompact) && least(Object.values(timers), ({ due }) => due)
+  const timer = status === 'up' && !(state && props.isCompact) && Object.values(timers).sort((a, b) => a.due - b.due)[0]
   const stateWidth = width - NAME_WIDTH - (props.isCompact ? 0 : 2 * TIMER_RADIUS + SPACE.text)
   return () => ({
     extent: boxAround(ORIGIN, { width, height: TEXT_STYLES.label.height }),
     draw({ x, y }, canvas) {
       const left = x - width / 2
-      drawText(canvas, 'name', { x: left, y }, id, { style: 'label', anchor: 'start', hue: status === 'crashed' ? 'soft' : 'ink' })
+      drawText(canvas, 'name', { x: left, y }, id, {
+        style: 'label',
+        anchor: 'start',
+        hue: status === 'crashed' ? 'soft' : 'ink',
+      })
       if (state) {
         const text = truncateText(state, 'note', stateWidth)
         drawText(canvas, 'state', { x: left + NAME_WIDTH, y }, text, { style: 'note', hue: 'soft', anchor: 'start' })

@@ -1,7 +1,8 @@
 // Reduces any value of a learner's program to something that fits on one line: a short text, or a row of dots.
+
+import { versionColour } from '../../../drawing/parts/values.ts'
 import { formatValue } from '../../../sim/formatValue.ts'
 import type { Json } from '../../../sim/json.ts'
-import { versionColour } from '../../../drawing/parts/values.ts'
 
 const isScalar = (value: Json) => typeof value !== 'object' || value === null
 

@@ -21,7 +21,7 @@ export function topology(settings: BlankSettings, workload: string): Topology {
   return {
     nodes: [
       ...nodes.map((id) => ({ id, role: NODE_ROLE })),
-      ...clientIds(settings.nodes).map((id) => ({ id, role: clientRoleOf(workload) })),
+      ...clientIds(settings.nodes).map((id) => ({ id, role: clientRoleOf(workload), isAttached: true as const })),
     ],
     links: [...mesh(nodes, link), ...nodes.map((node) => link(clientOf(node), node))],
     arrangement: 'ring',

@@ -117,7 +117,10 @@ function checkAsk(intervention: Extract<Intervention, { kind: 'ask' }>, context:
       context.ids.filter((id) => roleOf(id, context)?.client).map(context.named),
     )
   const { operations } = context.model
-  const names = Object.keys(operations)
+  const role = context.topology.nodes.find(({ id }) => id === intervention.client)?.role ?? ''
+  const names = Object.entries(operations).flatMap(([name, { isExclusive, roles }]) =>
+    isExclusive && !roles?.includes(role) ? [] : name,
+  )
   // Check the name first, or `constructor` would be found on the prototype.
   const form = names.includes(intervention.operation) ? operations[intervention.operation] : undefined
   if (!form)

@@ -4,7 +4,7 @@
 import type { MessageSent } from '../../../sim/trace.ts'
 import { messageLabel } from '../../../text/messageNames.ts'
 import { MESSAGE_TONES } from '../../colours.ts'
-import { messageTone } from '../../patternStyles.ts'
+import { messageTone, sortMessageTypes } from '../../patternStyles.ts'
 import { addMessageShape } from '../../stage/messages/shapes.ts'
 import type { MessageList } from '../data/messageList.ts'
 import type { TraceIndex } from '../data/traceIndex.ts'
@@ -37,8 +37,7 @@ export function legendOf(
     const sendEvent = events.at(messages.sentBy[rows[k] as number] as number) as MessageSent | undefined
     if (sendEvent) counts.set(sendEvent.message.type, (counts.get(sendEvent.message.type) ?? 0) + 1)
   }
-  const styledTypes = Object.keys(patternStyles.messages).filter((type) => counts.has(type))
-  const types = [...styledTypes, ...[...counts.keys()].filter((type) => !(type in patternStyles.messages)).sort()]
+  const types = sortMessageTypes(patternStyles, counts.keys())
   const entries = MESSAGE_TONES.flatMap((tone, index) => {
     const toneTypes = types.filter((type) => messageTone(patternStyles, type) === tone)
     const total = toneTypes.reduce((sum, type) => sum + (counts.get(type) as number), 0)

@@ -7,6 +7,7 @@ import type { LinkSelector } from '../../../../sim/intervention.ts'
 import { findBarrier, selectsLink } from '../../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS, US_PER_S } from '../../../../sim/time.ts'
 import type { Frame } from '../../../../view/frame.ts'
+import { messageTone, sortMessageTypes } from '../../../../view/patternStyles.ts'
 import { type StageTexts, stageTexts } from '../../../../view/stage/texts.ts'
 import { LoadedRangeNote } from '../../../ui/components/LoadedRangeNote.tsx'
 import tones from '../../../ui/components/tones.module.css'
@@ -37,9 +38,10 @@ export function LinkTraffic({ a, b, pattern, frame }: Props) {
   ) as [TrafficCounts, TrafficCounts]
   const texts = stageTexts[m.language]
   const faults = [describeFaults(a, b, frame, texts), describeFaults(b, a, frame, texts)]
-  const types = Object.entries(pattern.messages).filter(([type]) =>
-    directions.some((direction) => direction.types.get(type)),
-  )
+  const types = sortMessageTypes(
+    pattern,
+    directions.flatMap((direction) => [...direction.types.keys()]),
+  ).filter((type) => directions.some((direction) => direction.types.get(type)))
   const counts = (['sent', 'delivered', 'lost', 'perSecond'] as const).map((key) => ({
     title: details[key],
     cells: directions.map((direction) => format.number(direction[key])),
@@ -73,9 +75,9 @@ export function LinkTraffic({ a, b, pattern, frame }: Props) {
         </tbody>
         {types.length > 0 && (
           <tbody>
-            {types.map(([type, { tone }]) => (
+            {types.map((type) => (
               <Row key={type} cells={directions.map((direction) => format.number(direction.types.get(type) ?? 0))}>
-                <span className={tones.dot} data-tone={tone} /> {type}
+                <span className={tones.dot} data-tone={messageTone(pattern, type)} /> {type}
               </Row>
             ))}
           </tbody>

@@ -1,7 +1,8 @@
 // Lists the records on a node's disk, and shows whether each would survive a crash, and with which value.
+
+import { formatValue } from '../../../../sim/formatValue.ts'
 import type { DiskRecordSnapshot } from '../../../../sim/replay/diskSnapshot.ts'
 import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
-import { formatValue } from '../../../../sim/formatValue.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import { useMessages } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'

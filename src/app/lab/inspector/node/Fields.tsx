@@ -1,11 +1,11 @@
 // Shows the context fields that a node's role exposes. A field that has just changed is highlighted and shows its
 // previous value, until the highlight fades.
 import type { CSSProperties } from 'react'
+import { formatValue } from '../../../../sim/formatValue.ts'
 import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import type { Frame } from '../../../../view/frame.ts'
-import { formatValue } from '../../../../sim/formatValue.ts'
 import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import css from '../Inspector.module.css'
@@ -23,7 +23,8 @@ export function Fields({ node, titles, frame }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const text = useText()
-  const fields = Object.entries(node.context)
+  // A program's `shown` only repeats some of its other fields, for the stage.
+  const fields = Object.entries(node.context).filter(([field]) => field !== 'shown')
   if (fields.length === 0) return null
   /** Returns the strength of a field's highlight, which falls from 1 right after a change to 0. */
   const highlightOf = (field: string) => {

@@ -1,8 +1,9 @@
 // Decides which log rows match a filter on kind, node and text.
+
+import { formatValue } from '../../../../sim/formatValue.ts'
 import type { EventLookup } from '../../../../sim/replay/traceBuffer.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import type { NarrationContext } from '../../../display/narration/describeEvent.ts'
-import { formatValue } from '../../../../sim/formatValue.ts'
 import { normalizeText } from '../../../ui/i18n/tokenize.ts'
 import { describeRow, payloadOf } from '../describeRow.ts'
 import { rowEvents } from '../rows.ts'

@@ -1,5 +1,6 @@
 // Says who received an id that had already been given out.
 import type { Captions } from '../../../../pattern-api/caption.ts'
+import { formatShortValue } from '../../../../sim/formatValue.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../../sim/persistentMap.ts'
 import type { OperationCompleted } from '../../../../sim/trace.ts'
 import { formatDuration } from '../../../../text/durations.ts'
@@ -13,13 +14,15 @@ export const captions: Captions<PersistentMap<OperationCompleted>> = {
     const first = lookUp(given, id)
     if (!first) return put(given, id, event)
     const ago = formatDuration(event.t - first.t)
+    // A word joiner keeps an `@` in the id from being read as the mention of a node.
+    const text = formatShortValue(id).replaceAll('@', '@\u2060')
     emit({
       node: event.client,
       once: 'duplicate',
       explains: ['ids-unique'],
       says: {
-        en: `@${event.client} gets the id ${id}, which was already given to @${first.client} ${ago.en} earlier.`,
-        fr: `@${event.client} obtient l’identifiant ${id}, déjà attribué à @${first.client} ${ago.fr} plus tôt.`,
+        en: `@${event.client} gets the id “${text}”, which was already given to @${first.client} ${ago.en} earlier.`,
+        fr: `@${event.client} obtient l’identifiant « ${text} », déjà attribué à @${first.client} ${ago.fr} plus tôt.`,
       },
     })
     return given

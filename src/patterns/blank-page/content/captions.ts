@@ -1,0 +1,47 @@
+// The captions of every workload: the first message of each type, and the request that was not answered in time.
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { combineCaptions } from '../../../pattern-parts/views/folds.ts'
+import { SortedMap } from '../../../sim/sortedMap.ts'
+import type { ClaimViolated, MessageDelivered, MessageSent } from '../../../sim/trace.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { BlankSettings } from '../parameters.ts'
+import { isNode } from '../protocol/cluster.ts'
+import { workloadOf } from '../workloads/workloads.ts'
+
+/** Its state has the clients' requests, by the id of the event that delivered them. */
+const trafficCaptions: Captions<SortedMap<MessageDelivered>> = {
+  start: SortedMap.EMPTY,
+  next: (requests, event, emit, id) => {
+    if (event.type === 'message.delivered' && !isNode(event.from)) return requests.set(id, event)
+    if (event.type === 'message.sent') emit(describeFirst(event))
+    if (event.type === 'claim.violated' && event.evidence.length === 1) {
+      const request = requests.get(event.evidence[0] as number)
+      if (request) emit(describeUnanswered(request, event))
+    }
+    return requests
+  },
+}
+
+function describeFirst({ from, to, message: { type } }: MessageSent): Caption {
+  const says = isNode(to)
+    ? { en: `@${from} sends “${type}” to @${to}.`, fr: `@${from} envoie « ${type} » à @${to}.` }
+    : { en: `@${from} answers its client.`, fr: `@${from} répond à son client.` }
+  return { node: from, once: `first ${type}`, says }
+}
+
+function describeUnanswered({ from, to, message, t }: MessageDelivered, violation: ClaimViolated): Caption {
+  const wait = formatDuration(violation.t - t)
+  return {
+    node: to,
+    explains: [violation.claim],
+    says: {
+      en: `@${to} received “${message.type}” from @${from} ${wait.en} ago, and still has not answered.`,
+      fr: `@${to} a reçu « ${message.type} » de @${from} il y a ${wait.fr}, et n’a toujours pas répondu.`,
+    },
+  }
+}
+
+export function captions(settings: BlankSettings, workload: string): Captions {
+  const own = workloadOf(workload).captions?.(settings)
+  return own ? combineCaptions(own, trafficCaptions) : trafficCaptions
+}

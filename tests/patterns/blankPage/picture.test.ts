@@ -1,0 +1,51 @@
+// The picture must stay tidy whatever a program shows.
+import { expect, test } from 'vitest'
+import type { Picture } from '../../../src/drawing/picture.ts'
+import { drawSample, findDrawingProblems } from '../drawings.ts'
+import { describePicture, finalSample, loadPicture } from '../pictures.ts'
+import { ONE_REQUEST, patternWith } from './play.ts'
+
+const picture = (await loadPicture('blank-page')) as Picture<unknown>
+
+const untidy = await patternWith(`export default {
+  memory: { seen: [], aVeryLongNameForAField: 0, by: {} },
+  show: ['seen', 'aVeryLongNameForAField', 'by'],
+  on: {
+    generate(node, request) {
+      node.state = 'waitingForEveryoneElse'
+      node.seen.push(...Array(3 * request.id).keys())
+      node.aVeryLongNameForAField = node.random()
+      node.by[request.id] = request
+      node.after(400, 'tick')
+      node.reply(request, String(node.random()))
+    },
+    tick() {},
+  },
+}`)
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('nothing touches or moves with %i nodes', (nodes) => {
+  const sample = finalSample(untidy, {
+    parameters: { nodes, requestRate: 40 },
+    interventions: ['crash n1 at 900ms'],
+    untilMs: 1000,
+  })
+  expect(
+    findDrawingProblems(
+      picture,
+      [0, 800_000, sample.t].map((t) => ({ ...sample, t })),
+    ),
+  ).toEqual([])
+})
+
+test('draws and describes the fields, the state and what the client received', async () => {
+  const pattern = await patternWith(`export default {
+    memory: { count: 0 },
+    on: { generate(node, request) { node.count = 7; node.state = 'busy'; node.reply(request, 'abc') } },
+  }`)
+  const sample = finalSample(pattern, { ...ONE_REQUEST, interventions: ['ask c1 generate at 10ms', 'crash n3 at 1s'] })
+  for (const { shapes } of drawSample(picture, sample))
+    expect(shapes.map(({ text }) => text?.content)).toEqual(expect.arrayContaining(['busy', 'count', '7', 'abc']))
+  expect(describePicture(picture, sample)).toBe(
+    'n1: busy; count = 7. c1: last result abc. n2: count = 0. c2. n3: crashed. c3.',
+  )
+})
