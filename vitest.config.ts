@@ -8,7 +8,7 @@ import { lesson } from './build/lesson.ts'
 const UNIT = [
   'src/**/*.test.{ts,tsx}',
   '{build,gallery,record}/**/*.test.ts',
-  'tests/{compat,designer,exercises,patterns,soak,tools}/*.test.ts',
+  'tests/{compat,designer,exercises,patterns,patterns/blankPage,soak,tools}/*.test.ts',
 ]
 
 /**
