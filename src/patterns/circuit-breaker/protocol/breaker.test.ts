@@ -34,7 +34,8 @@ function createDriver(variant: string, parameters: Settings = {}) {
     for (const action of actions) {
       if (action.type === 'timer') timers[action.id] = now + action.delayMs
       else if (action.type === 'cancel') delete timers[action.id]
-      else if (action.name === 'send') sent.push((action.params as { message: unknown }).message)
+      else if (action.type === 'effect' && action.name === 'send')
+        sent.push((action.params as { message: unknown }).message)
     }
   }
   function deliver(event: { type: string; [field: string]: unknown }): void {
