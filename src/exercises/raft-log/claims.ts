@@ -17,7 +17,7 @@ import { commitsInTime, followersLearnCommit, logsConverge, respondsInTime } fro
 import { describesLastEntry, grantsDeservedVote, refusesOutdatedLog } from './monitors/restriction.ts'
 
 /** The deadline of progress is counted in heartbeats. */
-const FAST_NETWORK = {
+export const FAST_NETWORK = {
   ...RESPONSIVE_NODES,
   assumes: {
     en: `${RESPONSIVE_NODES.assumes.en} A round trip is shorter than the heartbeat interval.`,

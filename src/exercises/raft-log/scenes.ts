@@ -6,9 +6,9 @@ import type { Exercise } from '../exercise.ts'
 import type { LogSettings } from './cluster.ts'
 
 /** No election and no retry happens unless the scene asks for it. */
-const STAGED = { electionTimeoutMin: 4000, electionTimeoutMax: 6000, requestTimeout: 6000 }
+export const STAGED = { electionTimeoutMin: 4000, electionTimeoutMax: 6000, requestTimeout: 6000 }
 
-const S1_CAMPAIGNS = 'do s1 startElection at 20ms'
+export const S1_CAMPAIGNS = 'do s1 startElection at 20ms'
 
 export const scenes: Exercise<LogSettings>['scenes'] = [
   {
