@@ -9,7 +9,7 @@ import { placeSatellite, reachOf } from './satellite.ts'
 
 const MAX_RADII = { x: 330, y: 215 }
 /** The width of the smallest oval, for a height of 1. */
-const ASPECT = { wide: 1.6, tall: 1.1 }
+const ASPECT = { wide: 1.6, tall: 1.1, tallWithSatellites: 0.9 }
 /** With more nodes than this, neighbours only keep clear of each other, and their labels go to the sides. */
 const MAX_ROOMY_NODES = 6
 
@@ -23,8 +23,9 @@ interface OvalOptions {
 export function oval(children: readonly Part[], { start = 0, satellites = [] }: OvalOptions = {}): Part {
   const isCrowded = children.length > MAX_ROOMY_NODES
   const directions = children.map((_, index) => pointOnCircle(start + index / children.length, 1))
+  const tallAspect = satellites.length > 0 ? ASPECT.tallWithSatellites : ASPECT.tall
   return (context) => {
-    const aspect = context.isTall ? ASPECT.tall : ASPECT.wide
+    const aspect = context.isTall ? tallAspect : ASPECT.wide
     const seats = children.map((child, index) => {
       const direction = directions[index] as Point
       const measured = child({ ...context, isCrowded, outside: outsideOf(direction, isCrowded) })

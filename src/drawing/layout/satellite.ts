@@ -6,7 +6,7 @@ import { type Context, type Measured, type Part, stretch } from './part.ts'
 /** With more nodes than this, the link to a satellite gives up its length before the picture shrinks. */
 const MAX_ROOMY_NODES = 3
 /** How much a satellite leans towards the long direction of the picture. */
-const LEAN = 2
+const LEAN = { wide: 2, tall: 6 }
 
 interface Orbit {
   /** The node's position, its direction from the centre of the layout, and half of its width and height. */
@@ -22,7 +22,7 @@ export function placeSatellite(
   { at, direction, reach, nodeCount }: Orbit,
 ): { at: Point; measured: Measured } {
   const { isTall, isCompact, spread } = context
-  const lean = nodeCount > 2 * MAX_ROOMY_NODES ? 1 : LEAN
+  const lean = nodeCount > 2 * MAX_ROOMY_NODES ? 1 : LEAN[isTall ? 'tall' : 'wide']
   const leaning = { x: direction.x * (isTall ? 1 : lean), y: direction.y * (isTall ? lean : 1) }
   const length = distanceBetween(ORIGIN, leaning)
   const way = { x: leaning.x / length, y: leaning.y / length }

@@ -14,7 +14,7 @@ import { fieldLine } from './fieldLine.ts'
 import { unionOf } from './shownValue.ts'
 
 /** The width of a node's contents, in px. */
-const WIDTH = { normal: 118, compact: 80, crowded: 66 }
+const WIDTH = { normal: 118, compact: 80, crowded: 60 }
 const NAME_WIDTH = 24
 const TIMER_RADIUS = 5
 
