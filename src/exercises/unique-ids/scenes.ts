@@ -32,7 +32,7 @@ export const scenes: readonly [Scene<BlankSettings>, ...Scene<BlankSettings>[]] 
       fr: 'Donne des identifiants différents d’un nœud à l’autre',
     },
     untilMs: 1300,
-    interventions: asks(['c1', 'c1', 'c2', 'c3', 'c2', 'c3'], 12, 10, 65),
+    interventions: asks(CLIENTS, 12, 10, 65),
   },
   {
     id: 'same-instant',

@@ -48,8 +48,8 @@ test.each([
 })
 
 test.each([
-  ['', 'n1 received “generate” from c1 500 ms ago, and still has not answered.'],
-  [`node.reply(request, 'a')`, 'c2 gets the id “a”, which was already given to c1 100 ms earlier.'],
+  ['', 'n1 received c1’s “generate” 500 ms ago, and still has not answered.'],
+  [`node.reply(request, 'a')`, 'c2 gets the id “a”, which c1 already got 100 ms earlier.'],
 ])('a violation’s caption says what the client saw', async (body, caption) => {
   const spec = {
     ...ONE_REQUEST,

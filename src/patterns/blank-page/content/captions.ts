@@ -35,7 +35,7 @@ function describeUnanswered({ from, to, message, t }: MessageDelivered, violatio
     node: to,
     explains: [violation.claim],
     says: {
-      en: `@${to} received “${message.type}” from @${from} ${wait.en} ago, and still has not answered.`,
+      en: `@${to} received @${from}’s “${message.type}” ${wait.en} ago, and still has not answered.`,
       fr: `@${to} a reçu « ${message.type} » de @${from} il y a ${wait.fr}, et n’a toujours pas répondu.`,
     },
   }

@@ -48,7 +48,8 @@ export function clientNode(props: Props & Form, id: string): Part {
 function resultText({ outcome, value }: OperationCompleted, width: number): string | undefined {
   if (outcome === 'unknown') return '?'
   if (value === null) return undefined
-  if (!Array.isArray(value)) return truncateText(formatValue(value), 'note', width)
+  if (!Array.isArray(value))
+    return truncateText(typeof value === 'string' ? `'${value}'` : `= ${formatValue(value)}`, 'note', width)
   const list = `[${value.join(' ')}]`
   return textWidthOf(list, 'note') <= width ? list : `×${value.length}`
 }

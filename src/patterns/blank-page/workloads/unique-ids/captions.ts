@@ -21,8 +21,8 @@ export const captions: Captions<PersistentMap<OperationCompleted>> = {
       once: 'duplicate',
       explains: ['ids-unique'],
       says: {
-        en: `@${event.client} gets the id “${text}”, which was already given to @${first.client} ${ago.en} earlier.`,
-        fr: `@${event.client} obtient l’identifiant « ${text} », déjà attribué à @${first.client} ${ago.fr} plus tôt.`,
+        en: `@${event.client} gets the id “${text}”, which @${first.client} already got ${ago.en} earlier.`,
+        fr: `@${event.client} obtient l’identifiant « ${text} », que @${first.client} a déjà reçu ${ago.fr} plus tôt.`,
       },
     })
     return given
