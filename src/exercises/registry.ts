@@ -106,6 +106,20 @@ const registry: readonly RegistryEntry[] = [
     difficulty: 'easy',
     load: () => import('./unique-ids/exercise.ts'),
   },
+  {
+    id: 'broadcast',
+    pattern: 'blank-page',
+    title: { en: 'Reliable broadcast', fr: 'Diffusion fiable' },
+    difficulty: 'medium',
+    load: () => import('./broadcast/exercise.ts'),
+  },
+  {
+    id: 'grow-only-counter',
+    pattern: 'blank-page',
+    title: { en: 'Grow-only counter', fr: 'Compteur croissant' },
+    difficulty: 'medium',
+    load: () => import('./grow-only-counter/exercise.ts'),
+  },
 ]
 
 export const exerciseCards: readonly ExerciseCard[] = registry.map(({ load: _, ...card }) => card)

@@ -42,7 +42,9 @@ export default definePattern({
   topology,
   workload: ({ nodes }, variant) => ({
     next: (random, count) => ({
-      client: pick(random, clientIds(nodes)),
+      client: workloadOf(variant).clientsTakeTurns
+        ? (clientIds(nodes)[count % nodes] as string)
+        : pick(random, clientIds(nodes)),
       operation: workloadOf(variant).nextOperation(random, count),
     }),
   }),

@@ -22,6 +22,7 @@ export const COST_METRICS: readonly CostMetric[] = [
   },
   { id: 'latencyP50Ms', title: { en: 'Median latency', fr: 'Latence médiane' }, format: formatMs },
   { id: 'latencyP95Ms', title: { en: 'p95 latency', fr: 'Latence p95' }, format: formatMs },
+  { id: 'visibilityP50Ms', title: { en: 'Time to spread', fr: 'Délai de propagation' }, format: formatMs },
 ]
 
 /** By the ids of `COST_METRICS`. A metric that could not be measured is absent. */

@@ -1,9 +1,11 @@
 // What a protocol costs in messages. Every pattern already measures the latency of its operations.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import type { Metrics } from '../../../pattern-api/metrics.ts'
-import { foldTrace } from '../../../pattern-parts/views/folds.ts'
+import { observeTrace } from '../../../sim/replay/observeTrace.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import type { BlankSettings } from '../parameters.ts'
 import { isNode } from '../protocol/cluster.ts'
+import { workloadOf } from '../workloads/workloads.ts'
 
 /** The messages that nodes have sent each other, including lost ones, and the operations that clients have started. */
 interface Totals {
@@ -21,8 +23,13 @@ function count(totals: Totals, event: TraceEvent): Totals {
 
 const perOperation = ({ messages, operations }: Totals) => (operations === 0 ? null : messages / operations)
 
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
-  return { messagesPerOperation: perOperation(foldTrace({ start: NOTHING, next: count }, trace)) }
+export function metrics(trace: Iterable<TraceEvent>, _: number, settings: BlankSettings, variant: string): Metrics {
+  let totals = NOTHING
+  const observe = (event: TraceEvent) => {
+    totals = count(totals, event)
+  }
+  const workloadMetrics = observeTrace(trace, observe, (events) => workloadOf(variant).metrics?.(events, settings))
+  return { messagesPerOperation: perOperation(totals), ...workloadMetrics }
 }
 
 export const costChart: Chart<Totals> = {

@@ -1,8 +1,10 @@
 // The workloads, from the easiest to the hardest.
+import { broadcast } from './broadcast/workload.ts'
+import { growOnlyCounter } from './grow-only-counter/workload.ts'
 import { uniqueIds } from './unique-ids/workload.ts'
 import type { Workload } from './workload.ts'
 
-export const workloads: readonly Workload[] = [uniqueIds]
+export const workloads: readonly Workload[] = [uniqueIds, broadcast, growOnlyCounter]
 
 export function workloadOf(id: string): Workload {
   const workload = workloads.find(({ variant }) => variant.id === id)

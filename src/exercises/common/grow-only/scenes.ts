@@ -1,0 +1,134 @@
+// The scenes that broadcast and the counter share. The first of each level has the same steady load, to measure the cost.
+import type { BlankSettings } from '../../../patterns/blank-page/parameters.ts'
+import { nodeIds } from '../../../patterns/blank-page/protocol/cluster.ts'
+import type { Exercise } from '../../exercise.ts'
+import { betweenNodes, crashAfterReply, isolate, lossyNetwork, outage } from '../workloadFaults.ts'
+import { crashWhileSaving, lateMessage, readAll, thenSilence, type Write } from './script.ts'
+
+const STEADY_LOAD = { parameters: { nodes: 4, requestRate: 12 }, untilMs: 4000 }
+
+const EARLY = { nodes: 4, fromMs: 200, toMs: 1100 }
+
+export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
+  return [
+    {
+      id: 'steady-load',
+      level: 'reliable',
+      title: { en: 'Spreads every write to every node', fr: 'Propage chaque écriture à tous les nœuds' },
+      ...STEADY_LOAD,
+      interventions: [],
+    },
+    {
+      id: 'same-number',
+      level: 'reliable',
+      title: { en: 'Handles several writes of the same number', fr: 'Gère plusieurs écritures du même nombre' },
+      ...thenSilence(3, 200, [
+        'ask c1 read at 1ms',
+        write('c1', 4, 100),
+        write('c2', 4, 100),
+        write('c1', 4, 105),
+        write('c3', 0, 200),
+      ]),
+    },
+    {
+      id: 'lossy-network',
+      level: 'loss',
+      title: { en: 'Converges over a lossy network', fr: 'Converge malgré les pertes de messages' },
+      ...STEADY_LOAD,
+      interventions: lossyNetwork(EARLY),
+    },
+    {
+      id: 'lost-write',
+      level: 'loss',
+      title: {
+        en: 'Repairs a loss without waiting for another write',
+        fr: 'Rattrape une perte sans attendre une nouvelle écriture',
+      },
+      ...thenSilence(3, 1100, [
+        ...['n1->n3', 'n2->n3'].map((link) => `drop 100% on ${link} from 50ms to 1100ms`),
+        write('c1', 7, 100),
+        write('c3', 5, 150),
+        write('c1', 2, 200),
+      ]),
+    },
+    {
+      id: 'late-message',
+      level: 'loss',
+      title: {
+        en: 'Is not misled by a duplicate or a late message',
+        fr: 'Ne se laisse tromper ni par un doublon ni par un message tardif',
+      },
+      ...thenSilence(2, 2600, [
+        ...['reorder', 'duplicate 50%'].flatMap((fault) => betweenNodes(fault, { nodes: 2, fromMs: 0, toMs: 2500 })),
+        write('c1', 6, 50),
+        write('c1', 3, 1050),
+      ]),
+      aimedFaults: [lateMessage(60, 1050, 1430)],
+    },
+    {
+      id: 'partition',
+      level: 'partitions',
+      title: {
+        en: 'Keeps answering on both sides of a partition',
+        fr: 'Continue de répondre des deux côtés d’une partition',
+      },
+      ...STEADY_LOAD,
+      interventions: isolate(['n1', 'n2'], EARLY),
+    },
+    {
+      id: 'long-partition',
+      level: 'partitions',
+      title: {
+        en: 'Catches up promptly after a long partition',
+        fr: 'Rattrape vite son retard après une longue partition',
+      },
+      ...thenSilence(2, 8500, [
+        ...isolate(['n1'], { nodes: 2, fromMs: 50, toMs: 8500 }),
+        write('c1', 8, 100),
+        write('c2', 1, 200),
+        ...readAll(2, 7000),
+      ]),
+    },
+    {
+      id: 'outage',
+      level: 'crashes',
+      title: { en: 'Brings a restarted node up to date', fr: 'Remet à jour un nœud qui a redémarré' },
+      ...STEADY_LOAD,
+      interventions: outage('n1', 400, EARLY.toMs),
+    },
+    {
+      id: 'crash-after-reply',
+      level: 'crashes',
+      title: {
+        en: 'Keeps an acknowledged write when every node crashes',
+        fr: 'Conserve une écriture acquittée quand tous les nœuds plantent',
+      },
+      ...thenSilence(3, 250, [write('c2', 5, 100)]),
+      aimedFaults: [crashAfterReply({ victims: nodeIds(3) })],
+    },
+    {
+      id: 'crash-while-saving',
+      level: 'crashes',
+      title: { en: 'Survives a crash in the middle of a save', fr: 'Survit à un crash en pleine écriture sur disque' },
+      ...thenSilence(2, 1400, [write('c1', 3, 100), write('c2', 8, 1200), write('c2', 1, 1400)]),
+      aimedFaults: [crashWhileSaving('n2', 120, 1300), crashWhileSaving('n2', 1210, 1300)],
+    },
+    {
+      id: 'restart',
+      level: 'crashes',
+      title: {
+        en: 'Carries on from where it was after a restart',
+        fr: 'Reprend là où il en était après un redémarrage',
+      },
+      ...thenSilence(2, 1500, [
+        write('c2', 6, 50),
+        write('c1', 9, 150),
+        ...readAll(2, 1100),
+        ...outage('n1', 1200, 1500),
+        ...outage('n2', 1200, 1250),
+        'ask c2 read at 1260ms',
+        write('c2', 2, 1350),
+      ]),
+    },
+  ]
+}

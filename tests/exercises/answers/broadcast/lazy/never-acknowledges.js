@@ -1,0 +1,6 @@
+export default {
+  on: {
+    broadcast() {},
+    read: (node, request) => node.reply(request, []),
+  },
+}
