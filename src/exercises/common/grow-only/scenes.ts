@@ -28,6 +28,7 @@ export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
         write('c2', 4, 100),
         write('c1', 4, 105),
         write('c3', 0, 200),
+        'ask c1 read at 200ms',
       ]),
     },
     {

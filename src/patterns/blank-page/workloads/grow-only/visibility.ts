@@ -9,12 +9,13 @@ interface Write<Total> {
   /** This write and those acknowledged before it, since a count does not say which writes it includes. */
   readonly total: Total
   readers: number
-  delayMs: number
+  /** When it was acknowledged, or when a later read last missed it, in µs. */
+  missedAt: number
 }
 
 /**
- * The median time from the start of an acknowledged write until every client has read it, which includes the wait for
- * their next reads. It is null if most of the writes were never read by every client.
+ * The median time from the start of an acknowledged write to the last read that misses it, like Maelstrom's "stable
+ * latency". It is a lower bound, which frequent reads tighten. Null if most writes were never read by every client.
  */
 export function measureVisibility<Total>(
   type: GrowOnlyType<Total>,
@@ -23,16 +24,17 @@ export function measureVisibility<Total>(
 ): Metrics {
   const calls = new Map<number, OperationInvoked>()
   const writes: Write<Total>[] = []
-  const countsRead = new Map<string, number>()
+  const lastReads = new Map<string, { readonly count: number; readonly t: number }>()
 
   function recordRead(client: string, seen: Total, t: number): void {
-    let count = countsRead.get(client) ?? 0
+    const previous = lastReads.get(client) ?? { count: 0, t: 0 }
+    let { count } = previous
     for (let write = writes[count]; write && covers(type, seen, write.total); write = writes[count]) {
       count += 1
       write.readers += 1
-      if (write.readers === clients) write.delayMs = (t - write.startedAt) / US_PER_MS
+      write.missedAt = Math.max(write.missedAt, previous.t)
     }
-    countsRead.set(client, count)
+    lastReads.set(client, { count, t })
   }
 
   for (const event of trace) {
@@ -44,9 +46,12 @@ export function measureVisibility<Total>(
     if (call.operation.type === 'read') recordRead(event.client, type.fromRead(event.value), event.t)
     else {
       const total = type.apply(writes.at(-1)?.total ?? type.empty, call.operation)
-      writes.push({ startedAt: call.t, total, readers: 0, delayMs: Infinity })
+      writes.push({ startedAt: call.t, total, readers: 0, missedAt: event.t })
     }
   }
-  const median = percentile(Float64Array.from(writes, ({ delayMs }) => delayMs).sort(), 50)
+  const delaysMs = Float64Array.from(writes, ({ readers, startedAt, missedAt }) =>
+    readers === clients ? (missedAt - startedAt) / US_PER_MS : Infinity,
+  )
+  const median = percentile(delaysMs.sort(), 50)
   return { visibilityP50Ms: median === Infinity ? null : median }
 }
