@@ -89,6 +89,13 @@ export function unknownExercise(name: string): LocalizedText {
   }
 }
 
+export function namedAfterOtherExercise(name: string): LocalizedText {
+  return {
+    en: `The file “${name}” is named after an exercise that was not assigned. Open it to see which exercise it answers.`,
+    fr: `Le fichier « ${name} » porte le nom d’un exercice qui ne fait pas partie du devoir. Ouvrez-le pour voir à quel exercice il répond.`,
+  }
+}
+
 export function pastedCode(name: string): LocalizedText {
   return {
     en: `The code was taken from the text of “${name}”, and does not pass. Check that the words around it or its formatting are not the cause.`,

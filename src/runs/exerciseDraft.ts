@@ -50,8 +50,8 @@ const CHALLENGE_AND_EXERCISE: LocalizedText = {
 }
 
 export const PROGRAM_TOO_LONG: LocalizedText = {
-  en: `The program is longer than ${PROGRAM_LENGTH_MAX} characters. An answer needs about a hundred lines.`,
-  fr: `Le programme dépasse ${PROGRAM_LENGTH_MAX} caractères. Une réponse tient en une centaine de lignes.`,
+  en: `The program is longer than ${PROGRAM_LENGTH_MAX} characters. Check that this is the right code, or shorten it.`,
+  fr: `Le programme dépasse ${PROGRAM_LENGTH_MAX} caractères. Vérifiez qu’il s’agit du bon code, ou raccourcissez-le.`,
 }
 
 function requires(exercise: string, field: 'pattern' | 'variant', value: string): LocalizedText {

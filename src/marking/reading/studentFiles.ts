@@ -1,6 +1,3 @@
-// Reads what one student handed in as files: Moodle's online text, and attachments. A run file or a program becomes a
-// link, so that it is marked and replayed like any other answer.
-import { exerciseCards } from '../../exercises/registry.ts'
 import { decodeWithFallback } from '../../runs/files/decodeText.ts'
 import { isPlainText } from '../../runs/files/isPlainText.ts'
 import { readRunFile } from '../../runs/files/runFile.ts'
@@ -12,6 +9,7 @@ import type { Run } from '../../sim/run.ts'
 import * as texts from '../doubtTexts.ts'
 import { explanationIn } from './explanation.ts'
 import { readHtml } from './html.ts'
+import { type FileContext, matchExercise } from './matchExercise.ts'
 import type { StudentFile, StudentFolder } from './studentFolders.ts'
 import type { Doubt, Submission, SubmittedLink } from './submission.ts'
 import { ANY_URL, hashesIn, MAX_LINKS_PER_CELL } from './submissions.ts'
@@ -37,9 +35,11 @@ export async function readStudentFiles(
   row: number,
   assigned: readonly string[] | null,
 ): Promise<Submission> {
+  const answers = withoutHelpers(files)
+  const context = { assigned, isOnlyProgram: answers.filter((file) => SOURCE_FILE.test(file.name)).length === 1 }
   const contents = await Promise.all([
-    ...withoutHelpers(files).map((file) => readFile(file, assigned)),
-    ...files.filter((file) => SOURCE_FILE.test(file.name)).map((file) => readQuotedLinks(file, assigned)),
+    ...answers.map((file) => readFile(file, context)),
+    ...files.filter((file) => SOURCE_FILE.test(file.name)).map((file) => readQuotedLinks(file, context)),
   ])
   const written = contents.flatMap(({ text }) => text ?? [])
   const explanation = written.map(explanationIn).filter(Boolean).join('\n\n')
@@ -76,7 +76,7 @@ function textOf({ bytes }: StudentFile): string | null {
   return bytes && decodeWithFallback(bytes).text
 }
 
-async function readFile(file: StudentFile, assigned: readonly string[] | null): Promise<Content> {
+async function readFile(file: StudentFile, context: FileContext): Promise<Content> {
   const { name } = file
   const source = textOf(file)
   // What could not be read may be better than what could.
@@ -85,7 +85,7 @@ async function readFile(file: StudentFile, assigned: readonly string[] | null): 
   const html = /\.html?$/i.test(name) ? readHtml(source) : null
   const text = html?.text ?? source
   if (!isPlainText(text) || text.length > MAX_TEXT_LENGTH) return unread
-  if (SOURCE_FILE.test(name)) return readSourceCode(text, name, assigned)
+  if (SOURCE_FILE.test(name)) return readSourceCode(text, name, context)
   if (/^\s*\{/.test(text) && !html) return /"(?:faultline|pattern)"/.test(text) ? readRun(text, name) : unread
 
   const addresses = html?.addresses ?? []
@@ -96,7 +96,7 @@ async function readFile(file: StudentFile, assigned: readonly string[] | null): 
   if (!PROGRAM_START.test(text)) return { text, links, doubts }
   // Code in a text counts if it passes. Otherwise the words around it, or an editor's changes, may be to blame.
   const code = html?.codeBlocks.find((block) => PROGRAM_START.test(block)) ?? text
-  const pasted = await readSourceCode(code, name, assigned)
+  const pasted = await readSourceCode(code, name, context)
   return {
     text,
     links: [...links, ...(pasted.links ?? [])],
@@ -108,10 +108,10 @@ async function readFile(file: StudentFile, assigned: readonly string[] | null): 
  * Reads the links in the comments of a source file. Those to the file's own exercise are skipped, so that a quoted
  * program never replaces the one that was handed in.
  */
-async function readQuotedLinks(file: StudentFile, assigned: readonly string[] | null): Promise<Content> {
+async function readQuotedLinks(file: StudentFile, context: FileContext): Promise<Content> {
   const source = textOf(file) ?? ''
   if (source.length > MAX_TEXT_LENGTH) return {}
-  const ownExercise = findExercise(file.name, assigned)?.id
+  const ownExercise = matchExercise(file.name, context).card?.id
   const lines = source.split('\n')
   // Code such as `/#/g` looks like a link without parameters.
   const quoted = lines.flatMap((line) => findLinks(line)).filter(({ params }) => params.length > 0)
@@ -133,29 +133,18 @@ async function readRun(text: string, name: string): Promise<Content> {
   return { doubts: [{ when: 'unsolved', why: texts.inFile(name, result.why) }] }
 }
 
-async function readSourceCode(source: string, name: string, assigned: readonly string[] | null): Promise<Content> {
+async function readSourceCode(source: string, name: string, context: FileContext): Promise<Content> {
   const answer = readProgram(source)
   if ('why' in answer) return { doubts: [{ when: 'unsolved', why: texts.inFile(name, answer.why) }] }
-  const card = findExercise(name, assigned)
+  const { card, doubt } = matchExercise(name, context)
   if (!card) return { doubts: [{ when: 'unsolved', why: texts.unknownExercise(name) }] }
   const start = await readLink(`#/${card.pattern}?exercise=${card.id}`)
   if (!start.ok) throw new Error(start.why.en)
-  return { links: await linksTo({ ...start.run, program: answer.program }, name), isProgram: true }
-}
-
-/**
- * A program answers the exercise that its file is named after, as the editor names its downloads, or else the only
- * exercise of the homework.
- */
-function findExercise(
-  fileName: string,
-  assigned: readonly string[] | null,
-): (typeof exerciseCards)[number] | undefined {
-  const letters = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '')
-  const named = exerciseCards.filter(({ id }) => letters(fileName).includes(letters(id)))
-  const inHomework = exerciseCards.filter(({ pattern, id }) => assigned?.includes(`${pattern}/${id}`))
-  const candidates = named.length > 0 ? named : inHomework
-  return candidates.length === 1 ? candidates[0] : undefined
+  return {
+    links: await linksTo({ ...start.run, program: answer.program }, name),
+    isProgram: true,
+    ...(doubt && { doubts: [doubt] }),
+  }
 }
 
 async function linksTo(run: Run, file: string): Promise<readonly SubmittedLink[]> {
