@@ -5,3 +5,8 @@ export function localizeTemplate(code: TemplateStringsArray, ...comments: readon
   const inLanguage = (lang: Language) => code.map((part, index) => part + (comments[index]?.[lang] ?? '')).join('')
   return { en: inLanguage('en'), fr: inLanguage('fr') }
 }
+
+/** True if the code is this template, unedited, in either language. */
+export function isTemplate(code: string | null, template: LocalizedText): boolean {
+  return code === template.en || code === template.fr
+}

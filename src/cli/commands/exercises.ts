@@ -17,6 +17,13 @@ const ONE_EXERCISE: LocalizedText = {
 
 const TO_GRADE: LocalizedText = { en: 'To check your answer, run:', fr: 'Pour vérifier votre réponse, lancez :' }
 
+function continuesFrom(id: string): LocalizedText {
+  return {
+    en: `This exercise continues “${id}”. Start from a copy of your answer to it, or from the code below.`,
+    fr: `Cet exercice fait suite à « ${id} ». Partez d’une copie de votre réponse, ou du code ci-dessous.`,
+  }
+}
+
 const COMMENT_WIDTH = 110
 
 export async function exercises(args: readonly string[], io: Io): Promise<number> {
@@ -31,10 +38,11 @@ export async function exercises(args: readonly string[], io: Io): Promise<number
   }
   const exercise = await loadExercise(id)
   if (!exercise) throw new UsageError(unknownExercise(id))
-  const { task, hints, template } = exercise
+  const { task, hints, template, continues } = exercise
   const requirements = exercise.requirements.map(({ id, points, text }) => ({ ...text, id, points }))
   const checks = listChecks(exercise).map((check) => ({ id: check.id, title: check.title }))
-  if (options.flag('json')) printJson({ ...cardToJson(exercise), task, requirements, hints, template, checks })
+  if (options.flag('json'))
+    printJson({ ...cardToJson(exercise), task, requirements, hints, template, checks, continues })
   else io.out(formatTemplate(exercise, io.language))
   return 0
 }
@@ -54,7 +62,8 @@ function formatList(language: Language): string {
 
 /** The comment has everything that the page shows beside the editor, except the hints. */
 function formatTemplate(exercise: LoadedExercise, language: Language): string {
-  const { id, title, task, requirements, template, contract } = exercise
+  const { id, title, task, requirements, template, contract, continues } = exercise
+  const paragraphs = continues === undefined ? task : [continuesFrom(continues), ...task]
   const reference = describeContract(contract).flatMap((section) => [
     '',
     section.title[language],
@@ -66,7 +75,7 @@ function formatTemplate(exercise: LoadedExercise, language: Language): string {
   ])
   const comment = [
     title[language],
-    ...task.flatMap((paragraph) => ['', ...wrap(paragraph[language])]),
+    ...paragraphs.flatMap((paragraph) => ['', ...wrap(paragraph[language])]),
     '',
     ...requirements.flatMap(({ text, points }) => wrap(`${text[language]} (${points} points)`, '- ', '  ')),
     '',

@@ -30,6 +30,8 @@ export interface CheckFailure {
 export interface Check {
   readonly id: string
   readonly title: LocalizedText
+  /** Its first run, with the program and all its faults, so that a check that passes can be watched too. */
+  readonly run?: Run
   /** The first failure. Null if the check passes. */
   readonly failure: CheckFailure | null
   /** By requirement id: the failures that break the requirement, at most one per claim. */

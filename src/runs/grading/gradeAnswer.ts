@@ -30,7 +30,15 @@ export async function* gradeAnswer(answer: Answer, onlyCheck?: string): AsyncGen
     const confirmed = confirmedByRequirement(exercise, results)
     const metrics = results.map((result) => result.metrics).filter((measured) => measured !== undefined)
     const hasCost = metrics.length > 0 && failures.length === 0
-    yield { id, title, failure: failures[0] ?? null, broken, confirmed, ...(hasCost && { cost: averageCost(metrics) }) }
+    yield {
+      id,
+      title,
+      run: results[0]?.run,
+      failure: failures[0] ?? null,
+      broken,
+      confirmed,
+      ...(hasCost && { cost: averageCost(metrics) }),
+    }
   }
 }
 

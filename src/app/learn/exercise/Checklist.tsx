@@ -4,15 +4,9 @@ import { listChecks } from '../../../exercises/checks.ts'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import type { Check, CheckFailure } from '../../../runs/grading/answer.ts'
+import type { Check } from '../../../runs/grading/answer.ts'
 import { TOO_SLOW_TO_JUDGE } from '../../../runs/grading/gradeResult.ts'
-import {
-  type Marking,
-  markChecks,
-  NO_ERRORS,
-  NOT_CONFIRMED,
-  type RequirementResult,
-} from '../../../runs/grading/mark.ts'
+import { type Marking, markChecks } from '../../../runs/grading/mark.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -21,13 +15,15 @@ import { VerdictIcon } from '../../lab/claims/VerdictIcon.tsx'
 import { useLink } from '../../lab/share/useLink.ts'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
-import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import css from './Checklist.module.css'
 import { hasPassed, restartChecks, useChecks } from './checkStore.ts'
+import { LevelTable } from './LevelTable.tsx'
 import { openExercise } from './openExercise.ts'
-import { showFailure } from './showFailure.ts'
+import { Reason, RequirementList } from './RequirementList.tsx'
+import { watchCheck } from './showCheck.ts'
 import { exerciseTexts } from './texts.ts'
+import { WatchButton } from './WatchButton.tsx'
 
 interface ExerciseProps {
   readonly exercise: LoadedExercise
@@ -98,27 +94,14 @@ export function Checklist({ exercise, run }: ExerciseProps & { readonly run: Run
       ) : (
         <h3>{texts.mark(toPercent(marking))}</h3>
       )}
-      <ol aria-label={texts.requirements}>
-        {results.toSorted(byUrgency).map((result) => (
-          <RequirementItem key={result.requirement.id} result={result} />
-        ))}
-      </ol>
+      <RequirementList label={texts.requirements} results={results.filter(({ requirement }) => !requirement.level)} />
+      <LevelTable exercise={exercise} results={results} />
       <details>
         <summary>{texts.score(countPassed(state.checks), plannedChecks.length)}</summary>
         {checkList}
       </details>
     </div>
   )
-}
-
-/** The panel is short, so what must be fixed comes first: an error, then broken requirements, then unconfirmed ones. */
-function byUrgency(a: RequirementResult, b: RequirementResult): number {
-  const rank = ({ requirement, met, failure }: RequirementResult) => {
-    if (met) return 3
-    if (!failure) return 2
-    return requirement === NO_ERRORS ? 0 : 1
-  }
-  return rank(a) - rank(b)
 }
 
 function Progress({ total }: { readonly total: number }) {
@@ -145,28 +128,6 @@ function Progress({ total }: { readonly total: number }) {
   )
 }
 
-function RequirementItem({ result: { requirement, met, failure } }: { readonly result: RequirementResult }) {
-  const text = useText()
-  const texts = useTexts(exerciseTexts)
-  const verdict = met ? 'held' : failure ? 'violated' : 'notExercised'
-  return (
-    <li>
-      <VerdictIcon kind={verdict} promised />
-      <div>
-        <p className={met ? undefined : css.title}>
-          <span className="visually-hidden">{texts.requirementVerdicts[verdict]}</span>{' '}
-          <TextWithCode text={text(requirement.text)} />{' '}
-          {requirement.points > 0 && (
-            <span className={css.points}>{texts.points(met ? requirement.points : 0, requirement.points)}</span>
-          )}
-        </p>
-        {failure && <Reason failure={failure} />}
-        {verdict === 'notExercised' && <p className={css.reason}>{text(NOT_CONFIRMED)}</p>}
-      </div>
-    </li>
-  )
-}
-
 function CheckItem({ title, check }: { readonly title: LocalizedText; readonly check: Check | undefined }) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
@@ -181,20 +142,8 @@ function CheckItem({ title, check }: { readonly title: LocalizedText; readonly c
         </p>
         {failure && <Reason failure={failure} />}
       </div>
+      {check && !failure && <WatchButton name={text(title)} onClick={() => void watchCheck(check)} />}
     </li>
-  )
-}
-
-function Reason({ failure }: { readonly failure: CheckFailure }) {
-  const text = useText()
-  const texts = useTexts(exerciseTexts)
-  return (
-    <p className={css.reason}>
-      <TextWithCode text={text(failure.why)} />{' '}
-      <button type="button" className={controls.link} onClick={() => void showFailure(failure)}>
-        {texts.showFailure}
-      </button>
-    </p>
   )
 }
 

@@ -4,19 +4,22 @@ import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { ContinueOffer } from './ContinueOffer.tsx'
 import css from './Exercise.module.css'
 import { exerciseTexts } from './texts.ts'
 
 /** The number of hints revealed so far, by exercise. */
 const useHintCounts = create<Readonly<Record<string, number>>>()(() => ({}))
 
-export function Task({ exercise: { id, task, requirements, hints } }: { readonly exercise: LoadedExercise }) {
+export function Task({ exercise }: { readonly exercise: LoadedExercise }) {
+  const { id, task, requirements, hints } = exercise
   const text = useText()
   const texts = useTexts(exerciseTexts)
   const hintCount = useHintCounts((counts) => counts[id] ?? 0)
   const hasMoreHints = hintCount < hints.length
   return (
     <div className={css.prose}>
+      <ContinueOffer exercise={exercise} />
       {task.map((paragraph) => (
         <p key={paragraph.en}>
           <TextWithCode text={text(paragraph)} />

@@ -1,8 +1,11 @@
 // The text in the editor. It is saved on every change, follows the changes made in other tabs, and becomes the run's
 // program after a pause in typing.
 import { create } from 'zustand'
+import { isTemplate } from '../../../exercises/template.ts'
+import { PROGRAM_TOO_LONG } from '../../../runs/exerciseDraft.ts'
 import { onStorageChange, warnOfUnsavedWork } from '../../../session/persistence/storedValue.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
+import { approveProgram } from '../../../session/programs/approval.ts'
 import {
   deleteVersions,
   isDraftSaved,
@@ -15,6 +18,7 @@ import {
 import { useSession } from '../../../session/store.ts'
 import { PROGRAM_LENGTH_MAX } from '../../../sim/limits.ts'
 import type { Run } from '../../../sim/run.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 
 interface AnswerState {
   /** The learner's draft for the open exercise, or null if they have none. */
@@ -69,6 +73,19 @@ export function replaceDraft(text: string, { canUndo = true } = {}): void {
   runDraft()
   useAnswer.setState({ replacedDraft: isReplaced && canUndo && before !== text ? before : null })
   if (useSession.getState().status === 'unapproved') approveAndPlay()
+}
+
+/**
+ * Brings in code that the learner wrote for another exercise. It replaces an unedited template. Any other draft stays,
+ * and the code is shown read-only until the learner chooses between the two.
+ */
+export function bringOwnCode(code: string, template: LocalizedText): void {
+  followStorage()
+  const { draft } = useAnswer.getState()
+  if (draft === null || isTemplate(draft, template)) return replaceDraft(code, { canUndo: false })
+  if (code.length > PROGRAM_LENGTH_MAX) return useSession.getState().showToast(PROGRAM_TOO_LONG)
+  approveProgram(code)
+  useSession.getState().setProgram(code)
 }
 
 export function showOtherVersion(version: string): void {

@@ -9,6 +9,7 @@ import type { SessionState } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import { type GradingOutcome, gradeInWorker } from '../../../worker/gradeInWorker.ts'
 import { markDone } from '../progress/record.ts'
+import { recordCost } from './costHistory.ts'
 
 interface CheckState {
   /** `waiting` means that there is no program that can be run. */
@@ -33,7 +34,10 @@ export function restartChecks(): void {
   cancel = gradeInWorker(
     { exercise, program },
     {
-      onCheck: (check) => useChecks.setState(({ checks }) => ({ checks: [...checks, check] })),
+      onCheck(check) {
+        recordCost(exercise, check)
+        useChecks.setState(({ checks }) => ({ checks: [...checks, check] }))
+      },
       onEnd(status) {
         useChecks.setState({ status })
         if (hasPassed(useChecks.getState()) && isOwnProgram({ exercise, program })) markDone(exerciseKey(exercise))

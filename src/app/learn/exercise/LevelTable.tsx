@@ -1,0 +1,120 @@
+// The result and the cost of each level of an exercise. A level unfolds into its requirements.
+import { useState } from 'react'
+import type { LoadedExercise } from '../../../exercises/exercise.ts'
+import type { Check } from '../../../runs/grading/answer.ts'
+import { COST_METRICS } from '../../../runs/grading/cost.ts'
+import { type LevelResult, levelResults } from '../../../runs/grading/levelResults.ts'
+import type { RequirementResult } from '../../../runs/grading/mark.ts'
+import { Icon } from '../../../view/icons.tsx'
+import { VerdictIcon } from '../../lab/claims/VerdictIcon.tsx'
+import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useChecks } from './checkStore.ts'
+import { previousCostOf } from './costHistory.ts'
+import css from './LevelTable.module.css'
+import { RequirementList } from './RequirementList.tsx'
+import { watchCheck } from './showCheck.ts'
+import { exerciseTexts } from './texts.ts'
+import { WatchButton } from './WatchButton.tsx'
+
+interface Props {
+  readonly exercise: LoadedExercise
+  readonly results: readonly RequirementResult[]
+}
+
+export function LevelTable({ exercise, results }: Props) {
+  const text = useText()
+  const texts = useTexts(exerciseTexts)
+  const checks = useChecks((state) => state.checks)
+  const levels = levelResults(exercise, checks)
+  if (levels.length === 0) return null
+  const firstFailed = levels.find(({ passed }) => !passed)
+  return (
+    <table className={css.levels} aria-label={texts.levels}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.level}</th>
+          {COST_METRICS.map(({ id, title }) => (
+            <th key={id} scope="col">
+              {text(title)}
+            </th>
+          ))}
+          <td />
+        </tr>
+      </thead>
+      {levels.map((level) => {
+        const firstScene = exercise.scenes.find((scene) => scene.level === level.id)
+        const check = checks.find(({ id }) => id === firstScene?.id)
+        return (
+          check && (
+            <LevelRows
+              key={level.id}
+              exercise={exercise}
+              level={level}
+              check={check}
+              results={results.filter(({ requirement }) => requirement.level === level.id)}
+              startsOpen={level === firstFailed}
+            />
+          )
+        )
+      })}
+    </table>
+  )
+}
+
+interface LevelRowsProps extends Props {
+  readonly level: LevelResult
+  /** The check in which the level's cost is measured. */
+  readonly check: Check
+  readonly startsOpen: boolean
+}
+
+function LevelRows({ exercise, level, check, results, startsOpen }: LevelRowsProps) {
+  const texts = useTexts(exerciseTexts)
+  const title = useText()(level.title)
+  const [isOpen, setOpen] = useState(startsOpen)
+  const verdict = level.passed ? 'held' : 'violated'
+  const previous = previousCostOf(exercise.id, check)
+  return (
+    <tbody>
+      <tr>
+        <th scope="row">
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            <VerdictIcon kind={verdict} promised />
+            <span className="visually-hidden">{texts.verdicts[verdict]}</span> {title}
+            <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={14} />
+          </button>
+        </th>
+        {COST_METRICS.map(({ id, format }) => (
+          <CostCell key={id} format={format} value={level.cost?.[id]} previous={previous?.[id]} />
+        ))}
+        <td>
+          <WatchButton name={title} onClick={() => void watchCheck(check)} />
+        </td>
+      </tr>
+      {isOpen && (
+        <tr>
+          <td colSpan={COST_METRICS.length + 2}>
+            <RequirementList label={title} results={results} />
+          </td>
+        </tr>
+      )}
+    </tbody>
+  )
+}
+
+interface CostCellProps extends Pick<(typeof COST_METRICS)[number], 'format'> {
+  readonly value: number | undefined
+  readonly previous: number | undefined
+}
+
+function CostCell({ format, value, previous }: CostCellProps) {
+  const { language } = useMessages()
+  const texts = useTexts(exerciseTexts)
+  if (value === undefined) return <td />
+  const hasChanged = previous !== undefined && format(previous, language) !== format(value, language)
+  return (
+    <td data-improved={hasChanged && value < previous}>
+      {format(value, language)} {hasChanged && <small>{texts.previously(format(previous, language))}</small>}
+    </td>
+  )
+}
