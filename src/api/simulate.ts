@@ -1,6 +1,7 @@
 // The library's `simulate` function: reads a run and simulates it to the end.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { unknownPattern } from '../patterns/loadPattern.ts'
+import { withStartingCode } from '../runs/blankPageRun.ts'
 import { unfinishedDesignOf } from '../runs/designOfRun.ts'
 import type { ReadResult } from '../runs/draft.ts'
 import { isDesignDocument, isRunFile, readRunFile } from '../runs/files/runFile.ts'
@@ -31,7 +32,10 @@ export interface RunDescription {
   readonly engine?: string
   /** The id of the challenge that the run attempts. Without `variant`, omitted fields come from the challenge's setup. */
   readonly challenge?: string
-  /** The id of an exercise. Without `variant`, omitted fields come from its first scene. */
+  /**
+   * The id of an exercise. Without `variant`, omitted fields come from its first scene. The pattern `blank-page` needs
+   * none: its `variant` is the workload.
+   */
   readonly exercise?: string
   /** The source code of an answer to `exercise`. It runs in a sandbox, in place of one of the pattern's roles. */
   readonly program?: string
@@ -101,11 +105,12 @@ export async function readInput(
     ? readLink(input)
     : readRunFile(toRunFileText(input)))
   if (!result.ok) throw toError(result.why)
-  const pattern = await loadRunnablePattern(result.run)
-  if (!pattern) throw toError(unknownPattern(result.run.pattern))
-  const unfinished = unfinishedDesignOf(result.run, pattern)
+  const run = await withStartingCode(result.run)
+  const pattern = await loadRunnablePattern(run)
+  if (!pattern) throw toError(unknownPattern(run.pattern))
+  const unfinished = unfinishedDesignOf(run, pattern)
   if (unfinished) throw toError(unfinished)
-  return { ...result, pattern }
+  return { ...result, run, pattern }
 }
 
 /**

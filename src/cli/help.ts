@@ -40,6 +40,7 @@ run <pattern | design.json | run.json | link>
     --until 30s                Length of the run
     --do "crash n1 at 5s"      Add a fault or a request (repeatable)
     --script FILE              Read faults and requests from a file, one per line
+    --program FILE             Run your own code, on “blank-page” or in an exercise
     --trace FILE               Write the trace to a file, or to standard output with "-"
     --expect ID=violated|held  Fail unless the claim has this verdict (repeatable)
 
@@ -51,7 +52,7 @@ check [pattern…]
 
 explore <pattern | design.json | run.json | link> --claim ID
   Search for faults that violate a claim, and reduce them to a small counterexample.
-  Also accepts --variant, --set, --seed, --until, --do and --script, as for run.
+  Also accepts --variant, --set, --seed, --until, --do, --script and --program, as for run.
     --budget N                 Maximum number of runs to try (default: ${DEFAULT_BUDGET})
     --time 2min                Stop after this much real time (default for a design: ${DESIGN_SEARCH_S}s)
     --all-faults               Also try faults that break the claim’s assumptions
@@ -76,6 +77,7 @@ verify <links.txt | table.csv | workbook.xlsx | submissions.zip | folder> [works
 
 exercises [ID]
   List the programming exercises, or print the task and template of one.
+    --variant ID               For “blank-page”: the workload
 
 grade <exercise> <file | folder | submissions.zip>
   Run an exercise’s checks on each answer, and print its mark, first failed check and unmet requirements.
@@ -104,6 +106,7 @@ run <pattern | design.json | run.json | lien>
     --until 30s                Durée de l’exécution
     --do "planter n1 à 5 s"    Ajouter une panne ou une requête (répétable)
     --script FICHIER           Ajouter les pannes et requêtes d’un fichier, une par ligne
+    --program FICHIER          Exécuter votre code, sur « blank-page » ou dans un exercice
     --trace FICHIER            Écrire la trace dans un fichier, ou sur la sortie standard avec "-"
     --expect ID=violated|held  Échouer si la propriété n’a pas ce verdict (répétable)
 
@@ -115,7 +118,7 @@ check [pattern…]
 
 explore <pattern | design.json | run.json | lien> --claim ID
   Cherche des pannes qui violent une propriété, puis les réduit à un petit contre-exemple.
-  Accepte aussi --variant, --set, --seed, --until, --do et --script, comme run.
+  Accepte aussi --variant, --set, --seed, --until, --do, --script et --program, comme run.
     --budget N                 Nombre maximal d’exécutions à essayer (${DEFAULT_BUDGET} par défaut)
     --time 2min                Durée réelle maximale (${DESIGN_SEARCH_S}s par défaut pour une architecture)
     --all-faults               Essayer aussi les pannes exclues par les hypothèses de la propriété
@@ -140,6 +143,7 @@ verify <liens.txt | tableau.csv | classeur.xlsx | travaux.zip | dossier> [formul
 
 exercises [ID]
   Liste les exercices de programmation, ou affiche l’énoncé et le code de départ de l’un d’eux.
+    --variant ID               Pour « blank-page » : la charge de travail
 
 grade <exercice> <fichier | dossier | travaux.zip>
   Soumet chaque réponse aux vérifications de l’exercice, puis affiche sa note et les exigences non satisfaites.

@@ -2,11 +2,13 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadPattern, unknownPattern } from '../patterns/loadPattern.ts'
 import { primer, registry } from '../patterns/registry.ts'
+import { withStartingCode } from '../runs/blankPageRun.ts'
 import { printParameter } from '../runs/checkRun.ts'
 import type { Comparison } from '../runs/comparison.ts'
 import { unfinishedDesignOf } from '../runs/designOfRun.ts'
 import { type ReadResult, type RunDraft, readDraft } from '../runs/draft.ts'
 import { readRunFile } from '../runs/files/runFile.ts'
+import { readAnswerFile } from '../runs/grading/readAnswerFile.ts'
 import { describeDropped } from '../runs/lateInterventions.ts'
 import { looksLikeLink } from '../runs/links/findLinks.ts'
 import { readLink } from '../runs/links/link.ts'
@@ -16,7 +18,7 @@ import { quote } from '../sim/interventions/syntax/errorTexts.ts'
 import { ENGINE, type Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { readFaultOptions } from './faultOptions.ts'
-import { readTextFile } from './files.ts'
+import { readBytes, readTextFile } from './files.ts'
 import { type Io, printToStderr, UsageError } from './io.ts'
 import { type OptionKinds, type Options, parseInteger } from './options.ts'
 
@@ -28,6 +30,7 @@ export const RUN_OPTIONS: OptionKinds = {
   until: 'value',
   do: 'values',
   script: 'values',
+  program: 'value',
 }
 
 export interface ResolvedRun {
@@ -52,14 +55,31 @@ export async function resolveRun(options: Options, io: Io, command: string): Pro
   const { draft, sourceEngine } = await readSource(source, io)
   const settings = applyOptions(draft, options)
   // Read the run without interventions first, because its settings decide which node names the typed lines can use.
-  const { run: bareRun } = await readValidDraft({ ...settings, inherited: [] })
+  const { run: sourceRun } = await readValidDraft({ ...settings, inherited: [] })
+  const bareRun = await withProgram(sourceRun, options.value('program'), io)
   const pattern = await loadPatternOf(bareRun)
   if (!pattern) throw new UsageError(unknownPattern(bareRun.pattern))
   const unfinished = unfinishedDesignOf(bareRun, pattern)
   if (unfinished) throw new UsageError(unfinished)
-  const readResult = await readValidDraft({ ...settings, lines: readFaultOptions(options, bareRun, pattern, io) })
+  const readResult = await readValidDraft({
+    ...settings,
+    program: bareRun.program,
+    lines: readFaultOptions(options, bareRun, pattern, io),
+  })
   if (readResult.dropped) printToStderr(io, describeDropped(readResult.dropped, readResult.run.until))
   return { run: readResult.run, pattern, sourceEngine }
+}
+
+async function withProgram(run: Run, file: string | undefined, io: Io): Promise<Run> {
+  if (file === undefined) return withStartingCode(run)
+  if (run.exercise === undefined)
+    throw new UsageError({
+      en: '“--program” needs the blank page or the link of an exercise, as in “run blank-page --program answer.js”.',
+      fr: '« --program » s’emploie avec la page blanche ou le lien d’un exercice, par exemple « run blank-page --program answer.js ».',
+    })
+  const answer = await readAnswerFile(readBytes(file, io), run.exercise)
+  if ('why' in answer) throw new UsageError(answer.why)
+  return { ...run, ...answer }
 }
 
 async function readValidDraft(draft: RunDraft) {

@@ -6,11 +6,11 @@ import type { Role } from '../pattern-api/role.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { Program } from '../sim/model.ts'
 import { type Contract, type Display, programRoles } from './contract.ts'
-import type { Exercise } from './exercise.ts'
+import type { ExerciseSetup } from './exercise.ts'
 import { invariantClaim } from './invariantClaim.ts'
 
 /** Without a `program`, the built-in role plays, and is judged by the same claims. */
-export function applyExercise(original: Pattern, exercise: Exercise, program?: Program): Pattern {
+export function applyExercise(original: Pattern, exercise: ExerciseSetup, program?: Program): Pattern {
   const pattern = exercise.adaptPattern?.(original, program !== undefined) ?? original
   const { contract } = exercise
   const roles = programRoles(contract)
@@ -29,7 +29,7 @@ export function applyExercise(original: Pattern, exercise: Exercise, program?: P
   })
 }
 
-function claimsOf(pattern: Pattern, { claims, failures = {} }: Exercise): readonly Claim[] {
+function claimsOf(pattern: Pattern, { claims, failures = {} }: ExerciseSetup): readonly Claim[] {
   const inherited = pattern.claims
     .filter(({ id }) => !claims.some((claim) => claim.id === id))
     .map((claim) => {

@@ -141,6 +141,30 @@ export interface Exercise<S extends Settings = Settings> {
 
 export type LoadedExercise = ExerciseCard & Exercise
 
+/** What it takes to write and run a program, without grading it. */
+export type ExerciseSetup = Pick<
+  Exercise,
+  'task' | 'template' | 'variant' | 'contract' | 'claims' | 'failures' | 'captions'
+>
+
+/** An exercise with no checks and no mark, in which the learner chooses the workload. */
+export interface BlankPage extends Omit<ExerciseCard, 'difficulty'> {
+  /** One per variant of the pattern. It opens on the first. */
+  readonly workloads: readonly [ExerciseSetup, ...ExerciseSetup[]]
+}
+
+/** What the `exercise` of a run can name. */
+export type AnyExercise = LoadedExercise | BlankPage
+
+export function isGraded(exercise: AnyExercise): exercise is LoadedExercise {
+  return 'requirements' in exercise
+}
+
+export function setupOf(exercise: AnyExercise, variant?: string): ExerciseSetup {
+  if (isGraded(exercise)) return exercise
+  return exercise.workloads.find((workload) => workload.variant === variant) ?? exercise.workloads[0]
+}
+
 /** Checks an exercise against the settings of its pattern, then erases that type as `definePattern` does. */
 export function defineExercise<S extends Settings>(exercise: Exercise<S>): Exercise {
   return exercise as unknown as Exercise

@@ -1,7 +1,8 @@
 // Lists the exercises in the order of a course, and loads each one on demand.
 import { unknownName } from '../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import type { Exercise, ExerciseCard, LoadedExercise } from './exercise.ts'
+import { BLANK_PAGE } from './blank-page/card.ts'
+import type { AnyExercise, Exercise, ExerciseCard, LoadedExercise } from './exercise.ts'
 
 interface RegistryEntry extends ExerciseCard {
   load(): Promise<{ readonly exercise: Exercise }>
@@ -124,7 +125,7 @@ const registry: readonly RegistryEntry[] = [
 
 export const exerciseCards: readonly ExerciseCard[] = registry.map(({ load: _, ...card }) => card)
 
-/** Resolves to null if no exercise has this id. Rejects if its code cannot be fetched. */
+/** Resolves to null if no graded exercise has this id. Rejects if its code cannot be fetched. */
 export async function loadExercise(id: string): Promise<LoadedExercise | null> {
   const entry = registry.find((candidate) => candidate.id === id)
   if (!entry) return null
@@ -132,8 +133,19 @@ export async function loadExercise(id: string): Promise<LoadedExercise | null> {
   return { ...card, ...(await load()).exercise }
 }
 
-/** The error message for an unknown id, with suggestions. */
+/** Like `loadExercise`, but also knows the blank page. */
+export async function loadAnyExercise(id: string): Promise<AnyExercise | null> {
+  return id === BLANK_PAGE.id ? (await import('./blank-page/exercise.ts')).blankPage : loadExercise(id)
+}
+
+const BLANK_PAGE_NOT_GRADED: LocalizedText = {
+  en: 'The blank page has no mark. Name the exercise of a workload instead, such as “broadcast”.',
+  fr: 'La page blanche n’est pas notée. Indiquez plutôt l’exercice d’une charge de travail, par exemple « broadcast ».',
+}
+
+/** The error message for an id that no graded exercise has, with suggestions. */
 export function unknownExercise(id: string): LocalizedText {
+  if (id === BLANK_PAGE.id) return BLANK_PAGE_NOT_GRADED
   const ids = exerciseCards.map((card) => card.id)
   return unknownName({ en: 'exercise', fr: 'd’exercice' }, id, ids)
 }

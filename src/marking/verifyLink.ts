@@ -4,6 +4,7 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun } from '../pattern-api/initialRuns.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
+import { answeredExercise } from '../runs/blankPageRun.ts'
 import { DESIGN_ID } from '../runs/designOfRun.ts'
 import * as errorTexts from '../runs/errorTexts.ts'
 import { fullTrace } from '../runs/fullTrace.ts'
@@ -46,7 +47,8 @@ export async function verifyLink(job: LinkJob): Promise<LinkResult> {
     if (!parsedLink.ok) return unreadableResult(job.link, parsedLink.why)
     const { run } = parsedLink
     const { hash } = await writeLink(run, pattern)
-    const verdict = run.exercise === undefined ? verifyRun(run, pattern, job) : readAnswer(run, run.exercise, job)
+    const exercise = answeredExercise(run)
+    const verdict = exercise === undefined ? verifyRun(run, pattern, job) : readAnswer(run, exercise, job)
     const interventions = run.interventions.map(printIntervention)
     return { ...verdict, link: hash, interventions, ...(isUntouched(run, pattern) && { isUntouched: true }) }
   } catch (error) {

@@ -11,6 +11,7 @@ import { checkRun, printParameter, readParameter, withoutDefaults } from './chec
 import { withDesign } from './designOfRun.ts'
 import * as errorTexts from './errorTexts.ts'
 import { parseLenientJson } from './files/lenientJson.ts'
+import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 
 /** How the twin differs from the open run. */
 export interface Comparison {
@@ -27,6 +28,11 @@ export const BUILT_IN_COMPARISON: Comparison = { parameters: {}, builtIn: true }
 const BUILT_IN_LINE = 'program off'
 /** The twin's design follows this prefix, as JSON. */
 const DESIGN_PREFIX = 'design '
+
+/** False if the role that the learner writes has no built-in counterpart to compare with. */
+export function hasBuiltInRole({ pattern }: Run): boolean {
+  return pattern !== BLANK_PAGE.pattern
+}
 
 export function withoutProgram({ program: _, ...run }: Run): Run {
   return run
@@ -84,7 +90,7 @@ function otherValue(parameter: Parameter, value: unknown): Settings[string] {
  * and a design with itself until the user chooses another.
  */
 export function defaultComparison(run: Run, pattern: Pattern): Comparison {
-  if (run.program !== undefined) return BUILT_IN_COMPARISON
+  if (run.program !== undefined && hasBuiltInRole(run)) return BUILT_IN_COMPARISON
   if (run.design) return { parameters: {}, design: run.design }
   const applicable = pattern.parameters.filter((parameter) => appliesToVariant(parameter, run.variant))
   const safeguards = applicable.filter(({ safeguard }) => safeguard)
@@ -115,6 +121,7 @@ export function readComparison(
   const textByName = new Map<string, string>()
   const isExercise = run.exercise !== undefined
   const builtIn = isExercise && lines.includes(BUILT_IN_LINE)
+  if (builtIn && !hasBuiltInRole(run)) return { why: NO_BUILT_IN_ROLE }
   for (const line of lines) {
     if (builtIn && line === BUILT_IN_LINE) continue
     const [, name, text] = /^(\S+) (\S+)$/.exec(line.trim()) ?? []
@@ -154,6 +161,11 @@ function readTwinDesign(
 const ONLY_ANOTHER_DESIGN: LocalizedText = {
   en: 'A design can only be compared with one other design. In “compare”, write “design” followed by its JSON.',
   fr: 'Une architecture ne peut être comparée qu’à une seule autre architecture. Dans « compare », écrivez « design » suivi de son JSON.',
+}
+
+const NO_BUILT_IN_ROLE: LocalizedText = {
+  en: 'This exercise has no built-in implementation to compare with.',
+  fr: 'Cet exercice n’a pas d’implémentation intégrée à laquelle comparer votre programme.',
 }
 
 const VARIANT_IN_EXERCISE: LocalizedText = {

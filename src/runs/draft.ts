@@ -1,6 +1,7 @@
 // Turns a draft, the unvalidated contents of a link or a file, into a valid run. No value is trusted until it has been
 // checked here. Only the first problem is reported.
 
+import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun, runOfCard, situationRun } from '../pattern-api/initialRuns.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
@@ -169,9 +170,11 @@ async function readDesignChallenge({ pattern, challenge }: RunDraft): Promise<Ru
 
 /** Returns null if the draft is not part of an exercise. The code for exercises is only loaded for a draft that is. */
 async function readExercise(draft: RunDraft, pattern: Pattern): Promise<ExerciseDraft | null> {
-  if (draft.exercise === undefined && draft.program === undefined) return null
+  // The nodes of the blank page's pattern do nothing without a program.
+  const { exercise = pattern.card.id === BLANK_PAGE.pattern ? BLANK_PAGE.id : undefined } = draft
+  if (exercise === undefined && draft.program === undefined) return null
   const result = await import('./exerciseDraft.ts')
-    .then(({ readExerciseDraft }) => readExerciseDraft(draft, pattern))
+    .then(({ readExerciseDraft }) => readExerciseDraft({ ...draft, exercise }, pattern))
     .catch(() => fail(PATTERN_NOT_LOADED))
   return 'why' in result ? fail(result.why, result.where) : result
 }

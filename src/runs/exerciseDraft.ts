@@ -1,7 +1,10 @@
 // Validates the `exercise` and `program` fields of a link or a file. Reading a program never runs it.
-import { loadExercise, unknownExercise } from '../exercises/registry.ts'
+
+import { isGraded, setupOf } from '../exercises/exercise.ts'
+import { loadAnyExercise, unknownExercise } from '../exercises/registry.ts'
 import { sceneRun } from '../exercises/sceneRun.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
+import { defaultRun } from '../pattern-api/initialRuns.ts'
 import { PROGRAM_LENGTH_MAX } from '../sim/limits.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -27,14 +30,15 @@ export async function readExerciseDraft(
   if (program !== undefined && typeof program !== 'string') return invalid(notAString('program'))
   if (program !== undefined && program.length > PROGRAM_LENGTH_MAX) return invalid(PROGRAM_TOO_LONG)
   if (challenge !== undefined) return invalid(CHALLENGE_AND_EXERCISE)
-  const exercise = await loadExercise(id)
+  const exercise = await loadAnyExercise(id)
   if (!exercise) return invalid(unknownExercise(id))
   if (exercise.pattern !== pattern.card.id) return invalid(requires(id, 'pattern', exercise.pattern))
-  if (variant !== undefined && variant !== exercise.variant) return invalid(requires(id, 'variant', exercise.variant))
+  if (isGraded(exercise) && variant !== undefined && variant !== exercise.variant)
+    return invalid(requires(id, 'variant', exercise.variant))
   const fields = { exercise: id, ...(program !== undefined && { program }) }
   return {
     fields,
-    firstScene: sceneRun(pattern, exercise),
+    firstScene: isGraded(exercise) ? sceneRun(pattern, exercise) : defaultRun(pattern, setupOf(exercise).variant),
     pattern: await loadPatternOf({ ...fields, pattern: exercise.pattern }),
   }
 }

@@ -1,17 +1,17 @@
 // Loads the pattern that a run uses. For an exercise, this is not the pattern in the registry: it has more claims, and
 // the learner's program plays one of its roles. For a design, it is compiled from the run's document.
-import type { LoadedExercise } from '../exercises/exercise.ts'
-import { loadExercise } from '../exercises/registry.ts'
+import { type ExerciseSetup, setupOf } from '../exercises/exercise.ts'
+import { loadAnyExercise } from '../exercises/registry.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
 import type { Program } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
 import { loadDesign } from './designOfRun.ts'
 
-export type ProgramLoader = (source: string, exercise: LoadedExercise, pattern: Pattern) => Promise<Program>
+export type ProgramLoader = (source: string, exercise: ExerciseSetup, pattern: Pattern) => Promise<Program>
 
-/** The fields of a run that decide its pattern. */
-export type RunIdentity = Pick<Run, 'pattern' | 'exercise' | 'program' | 'design'>
+/** The fields of a run that decide its pattern. The variant matters only to the blank page, whose contract it selects. */
+export type RunIdentity = Pick<Run, 'pattern' | 'exercise' | 'program' | 'design'> & Partial<Pick<Run, 'variant'>>
 
 /** Stands for a program on the page, which displays runs but never executes a learner's code. */
 const loadInertProgram: ProgramLoader = async (_, { contract }) => {
@@ -34,7 +34,7 @@ export async function loadPatternOf(run: RunIdentity, loadProgram = loadInertPro
   if (run.exercise === undefined) return loadPattern(run.pattern)
   const [pattern, exercise, { applyExercise }] = await Promise.all([
     loadPattern(run.pattern),
-    loadExercise(run.exercise),
+    loadAnyExercise(run.exercise).then((loaded) => loaded && setupOf(loaded, run.variant)),
     import('../exercises/applyExercise.ts'),
   ])
   if (!pattern || !exercise) return null

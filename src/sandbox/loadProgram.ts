@@ -1,7 +1,7 @@
 // Adapts a learner's source code to the kernel's `Program` interface. All of a node's state is in its snapshot, outside
 // the sandbox, so checkpoints and rewinding work as they do for a built-in role.
 import type { Contract, Display, JsonObject } from '../exercises/contract.ts'
-import type { Exercise } from '../exercises/exercise.ts'
+import type { ExerciseSetup } from '../exercises/exercise.ts'
 import { NODE_API } from '../exercises/nodeApi.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Json } from '../sim/json.ts'
@@ -63,7 +63,7 @@ interface Trigger extends Pick<GuestRequest, 'handler' | 'event' | 'ownFields'> 
 }
 
 /** A program that cannot be loaded fails when its first node starts, so that every problem is reported in the trace. */
-export async function loadProgram(source: string, { contract }: Exercise, { roles }: Pattern): Promise<Program> {
+export async function loadProgram(source: string, { contract }: ExerciseSetup, { roles }: Pattern): Promise<Program> {
   const events = Object.keys(contract.receives)
   try {
     const guest = await loadGuest(source, contract)

@@ -26,7 +26,7 @@ function findProgramPart(parsed: ParsedSource, name: string): SyntaxNode | undef
 }
 
 /** Returns undefined unless the source spells out the name of every handler. */
-function listHandlers(parsed: ParsedSource): readonly string[] | undefined {
+export function listHandlers(parsed: ParsedSource): readonly string[] | undefined {
   const properties = findProgramPart(parsed, 'on')?.getChild('ObjectExpression')?.getChildren('Property')
   const names = properties?.map((property) => propertyName(parsed, property))
   return names?.every((name) => name !== undefined) ? names : undefined

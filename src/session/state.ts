@@ -1,7 +1,7 @@
 // The state and actions of the session store.
 
 import type { StoreApi, UseBoundStore } from 'zustand'
-import type { LoadedExercise } from '../exercises/exercise.ts'
+import type { AnyExercise } from '../exercises/exercise.ts'
 import type { Pattern, Situation } from '../pattern-api/definePattern.ts'
 import type { RunProblem } from '../runs/checkRun.ts'
 import type { Comparison } from '../runs/comparison.ts'
@@ -33,7 +33,7 @@ export interface Fallback {
 export interface LoadedRun {
   readonly run: Run
   readonly pattern: Pattern
-  readonly exercise: LoadedExercise | null
+  readonly exercise: AnyExercise | null
 }
 
 /** One arrival on a lesson's page. */
@@ -59,7 +59,7 @@ export interface SessionState {
   /** The pattern of the open run. Null only if no run is open. */
   readonly pattern: Pattern | null
   /** The exercise that the open run belongs to, if any. The run then always has a program. */
-  readonly exercise: LoadedExercise | null
+  readonly exercise: AnyExercise | null
   /** The run's parameters with the defaults filled in. */
   readonly settings: Settings
   readonly topology: Topology | null

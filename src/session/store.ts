@@ -1,6 +1,7 @@
 // The session store, `useSession`: the open run and the actions that open and edit it. The trace is too large and
 // changes too often for reactive state, so it is held outside the store, in `recording()`.
 import { create } from 'zustand'
+import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 import type { Pattern, Situation } from '../pattern-api/definePattern.ts'
 import { defaultRun, situationOfCard } from '../pattern-api/initialRuns.ts'
 import { loadPattern, PATTERN_NOT_LOADED, unknownPattern } from '../patterns/loadPattern.ts'
@@ -135,10 +136,12 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
     if ('why' in result) return reject([{ where: 'design', why: result.why }])
     const { pattern } = result
     const { run, options } = choose(pattern)
-    const { exercise } = run
-    if (exercise === undefined) return show({ run, pattern, exercise: null }, options)
+    if (run.exercise === undefined && run.pattern !== BLANK_PAGE.pattern)
+      return show({ run, pattern, exercise: null }, options)
     const loaded = await import('./programs/prepareExercise.ts')
-      .then(({ prepareExercise }) => prepareExercise(run, exercise))
+      .then(({ prepareBlankPage, prepareExercise }) =>
+        run.exercise === undefined ? prepareBlankPage(pattern) : prepareExercise(run, run.exercise),
+      )
       .catch(() => null)
     if (openId !== latestOpenId) return []
     return loaded ? show(loaded, options) : offerRetry()

@@ -1,9 +1,19 @@
 // The `exercises` command: lists the exercises, or prints the template of one, with its task as a comment.
+
+import { BLANK_PAGE, BLANK_PAGE_LINK } from '../../exercises/blank-page/card.ts'
 import { listChecks } from '../../exercises/checks.ts'
 import { describeContract } from '../../exercises/describeContract.ts'
-import type { ExerciseCard, LoadedExercise } from '../../exercises/exercise.ts'
-import { exerciseCards, loadExercise, unknownExercise } from '../../exercises/registry.ts'
+import {
+  type BlankPage,
+  type ExerciseCard,
+  type ExerciseSetup,
+  isGraded,
+  type LoadedExercise,
+  setupOf,
+} from '../../exercises/exercise.ts'
+import { exerciseCards, loadAnyExercise, unknownExercise } from '../../exercises/registry.ts'
 import { DIFFICULTY_TITLES } from '../../exercises/texts.ts'
+import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { COMMAND_PREFIX } from '../commandPrefix.ts'
 import { formatTable } from '../formatTable.ts'
@@ -16,6 +26,13 @@ const ONE_EXERCISE: LocalizedText = {
 }
 
 const TO_GRADE: LocalizedText = { en: 'To check your answer, run:', fr: 'Pour vérifier votre réponse, lancez :' }
+const TO_RUN: LocalizedText = { en: 'To try your code, run:', fr: 'Pour essayer votre code, lancez :' }
+const WORKLOADS: LocalizedText = { en: 'Workloads:', fr: 'Charges de travail :' }
+
+const VARIANT_WITHOUT_BLANK_PAGE: LocalizedText = {
+  en: 'Only the blank page has variants, as in “exercises blank-page --variant broadcast”.',
+  fr: 'Seule la page blanche a des variantes, par exemple « exercises blank-page --variant broadcast ».',
+}
 
 function continuesFrom(id: string): LocalizedText {
   return {
@@ -27,24 +44,58 @@ function continuesFrom(id: string): LocalizedText {
 const COMMENT_WIDTH = 110
 
 export async function exercises(args: readonly string[], io: Io): Promise<number> {
-  const options = parseOptions(args, { json: 'flag' })
+  const options = parseOptions(args, { json: 'flag', variant: 'value' })
   const [id, ...extra] = options.positionals
   const printJson = (value: unknown) => io.out(`${JSON.stringify(value, null, 2)}\n`)
   if (extra.length > 0) throw new UsageError(ONE_EXERCISE)
+  const variant = options.value('variant')
+  if (variant !== undefined && id !== BLANK_PAGE.id) throw new UsageError(VARIANT_WITHOUT_BLANK_PAGE)
   if (id === undefined) {
     if (options.flag('json')) printJson(exerciseCards.map(cardToJson))
     else io.out(formatList(io.language))
     return 0
   }
-  const exercise = await loadExercise(id)
+  const exercise = await loadAnyExercise(id)
   if (!exercise) throw new UsageError(unknownExercise(id))
-  const { task, hints, template, continues } = exercise
+  const { json, text } = isGraded(exercise)
+    ? describeExercise(exercise, io.language)
+    : describeBlankPage(exercise, variant, io.language)
+  if (options.flag('json')) printJson(json)
+  else io.out(text)
+  return 0
+}
+
+function describeExercise(exercise: LoadedExercise, language: Language) {
+  const { id, title, task, hints, template, continues } = exercise
   const requirements = exercise.requirements.map(({ id, points, text }) => ({ ...text, id, points }))
   const checks = listChecks(exercise).map((check) => ({ id: check.id, title: check.title }))
-  if (options.flag('json'))
-    printJson({ ...cardToJson(exercise), task, requirements, hints, template, checks, continues })
-  else io.out(formatTemplate(exercise, io.language))
-  return 0
+  const instructions = [
+    ...requirements.flatMap((rule) => wrap(`${rule[language]} (${rule.points} points)`, '- ', '  ')),
+    '',
+    ...(continues === undefined ? [] : wrap(continuesFrom(continues)[language])),
+    `${TO_GRADE[language]} ${COMMAND_PREFIX} grade ${id} answer.js`,
+  ]
+  return {
+    json: { ...cardToJson(exercise), task, requirements, hints, template, checks, continues },
+    text: formatTemplate(title, exercise, instructions, language),
+  }
+}
+
+function describeBlankPage(exercise: BlankPage, chosen: string | undefined, language: Language) {
+  const { id, pattern, title, workloads } = exercise
+  const variants = workloads.map((workload) => workload.variant)
+  if (chosen !== undefined && !variants.includes(chosen))
+    throw new UsageError(unknownName({ en: 'variant', fr: 'de variante' }, chosen, variants))
+  const setup = setupOf(exercise, chosen)
+  const { variant, task, template } = setup
+  const instructions = [
+    `${TO_RUN[language]} ${COMMAND_PREFIX} run ${pattern} --variant ${variant} --program answer.js`,
+    `${WORKLOADS[language]} ${variants.join(', ')}`,
+  ]
+  return {
+    json: { id, pattern, title, link: `${BLANK_PAGE_LINK}?variant=${variant}`, variant, variants, task, template },
+    text: formatTemplate(title, setup, instructions, language),
+  }
 }
 
 function cardToJson({ id, pattern, title, difficulty }: ExerciseCard) {
@@ -57,13 +108,16 @@ function formatList(language: Language): string {
     DIFFICULTY_TITLES[difficulty][language],
     title[language],
   ])
-  return `${formatTable(rows).join('\n')}\n`
+  return `${formatTable([...rows, [BLANK_PAGE.id, '', BLANK_PAGE.title[language]]]).join('\n')}\n`
 }
 
 /** The comment has everything that the page shows beside the editor, except the hints. */
-function formatTemplate(exercise: LoadedExercise, language: Language): string {
-  const { id, title, task, requirements, template, contract, continues } = exercise
-  const paragraphs = continues === undefined ? task : [continuesFrom(continues), ...task]
+function formatTemplate(
+  title: LocalizedText,
+  { task, template, contract }: ExerciseSetup,
+  instructions: readonly string[],
+  language: Language,
+): string {
   const reference = describeContract(contract).flatMap((section) => [
     '',
     section.title[language],
@@ -75,11 +129,9 @@ function formatTemplate(exercise: LoadedExercise, language: Language): string {
   ])
   const comment = [
     title[language],
-    ...paragraphs.flatMap((paragraph) => ['', ...wrap(paragraph[language])]),
+    ...task.flatMap((paragraph) => ['', ...wrap(paragraph[language])]),
     '',
-    ...requirements.flatMap(({ text, points }) => wrap(`${text[language]} (${points} points)`, '- ', '  ')),
-    '',
-    `${TO_GRADE[language]} ${COMMAND_PREFIX} grade ${id} answer.js`,
+    ...instructions,
   ]
   const toComment = (lines: readonly string[]) => lines.map((line) => `${`// ${line}`.trimEnd()}\n`).join('')
   return `${toComment(comment)}\n${template[language]}\n${toComment(reference.slice(1))}`

@@ -1,3 +1,4 @@
+import { answeredExercise } from '../../runs/blankPageRun.ts'
 import { decodeWithFallback } from '../../runs/files/decodeText.ts'
 import { isPlainText } from '../../runs/files/isPlainText.ts'
 import { readRunFile } from '../../runs/files/runFile.ts'
@@ -118,7 +119,7 @@ async function readQuotedLinks(file: StudentFile, context: FileContext): Promise
   const links: ExtractedLink[] = []
   for (const link of quoted.slice(0, MAX_LINKS_PER_CELL)) {
     const result = await readExtractedLink(link)
-    const exercise = result.ok ? result.run.exercise : Object.fromEntries(link.params).exercise
+    const exercise = result.ok ? answeredExercise(result.run) : Object.fromEntries(link.params).exercise
     if (exercise === undefined || exercise !== ownExercise) links.push(link)
   }
   // An address in a comment is usually a reference, so it casts no doubt on an item that was attempted.

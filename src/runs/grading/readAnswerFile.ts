@@ -1,6 +1,9 @@
 // Extracts the program from a file that a student handed in: source code, a run file, or a text that contains a link.
+
+import { BLANK_PAGE } from '../../exercises/blank-page/card.ts'
 import { PROGRAM_LENGTH_MAX } from '../../sim/limits.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { answeredExercise } from '../blankPageRun.ts'
 import type { ReadResult } from '../draft.ts'
 import { PROGRAM_TOO_LONG } from '../exerciseDraft.ts'
 import { decodeWithFallback } from '../files/decodeText.ts'
@@ -28,9 +31,11 @@ export function readProgram(source: string): AnswerFile {
 
 function programOf(result: ReadResult, exercise: string): AnswerFile {
   if (!result.ok) return { why: result.why }
-  const { program, exercise: answered } = result.run
+  const { program, pattern } = result.run
+  const answered = answeredExercise(result.run)
   if (program === undefined) return { why: NO_PROGRAM }
-  return answered === exercise ? { program } : { why: otherExercise(answered ?? '') }
+  const isAnswer = exercise === BLANK_PAGE.id ? pattern === BLANK_PAGE.pattern : answered === exercise
+  return isAnswer ? { program } : { why: otherExercise(answered ?? '') }
 }
 
 /** Blanks the Markdown fence around code that was pasted from a chat. Line numbers stay the same. */

@@ -1,6 +1,7 @@
 // Writes the link that opens one part of a course plan.
 import type { Run } from '../../sim/run.ts'
 import type { Language } from '../../text/localizedText.ts'
+import { exerciseLink } from '../links/exerciseLink.ts'
 import { END_MARKER } from '../links/findLinks.ts'
 import { writeWalkthroughLink } from '../links/walkthroughLink.ts'
 import { NOTE_TEXT_MAX } from '../notes.ts'
@@ -19,8 +20,9 @@ export function partLink(part: PlanPart, lang: Language, plan?: Pick<Plan, 'id'>
       return `#/${part.pattern}?${new URLSearchParams({ situation: part.id, note })}&${END_MARKER}`
     }
     case 'challenge':
+      return `#/${part.pattern}?challenge=${part.id}`
     case 'exercise':
-      return `#/${part.pattern}?${part.kind}=${part.id}`
+      return exerciseLink(part)
     case 'run':
       return part.link
   }

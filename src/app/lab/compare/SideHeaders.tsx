@@ -2,7 +2,7 @@
 import { type ReactNode, useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
-import { BUILT_IN_COMPARISON, type Comparison, flipParameter } from '../../../runs/comparison.ts'
+import { BUILT_IN_COMPARISON, hasBuiltInRole, type Comparison, flipParameter } from '../../../runs/comparison.ts'
 import { useSession } from '../../../session/store.ts'
 import type { ParameterValue, Run } from '../../../sim/run.ts'
 import { SeriesSwatch } from '../../../view/charts/ChartLegend.tsx'
@@ -180,7 +180,7 @@ function SettingPicker({ pattern, fields }: SettingPickerProps) {
       onChange={(event) => selectSetting(event.target.value)}
     >
       {(!firstField || secondField) && <option value="">{m.compare.several}</option>}
-      {run.program !== undefined && <option value="program">{m.compare.builtIn}</option>}
+      {run.program !== undefined && hasBuiltInRole(run) && <option value="program">{m.compare.builtIn}</option>}
       {safeguards.length > 0 && <optgroup label={m.parameters.safeguards}>{renderOptions(safeguards)}</optgroup>}
       {selectableVariants(pattern, run).length > 1 && <option value="variant">{m.parameters.variant}</option>}
       <optgroup label={m.parameters.protocol}>

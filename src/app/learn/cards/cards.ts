@@ -1,5 +1,6 @@
 // Looks up catalogue cards and their thumbnails.
 
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import type { Thumbnail, Thumbnails } from '../../../pattern-api/thumbnail.ts'
 import { card as primer } from '../../../patterns/primer/content/card.ts'
@@ -24,6 +25,7 @@ export function thumbnailOf({ id }: Pick<Card, 'id'>): Thumbnail {
 export function cardOfPart(part: PlanPart, catalogue: readonly Card[]): Pick<Card, 'id' | 'title'> {
   if (part.pattern === primer.id) return primer
   if (part.pattern === DESIGN_CARD.id) return DESIGN_CARD
+  if (part.pattern === BLANK_PAGE.pattern) return BLANK_PAGE
   const card = catalogue.find(({ id }) => id === part.pattern)
   if (!card) return { id: part.pattern, title: { en: part.pattern, fr: part.pattern } }
   return card.parts?.find(({ situation }) => part.kind === 'task' && situation === part.id) ?? card

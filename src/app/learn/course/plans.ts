@@ -1,10 +1,13 @@
 // The suggested learning order: `gettingStartedStories` for a first visit, and the built-in `plans` for a course.
+
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ExerciseCard } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import type { ExercisePart, Plan, StoryPart, TaskPart } from '../../../runs/plans/plan.ts'
 import { tasks } from './tasks.ts'
 
 const EXERCISE_MINUTES = { easy: 20, medium: 40, hard: 60 }
+const LONG_EXERCISE_MINUTES: Readonly<Record<string, number>> = { 'raft-log': 180, 'raft-store': 120 }
 
 export const primer: StoryPart = story(
   'primer/one-server-or-many',
@@ -12,6 +15,8 @@ export const primer: StoryPart = story(
   'Why use more than one server?',
   'Pourquoi utiliser plusieurs serveurs ?',
 )
+
+export const blankPage: ExercisePart = { kind: 'exercise', ...BLANK_PAGE, minutes: EXERCISE_MINUTES.medium }
 
 export const gettingStartedStories: readonly StoryPart[] = [
   primer,
@@ -443,7 +448,7 @@ export const plans: readonly Plan[] = [
   {
     id: 'exercises',
     title: { en: 'Programming exercises', fr: 'Exercices de programmation' },
-    parts: exerciseCards.map(exercise),
+    parts: [...exerciseCards.map(exercise), blankPage],
   },
 ]
 
@@ -460,5 +465,5 @@ function task(path: keyof typeof tasks, minutes: number): TaskPart {
 }
 
 function exercise({ id, pattern, title, difficulty }: ExerciseCard): ExercisePart {
-  return { kind: 'exercise', pattern, id, title, minutes: EXERCISE_MINUTES[difficulty] }
+  return { kind: 'exercise', pattern, id, title, minutes: LONG_EXERCISE_MINUTES[id] ?? EXERCISE_MINUTES[difficulty] }
 }

@@ -1,5 +1,6 @@
 // The mark, the requirements that the answer meets, the result of each check, and what to do next once they all pass.
 import { useMemo } from 'react'
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import { listChecks } from '../../../exercises/checks.ts'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
@@ -151,17 +152,15 @@ function Success({ pattern, run }: { readonly pattern: Pattern; readonly run: Ru
   const text = useText()
   const texts = useTexts(exerciseTexts)
   const link = useLink(run, pattern)
-  const next = exerciseCards[exerciseCards.findIndex(({ id }) => id === run.exercise) + 1]
+  const next = exerciseCards[exerciseCards.findIndex(({ id }) => id === run.exercise) + 1] ?? BLANK_PAGE
   return (
     <div className={css.success}>
       <h3>{texts.allPassed}</h3>
       <CopyButton text={link?.url ?? ''} title={texts.copyLink} disabled={!link} />
-      {next && (
-        <button type="button" className={controls.primary} onClick={() => openExercise(next)}>
-          {texts.next(text(next.title))}
-          <Icon name="arrowRight" size={16} />
-        </button>
-      )}
+      <button type="button" className={controls.primary} onClick={() => void openExercise(next)}>
+        {texts.next(text(next.title))}
+        <Icon name="arrowRight" size={16} />
+      </button>
       {link?.tooLong && <p>{texts.linkTooLong}</p>}
     </div>
   )

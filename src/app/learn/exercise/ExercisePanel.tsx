@@ -1,6 +1,6 @@
 // The panel of an exercise: the editor, and below it the task, the checks, the reference and the program's output.
 import { useRef } from 'react'
-import type { LoadedExercise } from '../../../exercises/exercise.ts'
+import { type AnyExercise, isGraded, setupOf } from '../../../exercises/exercise.ts'
 import { PROGRAM_TOO_LONG } from '../../../runs/exerciseDraft.ts'
 import { useSession } from '../../../session/store.ts'
 import { PROGRAM_LENGTH_MAX } from '../../../sim/limits.ts'
@@ -11,6 +11,7 @@ import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useProgramError } from '../../ui/notices/useProgramError.ts'
 import { useAnswer } from './answerStore.ts'
+import { WorkloadBar } from './blankPage/WorkloadBar.tsx'
 import { useChecks } from './checkStore.ts'
 import { DraftBanner } from './DraftBanner.tsx'
 import css from './Exercise.module.css'
@@ -20,7 +21,7 @@ import { CodeEditor, type EditorHandle } from './editor/CodeEditor.tsx'
 import { exerciseTexts } from './texts.ts'
 
 interface Props {
-  readonly exercise: LoadedExercise
+  readonly exercise: AnyExercise
   readonly run: Run
 }
 
@@ -29,6 +30,7 @@ export function ExercisePanel({ exercise, run }: Props) {
   const texts = useTexts(exerciseTexts)
   const editor = useRef<EditorHandle>(null)
   const { draft, revision, isOwn } = useAnswer()
+  const { template, contract } = setupOf(exercise, run.variant)
   const program = run.program ?? ''
   const source = isOwn && draft !== null ? draft : program
   const error = useProgramError()
@@ -40,11 +42,13 @@ export function ExercisePanel({ exercise, run }: Props) {
   const errorLine = problemOfRun?.line
   return (
     <div className={css.panel}>
-      <ExerciseToolbar exercise={exercise} source={source} />
-      <DraftBanner program={program} template={text(exercise.template)} />
+      <ExerciseToolbar exercise={exercise} template={text(template)} source={source} />
+      {!isGraded(exercise) && <WorkloadBar exercise={exercise} run={run} />}
+      <DraftBanner program={program} template={text(template)} />
       <CodeEditor
         ref={editor}
-        exercise={exercise}
+        id={exercise.id}
+        contract={contract}
         source={source}
         problem={problem}
         draft={draft}

@@ -1,10 +1,11 @@
 // The tabs below the editor. They can be folded away to give the editor the whole panel.
 import { create } from 'zustand'
-import type { LoadedExercise } from '../../../exercises/exercise.ts'
+import { type AnyExercise, isGraded, setupOf } from '../../../exercises/exercise.ts'
 import type { Run } from '../../../sim/run.ts'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { Tabs } from '../../ui/components/Tabs.tsx'
 import { useTexts } from '../../ui/i18n/messages.ts'
+import { WorkloadTask } from './blankPage/WorkloadTask.tsx'
 import { CheckAnnouncement, Checklist, CheckScore } from './Checklist.tsx'
 import css from './Exercise.module.css'
 import { Output } from './Output.tsx'
@@ -24,14 +25,16 @@ interface TabState {
 /** Outside the component, which is unmounted whenever the learner looks at another panel. */
 const useTabState = create<TabState>()(() => ({ exercise: '', tab: 'task', isFolded: false }))
 
-export function ExerciseTabs({ exercise, run }: { readonly exercise: LoadedExercise; readonly run: Run }) {
+export function ExerciseTabs({ exercise, run }: { readonly exercise: AnyExercise; readonly run: Run }) {
   const texts = useTexts(exerciseTexts)
   const tab = useTabState((state) => (state.exercise === exercise.id ? state.tab : 'task'))
   const isFolded = useTabState((state) => state.isFolded)
-  const tabs = TAB_IDS.map((id) => ({
+  const hasChecks = isGraded(exercise)
+  const setup = setupOf(exercise, run.variant)
+  const tabs = TAB_IDS.filter((id) => id !== 'checks' || hasChecks).map((id) => ({
     id,
     title: texts.tabs[id],
-    badge: id === 'checks' && <CheckScore exercise={exercise} />,
+    badge: id === 'checks' && hasChecks && <CheckScore exercise={exercise} />,
   }))
   return (
     <div className={css.tabs} data-folded={isFolded} data-active={tab}>
@@ -49,12 +52,12 @@ export function ExerciseTabs({ exercise, run }: { readonly exercise: LoadedExerc
         active={tab}
         onChange={(next) => useTabState.setState({ exercise: exercise.id, tab: next, isFolded: false })}
       >
-        {tab === 'task' && <Task exercise={exercise} />}
-        {tab === 'checks' && <Checklist exercise={exercise} run={run} />}
-        {tab === 'reference' && <Reference contract={exercise.contract} />}
+        {tab === 'task' && (hasChecks ? <Task exercise={exercise} /> : <WorkloadTask workload={setup} />)}
+        {tab === 'checks' && hasChecks && <Checklist exercise={exercise} run={run} />}
+        {tab === 'reference' && <Reference contract={setup.contract} />}
         {tab === 'output' && <Output />}
       </Tabs>
-      <CheckAnnouncement exercise={exercise} />
+      {hasChecks && <CheckAnnouncement exercise={exercise} />}
     </div>
   )
 }

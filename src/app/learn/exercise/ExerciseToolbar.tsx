@@ -1,6 +1,6 @@
 // The exercise's title, and the actions on its code as a whole.
 import { useRef } from 'react'
-import type { LoadedExercise } from '../../../exercises/exercise.ts'
+import type { AnyExercise } from '../../../exercises/exercise.ts'
 import { PROGRAM_TOO_LONG } from '../../../runs/exerciseDraft.ts'
 import { readAnswerFile } from '../../../runs/grading/readAnswerFile.ts'
 import { useSession } from '../../../session/store.ts'
@@ -17,18 +17,19 @@ import css from './Exercise.module.css'
 import { exerciseTexts } from './texts.ts'
 
 interface Props {
-  readonly exercise: LoadedExercise
+  readonly exercise: AnyExercise
+  readonly template: string
   /** The code that the editor shows. */
   readonly source: string
 }
 
-export function ExerciseToolbar({ exercise, source }: Props) {
+export function ExerciseToolbar({ exercise, template, source }: Props) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
   const compact = useCompact()
   const isOwn = useAnswer((answer) => answer.isOwn)
   const fileInput = useRef<HTMLInputElement>(null)
-  const reset = () => replaceDraft(text(exercise.template))
+  const reset = () => replaceDraft(template)
   const download = () => saveFile(`${exercise.id}.js`, new Blob([source], { type: 'text/javascript' }))
   const run = () => {
     runAndReplay()

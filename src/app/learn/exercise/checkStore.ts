@@ -1,6 +1,7 @@
 // Grades the open run's program whenever it changes.
 
 import { create } from 'zustand'
+import { isGraded } from '../../../exercises/exercise.ts'
 import type { Check } from '../../../runs/grading/answer.ts'
 import { exerciseKey } from '../../../runs/progress/progress.ts'
 import { selectApprovedRun } from '../../../session/programs/approval.ts'
@@ -48,7 +49,8 @@ export function restartChecks(): void {
 
 /** A program that the stage has given up on is not graded either. */
 function answerOf(session: SessionState) {
-  const run = session.status === 'failed' ? null : selectApprovedRun(session)
+  const { status, exercise } = session
+  const run = status !== 'failed' && exercise && isGraded(exercise) ? selectApprovedRun(session) : null
   return { exercise: run?.exercise, program: run?.program }
 }
 

@@ -27,7 +27,7 @@ export function ExerciseList({ patternId, run }: { readonly patternId: string; r
               type="button"
               className={css.item}
               aria-current={card.id === run?.exercise || undefined}
-              onClick={() => openExercise(card)}
+              onClick={() => void openExercise(card)}
             >
               {exerciseKey(card.id) in done ? (
                 <Tick />

@@ -1,6 +1,6 @@
 // Palette commands that show a panel. On a large screen there are also commands that hide the side panels.
 
-import { lessonLink } from '../../../runs/links/lessonLink.ts'
+import { findLessonId, lessonLink } from '../../../runs/links/lessonLink.ts'
 import type { IconName } from '../../../view/icons.tsx'
 import { objectiveTexts } from '../../lab/claims/objectiveTexts.ts'
 import type { Command, CommandContext } from '../../ui/commands/command.ts'
@@ -58,7 +58,8 @@ const PANELS: readonly Panel[] = [
 export function panelCommands(context: CommandContext): readonly Command[] {
   if (!context.open) return []
   return [
-    ...(context.open.run.design ? [requestsCommand(context)] : [lessonCommand(context.open.run.pattern)]),
+    ...(context.open.run.design ? [requestsCommand(context)] : []),
+    ...(findLessonId(context.open.run.pattern) ? [lessonCommand(context.open.run.pattern)] : []),
     ...PANELS.map((panel) => showCommand(panel, context)),
     ...(context.compact || context.open.run.design ? [] : [hideCommand('left', context)]),
     ...(context.compact ? [] : [hideCommand('right', context)]),

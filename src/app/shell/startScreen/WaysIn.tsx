@@ -1,6 +1,7 @@
 // A way in for each kind of visitor: first stories for a learner, tools for a teacher, and the designer and
 // symptoms for an engineer.
 
+import { BLANK_PAGE_LINK, BLANK_PAGE_SUMMARY } from '../../../exercises/blank-page/card.ts'
 import { card as primer } from '../../../patterns/primer/content/card.ts'
 import { lessonLink } from '../../../runs/links/lessonLink.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
@@ -37,6 +38,7 @@ export function WaysIn() {
 }
 
 function ForLearners() {
+  const text = useText()
   const { forLearners, readLessons } = useStartTexts()
   const { title } = useTexts(progressTexts)
   return (
@@ -52,6 +54,9 @@ function ForLearners() {
       <p className={css.more}>
         <a className={controls.link} href={lessonLink(primer.id)}>
           {readLessons}
+        </a>
+        <a className={controls.link} href={BLANK_PAGE_LINK}>
+          {text(BLANK_PAGE_SUMMARY)}
         </a>
         <button type="button" className={controls.link} aria-haspopup="dialog" onClick={() => openDialog('progress')}>
           {title}

@@ -1,6 +1,7 @@
 // The challenges and exercises that count, and the written explanation, each with its points.
 
 import { type ReactNode, useId, useRef, useState } from 'react'
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import { type Item, loadItems } from '../../../marking/items.ts'
 import type { Marks } from '../../../marking/marks.ts'
 import { EXPLANATION, parsePoints } from '../../../marking/points.ts'
@@ -146,7 +147,7 @@ function AddItem({ assigned }: { readonly assigned: readonly string[] }) {
           onChange={(event) => choosePattern(event.target.value)}
         >
           <option value="">{texts.choosePattern}</option>
-          {[...cards, DESIGN_CARD]
+          {[...cards, BLANK_PAGE, DESIGN_CARD]
             .toSorted((a, b) => text(a.title).localeCompare(text(b.title)))
             .map(({ id, title }) => (
               <option key={id} value={id}>

@@ -1,6 +1,7 @@
 // Lists every story, task, challenge and exercise as a ready-made part of a course plan.
 
 import { designChallengeCards } from '../../../designer/challenges/cards.ts'
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ExerciseCard } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import type { Card, Pattern } from '../../../pattern-api/definePattern.ts'
@@ -10,7 +11,7 @@ import { card as primerCard } from '../../../patterns/primer/content/card.ts'
 import { DESIGN_CARD } from '../../../runs/designCard.ts'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
 import { walkthroughTitle } from '../../learn/course/navigation.ts'
-import { plans, primer } from '../../learn/course/plans.ts'
+import { blankPage, plans, primer } from '../../learn/course/plans.ts'
 import { matchImportantWords } from '../../ui/i18n/importantWords.ts'
 import { normalizeText, tokenize } from '../../ui/i18n/tokenize.ts'
 
@@ -23,7 +24,7 @@ const CHALLENGE_MINUTES = { easy: 5, medium: 10, hard: 20 }
 
 export interface LibraryEntry {
   readonly part: PlanPart
-  /** Only challenges and exercises have a difficulty. */
+  /** Only challenges and graded exercises have a difficulty. */
   readonly difficulty?: Difficulty
 }
 
@@ -40,6 +41,7 @@ export async function loadLibrary(): Promise<readonly LibraryGroup[]> {
   return [
     { card: primerCard, entries: [{ part: primer }] },
     ...groups,
+    { card: BLANK_PAGE, entries: [...exerciseEntries(BLANK_PAGE.pattern), { part: blankPage }] },
     {
       card: { ...DESIGN_CARD, synonyms: ['designer', 'concepteur', 'conception'] },
       entries: designChallengeCards.map((card) => challengeEntry(DESIGN_CARD.id, card, card.difficulty)),
@@ -56,17 +58,28 @@ function challengeEntry(
 }
 
 function entriesOf({ card: { id: pattern }, walkthroughs = [], challenges }: Pattern): readonly LibraryEntry[] {
-  const planned = plans.flatMap(({ parts }) => parts).filter((part) => part.pattern === pattern)
   return [
     ...walkthroughs.map(({ id, title, minutes }): LibraryEntry => {
       return { part: { kind: 'story', pattern, id, minutes, title: walkthroughTitle(pattern, { id, title }) } }
     }),
-    ...planned.filter(({ kind }) => kind === 'task').map((part) => ({ part })),
+    ...plannedParts(pattern)
+      .filter(({ kind }) => kind === 'task')
+      .map((part) => ({ part })),
     ...challenges.map((challenge, index) => challengeEntry(pattern, challenge, DIFFICULTIES[index] ?? 'hard')),
-    ...exerciseCards.flatMap(({ id, difficulty }) =>
-      planned.filter((part) => part.kind === 'exercise' && part.id === id).map((part) => ({ part, difficulty })),
-    ),
+    ...exerciseEntries(pattern),
   ]
+}
+
+function exerciseEntries(pattern: string): readonly LibraryEntry[] {
+  return exerciseCards.flatMap(({ id, difficulty }) =>
+    plannedParts(pattern)
+      .filter((part) => part.kind === 'exercise' && part.id === id)
+      .map((part) => ({ part, difficulty })),
+  )
+}
+
+function plannedParts(pattern: string): readonly PlanPart[] {
+  return plans.flatMap(({ parts }) => parts).filter((part) => part.pattern === pattern)
 }
 
 /**

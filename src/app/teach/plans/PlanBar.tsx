@@ -1,5 +1,6 @@
 // The lab's bar for a part of the course plan that the user is following: its title, its notes and its neighbours.
 
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ProgressKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -46,7 +47,9 @@ export function PlanBar({ run }: { readonly run: Run }) {
       </a>
       {/* A task's title is already shown below, with its instructions. */}
       <span className={css.title}>{text(part.kind === 'task' ? plan.title : part.title)}</span>
-      {(part.kind === 'task' || part.kind === 'run') && <DoneCheckbox progressKey={partKey(part)} />}
+      {(part.kind === 'task' || part.kind === 'run' || part.id === BLANK_PAGE.id) && (
+        <DoneCheckbox progressKey={partKey(part)} />
+      )}
       <button type="button" className={`${controls.icon} ${css.projector}`} {...projectorLabel} onClick={openProjector}>
         <Icon name="enlarge" size={18} />
       </button>
@@ -74,7 +77,7 @@ export function PlanBar({ run }: { readonly run: Run }) {
   )
 }
 
-/** Nothing judges a task or a saved run, so the learner says when it is done. */
+/** Nothing judges a task, a saved run or the blank page, so the learner says when it is done. */
 function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
   const texts = useTexts(barTexts)
   const isDone = useIsDone(progressKey)

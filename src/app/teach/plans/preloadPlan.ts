@@ -1,7 +1,7 @@
 // Preloads everything that a course plan's parts need, so that a class can continue if the network fails. Over plain
 // HTTP this is the only protection, because the offline copy (app/ui/offline/) needs a service worker, which requires
 // HTTPS.
-import { loadExercise } from '../../../exercises/registry.ts'
+import { loadAnyExercise } from '../../../exercises/registry.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { DESIGN_ID } from '../../../runs/designOfRun.ts'
 import { loadChallenges } from '../../../runs/loadChallenges.ts'
@@ -14,7 +14,7 @@ export async function preloadPlan({ parts }: Plan): Promise<void> {
   const patterns = [...new Set(parts.map(({ pattern }) => pattern))]
   useSession.getState().preload(patterns)
   // Ignore failures. Anything missing is loaded again when its part opens, and any error is reported then.
-  const exercises = parts.flatMap((part) => (part.kind === 'exercise' ? loadExercise(part.id) : []))
+  const exercises = parts.flatMap((part) => (part.kind === 'exercise' ? loadAnyExercise(part.id) : []))
   await Promise.allSettled([...exercises, ...patterns.map(loadPattern), ...patterns.map(preloadDrawings), preloadAll()])
   if (patterns.includes(DESIGN_ID)) await preloadDesigner()
 }

@@ -3,7 +3,7 @@ import { historyField, isolateHistory } from '@codemirror/commands'
 import { Annotation, EditorState } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { type Ref, useEffect, useEffectEvent, useId, useImperativeHandle, useLayoutEffect, useRef } from 'react'
-import type { LoadedExercise } from '../../../../exercises/exercise.ts'
+import type { Contract } from '../../../../exercises/contract.ts'
 import type { ProgramProblem } from '../../../../sim/programError.ts'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { editDraft, runAndReplay } from '../answerStore.ts'
@@ -19,7 +19,9 @@ export interface EditorHandle {
 
 interface Props {
   readonly ref: Ref<EditorHandle>
-  readonly exercise: LoadedExercise
+  /** The id of the exercise. */
+  readonly id: string
+  readonly contract: Contract
   readonly source: string
   /** What stopped `source` when it was run. Its line is underlined. */
   readonly problem: ProgramProblem | undefined
@@ -42,7 +44,7 @@ const reportEdits = EditorView.updateListener.of(({ docChanged, transactions, st
     editDraft(state.doc.toString(), hasSyntaxError(state))
 })
 
-export function CodeEditor({ ref, exercise: { id, contract }, source, problem, readOnly, draft, revision }: Props) {
+export function CodeEditor({ ref, id, contract, source, problem, readOnly, draft, revision }: Props) {
   const { language } = useMessages()
   const texts = useTexts(exerciseTexts)
   const helpId = useId()

@@ -1,6 +1,7 @@
 // Makes the slide of a task, a challenge, an exercise or a saved run.
 
-import { loadExercise } from '../../../../exercises/registry.ts'
+import { setupOf } from '../../../../exercises/exercise.ts'
+import { loadAnyExercise } from '../../../../exercises/registry.ts'
 import { patternFor } from '../../../../runs/designOfRun.ts'
 import { readLink } from '../../../../runs/links/link.ts'
 import { loadChallenges } from '../../../../runs/loadChallenges.ts'
@@ -44,8 +45,10 @@ async function instructionsOf(part: Assignment, lang: Language): Promise<readonl
       const challenge = (await loadChallenges(part.pattern))?.challenges.find(({ id }) => id === part.id)
       return challenge ? [challenge.task[lang]] : []
     }
-    case 'exercise':
-      return (await loadExercise(part.id))?.task.map((paragraph) => stripBackticks(paragraph[lang])) ?? []
+    case 'exercise': {
+      const exercise = await loadAnyExercise(part.id)
+      return exercise ? setupOf(exercise).task.map((paragraph) => stripBackticks(paragraph[lang])) : []
+    }
     case 'run': {
       const link = await readLink(part.link)
       return (link.ok && link.run.notes?.find(({ at }) => at === undefined)?.text.split(/\n+/)) || []
