@@ -25,7 +25,9 @@ export function applyExercise(original: Pattern, exercise: ExerciseSetup, progra
     messages: Object.fromEntries(
       Object.entries(pattern.messages).map(([type, { title, tone }]) => [type, { title, tone }]),
     ),
-    captions: (settings) => withDefaultCaptions(exercise.captions?.(settings), claims),
+    captions: (settings, variant) => withDefaultCaptions(exercise.captions?.(settings, variant), claims),
+    // A situation plays the built-in role, and there is none for a protocol that the learner invents.
+    ...(contract.isOpen && { situations: [] }),
   })
 }
 

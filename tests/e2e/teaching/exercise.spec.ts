@@ -1,38 +1,20 @@
 // "Write it yourself": the editor, its checks, and the rule that only the learner's own code runs without approval.
 import { readFile } from 'node:fs/promises'
-import type { Page } from '@playwright/test'
 import { simulate } from '../../../src/api/simulate.ts'
 import { searchTexts } from '../../../src/app/lab/search/texts.ts'
-import { exerciseTexts } from '../../../src/app/learn/exercise/texts.ts'
 import { PROGRAM_TIMEOUT_MS } from '../../../src/runs/timeLimit.ts'
 import { PROGRAM_TOO_SLOW } from '../../../src/search/result.ts'
 import { readAnswer } from '../../exercises/answers.ts'
 import { onRequest } from '../../exercises/hostilePrograms.ts'
 import { audit } from '../support/audit.ts'
+import { editorOf } from '../support/editor.ts'
 import { expect, test } from '../support/fixtures.ts'
-import { type Language, labOf } from '../support/lab.ts'
+import { labOf } from '../support/lab.ts'
 
 const LINK = './#/rate-limiter?exercise=token-bucket'
 const SOLUTION = readAnswer('token-bucket')
 /** The sandbox does not count the steps of built-in functions. */
 const STUCK = onRequest('const all = new Array(1e6).fill(0); for (let n = 0; n < 1e5; n++) all.indexOf(1)')
-
-function editorOf(page: Page, language: Language = 'en') {
-  const texts = exerciseTexts[language]
-  const code = page.getByRole('textbox', { name: texts.editor, exact: true })
-  return {
-    ...labOf(page, language),
-    texts,
-    code,
-    preview: page.getByRole('region', { name: texts.preview.title }),
-    button: (name: string) => page.getByRole('button', { name, exact: true }).first(),
-    openTab: (id: 'checks' | 'output' | 'reference') => page.getByRole('tab', { name: texts.tabs[id] }).click(),
-    async write(program: string): Promise<void> {
-      await code.press('ControlOrMeta+a')
-      await page.keyboard.insertText(program)
-    },
-  }
-}
 
 test('a learner goes from the template to a passing answer, which survives a reload', async ({ page }) => {
   const { labels, texts, code, panel, button, openTab, write, ...lab } = editorOf(page)

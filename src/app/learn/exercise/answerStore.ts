@@ -80,7 +80,8 @@ export function replaceDraft(text: string, { canUndo = true } = {}): void {
  * and the code is shown read-only until the learner chooses between the two.
  */
 export function bringOwnCode(code: string, template: LocalizedText): void {
-  followStorage()
+  // A draft that has not run yet would otherwise take the place of the code.
+  runDraft()
   const { draft } = useAnswer.getState()
   if (draft === null || isTemplate(draft, template)) return replaceDraft(code, { canUndo: false })
   if (code.length > PROGRAM_LENGTH_MAX) return useSession.getState().showToast(PROGRAM_TOO_LONG)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { designChallengeCards } from '../../../designer/challenges/cards.ts'
+import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import { catalogue } from '../../../patterns/catalogue.ts'
 import { parsePlanFile, writePlanFile } from '../../../runs/plans/planFile.ts'
@@ -10,7 +11,7 @@ const find = (query: string, kind: string) =>
   filterLibrary(library, query, ({ part }) => part.kind === kind).flatMap(({ entries }) => entries)
 
 test('lists every exercise, three challenges of rising difficulty for each pattern, and the design challenges', () => {
-  expect(find('', 'exercise')).toHaveLength(exerciseCards.length)
+  expect(find('', 'exercise')).toHaveLength([...exerciseCards, BLANK_PAGE].length)
   expect(find('', 'challenge').map(({ difficulty }) => difficulty)).toEqual([
     ...catalogue.flatMap(() => DIFFICULTIES),
     ...designChallengeCards.map(({ difficulty }) => difficulty),

@@ -1,0 +1,61 @@
+// Tests the blank page from the command line and the library, and how its links are marked.
+import { describe, expect, test } from 'vitest'
+import { readAnswer } from '../../../tests/exercises/answers.ts'
+import { type RunDescription, simulate } from '../../api/simulate.ts'
+import { loadPattern } from '../../patterns/loadPattern.ts'
+import { grade } from '../../runs/grading/grade.ts'
+import { runCommand } from '../testing.ts'
+import type { VerifyReport } from './verify.ts'
+
+const variants = (await loadPattern('blank-page'))?.variants.map(({ id }) => id) ?? []
+
+async function violations(run: Partial<RunDescription>): Promise<string[]> {
+  const { report, limit } = await simulate({ pattern: 'blank-page', ...run })
+  expect(limit).toBeNull()
+  expect(report.claims.map(({ id }) => id)).toContain('invariant')
+  return report.claims.filter(({ verdict }) => verdict === 'violated').map(({ id }) => id)
+}
+
+describe.each(variants)('the example for %s', (variant) => {
+  test('works without faults, and breaks when a node restarts', async () => {
+    for (const nodes of [1, 3, 9]) expect(await violations({ variant, parameters: { nodes } })).toEqual([])
+    expect(await violations({ variant, interventions: ['crash n1 at 1500ms', 'restart n1 at 1510ms'] })).not.toEqual([])
+  })
+
+  test('earns little in the graded exercise', { tags: ['long'] }, async () => {
+    const { out: program } = await runCommand(`exercises blank-page --variant ${variant}`)
+    const { mark, error } = await grade({ exercise: variant, program })
+    expect(error).toBeNull()
+    expect(mark).toBeLessThanOrEqual(0.2)
+  })
+})
+
+test('run and explore take the program from a file', { tags: ['long'] }, async () => {
+  const { out: program } = await runCommand('exercises blank-page --variant unique-ids', {}, 'fr')
+  const options = 'blank-page --variant unique-ids --set nodes=2 --program a.js'
+  const { out } = await runCommand(`run ${options} --json`, { 'a.js': program })
+  expect(JSON.parse(out).run).toMatchObject({ exercise: 'blank-page', variant: 'unique-ids', program })
+  expect((await runCommand(`explore ${options} --claim invariant`, { 'a.js': program })).out).toContain('restart n1')
+})
+
+test('verify counts a link to the blank page for the exercise of its workload', { tags: ['long'] }, async () => {
+  const linkTo = async (run: Partial<RunDescription>) => (await simulate({ pattern: 'blank-page', ...run })).report.link
+  const program = readAnswer('unique-ids')
+  const links = await Promise.all(
+    [{ exercise: 'unique-ids', program }, { variant: 'unique-ids', program }, { variant: 'broadcast' }].map(linkTo),
+  )
+  const table = ['Name,Link', ...links.map((link, index) => `S${index},${link}`)].join('\n')
+  const { out } = await runCommand('verify class.csv --exercise unique-ids --json', { 'class.csv': table })
+  const { students } = JSON.parse(out) as VerifyReport
+  expect(students.map(({ links: [link] }) => link?.status)).toEqual(['solved', 'solved', 'foreign'])
+})
+
+test.each([
+  ['grade blank-page a.js', 'has no mark'],
+  ['exercises blank-page --variant brodcast', 'Did you mean “broadcast”?'],
+  ['exercises gossip --variant broadcast', 'Only the blank page'],
+  ['run saga --program a.js', 'needs the blank page'],
+  ['run #/blank-page?compare=program+off', 'no built-in implementation'],
+])('%s is refused', async (command, message) => {
+  expect(await runCommand(command, { 'a.js': '' })).toMatchObject({ code: 2, err: expect.stringContaining(message) })
+})

@@ -1,0 +1,41 @@
+// The blank page: any workload, with its contract and its claims, but with no checks.
+import type { BlankSettings } from '../../patterns/blank-page/parameters.ts'
+import { workloadOf } from '../../patterns/blank-page/workloads/workloads.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { workloadContract } from '../common/workloadContract.ts'
+import type { BlankPage, ExerciseSetup } from '../exercise.ts'
+import { BLANK_PAGE } from './card.ts'
+import * as starters from './starters.ts'
+
+const INVITATION: LocalizedText = {
+  en: 'Every node runs your program, with any messages, timers and disk records. The example works until something fails: cut a link or crash a node, then make it survive.',
+  fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. L’exemple ne fonctionne qu’en l’absence de panne : coupez un lien ou faites planter un nœud, puis corrigez-le.',
+}
+
+function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup {
+  const contract = workloadContract(variant)
+  const requests = Object.entries(contract.receives).map(([name, { help }]) => ({
+    en: `\`${name}\`: ${help.en}`,
+    fr: `\`${name}\` : ${help.fr}`,
+  }))
+  return {
+    variant,
+    template,
+    contract,
+    task: [workloadOf(variant).variant.summary, ...requests, INVITATION],
+    claims: [],
+    // The page keeps its pattern when the workload changes, so the captions follow the run's variant.
+    captions: (settings, current) => workloadOf(current).captions?.(settings as BlankSettings),
+  }
+}
+
+export const blankPage: BlankPage = {
+  ...BLANK_PAGE,
+  workloads: [
+    defineWorkload('broadcast', starters.broadcast),
+    defineWorkload('unique-ids', starters.uniqueIds),
+    defineWorkload('grow-only-counter', starters.counter),
+    defineWorkload('distributed-lock', starters.lock),
+    defineWorkload('linearizable-register', starters.register),
+  ],
+}
