@@ -144,7 +144,7 @@ export type LoadedExercise = ExerciseCard & Exercise
 /** What it takes to write and run a program, without grading it. */
 export type ExerciseSetup = Pick<
   Exercise,
-  'task' | 'template' | 'variant' | 'contract' | 'claims' | 'failures' | 'captions'
+  'task' | 'template' | 'variant' | 'adaptPattern' | 'contract' | 'claims' | 'failures' | 'captions'
 >
 
 /** An exercise with no checks and no mark, in which the learner chooses the workload. */

@@ -89,12 +89,14 @@ export async function readDraft(draft: RunDraft, load: PatternLoader): Promise<R
     const { pattern, design } = await readPattern({ ...draft, design: document }, load)
     const exercise = await readExercise(draft, pattern)
     const { run, dropped } = buildRun(draft, pattern, exercise, designSetup ?? readChallenge(draft, pattern))
-    const [problem] = checkRun(run, exercise?.pattern ?? pattern)
+    // An exercise may have its own parameters and defaults.
+    const runPattern = exercise?.pattern ?? pattern
+    const [problem] = checkRun(run, runPattern)
     if (!problem) {
-      const parsedComparison = readComparison(draft.compare ?? [], run, pattern)
+      const parsedComparison = readComparison(draft.compare ?? [], run, runPattern)
       if ('why' in parsedComparison) return { ok: false, why: parsedComparison.why, where: 'compare' }
       const { comparison } = parsedComparison
-      const parameters = withoutDefaults(pattern, run)
+      const parameters = withoutDefaults(runPattern, run)
       const otherEngine = run.engine === ENGINE ? null : run.engine
       return {
         ok: true,

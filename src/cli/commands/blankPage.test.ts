@@ -22,7 +22,7 @@ describe.each(variants)('the example for %s', (variant) => {
     expect(await violations({ variant, interventions: ['crash n1 at 1500ms', 'restart n1 at 1510ms'] })).not.toEqual([])
   })
 
-  test('earns little in the graded exercise', { tags: ['long'] }, async () => {
+  test('earns little in the graded exercise', { tags: 'long' }, async () => {
     const { out: program } = await runCommand(`exercises blank-page --variant ${variant}`)
     const { mark, error } = await grade({ exercise: variant, program })
     expect(error).toBeNull()
@@ -30,7 +30,7 @@ describe.each(variants)('the example for %s', (variant) => {
   })
 })
 
-test('run and explore take the program from a file', { tags: ['long'] }, async () => {
+test('run and explore take the program from a file', { tags: 'long' }, async () => {
   const { out: program } = await runCommand('exercises blank-page --variant unique-ids', {}, 'fr')
   const options = 'blank-page --variant unique-ids --set nodes=2 --program a.js'
   const { out } = await runCommand(`run ${options} --json`, { 'a.js': program })
@@ -38,7 +38,7 @@ test('run and explore take the program from a file', { tags: ['long'] }, async (
   expect((await runCommand(`explore ${options} --claim invariant`, { 'a.js': program })).out).toContain('restart n1')
 })
 
-test('verify counts a link to the blank page for the exercise of its workload', { tags: ['long'] }, async () => {
+test('verify counts a link to the blank page for the exercise of its workload', { tags: 'long' }, async () => {
   const linkTo = async (run: Partial<RunDescription>) => (await simulate({ pattern: 'blank-page', ...run })).report.link
   const program = readAnswer('unique-ids')
   const links = await Promise.all(

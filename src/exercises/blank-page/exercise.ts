@@ -31,11 +31,5 @@ function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup
 
 export const blankPage: BlankPage = {
   ...BLANK_PAGE,
-  workloads: [
-    defineWorkload('broadcast', starters.broadcast),
-    defineWorkload('unique-ids', starters.uniqueIds),
-    defineWorkload('grow-only-counter', starters.counter),
-    defineWorkload('distributed-lock', starters.lock),
-    defineWorkload('linearizable-register', starters.register),
-  ],
+  workloads: [defineWorkload('unique-ids', starters.uniqueIds)],
 }

@@ -58,13 +58,13 @@ export default {
   show: ['total'],
   on: {
     add(node, request) {
-      const { value } = request
-      node.total += value
-      node.send(node.others, 'Added', { value })
+      const { amount } = request
+      node.total += amount
+      node.send(node.others, 'Added', { amount })
       node.reply(request)
     },
-    Added(node, { value }) {
-      node.total += value
+    Added(node, { amount }) {
+      node.total += amount
     },
     read(node, request) {
       node.reply(request, node.total)

@@ -76,7 +76,7 @@ test('editing the program adds no branch or undo step, and undoing a fault keeps
 test('a saved session keeps the comparison with the built-in role, and the exercise’s violated claims', async () => {
   const { state, getHistory } = await openExercise()
   const history = getHistory()
-  const claim = state().exercise?.claims[0]?.id
+  const claim = state().pattern?.claims[0]?.id
   if (!history || !claim) throw new Error('The exercise did not open.')
   const branches = history.tree.branches.map((branch) => ({ ...branch, violatedClaims: [claim] }))
   const saved = { past: [], future: [], tree: { ...history.tree, branches } }

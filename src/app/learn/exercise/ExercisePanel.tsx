@@ -11,6 +11,7 @@ import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useProgramError } from '../../ui/notices/useProgramError.ts'
 import { useAnswer } from './answerStore.ts'
+import { RunCost } from './blankPage/RunCost.tsx'
 import { WorkloadBar } from './blankPage/WorkloadBar.tsx'
 import { useChecks } from './checkStore.ts'
 import { DraftBanner } from './DraftBanner.tsx'
@@ -70,6 +71,7 @@ export function ExercisePanel({ exercise, run }: Props) {
           </p>
         )}
       </div>
+      {!isGraded(exercise) && <RunCost />}
       <ExerciseTabs exercise={exercise} run={run} />
     </div>
   )

@@ -1,5 +1,6 @@
 // The lines that the program has written with `node.log` in the open run. Clicking a time moves the playhead there.
 import { programRoles } from '../../../exercises/contract.ts'
+import { setupOf } from '../../../exercises/exercise.ts'
 import { pauseAt, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createIncrementalReader } from '../../../sim/replay/incrementalReader.ts'
@@ -34,7 +35,7 @@ export function Output() {
   const { format } = useMessages()
   const texts = useTexts(exerciseTexts)
   const nameOf = useNodeNames()
-  const contract = useSession((s) => s.exercise?.contract)
+  const contract = useSession((s) => s.exercise && setupOf(s.exercise, s.run?.variant).contract)
   const nodes = useSession((s) => s.topology?.nodes)
   // The pattern's other nodes may write notes too.
   const writers = new Set(
