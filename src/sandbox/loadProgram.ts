@@ -241,13 +241,15 @@ function finishStep(
   const { state, fields } = contract.display?.({ ...summary, display, disk: disk.declared }) ?? display
   // With an open contract, a message may share its handler with a timer.
   const pendingTimers = context.stateTimers.filter((name) => name !== handler || 'from' in event)
+  // With an open contract, data such as a replica's contents may be called `state` without ending any timer.
+  const ownState = contract.isOpen && typeof memory.state !== 'string' ? undefined : memory.state
   // Timers that this event has started belong to the new state, so they are not affected.
-  const endedTimers = JSON.stringify(memory.state) === JSON.stringify(context.state) ? [] : pendingTimers
+  const endedTimers = JSON.stringify(ownState) === JSON.stringify(context.state) ? [] : pendingTimers
   const next: NodeContext = {
     ...context,
     memory: memoryText,
     disk,
-    state: memory.state,
+    state: ownState,
     display: { state, fields: { ...fields, ...otherFields(memory, disk.own, contract, previous?.fields ?? {}) } },
     stateTimers: [...new Set([...pendingTimers.filter((name) => !endedTimers.includes(name)), ...draft.startedTimers])],
     openOperations: [...draft.openOperations],

@@ -85,6 +85,18 @@ test.each(['crashed', 'constructor', { value: 1 }])('the state %j is only a fiel
   expect(shown).toEqual({ state: value })
 })
 
+test.each([
+  ["'leader'", []],
+  ['{ n1: 1 }', ['tick']],
+])('after `node.state = %s`, the earlier timers that fire are %j', async (state, fired) => {
+  const program = programOf(
+    `node.state = ${state}`,
+    "tick(node) { if (node.id === 'n1') node.log('tick') }",
+    "start: (node) => node.after(500, 'tick'),",
+  )
+  expect((await play(program)).logs).toEqual(fired)
+})
+
 test('an invariant sees real Sets, and is not misled by a node that is still syncing', async () => {
   const parts = 'memory: { seen: new Set() }, invariant: ([n1, n2]) => n1.seen.has(1) || !n2.seen.has(1),'
   const program = programOf(
