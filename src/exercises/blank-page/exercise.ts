@@ -31,5 +31,9 @@ function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup
 
 export const blankPage: BlankPage = {
   ...BLANK_PAGE,
-  workloads: [defineWorkload('unique-ids', starters.uniqueIds)],
+  workloads: [
+    defineWorkload('broadcast', starters.broadcast),
+    defineWorkload('unique-ids', starters.uniqueIds),
+    defineWorkload('grow-only-counter', starters.counter),
+  ],
 }

@@ -27,32 +27,33 @@ export function WorkloadBar({ exercise, run }: { readonly exercise: BlankPage; r
   return (
     <>
       <div className={css.choices}>
-        <label>
-          {texts.workload}
-          <select
-            className={controls.select}
-            value={run.variant}
-            onChange={({ target }) => replayAfter(setVariant(target.value))}
-          >
-            {pattern.variants.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {text(title)}
-              </option>
-            ))}
-          </select>
-        </label>
-        <label>
-          {texts.nodes}
-          <select
-            className={controls.select}
-            value={nodeCount}
-            onChange={({ target }) => replayAfter(setParameter(nodes.id, Number(target.value)))}
-          >
-            {counts.map((count) => (
-              <option key={count}>{count}</option>
-            ))}
-          </select>
-        </label>
+        <select
+          aria-label={texts.workload}
+          title={texts.workload}
+          className={controls.select}
+          value={run.variant}
+          onChange={({ target }) => replayAfter(setVariant(target.value))}
+        >
+          {pattern.variants.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {text(title)}
+            </option>
+          ))}
+        </select>
+
+        <select
+          aria-label={texts.nodes}
+          title={texts.nodes}
+          className={controls.select}
+          value={nodeCount}
+          onChange={({ target }) => replayAfter(setParameter(nodes.id, Number(target.value)))}
+        >
+          {counts.map((count) => (
+            <option key={count} value={count}>
+              {texts.nodeCount(count)}
+            </option>
+          ))}
+        </select>
       </div>
       <div role="status">
         <UnhandledOperations workload={setupOf(exercise, run.variant)} program={run.program ?? ''} />

@@ -3,6 +3,7 @@
 const en = {
   workload: 'Workload',
   nodes: 'Nodes',
+  nodeCount: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
   unhandled: (operations: readonly string[]) =>
     `Your code has no handler for \`${operations.join('` or `')}\`, which this workload’s clients send.`,
   useExample: 'Replace it with an example',
@@ -12,6 +13,7 @@ const en = {
 const fr: typeof en = {
   workload: 'Charge de travail',
   nodes: 'Nœuds',
+  nodeCount: (count) => (count === 1 ? '1 nœud' : `${count} nœuds`),
   unhandled: (operations) =>
     `Votre code n’a pas de gestionnaire pour \`${operations.join('` ni `')}\`, qu’envoient les clients de cette charge de travail.`,
   useExample: 'Le remplacer par un exemple',
