@@ -11,8 +11,8 @@ export const requirements: readonly Requirement[] = [
     points: 35,
     claims,
     text: {
-      en: `A node answers each request within ${ANSWER_MS} ms, with an id that no client has received before. There may be 1 to 9 nodes and hundreds of requests, some at the same instant.`,
-      fr: `Un nœud répond à chaque requête en ${ANSWER_MS} ms au plus, par un identifiant qu’aucun client n’a encore reçu. Il peut y avoir de 1 à 9 nœuds et des centaines de requêtes, parfois simultanées.`,
+      en: `A node answers each request within ${ANSWER_MS} ms, with an id that no client has received before. There may be 1 to 9 nodes and a thousand requests, some at the same instant.`,
+      fr: `Un nœud répond à chaque requête en ${ANSWER_MS} ms au plus, par un identifiant qu’aucun client n’a encore reçu. Il peut y avoir de 1 à 9 nœuds et un millier de requêtes, parfois simultanées.`,
     },
   },
   {

@@ -45,10 +45,10 @@ export const scenes: readonly [Scene<BlankSettings>, ...Scene<BlankSettings>[]] 
   {
     id: 'many-ids',
     level: 'reliable',
-    title: { en: 'Gives out hundreds of ids', fr: 'Attribue des centaines d’identifiants' },
+    title: { en: 'Gives out a thousand ids', fr: 'Attribue un millier d’identifiants' },
     parameters: { nodes: 2, requestRate: 50 },
-    untilMs: 3600,
-    interventions: ['traffic x4 from 0s to 3s'],
+    untilMs: 5600,
+    interventions: ['traffic x4 from 0s to 5s'],
   },
   {
     id: 'lossy-network',
