@@ -1,4 +1,5 @@
 // The blank page: any workload, with its contract and its claims, but with no checks.
+import { captions } from '../../patterns/blank-page/content/captions.ts'
 import type { BlankSettings } from '../../patterns/blank-page/parameters.ts'
 import { workloadOf } from '../../patterns/blank-page/workloads/workloads.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -25,7 +26,7 @@ function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup
     task: [workloadOf(variant).variant.summary, ...requests, INVITATION],
     claims: [],
     // The page keeps its pattern when the workload changes, so the captions follow the run's variant.
-    captions: (settings, current) => workloadOf(current).captions?.(settings as BlankSettings),
+    captions: (settings, current) => captions(settings as BlankSettings, current),
   }
 }
 

@@ -52,5 +52,5 @@ export default definePattern({
   charts: () => [costChart],
   metrics,
   untilMs: UNTIL_MS,
-  speed: 0.0625,
+  speed: 0.125,
 })

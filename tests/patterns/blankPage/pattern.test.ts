@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { patterns } from '../../../src/api/patterns.ts'
 import { captionsOf } from '../../../src/pattern-parts/testing/simulate.ts'
 import blankPage from '../../../src/patterns/blank-page/pattern.ts'
+import { checkRun } from '../../../src/runs/checkRun.ts'
 import { withoutAttachedNodes } from '../../../src/sim/interventions/attachedNodes.ts'
 import { findRoleProblems } from '../shape/roles.ts'
 import { findTextProblems } from '../shape/texts.ts'
@@ -73,4 +74,10 @@ test('isolating a node leaves it its client, but a client alone can be cut off',
   const { nodes } = blankPage.topology({ nodes: 2 }, 'unique-ids', 1)
   expect(withoutAttachedNodes([['n1'], ['n2', 'c1', 'c2']], nodes)).toEqual([['n1'], ['n2']])
   expect(withoutAttachedNodes([['c1'], ['n1', 'n2', 'c2']], nodes)).toEqual([['c1'], ['n1', 'n2', 'c2']])
+})
+
+test('a client refuses the operations of another workload', async () => {
+  const { run } = await play(RELAY)
+  expect(checkRun(run, blankPage)).toEqual([])
+  expect(JSON.stringify(checkRun({ ...run, variant: 'broadcast' }, blankPage))).toContain('There is no operation')
 })

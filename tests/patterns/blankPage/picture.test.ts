@@ -49,3 +49,25 @@ test('draws and describes the fields, the state and what the client received', a
     'n1: busy; count = 7. c1: last result abc. n2: count = 0. c2. n3: crashed. c3.',
   )
 })
+
+test('a broadcast value has one colour on every node, and leaves a hole where it is missing', async () => {
+  const pattern = await patternWith(`export default {
+    memory: { seen: new Set() },
+    on: {
+      broadcast: (node, { value }) => node.send(['n1', 'n2'], 'Tell', { value }),
+      Tell(node, { value }) { node.seen.add(value) },
+    },
+  }`)
+  const sample = finalSample(pattern, {
+    ...ONE_REQUEST,
+    variant: 'broadcast',
+    interventions: ['ask c1 broadcast value=5 at 10ms'],
+  })
+  expect(findDrawingProblems(picture, [sample])).toEqual([])
+  for (const { shapes } of drawSample(picture, sample)) {
+    const cells = shapes.filter(({ key }) => key.startsWith('item'))
+    expect(cells.flatMap(({ parts }) => parts)).toEqual(['n1', 'n2'])
+    expect(cells[0]?.fill).toBe(cells[1]?.fill)
+    expect(shapes.filter(({ key }) => key.endsWith('empty')).flatMap(({ parts }) => parts)).toEqual(['n3'])
+  }
+})

@@ -1,4 +1,4 @@
-// The captions of every workload: the first message of each type, and the request that was not answered in time.
+// The captions of every workload: the first request, the first message of each type between nodes, and a late reply.
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
@@ -13,7 +13,7 @@ const trafficCaptions: Captions<SortedMap<MessageDelivered>> = {
   start: SortedMap.EMPTY,
   next: (requests, event, emit, id) => {
     if (event.type === 'message.delivered' && !isNode(event.from)) return requests.set(id, event)
-    if (event.type === 'message.sent') emit(describeFirst(event))
+    if (event.type === 'message.sent' && isNode(event.to)) emit(describeFirst(event))
     if (event.type === 'claim.violated' && event.evidence.length === 1) {
       const request = requests.get(event.evidence[0] as number)
       if (request) emit(describeUnanswered(request, event))
@@ -23,10 +23,11 @@ const trafficCaptions: Captions<SortedMap<MessageDelivered>> = {
 }
 
 function describeFirst({ from, to, message: { type } }: MessageSent): Caption {
-  const says = isNode(to)
-    ? { en: `@${from} sends “${type}” to @${to}.`, fr: `@${from} envoie « ${type} » à @${to}.` }
-    : { en: `@${from} answers its client.`, fr: `@${from} répond à son client.` }
-  return { node: from, once: `first ${type}`, says }
+  return {
+    node: from,
+    once: isNode(from) ? `first ${type}` : 'request',
+    says: { en: `@${from} sends “${type}” to @${to}.`, fr: `@${from} envoie « ${type} » à @${to}.` },
+  }
 }
 
 function describeUnanswered({ from, to, message, t }: MessageDelivered, violation: ClaimViolated): Caption {

@@ -50,6 +50,6 @@ function resultText({ outcome, value }: OperationCompleted, width: number): stri
   if (value === null) return undefined
   if (!Array.isArray(value))
     return truncateText(typeof value === 'string' ? `'${value}'` : `= ${formatValue(value)}`, 'note', width)
-  const list = `[${value.join(' ')}]`
+  const list = `[${value.join(' ') || ' '}]`
   return textWidthOf(list, 'note') <= width ? list : `×${value.length}`
 }

@@ -17,7 +17,9 @@ export interface ShownField {
   readonly slots?: readonly string[] | undefined
 }
 
-const CELL = { size: 11, pitch: 13 }
+/** Cells are large for as long as they all fit. */
+const LARGE_CELL = { size: 16, pitch: 19 }
+const SMALL_CELL = { size: 11, pitch: 13 }
 /** A name is left out if it would be cut to less than this, in px. */
 const NAME_WIDTH_MIN = 34
 
@@ -47,23 +49,24 @@ function drawValue(canvas: Canvas, end: Point, field: ShownField, width: number)
 /** A long list shows its last items, followed by its length. */
 function drawItems(canvas: Canvas, end: Point, field: ShownField, items: readonly string[], width: number): number {
   const slots = field.slots?.length ? field.slots : items
-  const isLong = slots.length * CELL.pitch > width
+  const cell = slots.length * LARGE_CELL.pitch <= width ? LARGE_CELL : SMALL_CELL
+  const isLong = slots.length * cell.pitch > width
   const countWidth = isLong
     ? textWidthOf('0'.repeat(String(Math.max(slots.length, items.length)).length), 'note') + SPACE.text
     : 0
   if (isLong) drawEndText(canvas, end, String(items.length))
-  const shown = slots.slice(-Math.floor((width - countWidth) / CELL.pitch))
+  const shown = slots.slice(-Math.floor((width - countWidth) / cell.pitch))
   for (const [index, item] of shown.entries()) {
-    const at = { x: Math.floor(end.x - countWidth) - CELL.size / 2 - (shown.length - 1 - index) * CELL.pitch, y: end.y }
+    const at = { x: Math.floor(end.x - countWidth) - cell.size / 2 - (shown.length - 1 - index) * cell.pitch, y: end.y }
     const token = {
       key: `item ${field.node} ${field.name} ${item}`,
       shape: 'cell',
       colour: colourOfItem(item),
     } as const
-    if (items.includes(item)) drawToken(canvas, at, token, CELL)
-    else drawEmptyCell(canvas.child(item), at, CELL.size)
+    if (items.includes(item)) drawToken(canvas, at, token, cell)
+    else drawEmptyCell(canvas.child(item), at, cell.size)
   }
-  return countWidth + shown.length * CELL.pitch
+  return countWidth + shown.length * cell.pitch
 }
 
 function drawEndText(canvas: Canvas, end: Point, text: string): number {

@@ -1,13 +1,15 @@
 // The learner's nodes on an oval, each with its client outside it.
 import { oval } from '../../../drawing/layout/oval.ts'
 import type { Form } from '../../../drawing/layout/part.ts'
-import type { Picture, Scene } from '../../../drawing/picture.ts'
+import type { MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
+import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { BlankSettings } from '../parameters.ts'
 import { clientIds, isNode } from '../protocol/cluster.ts'
 import { type Activity, activityFold, type Props } from './activity.ts'
 import { clientNode } from './clientNode.ts'
 import { describe } from './describe.ts'
 import { programNodes } from './programNode.ts'
+import { colourOfItem } from './shownValue.ts'
 
 /** With more nodes than this, the idle links between them would be a tangle. */
 const MESH_NODES_MAX = 5
@@ -17,6 +19,12 @@ function startOf(nodes: number, isTall: boolean): number {
   return (isTall ? 0 : -0.25) + (nodes % 4 === 0 ? (isTall ? -0.5 : 0.5) / nodes : 0)
 }
 
+/** A value that a client broadcasts already looks like the cell that it will become. */
+function lookOf({ from, to, message }: Flight): MessageLook {
+  if (isNode(from) && isNode(to)) return { label: message.type }
+  return message.type === 'broadcast' ? { shape: 'cell', colour: colourOfItem(String(message.value)) } : {}
+}
+
 function scene(props: Props & Form): Scene {
   const { nodes } = props.settings
   const satellites = clientIds(nodes).map((id) => clientNode(props, id))
@@ -24,7 +32,7 @@ function scene(props: Props & Form): Scene {
   return {
     content: oval(programNodes(props), { start: startOf(nodes, props.isTall), satellites }),
     links: props.topology.links.map(({ a, b }) => ({ a, b, look: isNode(a) && !isMeshShown ? 'onDemand' : undefined })),
-    message: ({ from, to, message }) => ({ label: isNode(from) && isNode(to) ? message.type : undefined }),
+    message: lookOf,
   }
 }
 
