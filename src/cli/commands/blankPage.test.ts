@@ -17,9 +17,11 @@ async function violations(run: Partial<RunDescription>): Promise<string[]> {
 }
 
 describe.each(variants)('the example for %s', (variant) => {
-  test('works without faults, and breaks when a node restarts', async () => {
-    for (const nodes of [1, 3, 9]) expect(await violations({ variant, parameters: { nodes } })).toEqual([])
-    expect(await violations({ variant, interventions: ['crash n1 at 1500ms', 'restart n1 at 1510ms'] })).not.toEqual([])
+  test('works without faults, and breaks in a partition', async () => {
+    expect(await violations({ variant })).toEqual([])
+    expect(
+      await violations({ variant, interventions: ['partition n2 | n1,n3 at 100ms', 'heal at 2500ms'] }),
+    ).not.toEqual([])
   })
 
   test('earns little in the graded exercise', { tags: 'long' }, async () => {
@@ -32,10 +34,12 @@ describe.each(variants)('the example for %s', (variant) => {
 
 test('run and explore take the program from a file', { tags: 'long' }, async () => {
   const { out: program } = await runCommand('exercises blank-page --variant unique-ids', {}, 'fr')
-  const options = 'blank-page --variant unique-ids --set nodes=2 --program a.js'
+  const options = 'blank-page --variant unique-ids --set nodes=2 --until 2s --program a.js'
   const { out } = await runCommand(`run ${options} --json`, { 'a.js': program })
   expect(JSON.parse(out).run).toMatchObject({ exercise: 'blank-page', variant: 'unique-ids', program })
-  expect((await runCommand(`explore ${options} --claim invariant`, { 'a.js': program })).out).toContain('restart n1')
+  expect((await runCommand(`explore ${options} --claim invariant`, { 'a.js': program })).out).toMatch(
+    /run "#\/blank-page\?z=/,
+  )
 })
 
 test('verify counts a link to the blank page for the exercise of its workload', { tags: 'long' }, async () => {

@@ -9,8 +9,8 @@ import { BLANK_PAGE } from './card.ts'
 import * as starters from './starters.ts'
 
 const INVITATION: LocalizedText = {
-  en: 'Every node runs your program, with any messages, timers and disk records. The example works until something fails: cut a link or crash a node, then make it survive.',
-  fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. L’exemple ne fonctionne qu’en l’absence de panne : coupez un lien ou faites planter un nœud, puis corrigez-le.',
+  en: 'Every node runs your program, with any messages, timers and disk records. The example is naive: break it with a partition or a crash, then do better.',
+  fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. L’exemple est naïf : mettez-le en défaut par une partition ou un crash, puis faites mieux.',
 }
 
 function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup {

@@ -1,78 +1,76 @@
-// The code with which each workload opens on the blank page. It is correct only as long as nothing fails.
+// The code with which each workload opens on the blank page. It gets through the opening run, but fails under
+// faults or concurrent requests, so that handing it in earns next to nothing.
 import { localizeTemplate } from '../template.ts'
 
-export const broadcast = localizeTemplate`// ${{ en: 'Sends each value once. What if it is lost?', fr: 'Un seul envoi par valeur. Et s’il se perd ?' }}
+export const broadcast = localizeTemplate`// ${{ en: 'The latest list replaces all the others.', fr: 'La dernière liste remplace toutes les autres.' }}
 export default {
   memory: { values: [] },
   show: ['values'],
   on: {
     broadcast(node, request) {
-      const { value } = request
-      node.values.push(value)
-      node.send(node.others, 'Share', { value })
+      const { values } = node
+      values.push(request.value)
+      node.send(node.others, 'Share', { values })
       node.reply(request)
     },
-    Share(node, { value }) {
-      node.values.push(value)
+    Share(node, { values }) {
+      node.values = values
     },
     read(node, request) {
       node.reply(request, node.values)
     },
   },
-  // ${{ en: 'No node has the same value twice.', fr: 'Aucun nœud n’a deux fois la même valeur.' }}
+  // ${{ en: 'All the lists start with the same value.', fr: 'Les listes commencent par la même valeur.' }}
   invariant(nodes) {
-    return nodes.every(({ values }) =>
-      new Set(values).size === values.length)
+    const firsts = nodes.flatMap((n) => n.values[0] ?? [])
+    return new Set(firsts).size <= 1
   },
 }
 `
 
-export const uniqueIds = localizeTemplate`// ${{ en: 'n1 numbers all the ids. What if it restarts?', fr: 'n1 numérote tout. Et s’il redémarre ?' }}
+export const uniqueIds = localizeTemplate`// ${{ en: 'Each node announces the number that it takes.', fr: 'Chaque nœud annonce le numéro qu’il prend.' }}
 export default {
-  memory: { issued: 0, last: 0 },
+  memory: { last: 0 },
   show: ['last'],
   on: {
     generate(node, request) {
-      node.send('n1', 'Next', { request })
+      node.last += 1
+      node.send(node.others, 'Taken', { last: node.last })
+      node.reply(request, String(node.last))
     },
-    Next(node, { from, request }) {
-      const number = ++node.issued
-      node.send(from, 'Issued', { request, number })
-    },
-    Issued(node, { request, number }) {
-      node.last = number
-      node.reply(request, String(number))
+    Taken(node, { last }) {
+      node.last = last
     },
   },
-  // ${{ en: 'No node is ahead of n1.', fr: 'Aucun nœud n’est en avance sur n1.' }}
+  // ${{ en: 'No node is more than one number behind.', fr: 'Aucun nœud n’a plus d’un numéro de retard.' }}
   invariant(nodes) {
-    const n1 = nodes.find(({ id }) => id === 'n1')
-    return !n1 || nodes.every((n) => n.last <= n1.issued)
+    const all = nodes.map((n) => n.last)
+    return Math.max(...all) - Math.min(...all) <= 1
   },
 }
 `
 
-export const counter = localizeTemplate`// ${{ en: 'Sends each addition once. What if it is lost?', fr: 'Un seul envoi par ajout. Et s’il se perd ?' }}
+export const counter = localizeTemplate`// ${{ en: 'The latest total replaces all the others.', fr: 'Le dernier total remplace tous les autres.' }}
 export default {
-  memory: { total: 0 },
+  memory: { total: 0, addedHere: 0 },
   show: ['total'],
   on: {
     add(node, request) {
-      const { amount } = request
-      node.total += amount
-      node.send(node.others, 'Added', { amount })
+      node.addedHere += request.amount
+      node.total += request.amount
+      node.send(node.others, 'Total', { total: node.total })
       node.reply(request)
     },
-    Added(node, { amount }) {
-      node.total += amount
+    Total(node, { total }) {
+      node.total = total
     },
     read(node, request) {
       node.reply(request, node.total)
     },
   },
-  // ${{ en: 'No total is negative.', fr: 'Aucun total n’est négatif.' }}
+  // ${{ en: 'A node’s total includes its own additions.', fr: 'Le total d’un nœud inclut ses propres ajouts.' }}
   invariant(nodes) {
-    return nodes.every(({ total }) => total >= 0)
+    return nodes.every((n) => n.total >= n.addedHere)
   },
 }
 `
@@ -112,32 +110,26 @@ export default {
 }
 `
 
-export const register = localizeTemplate`// ${{ en: 'n1 has the only copy. What if it crashes?', fr: 'n1 détient la seule copie. Et s’il plante ?' }}
+export const register = localizeTemplate`// ${{ en: 'Each node answers from its own copy.', fr: 'Chaque nœud répond d’après sa propre copie.' }}
 export default {
   memory: { value: null },
   show: ['value'],
   on: {
     write(node, request) {
-      node.send('n1', 'Set', { request })
+      node.value = request.value
+      node.send(node.others, 'Copy', { value: node.value })
+      node.reply(request)
+    },
+    Copy(node, { value }) {
+      node.value = value
     },
     read(node, request) {
-      node.send('n1', 'Get', { request })
-    },
-    Set(node, { from, request }) {
-      node.value = request.value
-      node.send(from, 'Done', { request })
-    },
-    Get(node, { from, request }) {
-      const { value } = node
-      node.send(from, 'Done', { request, value })
-    },
-    Done(node, { request, value }) {
-      node.reply(request, value)
+      node.reply(request, node.value)
     },
   },
-  // ${{ en: 'There is at most one copy.', fr: 'Il existe au plus une copie.' }}
+  // ${{ en: 'At most two values coexist: old and new.', fr: 'Au plus deux valeurs coexistent.' }}
   invariant(nodes) {
-    return nodes.filter((n) => n.value !== null).length <= 1
+    return new Set(nodes.map((n) => n.value)).size <= 2
   },
 }
 `

@@ -9,6 +9,16 @@ import { editorOf } from '../support/editor.ts'
 import { expect, test } from '../support/fixtures.ts'
 import type { Language } from '../support/lab.ts'
 
+/** Gives unique ids as long as nothing fails. */
+const CENTRAL_COUNTER = `export default {
+  memory: { count: 0 },
+  on: {
+    generate: (node, request) => node.send('n1', 'Next', { request }),
+    Next: (node, { from, request }) => node.send(from, 'Issued', { request, id: String(++node.count) }),
+    Issued: (node, { request, id }) => node.reply(request, id),
+  },
+}`
+
 function blankPageOf(page: Page, language: Language = 'en') {
   const blankTexts = blankPageTexts[language]
   return {
@@ -23,12 +33,12 @@ test('the blank page follows the workload, and keeps the learner’s code and ch
   const { labels, texts, blankTexts, code, workload, nodes, panel, button, ...lab } = blankPageOf(page)
   await page.goto('./#/')
   await page.getByRole('link', { name: 'Write your own protocol' }).click()
-  await expect(code).toContainText('Sends each value once')
+  await expect(code).toContainText('The latest list')
   await expect(page.getByRole('link', { name: labels.panels.lesson })).toHaveCount(0)
   await expect(page.getByRole('tab', { name: texts.tabs.checks })).toHaveCount(0)
 
   await workload.selectOption('unique-ids')
-  await expect(code).toContainText('n1 numbers all the ids')
+  await expect(code).toContainText('Each node announces')
   await lab.openTab('reference')
   await expect(panel.getByRole('term').filter({ hasText: /^generate/ })).toBeVisible()
   await lab.write(`// mine\n${starters.uniqueIds.en}`)
@@ -36,7 +46,7 @@ test('the blank page follows the workload, and keeps the learner’s code and ch
   await expect(panel).toContainText('Your code has no handler for add or read')
   await audit(page, 'blank page')
   await button(blankTexts.useExample).click()
-  await expect(code).toContainText('Sends each addition once')
+  await expect(code).toContainText('The latest total')
   await button(texts.restoreDraft).click()
   await button(labels.panels.timeline).click()
   await lab.playback.getByRole('button', { name: labels.playback.undo }).click()
@@ -75,7 +85,7 @@ test('a blank page is shared, compared and searched', async ({ page, visitor }) 
   await reader.showClaim('Your invariant')
   await button(labels.claims.searchForViolation).click()
   await dialog.getByRole('button', { name: searchTexts.en.start }).click()
-  await expect(dialog).toContainText(/restart/i)
+  await expect(dialog).toContainText('this program has a bug')
 })
 
 test('code goes from the blank page to its exercise, whose levels show what an edit improves', async ({ page }) => {
@@ -83,7 +93,8 @@ test('code goes from the blank page to its exercise, whose levels show what an e
   await page.goto('./#/blank-page?variant=unique-ids')
   await button(blankTexts.takeToExercise).click()
   await lab.openTab('checks')
-  await expect(code).toContainText('n1 numbers all the ids')
+  await expect(code).toContainText('Each node announces')
+  await lab.write(CENTRAL_COUNTER)
   const levels = panel.getByRole('table', { name: texts.levels })
   await expect(levels.getByRole('button', { name: 'Passed: No faults', expanded: false })).toBeVisible()
   await expect(levels.getByRole('button', { name: 'Failed: Message loss', expanded: true })).toBeVisible()
