@@ -24,7 +24,8 @@ export const initialLogs = choice(
 
 export type InitialLogs = typeof initialLogs.default
 
-const BACKLOG_LENGTH = 20
+/** With many more, a correct follower that saves after each entry could not respond in time. */
+const BACKLOG_LENGTH = 32
 
 /** The terms of each server's entries. */
 const TERMS: Readonly<Record<InitialLogs, readonly (readonly number[])[]>> = {

@@ -94,11 +94,11 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       en: 'Commits a backlog of old entries only with a new one',
       fr: 'Ne valide une longue suite d’anciennes entrées qu’avec une nouvelle',
     },
-    parameters: { ...STAGED, initialLogs: 'backlog' },
+    parameters: { ...STAGED, initialLogs: 'backlog', latency: 30 },
     seeds: 1,
-    untilMs: 2500,
+    untilMs: 3800,
     // Figure 8 for a program that sends batches: the first ones reach a majority without the entry of the new term.
-    interventions: ['crash s3 at 10ms', S1_CAMPAIGNS, 'ask client put x=1 at 60ms'],
+    interventions: ['crash s3 at 10ms', S1_CAMPAIGNS, 'ask client put x=1 at 120ms'],
   },
   {
     id: 'late-entries',
@@ -106,13 +106,16 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       en: 'Keeps its entries when an old AppendEntries arrives',
       fr: 'Conserve ses entrées à l’arrivée d’un ancien AppendEntries',
     },
-    parameters: STAGED,
+    parameters: { ...STAGED, initialLogs: 'figure8' },
     seeds: 2,
     untilMs: 1000,
+    // The late messages to s2 end with an entry of this term, and the first to s3 with one of an earlier term.
     interventions: [
       S1_CAMPAIGNS,
       'delay +600ms on s1->s2 from 100ms to 300ms',
       'reorder on s1->s2 from 100ms to 300ms',
+      'delay +600ms on s1->s3 from 55ms to 150ms',
+      'reorder on s1->s3 from 55ms to 150ms',
       'ask client put x=1 at 160ms',
       'ask client put x=2 at 320ms',
     ],
@@ -194,14 +197,16 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     },
     parameters: STAGED,
     seeds: 2,
-    untilMs: 1200,
+    untilMs: 2000,
+    // Only a bare majority comes back.
     interventions: [S1_CAMPAIGNS, 'ask client put x=1 at 100ms'],
     aimedFaults: [
       {
         linesFor: (event, { after }) =>
           sending('response')(event)
             ? [
-                ...ids('s', 3).flatMap((id) => [`crash ${id} at ${after(0.5)}`, `restart ${id} at ${after(50)}`]),
+                ...ids('s', 3).map((id) => `crash ${id} at ${after(0.5)}`),
+                ...ids('s', 2).map((id) => `restart ${id} at ${after(50)}`),
                 `do s1 startElection at ${after(100)}`,
                 `ask client put x=2 at ${after(200)}`,
               ]

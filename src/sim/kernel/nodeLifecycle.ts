@@ -33,17 +33,19 @@ export function fillDisk(kernel: Kernel, node: NodeRuntime, records: NodeInput['
 /** Starts the machine in its initial state, with the contents of the node's disk as input. */
 export function startNode(kernel: Kernel, node: NodeRuntime): void {
   const { settings, topology, run } = kernel
+  const disk = diskContents(node.disk)
   const input: NodeInput = {
     id: node.id,
     role: node.role,
     settings,
     variant: run.variant,
     nodes: topology.nodes,
-    disk: diskContents(node.disk),
+    disk,
     ownRecords: node.ownRecords,
     now: timeOfDay(node.clock, kernel.world.now) / US_PER_MS,
     elapsed: monotonicTime(node.clock, kernel.world.now) / US_PER_MS,
-    restarted: node.incarnation > 0,
+    // Initial records stand for an earlier life.
+    restarted: node.incarnation > 0 || Object.keys(disk).length > 0,
     boot: node.incarnation,
     random: node.random.uint32(),
   }

@@ -67,14 +67,17 @@ export function serversWithRows({ folded, isCompact }: Props & Form, servers: re
 }
 
 export function replicatedLog(props: Props & Form, servers: readonly string[]): Part {
-  const { folded, lang, isCompact } = props
+  const { topology, folded, lang, isCompact } = props
+  // Logs that start on the disks may be long, and only their terms matter.
+  const hasLargeCells = isScripted(props) && topology.nodes.every(({ disk }) => !disk)
+  const showsState = isScripted(props) && folded.hasStateMachine
   return log({
     rows: servers.map((server) => rowOf(props, server)),
     first: 1,
     last: Math.max(0, ...Object.values(folded.logs).map(logLength)),
-    columns: isScripted(props) ? { min: 4, max: 6 } : { min: 8, max: 12 },
-    hasLargeCells: isScripted(props),
-    notesHeading: isScripted(props) ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
+    columns: hasLargeCells ? { min: 4, max: 6 } : { min: 8, max: 12 },
+    hasLargeCells,
+    notesHeading: showsState ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
     showsIndexes: true,
     line: { id: 'committed', before: folded.committed.length + 1, label: TEXTS.committed[lang], tone: 'good' },
   })
