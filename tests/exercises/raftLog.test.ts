@@ -65,6 +65,11 @@ describe('raft-log', () => {
     expect(historyOf(trace)).toMatchObject({ committed: ['1', '2'], logs: { s3: { log: ['1', '3'] } } })
   })
 
+  test('an absurd commit index is an ordinary failure', async () => {
+    const answer = answerWith(['node.commitIndex += 1', 'node.commitIndex = Number.MAX_SAFE_INTEGER'])
+    expect((await findFirstFailure(answer, 'replication'))?.claim).toBe('commits-own-term')
+  })
+
   test.each([
     ['one entry per heartbeat', 'figure-8', [batchesOf(1), ...ON_HEARTBEAT]],
     ['a no-op and single entries', 'figure-8', [NO_OP, batchesOf(1)]],

@@ -94,13 +94,17 @@ const attempt: Field = {
   },
 }
 
+/** How far outside the log a wrong commit index is shown. The pattern's monitors visit every index up to it. */
+const OVERSHOOT_MAX = 100
+
 /** Shows the log and the commit index as the built-in server does, for the pattern's picture and claims. */
 function display(step: StepSummary): Display {
   const { state, fields } = displayElection(step)
   const { raftLog = [], commitIndex = 0, ...others } = fields
   const log = (raftLog as readonly LogEntry[]).map(({ term, command }) => formatEntry(term, command))
   const members = step.input.nodes.filter((node) => node.role === role).map((node) => node.id)
-  return { state, fields: { ...others, members, log, committed: commitIndex } }
+  const committed = Math.max(-OVERSHOOT_MAX, Math.min(Number(commitIndex), log.length + OVERSHOOT_MAX))
+  return { state, fields: { ...others, members, log, committed } }
 }
 
 export const contract = {

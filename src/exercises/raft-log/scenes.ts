@@ -21,9 +21,9 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     seeds: 2,
     untilMs: 2600,
     interventions: [
-      'do s2 startElection at 20ms',
+      'do s3 startElection at 20ms',
       'ask client put x=1 at 100ms',
-      'partition s2,client | s1,s3,client2 at 500ms',
+      'partition s3,client | s1,s2,client2 at 500ms',
       'ask client put x=2 at 520ms',
       'do s1 startElection at 600ms',
       'ask client2 put y=3 at 700ms',

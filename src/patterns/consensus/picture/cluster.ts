@@ -13,14 +13,12 @@ export interface Cluster extends History {
   /** Each server's own configuration. */
   readonly configurations: Readonly<Record<string, readonly string[]>>
   readonly leadersElected: number
-  /** False for a learner's servers, if they keep only a log. */
-  readonly hasStateMachine: boolean
 }
 
 export type Props = SceneProps<Cluster, ConsensusSettings>
 
 export const clusterFold: TraceFold<Cluster> = {
-  start: { ...historyFold.start, members: null, configurations: {}, leadersElected: 0, hasStateMachine: true },
+  start: { ...historyFold.start, members: null, configurations: {}, leadersElected: 0 },
   next: (before, event, id) => {
     const history = historyFold.next(before, event, id)
     const cluster = history === before ? before : { ...before, ...history }
@@ -30,8 +28,7 @@ export const clusterFold: TraceFold<Cluster> = {
     if (event.type !== 'node.context' || !Array.isArray(event.changes.members)) return cluster
     const configuration = event.changes.members.map(String)
     const members = cluster.logs[event.node]?.isLeader ? configuration : cluster.members
-    const hasStateMachine = event.node in configurations ? cluster.hasStateMachine : 'data' in event.changes
-    return { ...cluster, members, hasStateMachine, configurations: { ...configurations, [event.node]: configuration } }
+    return { ...cluster, members, configurations: { ...configurations, [event.node]: configuration } }
   },
 }
 

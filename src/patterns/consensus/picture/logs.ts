@@ -26,6 +26,9 @@ export function entryToken(server: string, index: number, term: number): Token {
 /** A run without a workload has few entries, so there is room for their commands and for the state machines. */
 export const isScripted = ({ settings }: Props): boolean => settings.requestRate === 0
 
+/** Such a run is about how the logs differ, so it shows as many rows and columns as it can. */
+const hasInitialLogs = ({ topology }: Props): boolean => topology.nodes.some(({ disk }) => disk)
+
 function cellOf({ folded, lang }: Props, server: string, index: number): LogCell | undefined {
   const serverLog = folded.logs[server] ?? EMPTY_SERVER_LOG
   const isCompacted = index <= serverLog.compacted
@@ -60,24 +63,24 @@ function rowOf(props: Props & Form, server: string): LogRow {
 }
 
 /** Returns the servers whose logs are drawn. If there is no room for all, the leader's comes first, then the members'. */
-export function serversWithRows({ folded, isCompact }: Props & Form, servers: readonly string[]): readonly string[] {
+export function serversWithRows(props: Props & Form, servers: readonly string[]): readonly string[] {
+  const { folded, isCompact, isTall } = props
+  if (hasInitialLogs(props) && !isTall) return servers
   const rankOf = (id: string) => (folded.logs[id]?.isLeader ? 0 : folded.members?.includes(id) ? 1 : 2)
   const kept = servers.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, isCompact ? MAX_COMPACT_ROWS : undefined)
   return servers.filter((id) => kept.includes(id))
 }
 
 export function replicatedLog(props: Props & Form, servers: readonly string[]): Part {
-  const { topology, folded, lang, isCompact } = props
-  // Logs that start on the disks may be long, and only their terms matter.
-  const hasLargeCells = isScripted(props) && topology.nodes.every(({ disk }) => !disk)
-  const showsState = isScripted(props) && folded.hasStateMachine
+  const { folded, lang, isCompact } = props
+  const hasLargeCells = isScripted(props) && !hasInitialLogs(props)
   return log({
     rows: servers.map((server) => rowOf(props, server)),
     first: 1,
     last: Math.max(0, ...Object.values(folded.logs).map(logLength)),
     columns: hasLargeCells ? { min: 4, max: 6 } : { min: 8, max: 12 },
     hasLargeCells,
-    notesHeading: showsState ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
+    notesHeading: hasLargeCells ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
     showsIndexes: true,
     line: { id: 'committed', before: folded.committed.length + 1, label: TEXTS.committed[lang], tone: 'good' },
   })
