@@ -1,8 +1,9 @@
 // The picture must stay tidy whatever a program shows.
 import { expect, test } from 'vitest'
 import type { Picture } from '../../../src/drawing/picture.ts'
+import { simulateSpec } from '../../../src/pattern-parts/testing/simulate.ts'
 import { drawSample, findDrawingProblems } from '../drawings.ts'
-import { describePicture, finalSample, loadPicture } from '../pictures.ts'
+import { describePicture, finalSample, loadPicture, toRecordedRun } from '../pictures.ts'
 import { ONE_REQUEST, patternWith } from './play.ts'
 
 const picture = (await loadPicture('blank-page')) as Picture<unknown>
@@ -70,4 +71,18 @@ test('a broadcast value has one colour on every node, and leaves a hole where it
     expect(cells[0]?.fill).toBe(cells[1]?.fill)
     expect(shapes.filter(({ key }) => key.endsWith('empty')).flatMap(({ parts }) => parts)).toEqual(['n3'])
   }
+})
+
+test('a client that holds the lock is a padlock', () => {
+  const result = simulateSpec(untidy, { untilMs: 0 })
+  const granted = { type: 'node.state', t: 0, node: 'c2', state: 'holding', previous: 'idle' } as const
+  const sample = {
+    label: 'granted',
+    t: 0,
+    recorded: toRecordedRun(untidy, { ...result, trace: [...result.trace, granted] }),
+  }
+  expect(findDrawingProblems(picture, [sample])).toEqual([])
+  expect(describePicture(picture, sample)).toContain('c2: holds the lock')
+  for (const { shapes } of drawSample(picture, sample))
+    expect(shapes.filter(({ key }) => key.endsWith('shackle')).flatMap(({ parts }) => parts)).toEqual(['c2'])
 })

@@ -1,7 +1,7 @@
 // A node that runs the learner's program: its name, its state, its next timer and the fields that it shows.
 import { boxAround, ORIGIN, padBox } from '../../../drawing/canvas/geometry.ts'
-import { drawText, truncateText } from '../../../drawing/canvas/primitives.ts'
-import { SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
+import { circlePath, drawText, truncateText } from '../../../drawing/canvas/primitives.ts'
+import { EMPTY_COLOUR, SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
 import { column } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { centred } from '../../../drawing/layout/wrappers.ts'
@@ -45,11 +45,12 @@ export function programNodes(props: Props & Form): Part[] {
   })
 }
 
-/** In a broadcast, what matters is which items a node lacks. In other workloads, a list may be a queue. */
+/** In a broadcast, what matters is which integers a node lacks. In other workloads, a list may be a queue. */
 function slotsByField(props: Props, ids: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const shown = ids.map((id) => shownOf(props, id))
   const names = [...new Set(shown.flatMap(Object.keys))]
-  return new Map(names.map((name) => [name, unionOf(shown.map((fields) => fields[name]))]))
+  const unions = names.map((name) => [name, unionOf(shown.map((fields) => fields[name]))] as const)
+  return new Map(unions.filter(([, items]) => items.every((item) => Number.isInteger(Number(item)))))
 }
 
 /** A state takes the timer's place if there is no room for both. */
@@ -73,7 +74,9 @@ function heading(props: Props & Form, id: string, width: number): Part {
       }
       if (timer) {
         const ring = { t: props.t, radius: TIMER_RADIUS, colour: 'var(--tone-trying-band)' }
-        drawCountdown(canvas, { x: left + width - TIMER_RADIUS, y }, timer, ring)
+        const at = { x: left + width - TIMER_RADIUS, y }
+        canvas.add('dial', { layer: 'box', ...at, path: circlePath(TIMER_RADIUS), fill: EMPTY_COLOUR })
+        drawCountdown(canvas, at, timer, ring)
       }
     },
   })
