@@ -101,6 +101,13 @@ const registry: readonly RegistryEntry[] = [
     load: () => import('./raft-log/exercise.ts'),
   },
   {
+    id: 'raft-store',
+    pattern: 'consensus',
+    title: { en: 'Key-value store on Raft', fr: 'Base clé-valeur sur Raft' },
+    difficulty: 'hard',
+    load: () => import('./raft-store/exercise.ts'),
+  },
+  {
     id: 'unique-ids',
     pattern: 'blank-page',
     title: { en: 'Unique ids', fr: 'Identifiants uniques' },
