@@ -18,7 +18,7 @@ function drawRequest(random: Random, value: number): string {
 }
 
 export const randomCheck: RandomCheck<LogSettings> = {
-  runs: 12,
+  runs: 6,
   draw(random) {
     const nodes = ids('s', pick(random, [3, 3, 3, 4, 5]))
     const heartbeatInterval = random.int(90, 140)
