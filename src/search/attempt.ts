@@ -1,5 +1,6 @@
 // Simulates one attempt of a search, on a worker. It advances one instant at a time and injects a fault whenever a rule
 // is triggered. Faults are always added in the future, so the result is an ordinary run that replays without the rules.
+import type { Pattern } from '../pattern-api/definePattern.ts'
 import { describeStop } from '../runs/grading/describeStop.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import type { Coverage } from '../sim/coverage.ts'
@@ -53,8 +54,18 @@ export interface AttemptResult {
 /** An attempt is abandoned after this many trace events, so that one message storm cannot stall the search. */
 const EVENTS_MAX = 500_000
 
+/** A new sandbox costs as much as a short run, so a worker keeps that of its latest program. */
+let latestProgram: { readonly key: string; readonly pattern: Pattern | null } | undefined
+
+async function loadOrReusePattern(run: Run): Promise<Pattern | null> {
+  if (run.program === undefined) return loadRunnablePattern(run)
+  const key = JSON.stringify([run.exercise, run.variant, run.program])
+  if (latestProgram?.key !== key) latestProgram = { key, pattern: await loadRunnablePattern(run) }
+  return latestProgram.pattern
+}
+
 export async function runAttempt({ rules, ...target }: Attempt): Promise<AttemptResult> {
-  const loaded = await loadTarget(target, loadRunnablePattern)
+  const loaded = await loadTarget(target, loadOrReusePattern)
   const { run, pattern, claim, settings } = loaded
   // Monitor only the target claim. Monitors do not affect the run, so omitting the others only makes it faster.
   const simulation = createSimulation(run, { ...pattern, claims: [claim] }, settings)
@@ -80,6 +91,8 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
       triggersOf(event, readCount).forEach(onTrigger)
     }
   }
+  // An overflow of the host's stack leaves a sandbox unusable.
+  if (trace.at(-1)?.type === 'limit') latestProgram = undefined
   const failure = violation
     ? { at: violation.t, why: explainViolation(claim, violation, trace, captions) }
     : findProgramFailure(run, simulation)

@@ -1,0 +1,31 @@
+// The search finds the classic bugs in programs that work as long as nothing fails.
+// @module-tag long
+import { expect, test } from 'vitest'
+import { runAttempt } from '../../src/search/attempt.ts'
+import { search } from '../../src/search/search.ts'
+import { ENGINE, type Run } from '../../src/sim/run.ts'
+
+const BROADCAST_WITHOUT_RETRY = `
+const learn = (node, { value }) => node.save('values', new Set(node.disk.values).add(value))
+export default { on: {
+  learn,
+  broadcast(node, request) { learn(node, request); node.send(node.others, 'learn', request); node.reply(request) },
+  read: (node, request) => node.reply(request, [...(node.disk.values ?? [])]),
+} }`
+
+const COUNTER_WITHOUT_DISK = `export default { memory: { total: 0 }, on: {
+  add(node, request) { node.total += request.amount; node.reply(request) },
+  read: (node, request) => node.reply(request, node.total),
+} }`
+
+test.each([
+  ['broadcast', 2, BROADCAST_WITHOUT_RETRY],
+  ['grow-only-counter', 1, COUNTER_WITHOUT_DISK],
+])('a single fault breaks a naive %s', async (variant, nodes, program) => {
+  const setup = { pattern: 'blank-page', exercise: variant, variant, parameters: { nodes }, program }
+  const run: Run = { ...setup, engine: ENGINE, seed: 1, until: 6_000_000, interventions: [] }
+  const target = { run, claim: `${variant}-converges`, allFaults: false }
+  const { counterexample } = await search(target, { budget: 200, simulate: runAttempt })
+  expect(counterexample?.isProgramError).toBeUndefined()
+  expect(counterexample?.run.interventions.filter(({ kind }) => kind !== 'restart' && kind !== 'heal')).toHaveLength(1)
+})
