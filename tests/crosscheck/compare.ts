@@ -102,12 +102,12 @@ function hasActiveFault(finished: FinishedRun): boolean {
 }
 
 /** Returns the monitor's verdict, unless the claim is undecided or untested, in which case it returns that status. */
-function verdictOf({ verdict, untested, undecided }: ClaimReport): string {
+export function verdictOf({ verdict, untested, undecided }: ClaimReport): string {
   if (undecided !== undefined) return 'undecided'
   return untested ?? verdict
 }
 
-function agrees(naive: NaiveVerdict, monitor: string): boolean {
+export function agrees(naive: NaiveVerdict, monitor: string): boolean {
   if (naive === 'borderline') return true
   if (naive === 'violated') return monitor === 'violated'
   if (naive === 'held') return monitor !== 'violated' && monitor !== 'undecided'

@@ -54,7 +54,7 @@ function drawSetup(random: Random, pattern: Pattern): Run {
   return checkRun(changed, pattern).length === 0 ? changed : run
 }
 
-function drawFaults(random: Random, pattern: Pattern, run: Run, settings: Settings): Intervention[] {
+export function drawFaults(random: Random, pattern: Pattern, run: Run, settings: Settings): Intervention[] {
   if (random.chance(25)) return []
   const kinds = Array.from({ length: random.int(1, 3) }, () => pick(random, RANDOM_KINDS))
   const window = { fromUs: Math.floor(run.until / 40), toUs: Math.floor(run.until / pick(random, [2, 6])) }

@@ -111,7 +111,7 @@ export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
       id: 'crash-while-saving',
       level: 'crashes',
       title: { en: 'Survives a crash in the middle of a save', fr: 'Survit à un crash en pleine écriture sur disque' },
-      ...thenSilence(2, 1400, [write('c1', 3, 100), write('c2', 8, 1200), write('c2', 1, 1400)]),
+      ...thenSilence(2, 1400, [write('c1', 3, 100), write('c2', 8, 1200), write('c2', 1, 1350), ...readAll(2, 1400)]),
       aimedFaults: [crashWhileSaving('n2', 120, 1300), crashWhileSaving('n2', 1210, 1300)],
     },
     {
