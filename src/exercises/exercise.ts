@@ -133,7 +133,7 @@ export interface Exercise<S extends Settings = Settings> {
   /** The `failure` sentence of each of the pattern's claims that has none, by claim id. */
   readonly failures?: Readonly<Record<string, LocalizedText>>
   /** Replaces the pattern's captions, which explain the decisions of the built-in role. */
-  captions?(settings: S, variant: string): Captions | undefined
+  captions?(settings: S, variant: string): Captions
   /** The exercise opens on the first one. */
   readonly scenes: readonly [Scene<S>, ...Scene<S>[]]
   readonly randomCheck: RandomCheck<S>
