@@ -1,19 +1,23 @@
 // The blank page: any workload, with its contract and its claims, but with no checks.
 import { captions } from '../../patterns/blank-page/content/captions.ts'
 import type { BlankSettings } from '../../patterns/blank-page/parameters.ts'
-import { workloadOf } from '../../patterns/blank-page/workloads/workloads.ts'
+import { workloadOf, workloads } from '../../patterns/blank-page/workloads/workloads.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { workloadContract } from '../common/workloadContract.ts'
 import type { BlankPage, ExerciseSetup } from '../exercise.ts'
 import { BLANK_PAGE } from './card.ts'
-import * as starters from './starters.ts'
+import { STARTERS } from './starters.ts'
+
+const OPENING_WORKLOAD = 'broadcast'
 
 const INVITATION: LocalizedText = {
   en: 'Every node runs your program, with any messages, timers and disk records. The example is naive: break it with a partition or a crash, then do better.',
   fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. L’exemple est naïf : mettez-le en défaut par une partition ou un crash, puis faites mieux.',
 }
 
-function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup {
+function defineWorkload(variant: string): ExerciseSetup {
+  const template = STARTERS[variant]
+  if (!template) throw new Error(`The workload “${variant}” has no starter.`)
   const contract = workloadContract(variant)
   const requests = Object.entries(contract.receives).map(([name, { help }]) => ({
     en: `\`${name}\`: ${help.en}`,
@@ -33,8 +37,7 @@ function defineWorkload(variant: string, template: LocalizedText): ExerciseSetup
 export const blankPage: BlankPage = {
   ...BLANK_PAGE,
   workloads: [
-    defineWorkload('broadcast', starters.broadcast),
-    defineWorkload('unique-ids', starters.uniqueIds),
-    defineWorkload('grow-only-counter', starters.counter),
+    defineWorkload(OPENING_WORKLOAD),
+    ...workloads.flatMap(({ variant: { id } }) => (id === OPENING_WORKLOAD ? [] : defineWorkload(id))),
   ],
 }

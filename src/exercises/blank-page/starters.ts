@@ -1,8 +1,10 @@
 // The code with which each workload opens on the blank page. It gets through the opening run, but fails under
 // faults or concurrent requests, so that handing it in earns next to nothing.
+
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { localizeTemplate } from '../template.ts'
 
-export const broadcast = localizeTemplate`// ${{ en: 'The latest list replaces all the others.', fr: 'La dernière liste remplace toutes les autres.' }}
+const broadcast = localizeTemplate`// ${{ en: 'The latest list replaces all the others.', fr: 'La dernière liste remplace toutes les autres.' }}
 export default {
   memory: { values: [] },
   show: ['values'],
@@ -28,7 +30,7 @@ export default {
 }
 `
 
-export const uniqueIds = localizeTemplate`// ${{ en: 'Each node announces the number that it takes.', fr: 'Chaque nœud annonce le numéro qu’il prend.' }}
+const uniqueIds = localizeTemplate`// ${{ en: 'Each node announces the number that it takes.', fr: 'Chaque nœud annonce le numéro qu’il prend.' }}
 export default {
   memory: { last: 0 },
   show: ['last'],
@@ -50,7 +52,7 @@ export default {
 }
 `
 
-export const counter = localizeTemplate`// ${{ en: 'The latest total replaces all the others.', fr: 'Le dernier total remplace tous les autres.' }}
+const counter = localizeTemplate`// ${{ en: 'The latest total replaces all the others.', fr: 'Le dernier total remplace tous les autres.' }}
 export default {
   memory: { total: 0, addedHere: 0 },
   show: ['total'],
@@ -75,7 +77,7 @@ export default {
 }
 `
 
-export const lock = localizeTemplate`// ${{ en: 'One token goes round. What if it is lost?', fr: 'Un seul jeton circule. Et s’il se perd ?' }}
+const lock = localizeTemplate`// ${{ en: 'One token goes round. What if it is lost?', fr: 'Un seul jeton circule. Et s’il se perd ?' }}
 export default {
   memory: { waiting: null, locked: false },
   show: ['locked'],
@@ -110,7 +112,7 @@ export default {
 }
 `
 
-export const register = localizeTemplate`// ${{ en: 'Each node answers from its own copy.', fr: 'Chaque nœud répond d’après sa propre copie.' }}
+const register = localizeTemplate`// ${{ en: 'Each node answers from its own copy.', fr: 'Chaque nœud répond d’après sa propre copie.' }}
 export default {
   memory: { value: null },
   show: ['value'],
@@ -133,3 +135,12 @@ export default {
   },
 }
 `
+
+/** By the id of the workload. */
+export const STARTERS: Readonly<Record<string, LocalizedText>> = {
+  'unique-ids': uniqueIds,
+  broadcast,
+  'grow-only-counter': counter,
+  'distributed-lock': lock,
+  'linearizable-register': register,
+}

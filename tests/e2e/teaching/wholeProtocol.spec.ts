@@ -2,7 +2,6 @@
 import type { Page } from '@playwright/test'
 import { searchTexts } from '../../../src/app/lab/search/texts.ts'
 import { blankPageTexts } from '../../../src/app/learn/exercise/blankPage/texts.ts'
-import * as starters from '../../../src/exercises/blank-page/starters.ts'
 import { readAnswer } from '../../exercises/answers.ts'
 import { audit } from '../support/audit.ts'
 import { editorOf } from '../support/editor.ts'
@@ -41,7 +40,7 @@ test('the blank page follows the workload, and keeps the learner’s code and ch
   await expect(code).toContainText('Each node announces')
   await lab.openTab('reference')
   await expect(panel.getByRole('term').filter({ hasText: /^generate/ })).toBeVisible()
-  await lab.write(`// mine\n${starters.uniqueIds.en}`)
+  await lab.write(`// mine\n${CENTRAL_COUNTER}`)
   await workload.selectOption('grow-only-counter')
   await expect(panel).toContainText('Your code has no handler for add or read')
   await audit(page, 'blank page')
@@ -85,7 +84,7 @@ test('a blank page is shared, compared and searched', async ({ page, visitor }) 
   await reader.showClaim('Your invariant')
   await button(labels.claims.searchForViolation).click()
   await dialog.getByRole('button', { name: searchTexts.en.start }).click()
-  await expect(dialog).toContainText('this program has a bug')
+  await expect(dialog).toContainText('How to reproduce it')
 })
 
 test('code goes from the blank page to its exercise, whose levels show what an edit improves', async ({ page }) => {
