@@ -46,7 +46,7 @@ export interface IncomingEvent {
   /** Marks an operator's action, which has no sender. */
   readonly isAction?: true
   /** Derives the fields from a message that the pattern sends in another shape. */
-  read?(message: JsonObject, from: string): JsonObject
+  read?(message: JsonObject, from: string, input: NodeInput): JsonObject
 }
 
 export interface OutgoingMessage {

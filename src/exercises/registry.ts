@@ -108,6 +108,13 @@ const registry: readonly RegistryEntry[] = [
     load: () => import('./raft-store/exercise.ts'),
   },
   {
+    id: 'single-decree-paxos',
+    pattern: 'paxos',
+    title: { en: 'Single-decree Paxos', fr: 'Paxos à décision unique' },
+    difficulty: 'hard',
+    load: () => import('./single-decree-paxos/exercise.ts'),
+  },
+  {
     id: 'unique-ids',
     pattern: 'blank-page',
     title: { en: 'Unique ids', fr: 'Identifiants uniques' },

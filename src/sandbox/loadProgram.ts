@@ -165,17 +165,17 @@ function start(program: LoadedProgram, input: NodeInput): StepResult {
 }
 
 /** Returns null for an event that is not part of the contract, which the node then ignores. */
-function triggerOf({ receives, isOpen, role }: Contract, { nodes }: NodeInput, event: MachineEvent): Trigger | null {
+function triggerOf({ receives, isOpen, role }: Contract, input: NodeInput, event: MachineEvent): Trigger | null {
   const { type, now, elapsed, random } = event as MachineEvent & Trigger
   const trigger = { handler: type, now, elapsed, random }
   if (event.isTimer) return { ...trigger, event: { about: event.about as Json } }
-  if (isOpen && event.message && nodes.some((node) => node.id === event.from && node.role === role))
+  if (isOpen && event.message && input.nodes.some((node) => node.id === event.from && node.role === role))
     return { ...trigger, event: { from: event.from as string }, ownFields: readOpenFields(event.message as Message) }
   const spec = Object.hasOwn(receives, type) ? receives[type] : undefined
   if (!spec) return null
   const source = (event.message ?? event.operation ?? event) as JsonObject
   const fields =
-    spec.read?.(source, event.from as string) ??
+    spec.read?.(source, event.from as string, input) ??
     Object.fromEntries(Object.keys(spec.fields).map((name) => [name, source[name] as Json]))
   const ownFields = event.message ? readOwnFields(source) : undefined
   const origin: JsonObject = type === 'invoke' ? { id: event.id as number } : { from: event.from as string }

@@ -62,6 +62,6 @@ export const claims: readonly Claim<PaxosSettings>[] = [
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'dueling-proposers',
     promised: (settings, _, interventions) => settings.randomBackoff && allowsManyAttempts(settings, interventions),
-    monitor: termination,
+    monitor: (settings) => termination(settings),
   },
 ]

@@ -57,7 +57,7 @@ interface Progress {
   readonly isTested: boolean
 }
 
-export function termination(settings: PaxosSettings): Monitor<Progress> {
+export function termination(settings: PaxosSettings, withinUs = WITHIN_US): Monitor<Progress> {
   const trackDisturbance = createDisturbanceTracker({ harmless: ['skew', 'duplicate', 'traffic'] })
   return {
     start: { disturbance: UNDISTURBED, open: [], since: 0, isTested: false },
@@ -85,7 +85,7 @@ export function termination(settings: PaxosSettings): Monitor<Progress> {
       const hasFastClock = open.some(({ proposer }) => (disturbance.faults.drift[proposer] ?? 1) > 1)
       if (!viable[0] && isTimeoutTooShort(settings)) return SUSPENDED
       if (!viable[0] || hasFastClock) return DISTURBED
-      const due = Math.max(since, viable[0].t) + WITHIN_US
+      const due = Math.max(since, viable[0].t) + withinUs
       return { verdict: 'pending', due, evidence: viable.map(({ eventId }) => eventId) }
     },
   }

@@ -9,7 +9,7 @@ import { type Ballot, type History, highestReport, historyFold } from '../pictur
 import { LEARNER, learnedIn, type PaxosMessage, type Value } from '../protocol/messages.ts'
 
 /** Routine steps are narrated for this many ballots only, so that a long duel plays at full speed. */
-const NARRATED_BALLOTS = 6
+export const NARRATED_BALLOTS = 6
 
 export const captions = (settings: PaxosSettings): Captions<History> =>
   captionsFromFold(
@@ -20,7 +20,7 @@ export const captions = (settings: PaxosSettings): Captions<History> =>
       (after.ballotCount <= NARRATED_BALLOTS && describeRoutineEvent(event, before, after)),
   )
 
-function describeDecisiveEvent(event: TraceEvent, before: History, after: History): Caption | null {
+export function describeDecisiveEvent(event: TraceEvent, before: History, after: History): Caption | null {
   const learned = learnedIn(event)
   if (learned !== null) return describeLearning(learned, after)
   if (event.type !== 'message.sent') return null

@@ -41,6 +41,8 @@ export interface Request {
 export interface History {
   readonly votes: Votes
   readonly ballotCount: number
+  /** The ballot of each proposer's latest Prepare. */
+  readonly lastPrepared: Readonly<Record<string, number>>
   /** The latest request that each proposer took on. A crash erases it. */
   readonly requests: Readonly<Record<string, Request>>
   /** The distinct values requested so far, oldest first. */
@@ -65,6 +67,7 @@ export function historyFold(settings: PaxosSettings): TraceFold<History> {
     start: {
       votes: fold.start,
       ballotCount: 0,
+      lastPrepared: {},
       requests: {},
       values: [],
       lastAccepted: {},
@@ -107,16 +110,21 @@ function applyEvent(history: History, event: TraceEvent, settings: PaxosSettings
   }
 }
 
-function afterSending(history: History, { from, to, message: sent }: MessageSent): History {
+function afterSending(history: History, { from, message: sent }: MessageSent): History {
   const message = sent as PaxosMessage
-  // A ballot starts with its Prepare to the first acceptor.
-  if (message.type === 'Prepare' && to === 'a1') {
+  if (message.type === 'Prepare' && startsBallot(history, from, message.ballot)) {
     const ballot = { number: message.ballot, promises: [], votes: [], value: null, isAbandoned: false }
-    return { ...updateRequest(history, from, { ballot }), ballotCount: history.ballotCount + 1 }
+    const lastPrepared = withKey(history.lastPrepared, from, message.ballot)
+    return { ...updateRequest(history, from, { ballot }), lastPrepared, ballotCount: history.ballotCount + 1 }
   }
   if (message.type === 'Accept') return updateBallot(history, from, { value: message.value })
   if (message.type !== 'Accepted') return history
   return { ...history, lastAccepted: withKey(history.lastAccepted, from, message.value) }
+}
+
+/** In the exercise, a program may send its Prepare to any acceptors, send it again, or reuse its number. */
+function startsBallot({ lastPrepared, requests }: History, proposer: string, number: number): boolean {
+  return lastPrepared[proposer] !== number || requests[proposer]?.ballot === null
 }
 
 function countAtProposer(history: History, event: MessageDelivered, { acceptors }: PaxosSettings): History {

@@ -49,6 +49,10 @@ function valuesOf(props: Props, { id, wanted, ballot }: Request): { kept: Token;
   const own = valueToken(props, `request ${id}`, wanted)
   const report = ballot && highestReport(ballot)
   const reported = report && reportToken(props, report)
+  // In the exercise, a program may send another value than the one that it should.
+  const sent = ballot?.value ?? null
+  if (sent !== null && sent !== report?.acceptedValue)
+    return { kept: valueToken(props, `request ${id}`, sent), dropped: reported ?? undefined }
   if (!reported) return { kept: own }
   // The old ballot number has done its job once the value is adopted.
   const adopted = { ...reported, subtext: undefined }

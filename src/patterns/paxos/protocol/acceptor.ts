@@ -14,7 +14,7 @@ import {
   type Promised,
 } from './messages.ts'
 
-type AcceptorState = { readonly promised: number } & LastAccepted
+export type AcceptorState = { readonly promised: number } & LastAccepted
 type Request = Received<Prepare | Accept>
 
 export interface Acceptor {
@@ -22,7 +22,7 @@ export interface Acceptor {
   readonly state: AcceptorState
 }
 
-const BLANK: AcceptorState = { promised: 0, acceptedBallot: 0, acceptedValue: null }
+export const BLANK: AcceptorState = { promised: 0, acceptedBallot: 0, acceptedValue: null }
 
 const { send } = typedEffects<Promised | Accepted | Nack, never>()
 
