@@ -2,6 +2,7 @@
 import { allowsManyAttempts, termination } from '../../patterns/paxos/claims/termination.ts'
 import { type PaxosSettings, phaseMs } from '../../patterns/paxos/parameters.ts'
 import { ALL_BUT_DISK_LOSS } from '../../sim/claim.ts'
+import type { Intervention } from '../../sim/intervention.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { NON_STALLING_FAULTS } from '../common/toleratedFaults.ts'
 import type { ExerciseClaim } from '../exercise.ts'
@@ -42,17 +43,22 @@ const FAULT_FREE: Assumptions = {
   promised: (settings) => 2 * phaseMs(settings) <= settings.timeout,
 }
 
+/** A correct acceptor may reject the copy of a Prepare, and a correct proposer may then abandon its ballot. */
+const keepsDuplicating = (fault: Intervention) =>
+  fault.kind === 'duplicate' && (fault.to ?? Number.POSITIVE_INFINITY) - fault.from > 5000 * US_PER_MS
+
 const MANY_ATTEMPTS: Assumptions = {
   assumes: {
-    en: 'Proposers back off, a round trip takes at most 200 ms, and the timeout is at most 1 second.',
-    fr: 'Les proposants appliquent un backoff, un aller-retour dure au plus 200 ms et le timeout ne dépasse pas 1 seconde.',
+    en: 'Proposers back off, a round trip takes at most 200 ms, and the timeout is at most 1 second. Messages are not duplicated for more than 5 seconds.',
+    fr: 'Les proposants appliquent un backoff, un aller-retour dure au plus 200 ms et le timeout ne dépasse pas 1 seconde. Les messages ne sont pas dupliqués pendant plus de 5 secondes.',
   },
   suspension: {
     en: 'The timeout is too short for the acceptors to be sure of responding in time.',
     fr: 'Le timeout est trop court pour que les accepteurs soient sûrs de répondre à temps.',
   },
   tolerates: ALL_BUT_DISK_LOSS,
-  promised: (settings, _, interventions) => settings.randomBackoff && allowsManyAttempts(settings, interventions),
+  promised: (settings, _, interventions) =>
+    settings.randomBackoff && allowsManyAttempts(settings, interventions) && !interventions.some(keepsDuplicating),
 }
 
 export const claims: readonly ExerciseClaim<PaxosSettings>[] = [

@@ -77,8 +77,8 @@ export const requirements: readonly Requirement[] = [
   {
     id: 'progress',
     text: {
-      en: 'A proposer retries until it can return a value, and may refuse a request only while it has another. With no fault or rival, the first request takes at most twice `node.settings.timeout`. While a proposer with a request can reach a majority, some proposer returns a value within 10 seconds.',
-      fr: 'Un proposant réessaie jusqu’à pouvoir renvoyer une valeur, et ne peut refuser une requête que s’il en traite une autre. Sans panne ni concurrent, la première requête dure au plus deux fois `node.settings.timeout`. Tant qu’un proposant chargé d’une requête peut joindre une majorité, un proposant renvoie une valeur dans les 10 secondes.',
+      en: 'A proposer retries until it can return a value, and may refuse a request only while it has another. With no fault or rival, the first request takes at most twice `node.settings.timeout`. Once the network is reliable and a majority is up, one of the waiting proposers returns a value within 10 seconds.',
+      fr: 'Un proposant réessaie jusqu’à pouvoir renvoyer une valeur, et ne peut refuser une requête que s’il en traite une autre. Sans panne ni concurrent, la première requête dure au plus deux fois `node.settings.timeout`. Dès que le réseau est fiable et qu’une majorité fonctionne, l’un des proposants en attente renvoie une valeur dans les 10 secondes.',
     },
     points: 10,
     claims: ['never-gives-up', 'decides-promptly', 'termination'],

@@ -126,6 +126,19 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
     ],
   },
   {
+    id: 'late-rejection',
+    title: { en: 'Returns its result only once', fr: 'Ne renvoie son résultat qu’une fois' },
+    // Only a3 has promised a higher ballot, and its rejections reach p1 after the value is chosen.
+    untilMs: 700,
+    interventions: [
+      ...cut('p2', ['a1', 'a2'], 0, 700),
+      ask('p2', 'B', 5),
+      'crash p2 at 40ms',
+      P1_PROPOSES,
+      'delay +50ms on a3->p1 from 0ms to 100ms',
+    ],
+  },
+  {
     id: 'acceptor-restarts',
     title: { en: 'Remembers promises and values after a crash', fr: 'Retrouve promesses et valeurs après un crash' },
     // a1 restarts after accepting A. a2 restarts between its promise to p3 and the lower Prepare of p2.
