@@ -50,7 +50,7 @@ const keepsDuplicating = (fault: Intervention) =>
 const MANY_ATTEMPTS: Assumptions = {
   assumes: {
     en: 'Proposers back off, a round trip takes at most 200 ms, and the timeout is at most 1 second. Messages are not duplicated for more than 5 seconds.',
-    fr: 'Les proposants appliquent un backoff, un aller-retour dure au plus 200 ms et le timeout ne dépasse pas 1 seconde. Les messages ne sont pas dupliqués pendant plus de 5 secondes.',
+    fr: 'Les proposants appliquent un backoff, un aller-retour dure au plus 200 ms et le timeout ne dépasse pas 1 seconde. Les messages ne sont pas dupliqués pendant plus de 5 secondes.',
   },
   suspension: {
     en: 'The timeout is too short for the acceptors to be sure of responding in time.',
@@ -83,7 +83,7 @@ export const claims: readonly ExerciseClaim<PaxosSettings>[] = [
     title: { en: 'Acceptors respond', fr: 'Réponse des accepteurs' },
     sentence: {
       en: 'Within 50 ms, an acceptor responds to each phase of the highest ballot that it has seen.',
-      fr: 'Un accepteur répond dans les 50 ms à chaque phase du scrutin le plus élevé qu’il a vu.',
+      fr: 'Un accepteur répond dans les 50 ms à chaque phase du scrutin le plus élevé qu’il a vu.',
     },
     failure: {
       en: "An acceptor did not respond to the highest ballot so far. `Prepare` needs a `Promise`, and `Accept` needs an `Accepted` for both the proposer and `'learner'`.",

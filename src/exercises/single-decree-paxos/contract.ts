@@ -44,7 +44,7 @@ const messages = {
   Prepare: {
     help: {
       en: 'Phase 1: a proposer asks an acceptor for a promise.',
-      fr: 'Phase 1 : un proposant demande une promesse à un accepteur.',
+      fr: 'Phase 1 : un proposant demande une promesse à un accepteur.',
     },
     fields: { ballot },
     to: ['acceptor'],
@@ -60,7 +60,7 @@ const messages = {
   Accept: {
     help: {
       en: 'Phase 2: a proposer asks an acceptor to accept a value.',
-      fr: 'Phase 2 : un proposant demande à un accepteur d’accepter une valeur.',
+      fr: 'Phase 2 : un proposant demande à un accepteur d’accepter une valeur.',
     },
     fields: { ballot, value },
     to: ['acceptor'],
@@ -76,7 +76,7 @@ const messages = {
   Nack: {
     help: {
       en: 'Optional: an acceptor rejects a ballot, so that the proposer need not wait for its timeout.',
-      fr: 'Facultatif : un accepteur refuse un scrutin, ce qui évite au proposant d’attendre son timeout.',
+      fr: 'Facultatif : un accepteur refuse un scrutin, ce qui évite au proposant d’attendre son timeout.',
     },
     fields: { ballot, promised },
     to: ['proposer'],
@@ -115,7 +115,7 @@ export const contract: Contract = {
       type: 'integer',
       help: {
         en: 'The number of this node within its role, from 1: 2 for `p2`.',
-        fr: 'Le numéro de ce nœud dans son rôle, à partir de 1 : 2 pour `p2`.',
+        fr: 'Le numéro de ce nœud dans son rôle, à partir de 1 : 2 pour `p2`.',
       },
       value: ({ id }) => numberOf(id),
     },

@@ -14,7 +14,7 @@ export const requirements: readonly Requirement[] = [
     id: 'responses',
     text: {
       en: "An acceptor responds within 50 ms to the highest ballot that it has seen. For `Prepare`, it sends a `Promise` with the ballot and value that it last accepted. For the `Accept` that follows, it sends that ballot and value in `Accepted`, to the proposer and to `'learner'`.",
-      fr: "Un accepteur répond dans les 50 ms au scrutin le plus élevé qu’il a vu. À `Prepare`, il répond par un `Promise` qui indique le scrutin et la valeur de sa dernière acceptation. Il reprend le scrutin et la valeur de l’`Accept` qui suit dans un `Accepted`, adressé au proposant et à `'learner'`.",
+      fr: "Un accepteur répond dans les 50 ms au scrutin le plus élevé qu’il a vu. À `Prepare`, il répond par un `Promise` qui indique le scrutin et la valeur de sa dernière acceptation. Il reprend le scrutin et la valeur de l’`Accept` qui suit dans un `Accepted`, adressé au proposant et à `'learner'`.",
     },
     points: 10,
     claims: ['responds', 'reports-truthfully'],
@@ -77,8 +77,8 @@ export const requirements: readonly Requirement[] = [
   {
     id: 'progress',
     text: {
-      en: 'A proposer retries until it can return a value, and may refuse a request only while it has another. With no fault or rival, the first request takes at most twice `node.settings.timeout`. Once the network is reliable and a majority is up, one of the waiting proposers returns a value within 10 seconds.',
-      fr: 'Un proposant réessaie jusqu’à pouvoir renvoyer une valeur, et ne peut refuser une requête que s’il en traite une autre. Sans panne ni concurrent, la première requête dure au plus deux fois `node.settings.timeout`. Dès que le réseau est fiable et qu’une majorité fonctionne, l’un des proposants en attente renvoie une valeur dans les 10 secondes.',
+      en: 'A proposer retries until it can return a value, and may refuse a request only while it has another. With no fault or rival, the first request takes at most twice `node.settings.timeout`. Once waiting proposers can reliably reach a majority, one of them returns a value within 10 seconds.',
+      fr: 'Un proposant réessaie jusqu’à pouvoir renvoyer une valeur, et ne peut refuser une requête que s’il en traite une autre. Sans panne ni concurrent, la première requête dure au plus deux fois `node.settings.timeout`. Dès que des proposants en attente peuvent joindre une majorité de façon fiable, l’un d’eux renvoie une valeur dans les 10 secondes.',
     },
     points: 10,
     claims: ['never-gives-up', 'decides-promptly', 'termination'],
