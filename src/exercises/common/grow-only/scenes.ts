@@ -1,6 +1,5 @@
 // The scenes that broadcast and the counter share. The first of each level has the same steady load, to measure the cost.
 import type { BlankSettings } from '../../../patterns/blank-page/parameters.ts'
-import { nodeIds } from '../../../patterns/blank-page/protocol/cluster.ts'
 import type { Exercise } from '../../exercise.ts'
 import { betweenNodes, crashAfterReply, isolate, lossyNetwork, outage } from '../workloadFaults.ts'
 import { crashWhileSaving, lateMessage, readAll, thenSilence, type Write } from './script.ts'
@@ -104,8 +103,8 @@ export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
         en: 'Keeps an acknowledged write when every node crashes',
         fr: 'Conserve une écriture acquittée quand tous les nœuds plantent',
       },
-      ...thenSilence(3, 250, [write('c2', 5, 100)]),
-      aimedFaults: [crashAfterReply({ victims: nodeIds(3) })],
+      ...thenSilence(3, 400, [...outage('n3', 20, 400), write('c2', 5, 50), write('c2', 9, 100), write('c2', 7, 200)]),
+      aimedFaults: [crashAfterReply({ fromMs: 200, victims: ['n1', 'n2'] })],
     },
     {
       id: 'crash-while-saving',
