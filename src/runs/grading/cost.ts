@@ -5,10 +5,12 @@ import { formatDuration } from '../../text/durations.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { formatTenths } from '../../text/numbers.ts'
 
-interface CostMetric {
+export interface CostMetric {
   /** The name of one of the pattern's metrics. */
   readonly id: string
   readonly title: LocalizedText
+  /** Only some workloads measure it. */
+  readonly isOptional?: true
   format(value: number, lang: Language): string
 }
 
@@ -22,8 +24,18 @@ export const COST_METRICS: readonly CostMetric[] = [
   },
   { id: 'latencyP50Ms', title: { en: 'Median latency', fr: 'Latence médiane' }, format: formatMs },
   { id: 'latencyP95Ms', title: { en: 'p95 latency', fr: 'Latence p95' }, format: formatMs },
-  { id: 'visibilityP50Ms', title: { en: 'Time to spread', fr: 'Délai de propagation' }, format: formatMs },
+  {
+    id: 'visibilityP50Ms',
+    title: { en: 'Time to spread', fr: 'Délai de propagation' },
+    isOptional: true,
+    format: formatMs,
+  },
 ]
+
+/** Leaves out the optional metrics that none of these measurements has. */
+export function costMetricsOf(measurements: readonly (Metrics | null)[]): CostMetric[] {
+  return COST_METRICS.filter(({ id, isOptional }) => !isOptional || measurements.some((one) => one?.[id] !== undefined))
+}
 
 /** By the ids of `COST_METRICS`. A metric that could not be measured is absent. */
 export type Cost = Readonly<Record<string, number>>

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import type { Check } from '../../../runs/grading/answer.ts'
-import { COST_METRICS } from '../../../runs/grading/cost.ts'
+import { type CostMetric, costMetricsOf } from '../../../runs/grading/cost.ts'
 import { type LevelResult, levelResults } from '../../../runs/grading/levelResults.ts'
 import type { RequirementResult } from '../../../runs/grading/mark.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -27,13 +27,14 @@ export function LevelTable({ exercise, results }: Props) {
   const checks = useChecks((state) => state.checks)
   const levels = levelResults(exercise, checks)
   if (levels.length === 0) return null
+  const metrics = costMetricsOf(levels.map(({ cost }) => cost))
   const firstFailed = levels.find(({ passed }) => !passed)
   return (
     <table className={css.levels} aria-label={texts.levels}>
       <thead>
         <tr>
           <th scope="col">{texts.level}</th>
-          {COST_METRICS.map(({ id, title }) => (
+          {metrics.map(({ id, title }) => (
             <th key={id} scope="col">
               {text(title)}
             </th>
@@ -50,6 +51,7 @@ export function LevelTable({ exercise, results }: Props) {
               key={level.id}
               exercise={exercise}
               level={level}
+              metrics={metrics}
               check={check}
               results={results.filter(({ requirement }) => requirement.level === level.id)}
               startsOpen={level === firstFailed}
@@ -63,12 +65,13 @@ export function LevelTable({ exercise, results }: Props) {
 
 interface LevelRowsProps extends Props {
   readonly level: LevelResult
+  readonly metrics: readonly CostMetric[]
   /** The check in which the level's cost is measured. */
   readonly check: Check
   readonly startsOpen: boolean
 }
 
-function LevelRows({ exercise, level, check, results, startsOpen }: LevelRowsProps) {
+function LevelRows({ exercise, level, metrics, check, results, startsOpen }: LevelRowsProps) {
   const texts = useTexts(exerciseTexts)
   const title = useText()(level.title)
   const [isOpen, setOpen] = useState(startsOpen)
@@ -84,7 +87,7 @@ function LevelRows({ exercise, level, check, results, startsOpen }: LevelRowsPro
             <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={14} />
           </button>
         </th>
-        {COST_METRICS.map(({ id, format }) => (
+        {metrics.map(({ id, format }) => (
           <CostCell key={id} format={format} value={level.cost?.[id]} previous={previous?.[id]} />
         ))}
         <td>
@@ -93,7 +96,7 @@ function LevelRows({ exercise, level, check, results, startsOpen }: LevelRowsPro
       </tr>
       {isOpen && (
         <tr>
-          <td colSpan={COST_METRICS.length + 2}>
+          <td colSpan={metrics.length + 2}>
             <RequirementList label={title} results={results} />
           </td>
         </tr>
@@ -102,7 +105,7 @@ function LevelRows({ exercise, level, check, results, startsOpen }: LevelRowsPro
   )
 }
 
-interface CostCellProps extends Pick<(typeof COST_METRICS)[number], 'format'> {
+interface CostCellProps extends Pick<CostMetric, 'format'> {
   readonly value: number | undefined
   readonly previous: number | undefined
 }
