@@ -140,6 +140,26 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     ],
   },
   {
+    id: 'rejections',
+    title: { en: 'Does not count a rejection as a copy', fr: 'Ne compte pas un rejet comme une copie' },
+    parameters: STAGED,
+    seeds: 1,
+    untilMs: 700,
+    // The only follower left to s1 has a shorter log, whose last entries are at the indexes of the new term.
+    interventions: [
+      'do s3 startElection at 20ms',
+      'partition s3 | s1,s2 at 90ms',
+      'ask client put x=1 at 100ms',
+      'ask client put x=2 at 110ms',
+      'do s1 startElection at 200ms',
+      'crash s2 at 225ms',
+      'ask client put y=3 at 260ms',
+      'ask client put y=4 at 270ms',
+      'ask client put y=5 at 280ms',
+      'heal at 350ms',
+    ],
+  },
+  {
     id: 'leads-again',
     title: {
       en: 'Forgets the acknowledgements of an earlier term',
