@@ -4,6 +4,7 @@ import type { ExerciseClaim } from '../exercise.ts'
 import { FAST_NETWORK } from '../raft-log/claims.ts'
 import type { LogSettings } from '../raft-log/cluster.ts'
 import { answersInTime, redirectsClients } from './monitors/deadlines.ts'
+import { limitsResponses } from './monitors/repeats.ts'
 import { avoids } from './monitors/responses.ts'
 
 export const claims: readonly ExerciseClaim<LogSettings>[] = [
@@ -141,6 +142,21 @@ export const claims: readonly ExerciseClaim<LogSettings>[] = [
     },
     ...RESPONSIVE_NODES,
     monitor: () => avoids('wrongRepeat'),
+  },
+  {
+    id: 'limits-responses',
+    kind: 'safety',
+    title: { en: 'No endless responses', fr: 'Pas de réponses sans fin' },
+    sentence: {
+      en: 'A server sends at most two responses per copy of a request.',
+      fr: 'Un serveur envoie au plus deux réponses par copie d’une requête.',
+    },
+    failure: {
+      en: 'A server kept responding to the same request. Apply each entry only once, and forget a pending read once it is answered.',
+      fr: 'Un serveur a continué de répondre à la même requête. N’appliquez chaque entrée qu’une fois, et oubliez une lecture en attente dès qu’elle a reçu sa réponse.',
+    },
+    ...RESPONSIVE_NODES,
+    monitor: () => limitsResponses,
   },
   {
     id: 'applies-concurrent',

@@ -86,10 +86,10 @@ export const requirements: readonly Requirement[] = [
   {
     id: 'retries',
     points: 5,
-    claims: ['answers-retries', 'repeats-result'],
+    claims: ['answers-retries', 'repeats-result', 'limits-responses'],
     text: {
-      en: 'A repeated request gets a response too. For a `get`, it is the first result or that of a new read.',
-      fr: 'Une requête répétée reçoit elle aussi une réponse. Pour un `get`, c’est le premier résultat ou celui d’une nouvelle lecture.',
+      en: 'A repeated request gets a response too. For a `get`, it is the first result or that of a new read. Leave retries to the client: a server sends at most two responses per copy of a request.',
+      fr: 'Une requête répétée reçoit elle aussi une réponse. Pour un `get`, c’est le premier résultat ou celui d’une nouvelle lecture. C’est au client de réessayer : un serveur envoie au plus deux réponses par copie d’une requête.',
     },
   },
   {

@@ -108,10 +108,10 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       en: 'Does not trust late or duplicated responses for a read',
       fr: 'Ne se fie pas à des réponses tardives ou dupliquées pour une lecture',
     },
-    parameters: { ...STAGED, nodes: 5 },
+    parameters: { ...STAGED, nodes: 7 },
     seeds: 1,
     untilMs: 1600,
-    // s2 keeps only s5. The responses that confirm its first read arrive after the second, when s1 has replaced it.
+    // s2 keeps only s5 and s6. The responses that confirm its first read arrive after the second, when s1 has replaced it.
     interventions: [
       S2_CAMPAIGNS,
       'ask client put x=1 at 100ms',
@@ -120,6 +120,8 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       'delay +750ms on s4->s2 from 380ms',
       'cut s1->s2 from 380ms',
       'cut s1->s5 from 380ms',
+      'cut s1->s6 from 380ms',
+      'cut s2--s7 from 380ms',
       'duplicate 100% on s5->s2 from 1s',
       ...['s1', 's3', 's4'].map((id) => `cut s2->${id} from 560ms`),
       'do s1 startElection at 600ms',
@@ -299,8 +301,8 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       'ask client put y=2 at 150ms',
       'ask client put z=3 at 152ms',
       'ask client2 get key=x at 900ms',
-      'ask client get key=y at 1100ms',
-      'ask client get key=z at 1102ms',
+      'crash s3 at 1s',
+      ...[...'yzxyzx'].map((key, index) => `ask client get key=${key} at ${1100 + 2 * index}ms`),
     ],
   },
   {

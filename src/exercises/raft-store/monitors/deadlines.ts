@@ -20,7 +20,7 @@ import { type Replicas, serverOf, sharedLength, type WithReplicas } from '../../
 import { type Call, findCall, type Store, storeFold } from './store.ts'
 
 /** Enough for ReadIndex to finish one round of heartbeats, wait for the next, and finish that one too. */
-export const RESPONSE_HEARTBEATS = 4
+const RESPONSE_HEARTBEATS = 4
 
 interface Waiting extends Request {
   /** The length of the leader's log once it had handled the request. */

@@ -1,0 +1,40 @@
+// The monitor of a server that never stops responding, and so sends more messages with every request that it has served.
+import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { Message } from '../../../sim/trace.ts'
+import { ruleMonitor } from '../../common/ruleMonitor.ts'
+import { sending } from '../../common/sentBy.ts'
+
+/** One from the sessions when the copy arrives, and one when its entry is applied. */
+const RESPONSES_PER_COPY = 2
+
+/** By request id. */
+type Counts = PersistentMap<number>
+
+interface Traffic {
+  readonly copies: Counts
+  /** By server, since it last restarted or changed state. It may then go through its log again. */
+  readonly responses: Readonly<Record<string, Counts>>
+}
+
+const isResponse = sending('response')
+
+const countOf = ({ id }: Message, counts: Counts = EMPTY) => lookUp(counts, String(id)) ?? 0
+
+const increment = (message: Message, counts: Counts = EMPTY) => put(counts, String(message.id), countOf(message, counts) + 1)
+
+const trafficFold: TraceFold<Traffic> = {
+  start: { copies: EMPTY, responses: {} },
+  next: (traffic, event) => {
+    const { copies, responses } = traffic
+    if (event.type === 'node.state') return { copies, responses: withoutKey(responses, event.node) }
+    if (event.type === 'message.delivered' && event.message.type === 'request')
+      return { copies: increment(event.message, copies), responses }
+    if (!isResponse(event)) return traffic
+    return { copies, responses: withKey(responses, event.from, increment(event.message, responses[event.from])) }
+  },
+}
+
+export const limitsResponses = ruleMonitor(trafficFold, isResponse, ({ from, message }, { copies, responses }) =>
+  countOf(message, responses[from]) < RESPONSES_PER_COPY * countOf(message, copies))
