@@ -49,7 +49,9 @@ function isReady(server: string, length: number, replicas: Replicas): boolean {
 function nextWaiting(request: Waiting, event: TraceEvent, { replicas, state }: WithReplicas<Store>): Waiting | null {
   const { isLeader, log } = serverOf(replicas, request.server)
   const isAnswered = isReplyTo(request, event) && event.message.type === 'response'
-  if (!isLeader || isAnswered || !findCall(state, request.message.id)?.isOpen) return null
+  const call = findCall(state, request.message.id)
+  const isNeedlessCopy = !call || (!call.isOpen && call.arrivals.length > 1)
+  if (!isLeader || isAnswered || isNeedlessCopy) return null
   const length = event.t <= request.t + REACTION_US ? log.length : request.length
   const readyAt = isReady(request.server, length, replicas) ? (request.readyAt ?? event.t) : null
   return length === request.length && readyAt === request.readyAt ? request : { ...request, length, readyAt }

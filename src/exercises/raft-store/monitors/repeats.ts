@@ -22,7 +22,8 @@ const isResponse = sending('response')
 
 const countOf = ({ id }: Message, counts: Counts = EMPTY) => lookUp(counts, String(id)) ?? 0
 
-const increment = (message: Message, counts: Counts = EMPTY) => put(counts, String(message.id), countOf(message, counts) + 1)
+const increment = (message: Message, counts: Counts = EMPTY) =>
+  put(counts, String(message.id), countOf(message, counts) + 1)
 
 const trafficFold: TraceFold<Traffic> = {
   start: { copies: EMPTY, responses: {} },
@@ -36,5 +37,9 @@ const trafficFold: TraceFold<Traffic> = {
   },
 }
 
-export const limitsResponses = ruleMonitor(trafficFold, isResponse, ({ from, message }, { copies, responses }) =>
-  countOf(message, responses[from]) < RESPONSES_PER_COPY * countOf(message, copies))
+export const limitsResponses = ruleMonitor(
+  trafficFold,
+  isResponse,
+  ({ from, message }, { copies, responses }) =>
+    countOf(message, responses[from]) < RESPONSES_PER_COPY * countOf(message, copies),
+)
