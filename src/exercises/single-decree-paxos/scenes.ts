@@ -25,6 +25,8 @@ const crashAfterPrepare = (value: string, skippedBallots = 0): AimedFault => ({
 })
 
 const P1_PROPOSES = ask('p1', 'A', 10)
+/** a1 has to be among the first to promise, because a program may send its Accept only to those. */
+const ONLY_A1_ACCEPTS = [...cut('p1', ['a3'], 0, 100), ...cut('p1', ['a2'], 27, 100)]
 const LONG_MS = TERMINATION_MS + 3000
 
 export const scenes: Exercise<PaxosSettings>['scenes'] = [
@@ -43,7 +45,7 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
     untilMs: 400,
     interventions: [
       ask('p1', 'C', 10),
-      ...cut('p1', ['a2', 'a3'], 27, 400),
+      ...ONLY_A1_ACCEPTS,
       'crash p1 at 60ms',
       ...cut('p2', ['a1'], 0, 400),
       ask('p2', 'A', 60),
@@ -64,7 +66,7 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
     untilMs: 400,
     interventions: [
       P1_PROPOSES,
-      ...cut('p1', ['a2', 'a3'], 27, 400),
+      ...ONLY_A1_ACCEPTS,
       'crash p1 at 60ms',
       'delay +12ms on a1->p2 from 0ms to 400ms',
       ask('p2', 'B', 60),
@@ -103,7 +105,8 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
       'duplicate 100% on *->p1 from 0ms to 150ms',
       'duplicate 100% on *->p2 from 0ms to 150ms',
       P1_PROPOSES,
-      ...cut('p1', ['a3', 'a4'], 27, 150),
+      ...cut('p1', ['a4'], 0, 150),
+      ...cut('p1', ['a3'], 27, 150),
       ...cut('p2', ['a1', 'a2'], 0, 150),
       ask('p2', 'B', 70),
     ],
@@ -171,7 +174,7 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
     untilMs: LONG_MS,
     interventions: [
       P1_PROPOSES,
-      ...cut('p1', ['a2', 'a3'], 27, 100),
+      ...ONLY_A1_ACCEPTS,
       ...cut('p2', ['a2', 'a3'], 0, 500),
       ask('p2', 'B', 60),
       ask('p1', 'C', 70),
@@ -183,9 +186,9 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
   {
     id: 'long-outage',
     title: { en: 'Outlasts a long outage', fr: 'Surmonte une longue coupure' },
-    parameters: { proposers: 1, acceptors: 1 },
-    untilMs: 4000 + LONG_MS,
-    interventions: [P1_PROPOSES, ...cut('p1', ['a1'], 27, 4000)],
+    parameters: { proposers: 1, acceptors: 1, timeout: 300 },
+    untilMs: 6000 + LONG_MS,
+    interventions: [P1_PROPOSES, ...cut('p1', ['a1'], 27, 6000)],
   },
   {
     id: 'duel',

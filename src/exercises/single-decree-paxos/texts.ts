@@ -11,8 +11,8 @@ export const task: readonly LocalizedText[] = [
     fr: "À chaque requête, un proposant lance un scrutin (ballot) numéroté auprès des accepteurs, listés dans `node.others`. Il recueille leurs promesses en phase 1, puis leur demande d’accepter une valeur en phase 2. Une valeur est choisie quand une majorité l’accepte dans un même scrutin. Le proposant la renvoie avec `node.complete(id, 'ok', value)`.",
   },
   {
-    en: 'Nodes may crash, which ends their requests, and messages may be lost, delayed, reordered or duplicated. If a ballot stalls for `node.settings.timeout`, try a higher one: each proposer’s numbers must soon be able to overtake the others’. Rival proposers can interrupt each other forever, so wait first: a random delay of up to one timeout is enough.',
-    fr: 'Les nœuds peuvent planter, ce qui met fin à leurs requêtes, et les messages peuvent être perdus, retardés, réordonnés ou dupliqués. Si un scrutin n’avance plus pendant `node.settings.timeout`, lancez-en un plus élevé : les numéros de chaque proposant doivent pouvoir vite dépasser ceux des autres. Des proposants concurrents peuvent s’interrompre sans fin, donc attendez d’abord : un délai aléatoire d’un timeout au plus suffit.',
+    en: 'Nodes may crash, which ends their requests, and messages may be lost, delayed, reordered or duplicated. If a ballot stalls for `node.settings.timeout`, try a higher one: each proposer’s numbers must soon be able to overtake the others’. Rival proposers can interrupt each other forever, so wait first: a random delay of up to one timeout is enough. If your delay grows, cap it at about a second.',
+    fr: 'Les nœuds peuvent planter, ce qui met fin à leurs requêtes, et les messages peuvent être perdus, retardés, réordonnés ou dupliqués. Si un scrutin n’avance plus pendant `node.settings.timeout`, lancez-en un plus élevé : les numéros de chaque proposant doivent pouvoir vite dépasser ceux des autres. Des proposants concurrents peuvent s’interrompre sans fin, donc attendez d’abord : un délai aléatoire d’un timeout au plus suffit. Si votre délai augmente, plafonnez-le à une seconde environ.',
   },
 ]
 
