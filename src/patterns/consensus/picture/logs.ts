@@ -78,7 +78,7 @@ export function replicatedLog(props: Props & Form, servers: readonly string[]): 
     rows: servers.map((server) => rowOf(props, server)),
     first: 1,
     last: Math.max(0, ...Object.values(folded.logs).map(logLength)),
-    columns: hasLargeCells ? { min: 4, max: 6 } : { min: hasInitialLogs(props) && !props.isTall ? 11 : 8, max: 12 },
+    columns: hasLargeCells ? { min: 4, max: 6 } : { min: 8, max: 12 },
     hasLargeCells,
     notesHeading: hasLargeCells ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
     showsIndexes: true,
