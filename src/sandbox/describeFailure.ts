@@ -37,6 +37,7 @@ const RULES: readonly (readonly [pattern: RegExp, kind: string, text: Explanatio
   [misuse('async'), 'async', texts.asynchronous],
   [misuse('export'), 'shape', texts.noExport],
   [misuse('programKey'), 'shape', texts.unknownProgramKey],
+  [misuse('optionalKey'), 'shape', texts.unknownOptionalKey],
   [misuse('notFunction'), 'shape', texts.handlerNotFunction],
   [misuse('invariant'), 'shape', invariantNotFunction],
   [misuse('notBoolean'), 'type', invariantNotBoolean],

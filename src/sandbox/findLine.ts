@@ -17,9 +17,10 @@ export function findInvariantLine(lines: readonly string[]): number | undefined 
 
 /** Returns the innermost line of the program in the failure's stack trace. */
 export function findFailureLine(lines: readonly string[], { name, message, stack }: GuestFailure): number | undefined {
-  const [kind, subject = ''] = message.split(' ')
+  const [kind = '', subject = ''] = message.split(' ')
   // These are detected after the whole module has run, so the stack trace does not lead to them.
-  if (name === MISUSE && (kind === 'programKey' || kind === 'notFunction')) return findDefinition(lines, subject)
+  if (name === MISUSE && ['programKey', 'optionalKey', 'notFunction'].includes(kind))
+    return findDefinition(lines, subject)
   if (name === MISUSE && kind === 'export') return undefined
   const line = Number(stack.split(`${PROGRAM_FILE}:`)[1]?.match(/^\d+/)?.[0])
   if (!(line > 0)) return undefined

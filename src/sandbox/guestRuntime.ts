@@ -124,7 +124,9 @@ export function guestRuntime(helperSources: Readonly<Record<string, string>>): s
     module(exports, (name) => misuse('import', name))
     program = exports.default
     if (typeof program !== 'object' || program === null) misuse('export')
-    for (const key of keys(program)) if (!['memory', 'start', 'on', 'show', 'invariant'].includes(key)) misuse('programKey', key)
+    for (const key of keys(program))
+      if (!['memory', 'start', 'on', 'show', 'invariant'].includes(key))
+        misuse(keys(program).some((name) => /^(show|invariant).?$/i.test(name)) ? 'optionalKey' : 'programKey', key)
     for (const [key, handler] of [['start', program.start ?? log], ...entries(program.on ?? {})])
       if (typeof handler !== 'function') misuse('notFunction', key)
     calls = []

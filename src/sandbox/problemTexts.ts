@@ -84,7 +84,14 @@ export const noExport: LocalizedText = {
   fr: 'Le programme doit être exporté sous la forme d’un objet : `export default { memory, start, on }`.',
 }
 
+/** It does not list `show` and `invariant`, because this text is in the traces of released runs. */
 export const unknownProgramKey = (key: string): LocalizedText => ({
+  en: `The exported object can only contain \`memory\`, \`start\` and \`on\`. If \`${key}\` is a handler, move it inside \`on\`. If it is a helper function, define it above \`export default\`.`,
+  fr: `L’objet exporté ne peut contenir que \`memory\`, \`start\` et \`on\`. Si \`${key}\` est un gestionnaire, déplacez-le dans \`on\`. Si c’est une fonction utilitaire, définissez-la avant \`export default\`.`,
+})
+
+/** For a program that uses `show` or `invariant`, or tries to. */
+export const unknownOptionalKey = (key: string): LocalizedText => ({
   en: `The exported object cannot contain \`${key}\`. Check its spelling. If it is a handler, move it inside \`on\`. If it is a helper function, define it above \`export default\`.`,
   fr: `L’objet exporté ne peut pas contenir \`${key}\`. Vérifiez son orthographe. Si c’est un gestionnaire, déplacez-le dans \`on\`. Si c’est une fonction utilitaire, définissez-la avant \`export default\`.`,
 })

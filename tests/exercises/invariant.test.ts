@@ -49,6 +49,14 @@ test('is violated by the change that makes it false, with that change and its ca
   expect(at).toBe(elected?.t)
 })
 
+test.each([
+  ['invariants', 'cannot contain `invariants`. Check its spelling.'],
+  ['helper', 'can only contain `memory`, `start` and `on`.'],
+])('an unknown key “%s” is refused at its line', async (key, text) => {
+  const { limit } = await simulate({ ...RAFT, program: `export default {\n  ${key}() {},\n}` })
+  expect(limit?.problem).toMatchObject({ line: 2, text: { en: expect.stringContaining(text) } })
+})
+
 test('sees a record once it is synced', async () => {
   const { trace, at } = await play(withInvariant('return nodes.every(({ disk }) => !disk.votedFor)'))
   expect(trace.find(({ type }) => type === 'disk.synced')).toMatchObject({ t: at })
