@@ -135,6 +135,13 @@ const registry: readonly RegistryEntry[] = [
     difficulty: 'medium',
     load: () => import('./grow-only-counter/exercise.ts'),
   },
+  {
+    id: 'distributed-lock',
+    pattern: 'blank-page',
+    title: { en: 'Distributed lock', fr: 'Verrou distribué' },
+    difficulty: 'hard',
+    load: () => import('./distributed-lock/exercise.ts'),
+  },
 ]
 
 export const exerciseCards: readonly ExerciseCard[] = registry.map(({ load: _, ...card }) => card)

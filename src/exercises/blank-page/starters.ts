@@ -77,32 +77,29 @@ export default {
 }
 `
 
-const lock = localizeTemplate`// ${{ en: 'One token goes round. What if it is lost?', fr: 'Un seul jeton circule. Et s’il se perd ?' }}
+const lock = localizeTemplate`// ${{ en: 'A node takes the lock if it looks free.', fr: 'Un nœud prend le verrou s’il paraît libre.' }}
 export default {
-  memory: { waiting: null, locked: false },
-  show: ['locked'],
-  start(node) {
-    if (node.id === 'n1') node.after(10, 'pass')
-  },
+  memory: { holder: null, locked: false },
+  show: ['holder'],
   on: {
     acquire(node, request) {
-      if (!node.locked) node.waiting = request
-    },
-    Token(node) {
-      if (!node.waiting) return node.after(10, 'pass')
+      if (node.holder) return
+      node.holder = request.client
       node.locked = true
-      node.reply(node.waiting)
-      node.waiting = null
-    },
-    release(node, request) {
-      if (node.locked) node.after(10, 'pass')
-      node.locked = false
+      node.send(node.others, 'Taken', { by: node.holder })
       node.reply(request)
     },
-    pass(node) {
-      const { nodes } = node.settings
-      const next = nodes[nodes.indexOf(node.id) + 1]
-      node.send(next ?? 'n1', 'Token', {})
+    Taken(node, { by }) {
+      node.holder = by
+    },
+    release(node, request) {
+      node.holder = null
+      node.locked = false
+      node.send(node.others, 'Free', {})
+      node.reply(request)
+    },
+    Free(node) {
+      node.holder = null
     },
   },
   // ${{ en: 'At most one node has the lock.', fr: 'Au plus un nœud détient le verrou.' }}

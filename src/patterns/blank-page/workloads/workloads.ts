@@ -1,10 +1,11 @@
 // The workloads, from the easiest to the hardest.
 import { broadcast } from './broadcast/workload.ts'
+import { distributedLock } from './distributed-lock/workload.ts'
 import { growOnlyCounter } from './grow-only-counter/workload.ts'
 import { uniqueIds } from './unique-ids/workload.ts'
 import type { Workload } from './workload.ts'
 
-export const workloads: readonly Workload[] = [uniqueIds, broadcast, growOnlyCounter]
+export const workloads: readonly Workload[] = [uniqueIds, broadcast, growOnlyCounter, distributedLock]
 
 export function workloadOf(id: string): Workload {
   const workload = workloads.find(({ variant }) => variant.id === id)
