@@ -1,4 +1,6 @@
 // Computes the captions of the open run in short slices between frames, so that playback can slow down ahead of them.
+
+import { BLANK_PAGE } from '../../exercises/blank-page/card.ts'
 import { designKey } from '../../runs/designOfRun.ts'
 import { createConstantPace, type Pace } from '../../view/frame.ts'
 import type { Session } from '../store.ts'
@@ -69,9 +71,11 @@ export function createCaptionTracker({ useSession, recording }: Session, now: ()
   function autoPace(): Pace {
     const milestones = presentation()
     const createPace: typeof createAutoPace = useSession.getState().run?.design ? createSteadyPace : createAutoPace
+    // The blank page has a caption for its very first message.
+    const hasEmptyOpening = useSession.getState().run?.pattern === BLANK_PAGE.pattern
     // The flights after the last caption only matter if a milestone follows it.
     return autoPaceMemo([fold, captions(), milestones && fold?.length], () =>
-      createPace({ ...paceInputs(), keyEvents: captions(), milestones }),
+      createPace({ ...paceInputs(), keyEvents: captions(), milestones, hasEmptyOpening }),
     )
   }
 

@@ -30,6 +30,8 @@ export interface PaceInputs {
   /** Where playback will pause (µs), if anywhere. */
   readonly stopUs?: number
   readonly milestones?: Milestones | undefined
+  /** True if there is nothing to watch before the first key event. */
+  readonly hasEmptyOpening?: boolean
 }
 
 // All of these durations are in wall-clock seconds.
@@ -99,7 +101,7 @@ export function createPaceBetween(inputs: PaceInputs, startUs: number, stopUs: n
 }
 
 /** Divides the run at its key events and milestones, and gives each period its time. */
-function periodsOf({ keyEvents, defaultSpeed, stopUs, milestones }: PaceInputs): Period[] {
+function periodsOf({ keyEvents, defaultSpeed, stopUs, milestones, hasEmptyOpening }: PaceInputs): Period[] {
   const [firstEvent] = keyEvents
   if (!firstEvent)
     return stopUs ? [{ from: 0, to: stopUs, seconds: Math.min(QUIET_S, stopUs / US_PER_S / defaultSpeed) }] : []
@@ -114,6 +116,7 @@ function periodsOf({ keyEvents, defaultSpeed, stopUs, milestones }: PaceInputs):
     if (to === undefined) return { from: t, to: t + transitUs, seconds: FLIGHT_S }
     // Skip an event that shares its instant with the next one, or a last event at or after the stop time.
     if (to <= t) return []
+    if (hasEmptyOpening && t < firstEvent.t) return { from: t, to, seconds: SHORTEST_OPENING_S }
     const transits = (to - t) / transitUs
     const quietS = t === milestones?.startUs ? LONGEST_OPENING_S : QUIET_S
     const wanted = clamp(transits * FLIGHT_S, readingS, Math.max(quietS, readingS + AFTER_READING_S))

@@ -13,9 +13,14 @@ const thumbnailModules = import.meta.glob<Thumbnails>('../../../patterns/*/conte
 })
 const thumbnailsByCard: Thumbnails = Object.assign({}, ...Object.values(thumbnailModules))
 
+/** The gateway's thumbnail shows a small system, and that of peer-to-peer a mesh of equal nodes. */
+const BORROWED_THUMBNAILS = new Map([
+  [DESIGN_CARD.id, 'api-gateway'],
+  [BLANK_PAGE.id, 'peer-to-peer'],
+])
+
 export function thumbnailOf({ id }: Pick<Card, 'id'>): Thumbnail {
-  // The designer has no thumbnail of its own, and the gateway's shows a small system.
-  return thumbnailsByCard[id === DESIGN_CARD.id ? 'api-gateway' : id] ?? []
+  return thumbnailsByCard[BORROWED_THUMBNAILS.get(id) ?? id] ?? []
 }
 
 /**

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import type { Check } from '../../../runs/grading/answer.ts'
-import { type CostMetric, costMetricsOf } from '../../../runs/grading/cost.ts'
+import type { CostMetric } from '../../../runs/grading/cost.ts'
 import { type LevelResult, levelResults } from '../../../runs/grading/levelResults.ts'
 import type { RequirementResult } from '../../../runs/grading/mark.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -13,6 +13,7 @@ import { previousCostOf } from './costHistory.ts'
 import css from './LevelTable.module.css'
 import { RequirementList } from './RequirementList.tsx'
 import { watchCheck } from './showCheck.ts'
+import { shownMetrics } from './shownMetrics.ts'
 import { exerciseTexts } from './texts.ts'
 import { WatchButton } from './WatchButton.tsx'
 
@@ -27,7 +28,7 @@ export function LevelTable({ exercise, results }: Props) {
   const checks = useChecks((state) => state.checks)
   const levels = levelResults(exercise, checks)
   if (levels.length === 0) return null
-  const metrics = costMetricsOf(levels.map(({ cost }) => cost))
+  const metrics = shownMetrics(levels.map(({ cost }) => cost))
   const firstFailed = levels.find(({ passed }) => !passed)
   return (
     <table className={css.levels} aria-label={texts.levels}>

@@ -1,10 +1,10 @@
 // What the open run costs as a whole, in messages and in latency.
 import { useMemo } from 'react'
 import type { Metrics } from '../../../../pattern-api/metrics.ts'
-import { costMetricsOf } from '../../../../runs/grading/cost.ts'
 import { recording, useSession } from '../../../../session/store.ts'
 import { useMessages, useText } from '../../../ui/i18n/messages.ts'
 import css from '../Exercise.module.css'
+import { shownMetrics } from '../shownMetrics.ts'
 
 const NOT_MEASURED = '–'
 
@@ -15,7 +15,7 @@ export function RunCost() {
   const metrics = useMemo(() => (finishedVersion === null ? {} : measureOpenRun()), [finishedVersion])
   return (
     <dl className={css.cost}>
-      {costMetricsOf([metrics]).map(({ id, title, format }) => (
+      {shownMetrics([metrics]).map(({ id, title, format }) => (
         <div key={id}>
           <dt>{text(title)}</dt>
           <dd>{typeof metrics[id] === 'number' ? format(metrics[id], language) : NOT_MEASURED}</dd>
