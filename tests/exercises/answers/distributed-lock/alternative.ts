@@ -1,5 +1,6 @@
 // Ricart and Agrawala, "An optimal algorithm for mutual exclusion in computer networks" (1981), with the clock and the
-// node's own ticket on disk. A node asks the others again whenever its client repeats its request.
+// node's own ticket on disk. A node asks the others again whenever its client repeats its request. As in the paper,
+// the clock is the highest ticket seen in the other nodes' requests.
 interface Ticket {
   from: string
   ticket: number
@@ -30,7 +31,7 @@ export default {
     acquire(node: Peer, request: object) {
       const { clock = 0, ticket } = node.disk
       node.request = request
-      if (!ticket) node.save({ clock: clock + 1, ticket: clock + 1 })
+      if (!ticket) node.save({ ticket: clock + 1 })
       node.send(node.missing, 'Ask', { ticket: node.disk.ticket })
       grantIfAllowed(node)
     },
