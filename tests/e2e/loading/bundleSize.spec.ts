@@ -138,7 +138,8 @@ test('the build contains the templates of the exercises, but not their answers',
   const linesOf = (code: string) => code.split('\n').flatMap((line) => (line.trim().length > 30 ? [line.trim()] : []))
   for (const { id } of exerciseCards) {
     const template = (await loadExercise(id))?.template.en ?? ''
-    expect(linesOf(template).some((line) => allCode.includes(line))).toBe(true)
+    // The build holds a comment's text apart from its slashes.
+    expect(linesOf(template.replaceAll('// ', '')).some((line) => allCode.includes(line))).toBe(true)
     for (const file of ['solution.js', 'alternative.ts'] as const) {
       const lines = linesOf(readAnswer(id, file)).filter((line) => !template.includes(line))
       // A hint may quote a line or two.
