@@ -142,6 +142,13 @@ const registry: readonly RegistryEntry[] = [
     difficulty: 'hard',
     load: () => import('./distributed-lock/exercise.ts'),
   },
+  {
+    id: 'linearizable-register',
+    pattern: 'blank-page',
+    title: { en: 'Linearizable register', fr: 'Registre linéarisable' },
+    difficulty: 'hard',
+    load: () => import('./linearizable-register/exercise.ts'),
+  },
 ]
 
 export const exerciseCards: readonly ExerciseCard[] = registry.map(({ load: _, ...card }) => card)

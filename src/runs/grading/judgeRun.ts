@@ -30,7 +30,7 @@ export function judgeRun({ exercise, pattern }: LoadedAnswer, run: Run, simulati
   })
   const confirmedClaims = simulation
     .verdicts()
-    .filter(({ verdict, untested }) => verdict === 'held' && !untested)
+    .filter(({ verdict, untested, undecided }) => verdict === 'held' && !untested && !undecided)
     .map(({ id }) => id)
     .filter((id) => guaranteed.some((claim) => claim.id === id))
   const stop = findStop(run, simulation)

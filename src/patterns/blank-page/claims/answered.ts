@@ -1,6 +1,6 @@
 // The claim that requests are answered. It is judged at the node's end of the client's link, so that a program is never
 // blamed for a request or a reply that this link loses.
-import { exercisedBy, HELD, type Monitor, withDeadline } from '../../../sim/claim.ts'
+import { DISTURBED, exercisedBy, HELD, type Monitor, withDeadline } from '../../../sim/claim.ts'
 import {
   createDisturbanceTracker,
   type Disturbance,
@@ -19,6 +19,9 @@ import type { WorkloadClaim } from '../workloads/workload.ts'
  */
 type IsOwed = (node: string, disturbance: Disturbance, receivedAt: number) => boolean
 
+/** The time (µs) from which waiting counts against a node, or null while a fault stops the clock. */
+type CountsFrom = (disturbance: Disturbance) => number | null
+
 interface Requests {
   readonly disturbance: Disturbance
   /** A second copy of a request needs no second reply. */
@@ -32,7 +35,11 @@ const trackDisturbance = createDisturbanceTracker({ harmless: ['traffic', 'skew'
 const keyOf = (node: string, { id, operation }: Message) => `${node} ${operation} ${id}`
 
 /** Requires a reply within `withinMs` of a request's arrival, unless the node crashes or is paused meanwhile. */
-export function answeredMonitor(withinMs: number, isOwed: IsOwed = () => true): Monitor<unknown> {
+export function answeredMonitor(
+  withinMs: number,
+  isOwed: IsOwed = () => true,
+  countsFrom: CountsFrom = () => 0,
+): Monitor<unknown> {
   const mustAnswer: IsOwed = (node, disturbance, receivedAt) =>
     !(node in disturbance.down) && !disturbance.faults.paused.includes(node) && isOwed(node, disturbance, receivedAt)
   return exercisedBy<Requests>((_, { owed }) => owed.length > 0, {
@@ -43,8 +50,12 @@ export function answeredMonitor(withinMs: number, isOwed: IsOwed = () => true): 
       if (disturbance === before.disturbance) return after
       return { ...after, disturbance, owed: after.owed.filter(({ node, t }) => mustAnswer(node, disturbance, t)) }
     },
-    judge: ({ owed: [oldest] }) =>
-      withDeadline(HELD, oldest && { due: oldest.t + withinMs * US_PER_MS, evidence: [oldest.id] }),
+    judge: ({ owed: [oldest], disturbance }) => {
+      if (!oldest) return HELD
+      const from = countsFrom(disturbance)
+      if (from === null) return DISTURBED
+      return withDeadline(HELD, { due: Math.max(oldest.t, from) + withinMs * US_PER_MS, evidence: [oldest.id] })
+    },
   })
 }
 
