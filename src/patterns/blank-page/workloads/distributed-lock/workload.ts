@@ -26,7 +26,7 @@ export const distributedLock: Workload = {
       check: takesNumber({ name: 'hold', min: 1, max: HOLD_MAX_MS }),
     },
   },
-  nextOperation: (random) => ({ type: 'acquire', hold: 50 * random.int(3, 8) }),
+  nextOperation: (random) => ({ type: 'acquire', hold: 50 * random.int(4, 8) }),
   clientsTakeTurns: true,
   claims,
   client,
