@@ -20,7 +20,6 @@ function describeGrant(before: History, after: History, client: string, t: numbe
   if (!holder)
     return {
       node: client,
-      once: `lock ${client}`,
       says: { en: `@${client} gets the lock.`, fr: `@${client} obtient le verrou.` },
     }
   const held = formatDuration(t - holder.t)
