@@ -21,6 +21,8 @@ const growOnlySet: GrowOnlyType<Values> = {
     (result as readonly number[]).toSorted((a, b) => a - b).find((value, index, sorted) => value === sorted[index + 1]),
 }
 
+const WRITE_PERCENT = 30
+
 export const broadcast = defineGrowOnlyWorkload({
   variant: {
     id: 'broadcast',
@@ -36,6 +38,7 @@ export const broadcast = defineGrowOnlyWorkload({
     argument: 'value',
     label: { en: 'value {value}', fr: 'valeur {value}' },
     min: 0,
+    isDue: (random) => random.chance(WRITE_PERCENT),
     draw: (_, count) => count + 1,
   },
   claims,

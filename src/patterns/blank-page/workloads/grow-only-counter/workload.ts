@@ -12,6 +12,13 @@ const counter: GrowOnlyType<number> = {
   findShortfall: (count, expected) => (count < expected ? expected : undefined),
 }
 
+/**
+ * New additions can hide a lost one, since a read is only a sum. So in each cycle of operations, they stop after the
+ * busy part. At the default rate, that leaves the nodes time to converge.
+ */
+const CYCLE = 30
+const BUSY_PART = 10
+
 export const growOnlyCounter = defineGrowOnlyWorkload({
   variant: {
     id: 'grow-only-counter',
@@ -27,6 +34,7 @@ export const growOnlyCounter = defineGrowOnlyWorkload({
     argument: 'amount',
     label: { en: 'amount {value}', fr: 'quantité {value}' },
     min: 1,
+    isDue: (_, count) => count % CYCLE < BUSY_PART && count % 2 === 0,
     draw: (random) => random.int(1, 5),
   },
   claims,

@@ -17,6 +17,8 @@ interface WriteForm {
   readonly argument: string
   readonly label: LocalizedText
   readonly min: number
+  /** Whether this operation of the generated load is a write. */
+  isDue(random: Random, count: number): boolean
   draw(random: Random, count: number): number
 }
 
@@ -27,8 +29,6 @@ interface GrowOnlyWorkload<Total> {
   readonly claims: ClaimDetails
   describe(badRead: BadRead, requested: Total): LocalizedText
 }
-
-const WRITE_PERCENT = 30
 
 /** Keeps every sum exact. */
 const ARGUMENT_MAX = 1_000_000
@@ -43,7 +43,7 @@ export function defineGrowOnlyWorkload<Total>(workload: GrowOnlyWorkload<Total>)
     operations: { [type.write]: toOperationForm(write), read: READ },
     // The first operation is a write, so that there is something to watch from the start.
     nextOperation: (random, count) =>
-      count === 0 || random.chance(WRITE_PERCENT)
+      count === 0 || write.isDue(random, count)
         ? { type: type.write, [write.argument]: write.draw(random, count) }
         : { type: 'read' },
     clientsTakeTurns: true,
