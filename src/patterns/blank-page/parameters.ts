@@ -10,7 +10,11 @@ export const parameters = [
       fr: 'Nombre de nœuds qui exécutent le programme. Chacun a son propre client.',
     },
   }),
-  callTimeout(1000, { title: { en: 'Client timeout', fr: 'Timeout des clients' } }),
+  callTimeout(1000, {
+    title: { en: 'Client timeout', fr: 'Timeout des clients' },
+    // The lock's clients never give up.
+    variants: ['unique-ids', 'broadcast', 'grow-only-counter', 'linearizable-register'],
+  }),
   ...commonParameters({ requestRate: 4, requestRateMax: 50, latency: 20, jitter: 2 }),
 ] as const
 
