@@ -77,6 +77,7 @@ verify <links.txt | table.csv | workbook.xlsx | submissions.zip | folder> [works
 
 exercises [ID]
   List the programming exercises, or print the task and template of one.
+    --hints                    Print the hints too
     --variant ID               For “blank-page”: the workload
 
 grade <exercise> <file | folder | submissions.zip>
@@ -143,6 +144,7 @@ verify <liens.txt | tableau.csv | classeur.xlsx | travaux.zip | dossier> [formul
 
 exercises [ID]
   Liste les exercices de programmation, ou affiche l’énoncé et le code de départ de l’un d’eux.
+    --hints                    Afficher aussi les indices
     --variant ID               Pour « blank-page » : la charge de travail
 
 grade <exercice> <fichier | dossier | travaux.zip>

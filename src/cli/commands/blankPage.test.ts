@@ -32,6 +32,22 @@ describe.each(variants)('the example for %s', (variant) => {
   })
 })
 
+test('the hints are printed only on request', async () => {
+  expect((await runCommand('exercises raft-store')).out).not.toContain('ReadIndex is optional')
+  expect((await runCommand('exercises raft-store --hints')).out).toContain('// 5. ReadIndex is optional')
+})
+
+test('grade prints each level, with the cost of those that pass', { tags: 'long' }, async () => {
+  const neverSaves = `export default {
+    memory: { count: 0 },
+    on: { generate: (node, request) => node.reply(request, node.id + '-' + node.count++) },
+  }`
+  const { out } = await runCommand('grade unique-ids a.js', { 'a.js': neverSaves })
+  expect(out).toMatch(/Level +Messages per operation +Median latency/)
+  expect(out).toMatch(/Partitions +passed +0\S* +\d+\sms/)
+  expect(out).toMatch(/Crashes +failed\n/)
+})
+
 test('run and explore take the program from a file', { tags: 'long' }, async () => {
   const { out: program } = await runCommand('exercises blank-page --variant unique-ids', {}, 'fr')
   const options = 'blank-page --variant unique-ids --set nodes=2 --until 2s --program a.js'

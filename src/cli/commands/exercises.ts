@@ -34,6 +34,11 @@ const VARIANT_WITHOUT_BLANK_PAGE: LocalizedText = {
   fr: 'Seule la page blanche a des variantes, par exemple « exercises blank-page --variant broadcast ».',
 }
 
+const HINTS_WITHOUT_EXERCISE: LocalizedText = {
+  en: 'Only a graded exercise has hints, as in “exercises raft-log --hints”.',
+  fr: 'Seul un exercice noté a des indices, par exemple « exercises raft-log --hints ».',
+}
+
 function continuesFrom(id: string): LocalizedText {
   return {
     en: `This exercise continues “${id}”. Start from a copy of your answer to it, or from the code below.`,
@@ -44,12 +49,13 @@ function continuesFrom(id: string): LocalizedText {
 const COMMENT_WIDTH = 110
 
 export async function exercises(args: readonly string[], io: Io): Promise<number> {
-  const options = parseOptions(args, { json: 'flag', variant: 'value' })
+  const options = parseOptions(args, { json: 'flag', hints: 'flag', variant: 'value' })
   const [id, ...extra] = options.positionals
   const printJson = (value: unknown) => io.out(`${JSON.stringify(value, null, 2)}\n`)
   if (extra.length > 0) throw new UsageError(ONE_EXERCISE)
   const variant = options.value('variant')
   if (variant !== undefined && id !== BLANK_PAGE.id) throw new UsageError(VARIANT_WITHOUT_BLANK_PAGE)
+  if (options.flag('hints') && (id === undefined || id === BLANK_PAGE.id)) throw new UsageError(HINTS_WITHOUT_EXERCISE)
   if (id === undefined) {
     if (options.flag('json')) printJson(exerciseCards.map(cardToJson))
     else io.out(formatList(io.language))
@@ -58,20 +64,21 @@ export async function exercises(args: readonly string[], io: Io): Promise<number
   const exercise = await loadAnyExercise(id)
   if (!exercise) throw new UsageError(unknownExercise(id))
   const { json, text } = isGraded(exercise)
-    ? describeExercise(exercise, io.language)
+    ? describeExercise(exercise, options.flag('hints'), io.language)
     : describeBlankPage(exercise, variant, io.language)
   if (options.flag('json')) printJson(json)
   else io.out(text)
   return 0
 }
 
-function describeExercise(exercise: LoadedExercise, language: Language) {
+function describeExercise(exercise: LoadedExercise, showsHints: boolean, language: Language) {
   const { id, title, task, hints, template, continues } = exercise
   const requirements = exercise.requirements.map(({ id, points, text }) => ({ ...text, id, points }))
   const checks = listChecks(exercise).map((check) => ({ id: check.id, title: check.title }))
   const instructions = [
     ...requirements.flatMap((rule) => wrap(`${rule[language]} (${rule.points} points)`, '- ', '  ')),
     '',
+    ...(showsHints ? hints.flatMap((hint, index) => [...wrap(hint[language], `${index + 1}. `, '   '), '']) : []),
     ...(continues === undefined ? [] : wrap(continuesFrom(continues)[language])),
     `${TO_GRADE[language]} ${COMMAND_PREFIX} grade ${id} answer.js`,
   ]
@@ -111,7 +118,7 @@ function formatList(language: Language): string {
   return `${formatTable([...rows, [BLANK_PAGE.id, '', BLANK_PAGE.title[language]]]).join('\n')}\n`
 }
 
-/** The comment has everything that the page shows beside the editor, except the hints. */
+/** The comment has everything that the page shows beside the editor. */
 function formatTemplate(
   title: LocalizedText,
   { task, template, contract }: ExerciseSetup,
