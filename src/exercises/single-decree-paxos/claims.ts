@@ -131,8 +131,8 @@ export const claims: readonly ExerciseClaim<PaxosSettings>[] = [
       fr: 'Une promesse ou une acceptation est sur disque avant d’être envoyée.',
     },
     failure: {
-      en: 'An acceptor sent a promise or an acceptance that was not yet in the record `state` on its disk. A crash would make it forget.',
-      fr: 'Un accepteur a envoyé une promesse ou une acceptation qui ne figurait pas encore dans l’enregistrement `state` de son disque. Un crash la lui ferait oublier.',
+      en: 'An acceptor sent a promise or an acceptance that did not match the record `state` on its disk, so a crash would make it forget. Save first: `promised` for a promise, and both `acceptedBallot` and `acceptedValue` for an acceptance.',
+      fr: 'Un accepteur a envoyé une promesse ou une acceptation qui ne correspondait pas à l’enregistrement `state` de son disque. Un crash la lui ferait oublier. Enregistrez d’abord `promised` pour une promesse, et à la fois `acceptedBallot` et `acceptedValue` pour une acceptation.',
     },
     ...SAFEGUARDED,
     monitor: savesFirst,

@@ -13,7 +13,10 @@ const ballot: Field = {
 
 const value: Field = {
   type: 'json',
-  help: { en: 'The proposed value, such as `"A"`.', fr: 'La valeur proposée, par exemple `"A"`.' },
+  help: {
+    en: 'The proposed value, such as `"A"` or `0`. It is never `null`.',
+    fr: 'La valeur proposée, par exemple `"A"` ou `0`. Elle ne vaut jamais `null`.',
+  },
 }
 
 const promised: Field = {

@@ -159,6 +159,14 @@ export const scenes: Exercise<PaxosSettings>['scenes'] = [
     ],
   },
   {
+    id: 'zero',
+    title: { en: 'Treats 0 like any other value', fr: 'Traite 0 comme toute autre valeur' },
+    // The acceptors restart, so the value also has to come back from their disks.
+    seeds: 1,
+    untilMs: 220,
+    interventions: [ask('p1', '0', 10), ...['a1', 'a2', 'a3'].flatMap((id) => reboot(id, 80)), ask('p2', 'B', 110)],
+  },
+  {
     id: 'fresh-ballots',
     title: { en: 'Never reuses a ballot, even after a crash', fr: 'Ne réutilise aucun scrutin, même après un crash' },
     // No response gets through, so each proposer runs through its numbers. p1 crashes in a first attempt, then in a retry.
