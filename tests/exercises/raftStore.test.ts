@@ -1,6 +1,7 @@
 // What mistakes.json does not cover: the answer that a learner starts from, ReadIndex, and the Raft under the store.
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/api/simulate.ts'
+import { sending } from '../../src/exercises/common/sentBy.ts'
 import { scenes } from '../../src/exercises/raft-store/scenes.ts'
 import { sceneRun } from '../../src/exercises/sceneRun.ts'
 import { grade } from '../../src/runs/grading/grade.ts'
@@ -26,6 +27,23 @@ describe(ID, () => {
   ])('a leader with ReadIndex that %s fails %s', async (_, check, claim, from, to) => {
     const program = readAnswer(ID, 'alternative.ts').replace(from, to)
     expect((await findFirstFailure({ exercise: ID, program }, check))?.claim).toBe(claim)
+  })
+
+  test('each client numbers its own requests, and reuses no id after a restart', async () => {
+    const { exercise, pattern } = await loadAnswer({ exercise: ID, program: readAnswer(ID) })
+    const interventions = [
+      'do s1 startElection at 20ms',
+      'ask client put x=1 at 100ms',
+      'ask client2 put x=2 at 200ms',
+      'crash client at 300ms',
+      'restart client at 310ms',
+      'ask client put x=3 at 400ms',
+      'ask client2 get key=x at 500ms',
+    ]
+    const run = sceneRun(pattern, exercise, { untilMs: 700, interventions })
+    const events = [...(await simulate((await writeLink(run, pattern)).hash)).trace]
+    expect(events.filter(sending('request')).map(({ message }) => message.id)).toEqual([1, 1, 100_000_001, 2])
+    expect(events.findLast(({ type }) => type === 'operation.completed')).toMatchObject({ id: 4, value: 3 })
   })
 
   test.each(['log', 'majority'])('the built-in servers pass with reads=%s', { tags: 'long' }, async (reads) => {

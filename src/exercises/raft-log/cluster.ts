@@ -1,6 +1,8 @@
 // The `consensus` pattern, cut down to figure 2 of the paper: no snapshots, membership changes, Pre-Vote or CheckQuorum.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
+import { createLeaderClientRole } from '../../pattern-parts/roles/leaderClient.ts'
+import { CLIENT_OPTIONS } from '../../patterns/consensus/content/roles.ts'
 import type { ConsensusSettings } from '../../patterns/consensus/parameters.ts'
 import type { Settings } from '../../sim/run.ts'
 import { type InitialLogs, initialDisk, initialLogs } from './initialLogs.ts'
@@ -19,9 +21,13 @@ function withFixed(parameters: readonly Parameter[], values: Settings): Paramete
 
 const BASIC_RAFT = { spares: 0, snapshotEvery: 1_000_000, preVote: false, checkQuorum: false }
 
+/** Each client has its own serial numbers (§8), so an id alone does not identify a command. */
+const client = createLeaderClientRole({ ...CLIENT_OPTIONS, hasOwnIds: true })
+
 export function withBasicRaft(pattern: Pattern, isProgram: boolean): Pattern {
   return {
     ...pattern,
+    roles: { ...pattern.roles, client },
     parameters: [...withFixed(pattern.parameters, BASIC_RAFT), initialLogs],
     topology: (settings, variant, seed) => {
       const topology = pattern.topology(settings, variant, seed)

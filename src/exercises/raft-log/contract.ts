@@ -81,8 +81,8 @@ const messages = {
 const id: Field = {
   type: 'integer',
   help: {
-    en: 'The id of the request, which is also `command.id`.',
-    fr: 'L’identifiant de la requête, qui figure aussi dans `command.id`.',
+    en: 'The id of the request, which is also `command.id`. Two clients can use the same id.',
+    fr: 'L’identifiant de la requête, qui figure aussi dans `command.id`. Deux clients peuvent utiliser le même.',
   },
 }
 

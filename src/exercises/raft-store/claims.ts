@@ -17,8 +17,8 @@ export const claims: readonly ExerciseClaim<LogSettings>[] = [
       fr: 'Une lecture renvoie la valeur que les écritures validées, appliquées dans l’ordre, ont donnée à sa clé.',
     },
     failure: {
-      en: 'The `response` to a `get` did not have its key’s latest value in `value`. Apply every committed command, in the order of the log.',
-      fr: 'La réponse à un `get` ne portait pas la dernière valeur de sa clé dans `value`. Appliquez chaque commande validée, dans l’ordre du journal.',
+      en: 'The `response` to a `get` did not have its key’s latest value in `value`. Apply every committed command, in the order of the log. It is a duplicate only if both `client` and `id` match.',
+      fr: 'La réponse à un `get` ne portait pas la dernière valeur de sa clé dans `value`. Appliquez chaque commande validée, dans l’ordre du journal. Ce n’est un doublon que si `client` et `id` sont tous deux identiques.',
     },
     ...RESPONSIVE_NODES,
     monitor: () => avoids('wrongValue'),
@@ -92,8 +92,8 @@ export const claims: readonly ExerciseClaim<LogSettings>[] = [
       fr: 'Une écriture qui parvient de nouveau à son leader après sa validation n’a plus d’effet.',
     },
     failure: {
-      en: 'A `get` returned the result of a repeated `put` or `delete`, although a later write had replaced it. Remember every `id` that you have applied for each client.',
-      fr: 'Un `get` a renvoyé le résultat d’un `put` ou d’un `delete` répété, qu’une écriture plus récente avait pourtant remplacé. Mémorisez chaque `id` appliqué pour chaque client.',
+      en: 'A repeated write was applied again, or a later write was skipped: a `get` returned the older result. Remember every `id` that you have applied for each client, even if the command changed nothing.',
+      fr: 'Une écriture répétée a été réappliquée, ou une écriture plus récente a été ignorée : un `get` a renvoyé l’ancien résultat. Mémorisez chaque `id` appliqué pour chaque client, même si la commande n’a rien changé.',
     },
     ...RESPONSIVE_NODES,
     monitor: () => avoids('appliedTwice'),

@@ -36,8 +36,8 @@ export const contract: Contract = {
         command: {
           ...request.fields.command,
           help: {
-            en: "`does` is `'put'`, `'get'` or `'delete'`, and `value` is `null` except in a `put`. Every copy of a request has the same `client` and `id`. A client’s ids increase, with gaps.",
-            fr: "`does` vaut `'put'`, `'get'` ou `'delete'`, et `value` vaut `null` sauf dans un `put`. Toutes les copies d’une requête ont les mêmes `client` et `id`. Les identifiants d’un client sont croissants, mais pas consécutifs.",
+            en: "`does` is `'put'`, `'get'` or `'delete'`, and `value` is `null` except in a `put`. Every copy of a request has the same `client` and `id`. Each client numbers its own requests 1, 2, 3…, and skips ahead if it restarts.",
+            fr: "`does` vaut `'put'`, `'get'` ou `'delete'`, et `value` vaut `null` sauf dans un `put`. Toutes les copies d’une requête ont les mêmes `client` et `id`. Chaque client numérote ses propres requêtes 1, 2, 3…, et saute des numéros s’il redémarre.",
           },
         },
       },

@@ -8,12 +8,12 @@ import type { Invoked, Received } from '../../sim/node.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { Message, Operation } from '../../sim/trace.ts'
 import { cancelTimer, complete, send, startTimer, type TimerFired } from '../node/effects.ts'
-import { finishCall, idleOrBusyStates, type OpenCalls } from '../node/openCalls.ts'
+import { finishCall, idleOrBusyStates, type OpenCalls, requestIdBase } from '../node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../node/reducerMachine.ts'
 
 /**
- * A client's request. `id` is the operation's id. `attempt` is absent from the first attempt, and counts from 2 on
- * retries.
+ * A client's request. By default, `id` is the operation's id. `attempt` is absent from the first attempt, and counts from
+ * 2 on retries.
  */
 export type Request = { readonly type: 'request'; readonly id: number; readonly attempt?: number }
 type Response = Message & { readonly type: 'response'; readonly id: number }
@@ -44,6 +44,7 @@ export const MAX_ATTEMPTS = 10
 
 interface Call {
   readonly operation: Operation
+  readonly operationId: number
   readonly attempts: number
   /**
    * The nodes contacted in this attempt: the first one, then those that the client was redirected to, each at most
@@ -62,9 +63,10 @@ interface ClientContext extends OpenCalls<Call> {
   /** The presumed leader: the last node that accepted a request or, after a timeout, the node now being tried. */
   readonly leader: string
   readonly done: number
+  readonly lastId: number
 }
 
-interface LeaderClientOptions extends Pick<Role, 'fields' | 'messages'> {
+export interface LeaderClientOptions extends Pick<Role, 'fields' | 'messages'> {
   /**
    * Returns extra fields for the request. `oldestOpen` is the lowest id among the operations that still await a
    * response.
@@ -77,20 +79,24 @@ interface LeaderClientOptions extends Pick<Role, 'fields' | 'messages'> {
    * request and the node was the leader when the first copy arrived.
    */
   readonly trustsRedirects: boolean
+  /** Makes each client number its own requests from 1. A request then names its operation in `operationId`. */
+  readonly hasOwnIds?: boolean
 }
 
 export function createLeaderClientRole({
   requestFields,
   resultOf,
   trustsRedirects,
+  hasOwnIds,
   fields,
   messages,
 }: LeaderClientOptions): Role {
   type Result = HandlerResult<ClientContext>
 
-  const request = ({ open }: ClientContext, id: number, { operation, attempts }: Call): Message => ({
+  const request = ({ open }: ClientContext, id: number, { operation, operationId, attempts }: Call): Message => ({
     type: 'request',
     id,
+    ...(hasOwnIds && { operationId }),
     ...(attempts > 1 && { attempt: attempts }),
     ...requestFields?.(operation, Math.min(open.first()?.key ?? id, id)),
   })
@@ -99,14 +105,20 @@ export function createLeaderClientRole({
     leader: string,
     context: ClientContext,
     id: number,
-    call: Pick<Call, 'operation'> & Partial<Call>,
+    call: Pick<Call, 'operation' | 'operationId'> & Partial<Call>,
   ) => {
-    const { operation, attempts = 0, mayHaveRun = !trustsRedirects } = call
-    const next = { operation, attempts: attempts + 1, contacted: [leader], refused: false, mayHaveRun }
+    const { operation, operationId, attempts = 0, mayHaveRun = !trustsRedirects } = call
+    const next = { operation, operationId, attempts: attempts + 1, contacted: [leader], refused: false, mayHaveRun }
     return {
       update: { leader, open: context.open.set(id, next) },
       effects: [send(leader, request(context, id, next)), startTimer(context.timeoutMs, 'requestTimeout', id)],
     }
+  }
+
+  const invoke = (context: ClientContext, { id: operationId, operation }: Invoked): Result => {
+    const id = hasOwnIds ? context.lastId + 1 : operationId
+    const { update, effects } = startAttempt(context.leader, context, id, { operation, operationId })
+    return { update: { ...update, lastId: id }, effects }
   }
 
   const followRedirect = (context: ClientContext, { from, message }: Received<Redirect>): Result => {
@@ -124,7 +136,12 @@ export function createLeaderClientRole({
   }
 
   const finish = (context: ClientContext, { from, message }: Received<Response>): Result => {
-    const effects = [cancelTimer('requestTimeout', message.id), complete(message.id, 'ok', resultOf(message, from))]
+    const call = context.open.get(message.id)
+    if (!call) return {}
+    const effects = [
+      cancelTimer('requestTimeout', message.id),
+      complete(call.operationId, 'ok', resultOf(message, from)),
+    ]
     return finishCall(context, message.id, effects, { leader: from, done: context.done + 1 })
   }
 
@@ -133,7 +150,8 @@ export function createLeaderClientRole({
     const call = open.get(id)
     if (!call) return {}
     const mayHaveRun = call.mayHaveRun || !call.refused
-    if (call.attempts === MAX_ATTEMPTS) return finishCall(context, id, [complete(id, mayHaveRun ? 'unknown' : 'fail')])
+    if (call.attempts === MAX_ATTEMPTS)
+      return finishCall(context, id, [complete(call.operationId, mayHaveRun ? 'unknown' : 'fail')])
     // Try the next node, unless another operation has found a different leader in the meantime.
     const firstContacted = call.contacted[0] as string
     const next =
@@ -143,16 +161,17 @@ export function createLeaderClientRole({
 
   return {
     title: { en: 'Client', fr: 'Client' },
-    /** The machine has one timer for each open operation, named `requestTimeout N`, where N is the operation's id. */
+    /** The machine has one timer for each open operation, named `requestTimeout N`, where N is its request's id. */
     machine: reducerMachine<ClientContext>({
       id: 'client',
-      start: ({ nodes, settings }) => {
+      start: ({ nodes, settings, boot }) => {
         const servers = nodes.filter(({ role }) => role !== 'client').map(({ id }) => id)
         const timeoutMs = Number(settings.requestTimeout)
-        return { nodes: servers, timeoutMs, leader: servers[0] as string, open: SortedMap.EMPTY, done: 0 }
+        const lastId = requestIdBase(boot)
+        return { nodes: servers, timeoutMs, leader: servers[0] as string, open: SortedMap.EMPTY, done: 0, lastId }
       },
       on: {
-        invoke: (context, { id, operation }: Invoked) => startAttempt(context.leader, context, id, { operation }),
+        invoke,
         redirect: followRedirect,
         response: finish,
         requestTimeout: retryElsewhere,

@@ -49,7 +49,7 @@ function isReady(server: string, length: number, replicas: Replicas): boolean {
 function nextWaiting(request: Waiting, event: TraceEvent, { replicas, state }: WithReplicas<Store>): Waiting | null {
   const { isLeader, log } = serverOf(replicas, request.server)
   const isAnswered = isReplyTo(request, event) && event.message.type === 'response'
-  const call = findCall(state, request.message.id)
+  const call = findCall(state, request.message.operationId)
   const isNeedlessCopy = !call || (!call.isOpen && call.arrivals.length > 1)
   if (!isLeader || isAnswered || isNeedlessCopy) return null
   const length = event.t <= request.t + REACTION_US ? log.length : request.length
@@ -74,7 +74,7 @@ type RequestKind = 'ordinary' | 'repeated' | 'concurrent'
 
 /** A request is not a repetition if the leader has failed to answer its first copy too. */
 function kindOf(call: Call, waiting: readonly Waiting[]): RequestKind {
-  if (waiting.filter(({ message }) => message.id === call.id).length < call.arrivals.length) return 'repeated'
+  if (waiting.filter(({ message }) => message.operationId === call.id).length < call.arrivals.length) return 'repeated'
   return call.isOverlapped ? 'concurrent' : 'ordinary'
 }
 
@@ -87,7 +87,7 @@ export function answersInTime(kind: RequestKind, { nodes, heartbeatInterval }: L
       if (waiting.length === 0 || !isFaultFree(disturbance, ['crash'])) return []
       if (2 * Object.keys(replicas.servers).length <= nodes) return []
       return waiting.flatMap(({ id, message, readyAt }) => {
-        const call = findCall(state, message.id)
+        const call = findCall(state, message.operationId)
         if (readyAt === null || !call || kindOf(call, waiting) !== kind) return []
         const t = Math.max(readyAt, faultFreeSince(disturbance))
         return dueAfter({ id, t }, RESPONSE_HEARTBEATS * heartbeatInterval)

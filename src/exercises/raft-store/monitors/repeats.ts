@@ -5,11 +5,12 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { Message } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sending } from '../../common/sentBy.ts'
+import { requestKey } from './store.ts'
 
 /** One from the sessions when the copy arrives, and one when its entry is applied. */
 const RESPONSES_PER_COPY = 2
 
-/** By request id. */
+/** By `requestKey`. */
 type Counts = PersistentMap<number>
 
 interface Traffic {
@@ -20,10 +21,10 @@ interface Traffic {
 
 const isResponse = sending('response')
 
-const countOf = ({ id }: Message, counts: Counts = EMPTY) => lookUp(counts, String(id)) ?? 0
+const countOf = (client: string, { id }: Message, counts: Counts = EMPTY) => lookUp(counts, requestKey(client, id)) ?? 0
 
-const increment = (message: Message, counts: Counts = EMPTY) =>
-  put(counts, String(message.id), countOf(message, counts) + 1)
+const increment = (client: string, message: Message, counts: Counts = EMPTY) =>
+  put(counts, requestKey(client, message.id), countOf(client, message, counts) + 1)
 
 const trafficFold: TraceFold<Traffic> = {
   start: { copies: EMPTY, responses: {} },
@@ -31,15 +32,18 @@ const trafficFold: TraceFold<Traffic> = {
     const { copies, responses } = traffic
     if (event.type === 'node.state') return { copies, responses: withoutKey(responses, event.node) }
     if (event.type === 'message.delivered' && event.message.type === 'request')
-      return { copies: increment(event.message, copies), responses }
+      return { copies: increment(event.from, event.message, copies), responses }
     if (!isResponse(event)) return traffic
-    return { copies, responses: withKey(responses, event.from, increment(event.message, responses[event.from])) }
+    return {
+      copies,
+      responses: withKey(responses, event.from, increment(event.to, event.message, responses[event.from])),
+    }
   },
 }
 
 export const limitsResponses = ruleMonitor(
   trafficFold,
   isResponse,
-  ({ from, message }, { copies, responses }) =>
-    countOf(message, responses[from]) < RESPONSES_PER_COPY * countOf(message, copies),
+  ({ from, to, message }, { copies, responses }) =>
+    countOf(to, message, responses[from]) < RESPONSES_PER_COPY * countOf(to, message, copies),
 )

@@ -4,7 +4,7 @@ import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sending } from '../../common/sentBy.ts'
 import { serverOf } from '../../raft-log/monitors/replicas.ts'
 import { diagnose, hasCommittedPrefix, type Slip } from './diagnosis.ts'
-import { findCall, storeFold } from './store.ts'
+import { callOfRequest, storeFold } from './store.ts'
 
 /**
  * A response that no client awaits is not judged, and one that several slips could explain is left to the claim of
@@ -13,9 +13,9 @@ import { findCall, storeFold } from './store.ts'
 export function avoids(slip: Slip): Monitor<unknown> {
   return ruleMonitor(storeFold, sending('response'), ({ from, to, message }, { replicas, state: store }) => {
     const { id, value } = message
-    const call = findCall(store, id)
+    const call = callOfRequest(store, to, id)
     const server = serverOf(replicas, from)
-    if (!call?.isOpen || call.client !== to || !hasCommittedPrefix(server, store)) return null
+    if (!call?.isOpen || !hasCommittedPrefix(server, store)) return null
     const slips = diagnose({ call, value, from, server }, store)
     if (slips.length === 1 && slips[0] === slip) return false
     return slips.length === 0 && call.isRead && (value ?? null) !== null ? true : null

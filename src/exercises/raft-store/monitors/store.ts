@@ -4,7 +4,13 @@ import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { type ServerLog, termOf } from '../../../patterns/consensus/claims/serverLogs.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type { Message, MessageDelivered, OperationCompleted, OperationInvoked } from '../../../sim/trace.ts'
+import type {
+  Message,
+  MessageDelivered,
+  MessageSent,
+  OperationCompleted,
+  OperationInvoked,
+} from '../../../sim/trace.ts'
 import { type LogEntry, termsIn } from '../../raft-log/entries.ts'
 import { foldWithReplicas, serverOf } from '../../raft-log/monitors/replicas.ts'
 
@@ -15,7 +21,7 @@ interface Arrival {
   readonly committed: number
 }
 
-/** A client's operation. Its id is unique across clients. */
+/** A client's operation. Its id is unique across clients, unlike that of its request. */
 export interface Call {
   readonly id: number
   readonly client: string
@@ -40,6 +46,8 @@ interface CommittedEntry {
 
 export interface Store {
   readonly calls: PersistentMap<Call>
+  /** By `requestKey`. */
+  readonly callIds: PersistentMap<number>
   /** The calls that their client still awaits. */
   readonly openIds: readonly number[]
   /** By index and term: the call in each entry that a leader has sent. The logs on display do not identify it. */
@@ -50,6 +58,11 @@ export interface Store {
 }
 
 export const findCall = ({ calls }: Store, id: Json | undefined) => lookUp(calls, String(id))
+
+export const requestKey = (client: string, id: Json | undefined) => `${client} ${id}`
+
+export const callOfRequest = (store: Store, client: string, id: Json | undefined) =>
+  findCall(store, lookUp(store.callIds, requestKey(client, id)))
 
 const withCall = (store: Store, call: Call): Store => ({ ...store, calls: put(store.calls, String(call.id), call) })
 
@@ -73,7 +86,7 @@ function afterRequest(
   { to, message }: MessageDelivered,
   { isLeader, term, committed }: ServerLog,
 ): Store {
-  const call = findCall(store, message.id)
+  const call = findCall(store, message.operationId)
   if (!call || !isLeader) return store
   const overlapped = store.openIds
     .flatMap((id) => findCall(store, id) ?? [])
@@ -92,9 +105,17 @@ function afterAppendEntries(store: Store, { entries = [], commands, prevLogIndex
   for (const [offset, term] of termsIn(entries, Number(prevLogIndex)).entries()) {
     const command = contents[offset] ?? null
     const key = `${Number(prevLogIndex) + offset + 1} ${term}`
-    if (isCommand(command) && lookUp(sent, key) === undefined) sent = put(sent, key, command.id)
+    if (!isCommand(command) || lookUp(sent, key) !== undefined) continue
+    const call = callOfRequest(store, command.client, command.id)
+    if (call) sent = put(sent, key, call.id)
   }
   return sent === store.sent ? store : { ...store, sent }
+}
+
+function afterSending(store: Store, { from, message }: MessageSent): Store {
+  if (message.type === 'AppendEntries') return afterAppendEntries(store, message)
+  if (message.type !== 'request') return store
+  return { ...store, callIds: put(store.callIds, requestKey(from, message.id), Number(message.operationId)) }
 }
 
 function afterCommit(store: Store, entry: string): Store {
@@ -105,7 +126,7 @@ function afterCommit(store: Store, entry: string): Store {
 }
 
 export const storeFold = foldWithReplicas<Store>(
-  { calls: EMPTY, openIds: [], sent: EMPTY, committed: [], acknowledged: 0 },
+  { calls: EMPTY, callIds: EMPTY, openIds: [], sent: EMPTY, committed: [], acknowledged: 0 },
   (store, event, _, replicas) => {
     switch (event.type) {
       case 'operation.invoked':
@@ -115,7 +136,7 @@ export const storeFold = foldWithReplicas<Store>(
       case 'message.delivered':
         return event.message.type === 'request' ? afterRequest(store, event, serverOf(replicas, event.to)) : store
       case 'message.sent':
-        return event.message.type === 'AppendEntries' ? afterAppendEntries(store, event.message) : store
+        return afterSending(store, event)
       case 'node.context': {
         const { log, committed } = serverOf(replicas, event.node)
         return log.slice(store.committed.length, Math.max(0, committed)).reduce(afterCommit, store)

@@ -5,7 +5,7 @@ import { RAFT_DISPLAY } from '../../../pattern-parts/raft/display.ts'
 import { type Log, termAt } from '../../../pattern-parts/raft/log.ts'
 import type { Entry, Server } from '../../../pattern-parts/raft/state.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
-import { createLeaderClientRole } from '../../../pattern-parts/roles/leaderClient.ts'
+import { createLeaderClientRole, type LeaderClientOptions } from '../../../pattern-parts/roles/leaderClient.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import { formatEntry } from '../claims/serverLogs.ts'
 import { serverMachine } from '../protocol/server.ts'
@@ -109,7 +109,7 @@ export const server: Role = {
   },
 }
 
-export const client = createLeaderClientRole({
+export const CLIENT_OPTIONS: LeaderClientOptions = {
   requestFields: ({ type: does, key = DEFAULT_KEY, value = null }, first) => ({ first, does, key, value }),
   resultOf: ({ value = null }) => value,
   trustsRedirects: false,
@@ -120,4 +120,6 @@ export const client = createLeaderClientRole({
       tone: 'request',
     },
   },
-})
+}
+
+export const client = createLeaderClientRole(CLIENT_OPTIONS)

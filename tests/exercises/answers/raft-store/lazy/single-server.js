@@ -5,7 +5,9 @@ export default {
     request(node, { from, id, attempt, command: { does, key, value } }) {
       if (node.id !== 's1') return node.send(from, 'redirect', { id, attempt, leader: 's1' })
       const { data = {}, seen = [] } = node.disk
-      if (does !== 'get' && !seen.includes(id)) node.save({ data: { ...data, [key]: value }, seen: [...seen, id] })
+      const request = `${from} ${id}`
+      if (does !== 'get' && !seen.includes(request))
+        node.save({ data: { ...data, [key]: value }, seen: [...seen, request] })
       node.send(from, 'response', { id, value: data[key] ?? null })
     },
   },
