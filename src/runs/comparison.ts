@@ -30,7 +30,7 @@ const BUILT_IN_LINE = 'program off'
 const DESIGN_PREFIX = 'design '
 
 /** False if the role that the learner writes has no built-in counterpart to compare with. */
-export function hasBuiltInRole({ pattern }: Run): boolean {
+export function hasBuiltInRole({ pattern }: Pick<Run, 'pattern'>): boolean {
   return pattern !== BLANK_PAGE.pattern
 }
 

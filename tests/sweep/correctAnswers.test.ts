@@ -5,6 +5,7 @@ import { drawScenario, listChecks } from '../../src/exercises/checks.ts'
 import type { LoadedExercise } from '../../src/exercises/exercise.ts'
 import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
 import { checkRun } from '../../src/runs/checkRun.ts'
+import { hasBuiltInRole } from '../../src/runs/comparison.ts'
 import { loadAnswer } from '../../src/runs/grading/loadAnswer.ts'
 import { playScenario } from '../../src/runs/grading/playScenario.ts'
 import { formatFailure, readAnswer, SOLUTION_FILES } from '../exercises/answers.ts'
@@ -18,9 +19,10 @@ const EXTRA_RUNS = Number(process.env.EXTRA_RUNS ?? 20)
 describe.each(exerciseCards.map(({ id }) => id))('%s', async (id) => {
   const exercise = (await loadExercise(id)) as LoadedExercise
   const { randomCheck } = exercise
+  const builtIn = { name: 'the built-in role, with which learners compare their answer,', answer: { exercise: id } }
   const correctAnswers = [
     ...SOLUTION_FILES.map((name) => ({ name, answer: { exercise: id, program: readAnswer(id, name) } })),
-    { name: 'the built-in role, with which learners compare their answer,', answer: { exercise: id } },
+    ...(hasBuiltInRole(exercise) ? [builtIn] : []),
   ]
 
   test.each(correctAnswers)('$name passes every check, and further random runs', async ({ answer }) => {
