@@ -51,6 +51,20 @@ test('draws and describes the fields, the state and what the client received', a
   )
 })
 
+test('a read that returns null is shown, unlike an acknowledgement', async () => {
+  const pattern = await patternWith(`export default {
+    on: { read: (node, request) => node.reply(request, null), write: (node, request) => node.reply(request) },
+  }`)
+  const sample = finalSample(pattern, {
+    ...ONE_REQUEST,
+    variant: 'linearizable-register',
+    interventions: ['ask c1 read at 10ms', 'ask c2 write value=1 at 10ms'],
+  })
+  for (const { shapes } of drawSample(picture, sample))
+    expect(shapes.filter(({ text }) => text?.content === '= null').flatMap(({ parts }) => parts)).toEqual(['c1'])
+  expect(describePicture(picture, sample)).toContain('c1: last result null. n2. c2.')
+})
+
 test('a broadcast value has one colour on every node, and leaves a hole where it is missing', async () => {
   const pattern = await patternWith(`export default {
     memory: { seen: new Set() },

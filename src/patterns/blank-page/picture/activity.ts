@@ -7,20 +7,32 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { OperationCompleted } from '../../../sim/trace.ts'
 import type { BlankSettings } from '../parameters.ts'
 
+export interface Result extends OperationCompleted {
+  /** False for a mere acknowledgement. A read that returns null has a value. */
+  readonly hasValue: boolean
+}
+
 export interface Activity {
   /** The most fields that a node has shown so far. A node keeps their room when it crashes. */
   readonly fieldCount: number
   /** How each client's latest operation ended. */
-  readonly results: Readonly<Record<string, OperationCompleted>>
+  readonly results: Readonly<Record<string, Result>>
+  /** The ids of the reads in progress. */
+  readonly reads: readonly number[]
 }
 
 export type Props = SceneProps<Activity, BlankSettings>
 
 export const activityFold: TraceFold<Activity> = {
-  start: { fieldCount: 0, results: {} },
+  start: { fieldCount: 0, results: {}, reads: [] },
   next: (activity, event) => {
-    if (event.type === 'operation.completed')
-      return { ...activity, results: { ...activity.results, [event.client]: event } }
+    if (event.type === 'operation.invoked' && event.operation.type === 'read')
+      return { ...activity, reads: [...activity.reads, event.id] }
+    if (event.type === 'operation.completed') {
+      const hasValue = event.value !== null || (event.outcome === 'ok' && activity.reads.includes(event.id))
+      const reads = activity.reads.filter((id) => id !== event.id)
+      return { ...activity, reads, results: { ...activity.results, [event.client]: { ...event, hasValue } } }
+    }
     const fieldCount = event.type === 'node.context' ? Object.keys(event.changes.shown ?? {}).length : 0
     return fieldCount > activity.fieldCount ? { ...activity, fieldCount } : activity
   },

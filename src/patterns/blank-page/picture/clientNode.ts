@@ -7,8 +7,7 @@ import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { icon, node } from '../../../drawing/parts/node.ts'
 import { padlock } from '../../../drawing/parts/padlock.ts'
 import { formatValue } from '../../../sim/formatValue.ts'
-import type { OperationCompleted } from '../../../sim/trace.ts'
-import { holdsLock, type Props } from './activity.ts'
+import { holdsLock, type Props, type Result } from './activity.ts'
 import { describeClient } from './describe.ts'
 
 const SIZE = { normal: 42, compact: 32 }
@@ -45,9 +44,9 @@ export function clientNode(props: Props & Form, id: string): Part {
 }
 
 /** A mere acknowledgement has no text, and a long list is reduced to its length. */
-function resultText({ outcome, value }: OperationCompleted, width: number): string | undefined {
+function resultText({ outcome, value, hasValue }: Result, width: number): string | undefined {
   if (outcome === 'unknown') return '?'
-  if (value === null) return undefined
+  if (value === null) return hasValue ? '= null' : undefined
   if (!Array.isArray(value))
     return truncateText(typeof value === 'string' ? `'${value}'` : `= ${formatValue(value)}`, 'note', width)
   const list = `[${value.join(' ') || ' '}]`

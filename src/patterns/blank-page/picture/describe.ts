@@ -34,11 +34,11 @@ export function describeNode(props: Props, id: string): string {
 
 export function describeClient(props: Props, id: string): string {
   const texts = TEXTS[props.lang]
-  const { outcome, value = null } = props.folded.results[id] ?? {}
+  const { outcome, hasValue, value = null } = props.folded.results[id] ?? {}
   return describeFacts(props, id, [
     holdsLock(props, id) && texts.holds,
     outcome === 'unknown' && texts.noReply,
-    value !== null && `${texts.result} ${formatShortValue(value)}`,
+    hasValue && `${texts.result} ${formatShortValue(value ?? 'null')}`,
   ])
 }
 

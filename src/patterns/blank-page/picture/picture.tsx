@@ -11,9 +11,6 @@ import { describe } from './describe.ts'
 import { programNodes } from './programNode.ts'
 import { colourOfItem } from './shownValue.ts'
 
-/** With more nodes than this, the idle links between them would be a tangle. */
-const MESH_NODES_MAX = 5
-
 /** Where n1 goes, in turns from the top. It keeps the clients away from the area's narrow direction. */
 function startOf(nodes: number, isTall: boolean): number {
   return (isTall ? 0 : -0.25) + (nodes % 4 === 0 ? (isTall ? -0.5 : 0.5) / nodes : 0)
@@ -28,10 +25,8 @@ function lookOf({ from, to, message }: Flight): MessageLook {
 function scene(props: Props & Form): Scene {
   const { nodes } = props.settings
   const satellites = clientIds(nodes).map((id) => clientNode(props, id))
-  const isMeshShown = nodes <= MESH_NODES_MAX
   return {
     content: oval(programNodes(props), { start: startOf(nodes, props.isTall), satellites }),
-    links: props.topology.links.map(({ a, b }) => ({ a, b, look: isNode(a) && !isMeshShown ? 'onDemand' : undefined })),
     message: lookOf,
   }
 }
