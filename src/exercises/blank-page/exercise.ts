@@ -11,8 +11,8 @@ import { STARTERS } from './starters.ts'
 const OPENING_WORKLOAD = 'broadcast'
 
 const INVITATION: LocalizedText = {
-  en: 'Every node runs your program, with any messages, timers and disk records. The example is naive: break it with a partition or a crash, then do better.',
-  fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. L’exemple est naïf : mettez-le en défaut par une partition ou un crash, puis faites mieux.',
+  en: 'Every node runs your program, with any messages, timers and disk records. Try to break it with a partition or a crash, then improve it.',
+  fr: 'Chaque nœud exécute votre programme, avec les messages, temporisateurs et enregistrements de votre choix. Essayez de le mettre en défaut par une partition ou un crash, puis améliorez-le.',
 }
 
 function defineWorkload(variant: string): ExerciseSetup {

@@ -81,8 +81,8 @@ test('a blank page is shared, compared and searched', async ({ page, visitor }) 
   await expect(difference).not.toContainText(labels.compare.builtIn)
   await button(labels.compare.stop).click()
 
-  await reader.showClaim('Your invariant')
   await button(labels.claims.searchForViolation).click()
+  await visitor.getByRole('menuitem', { name: 'Your invariant' }).click()
   await dialog.getByRole('button', { name: searchTexts.en.start }).click()
   await expect(dialog).toContainText('How to reproduce it')
 })
@@ -125,6 +125,17 @@ test('Raft’s log starts from the learner’s election code, and asks before it
 
 test.describe('on a phone, in French with the dark theme', () => {
   test.use({ viewport: { width: 390, height: 844 }, locale: 'fr', colorScheme: 'dark' })
+
+  test('shared code comes with the advice to read it first', async ({ page, visitor }) => {
+    const author = blankPageOf(visitor, 'fr')
+    await visitor.setViewportSize({ width: 1280, height: 720 })
+    await visitor.goto('./#/blank-page')
+    await author.waitForSimulation()
+    await page.goto((await author.readShareDialog()).link)
+    const { texts, dialog } = blankPageOf(page, 'fr')
+    await expect(dialog.getByText(texts.preview.explanation)).toBeVisible()
+    await expect(dialog.getByText('Délai de propagation')).toBeVisible()
+  })
 
   test('the palette opens the blank page', async ({ page }) => {
     const { texts, code, workload, button, pictureParts } = blankPageOf(page, 'fr')

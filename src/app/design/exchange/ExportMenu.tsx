@@ -3,7 +3,7 @@ import type { Design } from '../../../designer/design.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import type { MenuItem } from '../../ui/menu/Menu.tsx'
-import { MenuButton } from '../settings/fields/MenuButton.tsx'
+import { MenuButton } from '../../ui/menu/MenuButton.tsx'
 import { copyMermaid, saveJson, saveMermaid } from './exportDesign.ts'
 import { exchangeTexts } from './texts.ts'
 

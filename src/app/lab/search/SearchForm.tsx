@@ -33,7 +33,8 @@ export function SearchForm({ pattern, claim, plans, options, onChange, onStart }
   const texts = useTexts(searchTexts)
   const id = useId()
   const firstKind = plans[0]?.kind
-  const question = firstKind === 'remove' ? 'remove' : firstKind === 'current' ? 'unprotected' : 'noSafeguard'
+  const otherwise = options.plan.target.run.program === undefined ? 'noSafeguard' : 'program'
+  const question = firstKind === 'remove' ? 'remove' : firstKind === 'current' ? 'unprotected' : otherwise
   const submit = (event: FormEvent) => {
     event.preventDefault()
     onStart()

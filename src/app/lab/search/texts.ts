@@ -5,6 +5,7 @@ const en = {
   intro: 'The search simulates many runs with different faults, until one violates this claim:',
   question: {
     remove: 'Which safeguard do you want to remove?',
+    program: 'What should the search try?',
     noSafeguard: 'This claim has no safeguard to remove here. What should the search try?',
     unprotected: 'This claim is already unprotected. What should the search try?',
   },
@@ -48,6 +49,7 @@ const fr: typeof en = {
     'La recherche simule de nombreuses exécutions en variant les pannes, jusqu’à ce que l’une d’elles viole cette propriété :',
   question: {
     remove: 'Quelle protection voulez-vous retirer ?',
+    program: 'Que doit essayer la recherche ?',
     noSafeguard: 'Cette propriété n’a ici aucune protection à retirer. Que doit essayer la recherche ?',
     unprotected: 'Cette propriété est déjà sans protection. Que doit essayer la recherche ?',
   },

@@ -96,7 +96,7 @@ export function Checklist({ exercise, run }: ExerciseProps & { readonly run: Run
         <h3>{texts.mark(toPercent(marking))}</h3>
       )}
       <RequirementList label={texts.requirements} results={results.filter(({ requirement }) => !requirement.level)} />
-      <LevelTable exercise={exercise} results={results} />
+      {results.some(({ requirement }) => requirement.level) && <LevelTable exercise={exercise} results={results} />}
       <details>
         <summary>{texts.score(countPassed(state.checks), plannedChecks.length)}</summary>
         {checkList}

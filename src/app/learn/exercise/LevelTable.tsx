@@ -13,8 +13,8 @@ import { previousCostOf } from './costHistory.ts'
 import css from './LevelTable.module.css'
 import { RequirementList } from './RequirementList.tsx'
 import { watchCheck } from './showCheck.ts'
-import { shownMetrics } from './shownMetrics.ts'
 import { exerciseTexts } from './texts.ts'
+import { useShownMetrics } from './useShownMetrics.ts'
 import { WatchButton } from './WatchButton.tsx'
 
 interface Props {
@@ -26,9 +26,8 @@ export function LevelTable({ exercise, results }: Props) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
   const checks = useChecks((state) => state.checks)
+  const metrics = useShownMetrics()
   const levels = levelResults(exercise, checks)
-  if (levels.length === 0) return null
-  const metrics = shownMetrics(levels.map(({ cost }) => cost))
   const firstFailed = levels.find(({ passed }) => !passed)
   return (
     <table className={css.levels} aria-label={texts.levels}>

@@ -4,18 +4,19 @@ import type { Metrics } from '../../../../pattern-api/metrics.ts'
 import { recording, useSession } from '../../../../session/store.ts'
 import { useMessages, useText } from '../../../ui/i18n/messages.ts'
 import css from '../Exercise.module.css'
-import { shownMetrics } from '../shownMetrics.ts'
+import { useShownMetrics } from '../useShownMetrics.ts'
 
 const NOT_MEASURED = '–'
 
 export function RunCost() {
   const text = useText()
   const { language } = useMessages()
+  const shown = useShownMetrics()
   const finishedVersion = useSession(({ done, limit, recordingVersion }) => (done && !limit ? recordingVersion : null))
   const metrics = useMemo(() => (finishedVersion === null ? {} : measureOpenRun()), [finishedVersion])
   return (
     <dl className={css.cost}>
-      {shownMetrics([metrics]).map(({ id, title, format }) => (
+      {shown.map(({ id, title, format }) => (
         <div key={id}>
           <dt>{text(title)}</dt>
           <dd>{typeof metrics[id] === 'number' ? format(metrics[id], language) : NOT_MEASURED}</dd>

@@ -13,6 +13,7 @@ import { useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { reportProblems } from '../../../ui/notices/reportProblems.ts'
 import { replaceDraft, runAndReplay, useAnswer } from '../answerStore.ts'
 import css from '../Exercise.module.css'
+import { SearchMenu } from './SearchMenu.tsx'
 import { blankPageTexts } from './texts.ts'
 
 export function WorkloadBar({ exercise, run }: { readonly exercise: BlankPage; readonly run: Run }) {
@@ -54,6 +55,7 @@ export function WorkloadBar({ exercise, run }: { readonly exercise: BlankPage; r
             </option>
           ))}
         </select>
+        <SearchMenu pattern={pattern} variant={run.variant} />
       </div>
       <div role="status">
         <UnhandledOperations workload={setupOf(exercise, run.variant)} program={run.program ?? ''} />

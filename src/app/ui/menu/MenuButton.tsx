@@ -1,6 +1,6 @@
 import { type ComponentProps, type MouseEvent, useState } from 'react'
-import controls from '../../../ui/components/controls.module.css'
-import { Menu, type MenuItem } from '../../../ui/menu/Menu.tsx'
+import controls from '../components/controls.module.css'
+import { Menu, type MenuItem } from './Menu.tsx'
 
 interface Props extends ComponentProps<'button'> {
   readonly menuTitle: string
