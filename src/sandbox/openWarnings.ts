@@ -16,7 +16,7 @@ export function findOpenMessageMistakes(parsed: ParsedSource, { sends }: Contrac
 }
 
 /** Returns a property of the object that directly follows `export default`. */
-function findProgramPart(parsed: ParsedSource, name: string): SyntaxNode | undefined {
+export function findProgramPart(parsed: ParsedSource, name: string): SyntaxNode | undefined {
   return parsed.nodes.find(
     (node) =>
       node.name === 'Property' &&

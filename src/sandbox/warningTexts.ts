@@ -11,6 +11,11 @@ export const unsetField = (name: string): LocalizedText => ({
   fr: `\`node.${name}\` ne reçoit jamais de valeur. Vérifiez l’orthographe de ce champ, ou déclarez-le dans \`memory\`.`,
 })
 
+export const returnedReply = (name: string): LocalizedText => ({
+  en: `The value that \`${name}\` returns does not reach the client. To answer, call \`node.reply(request, value)\`.`,
+  fr: `La valeur que renvoie \`${name}\` ne parvient pas au client. Pour lui répondre, appelez \`node.reply(request, value)\`.`,
+})
+
 export function unknownName(name: string, knownNames: readonly string[]): LocalizedText {
   if (knownNames.length === 0)
     return { en: `This exercise has no \`${name}\`.`, fr: `\`${name}\` n’existe pas dans cet exercice.` }

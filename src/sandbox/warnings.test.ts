@@ -1,6 +1,7 @@
 // Most cases use the token bucket's contract, whose settings are `rate` and `burst`.
 import { expect, test } from 'vitest'
 import { readAnswer } from '../../tests/exercises/answers.ts'
+import { workloadContract } from '../exercises/common/workloadContract.ts'
 import type { LoadedExercise } from '../exercises/exercise.ts'
 import { exerciseCards, loadExercise } from '../exercises/registry.ts'
 import { findWarnings } from './warnings.ts'
@@ -71,6 +72,42 @@ test.each([
   expect(findWarnings(code, { ...contract, isOpen: true }).map(({ from, to }) => code.slice(from, to))).toEqual(
     expected,
   )
+})
+
+const warnAboutHandler = (handler: string) =>
+  findWarnings(`export default { memory: { values: [] }, on: { ${handler} } }`, workloadContract('broadcast'))
+
+test.each([
+  'read(node, request) { return node.values }',
+  'read: (node) => ({ values: node.values })',
+  "'read': function (node) { if (node.values) return [...node.values.keys()]; return [] }",
+  'read(node: Node): number[] { return node.values as number[]; }',
+  'read: (node) => Array.from(node.values)',
+  'read: (node) => node.id + node.values[0]++',
+  'read(node, request) { return node.values.reduce((a, b) => a + b, 0) }',
+  "broadcast(node, request) { node.values.push(request.value); return 'ok' }",
+])('says to reply instead of returning in `%s`', (handler) => {
+  expect(warnAboutHandler(handler)).toMatchObject([
+    { severity: 'warning', text: { en: expect.stringContaining('call `node.reply') } },
+  ])
+})
+
+test.each([
+  'read(node, request) { return node.reply(request, node.values) }',
+  'read(node, request) { node.reply(request, node.values); return true }',
+  'read(node, request) { helper(node, request); return true }',
+  'read(node, request) { return helper(node, request) }',
+  'read(node, { id }) { return id > 1 ? helper(node, id) : null }',
+  'read: (node, { id }) => node.values.push(id)',
+  'read: (node, request) => (node.last = request)',
+  'read: (node, { id }) => (node.last ??= id)',
+  'read(node) { if (node.values) return; return undefined }',
+  'read(node) { return /* later */ }',
+  'read(node) { node.values.map((value) => { return value }) }',
+  'read: helper',
+  'tick(node) { return node.values }',
+])('sees no returned reply in `%s`', (handler) => {
+  expect(warnAboutHandler(handler)).toEqual([])
 })
 
 test.each(exerciseCards)('reports nothing in the templates and the solutions of $id', async ({ id }) => {

@@ -5,6 +5,7 @@ import { NODE_API } from '../exercises/nodeApi.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { declaresInvariant } from './declaresInvariant.ts'
 import { findOpenMessageMistakes, findShownNames, findUncheckedInvariant } from './openWarnings.ts'
+import { findReturnedReplies } from './returnedReplies.ts'
 import { findSettingReads } from './settingReads.ts'
 import {
   type Finding,
@@ -35,6 +36,7 @@ export function findWarnings(source: string, contract: Contract): readonly Warni
     ...findUnknownSettings(parsed, contract),
     ...(contract.isOpen ? findOpenMessageMistakes : findUnknownMessages)(parsed, contract),
     ...(declaresInvariant(source) ? [] : findUncheckedInvariant(parsed)),
+    ...findReturnedReplies(parsed, contract),
     ...findUnsetFields(parsed, contract),
   ]
   return findings
