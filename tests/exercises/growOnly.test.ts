@@ -106,6 +106,12 @@ test.each([
   expect(checks.filter(({ failure }) => failure).map(({ id }) => id)).toEqual([])
 })
 
+test('the backlog leaves room to resend each value every 100 ms, with its own timer', async () => {
+  const program = readAnswer('broadcast', 'alternative.ts').replace(/node\.after\(\d+/, 'node.after(100')
+  const checks = await runChecks({ exercise: 'broadcast', program }, 'backlog')
+  expect(checks.filter(({ failure }) => !failure).map(({ id }) => id)).toEqual(['backlog'])
+})
+
 /** Plays any faults, including on clients, with any number of nodes. Lists each claim's two verdicts in each run. */
 async function crossCheck(exercise: string, program: string, firstSeed: number) {
   const { run: base, pattern } = await readInput(describeRun(exercise, program, []))

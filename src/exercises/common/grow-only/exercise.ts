@@ -6,7 +6,7 @@ import type { Exercise, Requirement } from '../../exercise.ts'
 import type { Level } from '../../levels.ts'
 import { defineWorkloadExercise } from '../workloadExercise.ts'
 import { drawRun, NODES_MAX } from './randomRun.ts'
-import { listScenes } from './scenes.ts'
+import { BACKLOG_WRITES, listScenes } from './scenes.ts'
 import type { Write } from './script.ts'
 
 interface GrowOnlyExercise extends Pick<Exercise, 'variant' | 'task' | 'hints' | 'template'> {
@@ -15,8 +15,8 @@ interface GrowOnlyExercise extends Pick<Exercise, 'variant' | 'task' | 'hints' |
 }
 
 const RULES: LocalizedText = {
-  en: `Reads may lag behind, but the nodes must converge: after ${CONVERGENCE_S} s without a fault, and with every node running, each read includes all the writes that had been acknowledged or read before. A write that was never acknowledged may be lost, unless a client has read it. The checks use 2 to ${NODES_MAX} nodes.`,
-  fr: `Les lectures peuvent être en retard, mais les nœuds doivent converger : après ${CONVERGENCE_S} s sans panne, tous les nœuds étant en marche, chaque lecture reflète toutes les écritures acquittées ou lues auparavant. Une écriture jamais acquittée peut être perdue, sauf si un client l’a lue. Les vérifications utilisent de 2 à ${NODES_MAX} nœuds.`,
+  en: `Reads may lag behind, but the nodes must converge: after ${CONVERGENCE_S} s without a fault, and with every node running, each read includes all the writes that had been acknowledged or read before. A write that was never acknowledged may be lost, unless a client has read it. The checks use 2 to ${NODES_MAX} nodes, and up to ${BACKLOG_WRITES} writes pile up during a partition.`,
+  fr: `Les lectures peuvent être en retard, mais les nœuds doivent converger : après ${CONVERGENCE_S} s sans panne, tous les nœuds étant en marche, chaque lecture reflète toutes les écritures acquittées ou lues auparavant. Une écriture jamais acquittée peut être perdue, sauf si un client l’a lue. Les vérifications utilisent de 2 à ${NODES_MAX} nœuds, et jusqu’à ${BACKLOG_WRITES} écritures s’accumulent pendant une partition.`,
 }
 
 export function defineGrowOnlyExercise({ claims, write, task, ...exercise }: GrowOnlyExercise): Exercise {

@@ -8,6 +8,12 @@ const STEADY_LOAD = { parameters: { nodes: 4, requestRate: 12 }, untilMs: 4000 }
 
 const EARLY = { nodes: 4, fromMs: 200, toMs: 1100 }
 
+/**
+ * A node that resends each write every 100 ms, with a timer for each, makes 20 actions per write and per second. This
+ * many writes leave it room for its other messages, within the sandbox's 1,000.
+ */
+export const BACKLOG_WRITES = 45
+
 export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
   return [
     {
@@ -87,6 +93,19 @@ export function listScenes(write: Write): Exercise<BlankSettings>['scenes'] {
         write('c1', 8, 100),
         write('c2', 1, 200),
         ...readAll(2, 7000),
+      ]),
+    },
+    {
+      id: 'backlog',
+      level: 'partitions',
+      title: {
+        en: `Spreads a backlog of ${BACKLOG_WRITES} writes after a partition`,
+        fr: `Propage ${BACKLOG_WRITES} écritures accumulées pendant une partition`,
+      },
+      seeds: 1,
+      ...thenSilence(2, 1100, [
+        ...isolate(['n1'], { nodes: 2, fromMs: 50, toMs: 1100 }),
+        ...Array.from({ length: BACKLOG_WRITES }, (_, index) => write('c1', index + 1, 100 + 20 * index)),
       ]),
     },
     {
