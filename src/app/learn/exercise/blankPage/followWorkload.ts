@@ -3,18 +3,36 @@ import { isGraded, setupOf } from '../../../../exercises/exercise.ts'
 import { isTemplate } from '../../../../exercises/template.ts'
 import { usePreferences } from '../../../../session/persistence/preferences.ts'
 import { lastWorkload } from '../../../../session/programs/lastWorkload.ts'
+import { keepWorkloadCode, readWorkloadCode } from '../../../../session/programs/workloadCode.ts'
 import { useSession } from '../../../../session/store.ts'
 import { replaceDraft, useAnswer } from '../answerStore.ts'
 
-/** An unedited example gives way to that of the new workload. Code that the learner has touched stays. */
-function followWorkload(): void {
+/**
+ * A workload gets back the code that the learner left it with. If there is none, an unedited example gives way to that
+ * of the new workload, and code that the learner has touched stays. `replaced` is the draft that the learner has just
+ * replaced with a shared program, which stays too.
+ */
+function followWorkload(replaced: string | null = null): void {
   const { run, exercise } = useSession.getState()
   const { draft, isOwn } = useAnswer.getState()
   if (!run || !exercise || isGraded(exercise) || !isOwn) return
   const { variant, parameters } = run
+  const previous = lastWorkload.read()?.variant ?? variant
   lastWorkload.update(() => ({ variant, parameters }))
+  if (previous !== variant) {
+    keepWorkloadCode(exercise, previous, replaced ?? draft)
+    const kept = readWorkloadCode(exercise, variant)
+    if (kept !== null && replaced === null) return replaceDraft(kept, { canUndo: false })
+  }
   if (exercise.workloads.some((workload) => workload.variant !== variant && isTemplate(draft, workload.template)))
     replaceDraft(setupOf(exercise, variant).template[usePreferences.getState().lang], { canUndo: false })
+}
+
+/** Keeps code that has just been replaced, since the offer to restore it does not last. */
+function keepReplacedCode(code: string): void {
+  const { run, exercise } = useSession.getState()
+  if (run && exercise && !isGraded(exercise))
+    keepWorkloadCode(exercise, lastWorkload.read()?.variant ?? run.variant, code)
 }
 
 // The store must finish its own update before the program is replaced.
@@ -24,6 +42,7 @@ followSoon()
 useSession.subscribe(({ run }, before) => {
   if (run?.variant !== before.run?.variant || run?.parameters !== before.run?.parameters) followSoon()
 })
-useAnswer.subscribe(({ isOwn }, before) => {
-  if (isOwn && !before.isOwn) followSoon()
+useAnswer.subscribe(({ isOwn, replacedDraft }, before) => {
+  if (replacedDraft !== null && replacedDraft !== before.replacedDraft) keepReplacedCode(replacedDraft)
+  if (isOwn && !before.isOwn) queueMicrotask(() => followWorkload(useAnswer.getState().replacedDraft))
 })
