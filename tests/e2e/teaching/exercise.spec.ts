@@ -31,7 +31,9 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await expect(panel).toContainText(texts.score(0, 7))
   await audit(page, 'failed checks', 'aside')
   await button(texts.showFailure).click()
-  await expect(lab.notices).toContainText('The limiter rejected a request')
+  const reason = { hasText: 'The limiter rejected a request' }
+  await expect(panel.getByRole('status').filter(reason)).toBeAttached()
+  await expect(lab.notices.filter(reason)).toHaveCount(0)
   await expect(lab.playhead).not.toHaveValue('0')
   const historyLength = await page.evaluate(() => history.length)
 

@@ -62,6 +62,27 @@ test('the blank page follows the workload, and keeps the learner’s code and ch
   await expect(nodes).toHaveValue('5')
 })
 
+test('each workload gives back the code that the learner wrote for it', async ({ page }) => {
+  const { blankTexts, code, workload, button, write } = blankPageOf(page)
+  await page.goto('./#/blank-page?variant=unique-ids')
+  await write(`// my ids\n${CENTRAL_COUNTER}`)
+  await workload.selectOption('grow-only-counter')
+  await button(blankTexts.useExample).click()
+  await expect(code).toContainText('The latest total')
+  await workload.selectOption('broadcast')
+  await expect(code).toContainText('The latest list')
+  await write('// my broadcast')
+  await workload.selectOption('unique-ids')
+  await expect(code).toContainText('// my ids')
+
+  await page.goto('./#/')
+  await page.reload()
+  await page.goto('./#/blank-page?variant=broadcast')
+  await expect(code).toHaveText('// my broadcast')
+  await workload.selectOption('unique-ids')
+  await expect(code).toContainText('// my ids')
+})
+
 test('a blank page is shared, compared and searched', async ({ page, visitor }) => {
   const author = blankPageOf(page)
   await page.goto('./#/blank-page?variant=unique-ids')
@@ -109,7 +130,9 @@ test('code goes from the blank page to its exercise, whose levels show what an e
 test('Raft’s log starts from the learner’s election code, and asks before it replaces work', async ({ page }) => {
   const { texts, code, button, write } = editorOf(page)
   const offer = button(texts.continueFrom('Raft leader election'))
-  await page.goto('./#/leader-election?exercise=raft-election')
+  await page.goto('./#/consensus?exercise=raft-log')
+  await button(texts.startWith('Raft leader election')).click()
+  await expect(page.getByRole('heading', { name: 'Raft leader election' })).toBeVisible()
   await write('// my election')
   await page.goto('./#/consensus?exercise=raft-log')
   await offer.click()

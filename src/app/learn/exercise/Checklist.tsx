@@ -16,13 +16,14 @@ import { VerdictIcon } from '../../lab/claims/VerdictIcon.tsx'
 import { useLink } from '../../lab/share/useLink.ts'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
+import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import css from './Checklist.module.css'
 import { hasPassed, restartChecks, useChecks } from './checkStore.ts'
 import { LevelTable } from './LevelTable.tsx'
 import { openExercise } from './openExercise.ts'
 import { Reason, RequirementList } from './RequirementList.tsx'
-import { watchCheck } from './showCheck.ts'
+import { useShownFailure, watchCheck } from './showCheck.ts'
 import { exerciseTexts } from './texts.ts'
 import { WatchButton } from './WatchButton.tsx'
 
@@ -55,14 +56,21 @@ export function CheckScore({ exercise }: ExerciseProps) {
   )
 }
 
-/** Announces the result to screen readers, whichever tab is open. */
+/** Announces the result and the failure on the stage to screen readers, whichever tab is open. */
 export function CheckAnnouncement({ exercise }: ExerciseProps) {
   const texts = useTexts(exerciseTexts)
   const marking = useMarking(exercise)
+  const text = useText()
+  const { why } = useShownFailure()
   return (
-    <p className="visually-hidden" role="status">
-      {marking && texts.mark(toPercent(marking))}
-    </p>
+    <>
+      <p className="visually-hidden" role="status">
+        {marking && texts.mark(toPercent(marking))}
+      </p>
+      <p className="visually-hidden" role="status">
+        {why && <TextWithCode text={text(why)} />}
+      </p>
+    </>
   )
 }
 

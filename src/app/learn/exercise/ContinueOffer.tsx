@@ -1,4 +1,4 @@
-// Offers to start from the learner's answer to the exercise that this one continues, if they have written one.
+// Offers to start from the learner's answer to the exercise that this one continues, or else leads to that exercise.
 import { useEffect, useState } from 'react'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import { loadExercise } from '../../../exercises/registry.ts'
@@ -7,6 +7,7 @@ import { readDraft } from '../../../session/programs/drafts.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { bringOwnCode, useAnswer } from './answerStore.ts'
+import { openExercise } from './openExercise.ts'
 import { exerciseTexts } from './texts.ts'
 
 export function ContinueOffer({ exercise: { continues, template } }: { readonly exercise: LoadedExercise }) {
@@ -15,14 +16,21 @@ export function ContinueOffer({ exercise: { continues, template } }: { readonly 
   const { draft, isOwn } = useAnswer()
   const [earlier, setEarlier] = useState<LoadedExercise | null>(null)
   useEffect(() => {
-    if (continues !== undefined && readDraft(continues))
-      loadExercise(continues).then(setEarlier, () => setEarlier(null))
+    if (continues !== undefined) loadExercise(continues).then(setEarlier, () => setEarlier(null))
   }, [continues])
   if (!isOwn || !earlier || earlier.id !== continues) return null
   // Read again on a click, since the earlier exercise may be open in another tab.
   const readCode = () => readDraft(earlier.id)?.text ?? ''
   const code = readCode()
-  if (code.trim() === '' || code === draft || isTemplate(code, earlier.template)) return null
+  if (code.trim() === '' || isTemplate(code, earlier.template))
+    return (
+      <p>
+        <button type="button" className={controls.link} onClick={() => void openExercise(earlier)}>
+          {texts.startWith(text(earlier.title))}
+        </button>
+      </p>
+    )
+  if (code === draft) return null
   return (
     <p>
       <button

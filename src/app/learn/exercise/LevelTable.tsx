@@ -1,7 +1,7 @@
 // The result and the cost of each level of an exercise. A level unfolds into its requirements.
 import { useState } from 'react'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
-import type { Check } from '../../../runs/grading/answer.ts'
+import type { Check, CheckFailure } from '../../../runs/grading/answer.ts'
 import type { CostMetric } from '../../../runs/grading/cost.ts'
 import { type LevelResult, levelResults } from '../../../runs/grading/levelResults.ts'
 import type { RequirementResult } from '../../../runs/grading/mark.ts'
@@ -11,7 +11,7 @@ import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useChecks } from './checkStore.ts'
 import { previousCostOf } from './costHistory.ts'
 import css from './LevelTable.module.css'
-import { RequirementList } from './RequirementList.tsx'
+import { Reason, RequirementList } from './RequirementList.tsx'
 import { watchCheck } from './showCheck.ts'
 import { exerciseTexts } from './texts.ts'
 import { useShownMetrics } from './useShownMetrics.ts'
@@ -29,6 +29,9 @@ export function LevelTable({ exercise, results }: Props) {
   const metrics = useShownMetrics()
   const levels = levelResults(exercise, checks)
   const firstFailed = levels.find(({ passed }) => !passed)
+  const sharedFailures = results
+    .filter(({ requirement }) => !requirement.level)
+    .flatMap(({ requirement }) => checks.flatMap(({ broken }) => broken[requirement.id] ?? []))
   return (
     <table className={css.levels} aria-label={texts.levels}>
       <thead>
@@ -54,6 +57,7 @@ export function LevelTable({ exercise, results }: Props) {
               metrics={metrics}
               check={check}
               results={results.filter(({ requirement }) => requirement.level === level.id)}
+              sharedFailure={sharedFailures.find((failure) => failure.level === level.id)}
               startsOpen={level === firstFailed}
             />
           )
@@ -68,10 +72,12 @@ interface LevelRowsProps extends Props {
   readonly metrics: readonly CostMetric[]
   /** The check in which the level's cost is measured. */
   readonly check: Check
+  /** A run of this level that breaks a requirement common to all levels. */
+  readonly sharedFailure: CheckFailure | undefined
   readonly startsOpen: boolean
 }
 
-function LevelRows({ exercise, level, metrics, check, results, startsOpen }: LevelRowsProps) {
+function LevelRows({ exercise, level, metrics, check, results, sharedFailure, startsOpen }: LevelRowsProps) {
   const texts = useTexts(exerciseTexts)
   const title = useText()(level.title)
   const [isOpen, setOpen] = useState(startsOpen)
@@ -97,7 +103,17 @@ function LevelRows({ exercise, level, metrics, check, results, startsOpen }: Lev
       {isOpen && (
         <tr>
           <td colSpan={metrics.length + 2}>
-            <RequirementList label={title} results={results} />
+            <RequirementList label={title} results={results}>
+              {sharedFailure && results.every(({ failure }) => !failure) && (
+                <li>
+                  <VerdictIcon kind="violated" promised />
+                  <div>
+                    <p>{texts.sharedFailure}</p>
+                    <Reason failure={sharedFailure} />
+                  </div>
+                </li>
+              )}
+            </RequirementList>
           </td>
         </tr>
       )}

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import type { CheckFailure } from '../../../runs/grading/answer.ts'
 import { NO_ERRORS, NOT_CONFIRMED, type RequirementResult } from '../../../runs/grading/mark.ts'
 import { VerdictIcon } from '../../lab/claims/VerdictIcon.tsx'
@@ -11,13 +12,17 @@ import { exerciseTexts } from './texts.ts'
 export function RequirementList({
   label,
   results,
+  children,
 }: {
   readonly label: string
   readonly results: readonly RequirementResult[]
+  /** Items to list before the requirements. */
+  readonly children?: ReactNode
 }) {
   if (results.length === 0) return null
   return (
     <ol aria-label={label}>
+      {children}
       {results.toSorted(byUrgency).map((result) => (
         <RequirementItem key={result.requirement.id} result={result} />
       ))}

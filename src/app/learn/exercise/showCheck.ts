@@ -1,17 +1,26 @@
 // Opens the run of a check on the stage.
+import { create } from 'zustand'
 import type { Check, CheckFailure } from '../../../runs/grading/answer.ts'
 import type { OpenOptions } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { highlightOnArrival } from '../../lab/search/showViolation.ts'
 import { revealStage } from '../../lab/situations/showSituation.ts'
+import { COMPACT_QUERY } from '../../ui/browser/useMedia.ts'
+
+/** Why the run that was just opened fails, for screen readers. */
+export const useShownFailure = create<{ readonly why: LocalizedText | null }>()(() => ({ why: null }))
 
 /** Pauses at the moment of the failure. */
 export async function showFailure({ run, at, claim, why, problem }: CheckFailure): Promise<void> {
   if (!(await showRun(run, { atUs: at, playing: false }))) return
   if (claim) highlightOnArrival(claim, at)
   // An error in the program already has its own message.
-  if (!problem) useSession.getState().showToast(why)
+  if (problem) return
+  // On a small screen, the panel that gives the reason has just closed.
+  if (matchMedia(COMPACT_QUERY).matches) useSession.getState().showToast(why)
+  else useShownFailure.setState({ why })
 }
 
 export async function watchCheck({ run }: Check): Promise<void> {
@@ -19,8 +28,13 @@ export async function watchCheck({ run }: Check): Promise<void> {
 }
 
 async function showRun(run: Run, options: OpenOptions): Promise<boolean> {
+  useShownFailure.setState({ why: null })
   const { open, comparison } = useSession.getState()
   const problems = await open(run, { ...options, ...(comparison?.builtIn && { comparison }) })
   if (problems.length === 0) revealStage()
   return problems.length === 0
 }
+
+useSession.subscribe(({ run }, before) => {
+  if (run?.program !== before.run?.program) useShownFailure.setState({ why: null })
+})
