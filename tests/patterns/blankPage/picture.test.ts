@@ -45,7 +45,9 @@ test('draws and describes the fields, the state and what the client received', a
   }`)
   const sample = finalSample(pattern, { ...ONE_REQUEST, interventions: ['ask c1 generate at 10ms', 'crash n3 at 1s'] })
   for (const { shapes } of drawSample(picture, sample))
-    expect(shapes.map(({ text }) => text?.content)).toEqual(expect.arrayContaining(['busy', 'count', '7', `'abc'`]))
+    expect(shapes.map(({ text }) => text?.content)).toEqual(
+      expect.arrayContaining(['busy', 'count', '7', 'c1', `'abc'`]),
+    )
   expect(describePicture(picture, sample)).toBe(
     'n1: busy; count = 7. c1: last result abc. n2: count = 0. c2. n3: crashed. c3.',
   )

@@ -1,11 +1,11 @@
-// A client, drawn small, with the latest result that it has received. It turns into a padlock while it holds the lock.
+// A client, drawn small, with its name and its latest result. It turns into a padlock while it holds the lock.
 import { boxAround, enclose, moveBox, ORIGIN } from '../../../drawing/canvas/geometry.ts'
-import { NODE_ICONS } from '../../../drawing/canvas/nodeLook.ts'
 import { drawText, textWidthOf, truncateText } from '../../../drawing/canvas/primitives.ts'
 import { SPACE, TEXT_STYLES, toneColour } from '../../../drawing/canvas/style.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
-import { icon, node } from '../../../drawing/parts/node.ts'
+import { node } from '../../../drawing/parts/node.ts'
 import { padlock } from '../../../drawing/parts/padlock.ts'
+import { note } from '../../../drawing/parts/text.ts'
 import { formatValue } from '../../../sim/formatValue.ts'
 import { holdsLock, type Props, type Result } from './activity.ts'
 import { describeClient } from './describe.ts'
@@ -19,7 +19,7 @@ export function clientNode(props: Props & Form, id: string): Part {
   const isHolding = holdsLock(props, id)
   const emblem = isHolding
     ? padlock({ holder: { key: `lock ${id}`, colour: toneColour('good') }, size: PADLOCK_SIZE[form] })
-    : icon(NODE_ICONS.client, 0.6 * SIZE[form], props.snapshot.nodes[id]?.status === 'crashed')
+    : note(props.nameOf(id), { hue: props.snapshot.nodes[id]?.status === 'crashed' ? 'soft' : 'ink' })
   const body = boxAround(ORIGIN, { width: SIZE[form], height: SIZE[form] })
   const client = node(id, {
     symbol: (context) => ({ ...emblem(context), extent: body }),
