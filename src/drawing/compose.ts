@@ -86,7 +86,7 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const globalFaults = moment.faultTags.global.map(({ text }) => text).join(' · ')
     if (globalFaults !== '')
       drawText(canvas, 'faults', { x: width / 2, y: MARGIN.top / 2 }, globalFaults, { style: 'note', hue: 'bad' })
-    const shown = highlight(shapes.filter(isShown), moment.highlighted)
+    const shown = highlight(shapes.filter(isShown), moment.highlighted, scene.neverDims)
     const inParts = shown.flatMap(({ message, x, y }) => (message === undefined ? [] : { id: message, x, y }))
     const messages = [...links.messages, ...inParts]
     return { width, height, fit, shapes: shown, places, omitted: scene.omits ?? [], ...links, messages }
@@ -94,8 +94,13 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
 }
 
 /** A highlight dims everything else. */
-function highlight(shapes: readonly Shape[], ids: readonly string[]): readonly Shape[] {
+function highlight(
+  shapes: readonly Shape[],
+  ids: readonly string[],
+  neverDims: readonly string[] = [],
+): readonly Shape[] {
   const isHighlighted = ({ parts }: Shape) => parts.some((id) => ids.includes(id))
   if (!shapes.some(isHighlighted)) return shapes
-  return shapes.map((shape) => (isHighlighted(shape) ? shape : { ...shape, opacity: (shape.opacity ?? 1) * DIMMED }))
+  const isBright = (shape: Shape) => isHighlighted(shape) || shape.parts.some((id) => neverDims.includes(id))
+  return shapes.map((shape) => (isBright(shape) ? shape : { ...shape, opacity: (shape.opacity ?? 1) * DIMMED }))
 }

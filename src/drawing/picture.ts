@@ -36,6 +36,8 @@ export interface Scene {
   readonly usualRate?: number
   /** The nodes that the picture summarizes or leaves to the Network view. The tests check that it draws all others. */
   readonly omits?: readonly string[]
+  /** The named parts that stay bright when something else is highlighted. */
+  readonly neverDims?: readonly string[]
   /** Keeps the flow from left to right in the tall forms too. The picture must then make itself narrow. */
   readonly neverTurns?: boolean
   /** In a wide area, shrinks a little rather than turning, for an arrangement that the user knows. */

@@ -18,6 +18,9 @@ const TEXTS = {
 /** A compact picture has room for this many logs. */
 const MAX_COMPACT_ROWS = 5
 
+/** The longest log of figure 7 has 12 entries, and one column stays free. */
+const WHOLE_LOG = { columns: { min: 13, max: 16 }, keeps: 1 }
+
 /** An entry has the same key on an AppendEntries message as in the log where it lands. */
 export function entryToken(server: string, index: number, term: number): Token {
   return { key: `entry ${server} ${index} ${term}`, shape: 'cell', colour: seriesColour(term - 1), text: String(term) }
@@ -28,6 +31,13 @@ export const isScripted = ({ settings }: Props): boolean => settings.requestRate
 
 /** Such a run is about how the logs differ, so it shows as many rows and columns as it can. */
 const hasInitialLogs = ({ topology }: Props): boolean => topology.nodes.some(({ disk }) => disk)
+
+/** Only the exercises on Raft's log have this setting. */
+export const isLogExercise = ({ settings }: Props): boolean => 'initialLogs' in settings
+
+/** The logs of the paper's figure 7 can only be compared if they are seen from their first entry. */
+export const showsWholeLogs = ({ settings }: Props): boolean =>
+  'initialLogs' in settings && settings.initialLogs === 'figure7'
 
 function cellOf({ folded, lang }: Props, server: string, index: number): LogCell | undefined {
   const serverLog = folded.logs[server] ?? EMPTY_SERVER_LOG
@@ -65,7 +75,7 @@ function rowOf(props: Props & Form, server: string): LogRow {
 /** Returns the servers whose logs are drawn. If there is no room for all, the leader's comes first, then the members'. */
 export function serversWithRows(props: Props & Form, servers: readonly string[]): readonly string[] {
   const { folded, isCompact, isTall } = props
-  if (hasInitialLogs(props) && !isTall) return servers
+  if (showsWholeLogs(props) || (hasInitialLogs(props) && !isTall)) return servers
   const rankOf = (id: string) => (folded.logs[id]?.isLeader ? 0 : folded.members?.includes(id) ? 1 : 2)
   const kept = servers.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, isCompact ? MAX_COMPACT_ROWS : undefined)
   return servers.filter((id) => kept.includes(id))
@@ -79,6 +89,7 @@ export function replicatedLog(props: Props & Form, servers: readonly string[]): 
     first: 1,
     last: Math.max(0, ...Object.values(folded.logs).map(logLength)),
     columns: hasLargeCells ? { min: 4, max: 6 } : { min: 8, max: 12 },
+    ...(showsWholeLogs(props) && WHOLE_LOG),
     hasLargeCells,
     notesHeading: hasLargeCells ? (isCompact ? TEXTS.stateShort : TEXTS.state)[lang] : undefined,
     showsIndexes: true,

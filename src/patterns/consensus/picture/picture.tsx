@@ -18,7 +18,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { commandOf, EMPTY_SERVER_LOG, logLength, termOf } from '../claims/serverLogs.ts'
 import type { ConsensusSettings } from '../parameters.ts'
 import { type Cluster, clusterFold, describeElection, describeReplication, type Props, tallyOf } from './cluster.ts'
-import { entryToken, isScripted, replicatedLog, serversWithRows } from './logs.ts'
+import { entryToken, isLogExercise, isScripted, replicatedLog, serversWithRows, showsWholeLogs } from './logs.ts'
 
 const STATES: Readonly<Record<string, StateStyle>> = RAFT_DISPLAY.states
 
@@ -107,8 +107,9 @@ function withLogs(props: Props & Form, cluster: Part, servers: readonly string[]
   const heading = !(isTall && isCompact) && note(TEXTS.heading[lang])
   const table = named('log', column([heading, centred(replicatedLog(props, rows))]))
   const logs = centred(column([table, summary(props, rows.length, servers.length)], { gap: 'text' }))
-  // Side by side, the ring is the taller of the two, so the logs need not shrink with it.
-  return isTall ? column([cluster, logs], { gap: 'group' }) : row([cluster, atNormalSize(logs)], { gap: 'group' })
+  if (isTall) return column([cluster, logs], { gap: 'group' })
+  // Side by side, the ring is the taller of the two, so only wide logs need to shrink with it.
+  return row([cluster, showsWholeLogs(props) ? logs : atNormalSize(logs)], { gap: 'group' })
 }
 
 /** Until a story introduces the logs, the ring is in the middle, with the count of votes next to it. */
@@ -130,6 +131,9 @@ function scene(props: Props & Form): Scene {
     content: props.hidden.includes('log') ? withoutLogs(props, cluster) : withLogs(props, cluster, servers),
     links: topology.links.map(({ a, b }) => ({ a, b, look: clients.includes(a) ? 'onDemand' : undefined })),
     message: (flight) => messageLook(props, flight),
+    // A violation highlights one server, but the evidence is how its log differs from the others.
+    neverDims: isLogExercise(props) ? ['log'] : [],
+    prefersWide: showsWholeLogs(props),
   }
 }
 
