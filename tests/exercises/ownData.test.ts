@@ -1,16 +1,18 @@
 // A program may add message fields and disk records of its own, without changing how it is judged.
 import { describe, expect, test } from 'vitest'
 import { type RunDescription, simulate } from '../../src/api/simulate.ts'
-import { exerciseCards } from '../../src/exercises/registry.ts'
+import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
 import { readAnswer, runChecks } from './answers.ts'
 
 /** Names that the kernel, the patterns' nodes or their monitors read in messages. */
 const INTERNAL_FIELDS = 'type id own about isTimer bytes status fallback deadline entries lastLogTerm op hops work'
 
 /** Adds own fields to every message of a solution, and saves own records in every handler. */
-function addOwnData(solution: string): string {
+function addOwnData(solution: string, isOpen = false): string {
+  // An open contract refuses `type`, as its reference says.
+  const names = INTERNAL_FIELDS.split(' ').filter((name) => !(isOpen && name === 'type'))
   return `${solution.replace('export default', 'const solution =')}
-    const fields = Object.fromEntries('${INTERNAL_FIELDS}'.split(' ').map((name) => [name, 1e6]))
+    const fields = Object.fromEntries(${JSON.stringify(names)}.map((name) => [name, 1e6]))
     const wrap = (handler) => (node, event) => {
       const { send } = node
       const sendMore = (to, type, declared) => send(to, type, { ...fields, seen: new Set([1]), ...declared })
@@ -32,7 +34,8 @@ test.each(exerciseCards)(
   'the solution of $id still passes with own fields and records',
   { tags: 'long' },
   async ({ id }) => {
-    expect(await listFailures(id, addOwnData(readAnswer(id)))).toEqual([])
+    const exercise = await loadExercise(id)
+    expect(await listFailures(id, addOwnData(readAnswer(id), exercise?.contract.isOpen))).toEqual([])
   },
 )
 
