@@ -2,6 +2,7 @@
 // built-in role in place of a learner's program, or with another design. It is always derived from the open run, so every
 // other edit applies to both.
 
+import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 import type { DesignResult, Pattern } from '../pattern-api/definePattern.ts'
 import type { Parameter } from '../pattern-api/parameter.ts'
 import { appliesToVariant, formerDefaults, resolveSettings } from '../pattern-api/settings.ts'
@@ -11,7 +12,6 @@ import { checkRun, printParameter, readParameter, withoutDefaults } from './chec
 import { withDesign } from './designOfRun.ts'
 import * as errorTexts from './errorTexts.ts'
 import { parseLenientJson } from './files/lenientJson.ts'
-import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 
 /** How the twin differs from the open run. */
 export interface Comparison {

@@ -2,7 +2,7 @@
 import { type ReactNode, useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
-import { BUILT_IN_COMPARISON, hasBuiltInRole, type Comparison, flipParameter } from '../../../runs/comparison.ts'
+import { BUILT_IN_COMPARISON, type Comparison, flipParameter, hasBuiltInRole } from '../../../runs/comparison.ts'
 import { useSession } from '../../../session/store.ts'
 import type { ParameterValue, Run } from '../../../sim/run.ts'
 import { SeriesSwatch } from '../../../view/charts/ChartLegend.tsx'
