@@ -8,11 +8,13 @@ import type { EventLookup, Trace } from '../../sim/replay/traceBuffer.ts'
 import type { Settings } from '../../sim/run.ts'
 import { nodeNamer } from '../../text/nodeNames.ts'
 import type { FrameSource } from '../frame.ts'
+import type { RoutedLink } from '../geometry/targets.ts'
+import { type ToolInputProps, useToolInput } from '../input/useToolInput.tsx'
 import type { PatternStyles } from '../patternStyles.ts'
 import { isSameSelection, type Selection, type TopologyPart } from '../selection.ts'
 import { throttleFrames } from '../throttleFrames.ts'
 import { createDimmer } from './dimmer.ts'
-import type { Layout, PlacedNode, RoutedLink } from './layout/geometry.ts'
+import type { Layout, PlacedNode } from './layout/geometry.ts'
 import { MAX_DRAWN_LINKS } from './layout/layout.ts'
 import { HostBoxes, HostNames } from './nodes/Hosts.tsx'
 import { cutOf, describeLink, hasLinkFault, isPartitioned } from './nodes/labelTexts.ts'
@@ -24,7 +26,7 @@ import styles from './Stage.module.css'
 import { StageAnnouncer } from './StageAnnouncer.tsx'
 import { OverlayBoard, OverlayLayer } from './StageOverlays.tsx'
 import { STYLE_VARIABLES } from './styleVariables.ts'
-import { type ToolInputProps, useToolInput } from './tools/useToolInput.tsx'
+import { stageTexts } from './texts.ts'
 import { useStageLayout } from './useStageLayout.ts'
 import { type StageExportSource, useStagePainter, type WalkthroughStageOptions } from './useStagePainter.ts'
 
@@ -63,7 +65,8 @@ const NO_GLYPHS: Glyphs = {}
 const NO_OVERLAY: StageOverlay = {}
 
 export function Stage(props: Props) {
-  const { topology, patternStyles, frames, lang, texts, selection, markedNodes, tool } = props
+  const { topology, patternStyles, frames, lang, selection, markedNodes, tool } = props
+  const texts = stageTexts[lang]
   const { glyphs = NO_GLYPHS, overlay = NO_OVERLAY, settings, variant } = props
   const viewport = useRef<HTMLDivElement>(null)
   const root = useRef<HTMLElement>(null)
@@ -79,7 +82,7 @@ export function Stage(props: Props) {
   const boundary = usePartitionBoundary(faults.partition, layout.nodes, width, height)
   const selectedMessage = selection?.kind === 'message' ? selection.id : null
   const isDimmed = useMemo(() => createDimmer(props.highlightedNodes, layout), [props.highlightedNodes, layout])
-  const messages = useStagePainter(root, canvas, { ...props, layout, faults, selectedMessage, isDimmed })
+  const messages = useStagePainter(root, canvas, { ...props, texts, layout, faults, selectedMessage, isDimmed })
   const input = useToolInput(props, {
     patternStyles: props.patternStyles,
     root,

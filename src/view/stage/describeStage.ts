@@ -12,6 +12,7 @@ import type { Language } from '../../text/localizedText.ts'
 import { messageLabel } from '../../text/messageNames.ts'
 import { type NameOf, sentenceNamer } from '../../text/nodeNames.ts'
 import type { Frame } from '../frame.ts'
+import { formatGroups } from '../input/texts.ts'
 import { type PatternStyles, stateStyleOf, stateTone } from '../patternStyles.ts'
 import { describeLink, describeNode, globalFaultTags, isPartitioned } from './nodes/labelTexts.ts'
 import type { StageTexts } from './texts.ts'
@@ -100,7 +101,7 @@ function describeInterventionEvent(
 }
 
 function describePartition(groups: readonly (readonly string[])[], texts: StageTexts, nameOf: NameOf): string {
-  return texts.hasPartitioned(texts.partitionSides(groups.map((group) => group.map(nameOf))))
+  return texts.hasPartitioned(formatGroups(groups.map((group) => group.map(nameOf))))
 }
 
 function roleOf(nodes: readonly NodeSpec[], id: string): string {

@@ -1,5 +1,5 @@
 // A highlight dims everything else, as in pictures.
-import type { Targets } from './layout/geometry.ts'
+import type { Targets } from '../geometry/targets.ts'
 
 /** Says whether to dim a node, or a link or a message between two nodes. */
 export type Dimmer = (...nodes: readonly string[]) => boolean

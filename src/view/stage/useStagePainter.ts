@@ -7,11 +7,12 @@ import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import { messageLabel } from '../../text/messageNames.ts'
 import { onThemeChange, readColours } from '../colours.ts'
 import type { FrameSource } from '../frame.ts'
+import { type Box, pad } from '../geometry/boxes.ts'
+import type { MessageLayer } from '../input/messageLayer.ts'
 import { currentTick } from '../throttleFrames.ts'
 import type { Dimmer } from './dimmer.ts'
-import { type Box, pad } from './layout/boxes.ts'
 import { hostNameBoxOf, partsOf } from './layout/footprint.ts'
-import type { Layout, Point } from './layout/geometry.ts'
+import type { Layout } from './layout/geometry.ts'
 import { createMessageLocator, findNearestMessage, positionOfMessage } from './messages/messagePositions.ts'
 import { createMessagePainter, drawMessagesAsVectors, fitCanvas } from './messages/paintMessages.ts'
 import type { VectorContext } from './messages/paintOptions.ts'
@@ -46,15 +47,6 @@ export interface StageExportSource {
   readonly canvas: HTMLCanvasElement
   /** Draws the contents of the canvas on `context`. */
   drawMessages(context: VectorContext): void
-}
-
-export interface MessageLayer {
-  /** Returns the id of the nearest message within `maxDistance` px of (x, y), or null. */
-  messageAt(x: number, y: number, maxDistance: number): number | null
-  /** Returns the position of a message, or null if it is not in flight. */
-  positionOf(message: number): Point | null
-  /** Highlights a message and shows its name. */
-  setHovered(message: number | null): void
 }
 
 const EMPTY_LAYER: MessageLayer = { messageAt: () => null, positionOf: () => null, setHovered: () => {} }

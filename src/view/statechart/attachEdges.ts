@@ -1,7 +1,7 @@
 // Attaches edges to the top or bottom of the boxes that they connect. Edges on the same side are ordered by the
 // direction they come from, so that they do not cross there.
 import type { ChartState } from '../../sim/machine/statechart.ts'
-import type { Point, Size } from '../stage/layout/boxes.ts'
+import type { Point, Size } from '../geometry/boxes.ts'
 import type { Edge } from './edges.ts'
 
 /** The gap between two edges on one side of a box, and their minimum distance from its corners, in px. */

@@ -1,7 +1,7 @@
 // Lays out a statechart: nested boxes, the edges between them, and labels that never overlap. The result is the same
 // everywhere, because text widths come from measureText.ts and not from the DOM.
 import type { ChartState, ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
-import type { Point, Size } from '../stage/layout/boxes.ts'
+import type { Point, Size } from '../geometry/boxes.ts'
 import { attachEdges, isAncestor } from './attachEdges.ts'
 import {
   type BoxContent,

@@ -1,6 +1,6 @@
 // SVG paths for the edges of a statechart.
 import { curveBumpY, line } from 'd3-shape'
-import type { Point } from '../stage/layout/boxes.ts'
+import type { Point } from '../geometry/boxes.ts'
 
 const smoothLine = line<Point>(
   ({ x }) => x,

@@ -2,7 +2,7 @@
 // where it covers neither states nor other labels. All lengths are in px.
 import { pairs } from 'd3-array'
 import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
-import type { Point } from '../stage/layout/boxes.ts'
+import type { Point } from '../geometry/boxes.ts'
 import { ICON_WIDTH, type LabelLine, type Labeller, labelSizeOf, type TransitionLabel } from './boxContent.ts'
 import { type ChartLayout, type PlacedEdge, type Rect, sourceBoxId } from './chartLayout.ts'
 import { textWidth, truncateText } from './measureText.ts'

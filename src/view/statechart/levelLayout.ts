@@ -2,7 +2,7 @@
 // children of a state, its "any state" box, the edge segments between them with their labels, and the ports, which are
 // the points where edges cross the state's border.
 import { Graph, layout } from '@dagrejs/dagre'
-import type { Point, Size } from '../stage/layout/boxes.ts'
+import type { Point, Size } from '../geometry/boxes.ts'
 import type { Detail } from './boxContent.ts'
 import { ANY_STATE, BORDER, type EdgeSegment, type Endpoint } from './edges.ts'
 

@@ -1,7 +1,7 @@
 // Injecting faults directly on the stage by mouse, keyboard and touch: context menus, holding and dragging messages,
 // and marking several nodes. Each action is previewed before it happens and confirmed afterwards.
 import type { Locator, Page } from '@playwright/test'
-import { actionTexts } from '../../../src/view/stage/tools/actionTexts.ts'
+import { actionTexts } from '../../../src/view/input/tools/actionTexts.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Lab, labOf } from '../support/lab.ts'
 

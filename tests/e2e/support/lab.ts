@@ -9,9 +9,10 @@ import { en, fr } from '../../../src/app/ui/i18n/allTexts.ts'
 import type { RightTab } from '../../../src/app/ui/state/panelChoices.ts'
 import type { LeftTab, PanelName, StageView } from '../../../src/app/ui/state/uiStore.ts'
 import { describeInterventionLine } from '../../../src/sim/interventions/wording/describe.ts'
+import { inputTexts } from '../../../src/view/input/texts.ts'
+import type { ToolKind } from '../../../src/view/input/tools/tools.ts'
 import { spaceTimeTexts } from '../../../src/view/spacetime/texts.ts'
 import { stageTexts } from '../../../src/view/stage/texts.ts'
-import type { ToolKind } from '../../../src/view/stage/tools/tools.ts'
 import { timelineTexts } from '../../../src/view/timeline/texts.ts'
 import { wordingAt } from './names.ts'
 
@@ -26,7 +27,7 @@ export function labOf(page: Page, language: Language = 'en') {
     ...stageMenuTexts[language],
     ...exportTexts[language],
   }
-  const stageLabels = stageTexts[language]
+  const stageLabels = { ...stageTexts[language], ...inputTexts[language] }
   const timelineLabels = timelineTexts[language]
   const main = page.getByRole('main')
   const stage = main.getByRole('application', { name: stageLabels.stage, exact: true })

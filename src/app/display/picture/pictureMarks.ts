@@ -6,7 +6,7 @@ import { type Box, centreOf, distanceBetween, type Point, sizeOf } from '../../.
 import { RADIUS } from '../../../drawing/canvas/style.ts'
 import type { Drawing } from '../../../drawing/compose.ts'
 import type { DrawnMessage } from '../../../drawing/links/drawMessages.ts'
-import type { MessageLayer } from '../../../view/stage/useStagePainter.ts'
+import type { MessageLayer } from '../../../view/input/messageLayer.ts'
 
 /** The bounding box of something drawn. `x` and `y` are its centre. */
 export interface MarkedBox extends Point {

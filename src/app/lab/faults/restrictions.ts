@@ -3,8 +3,8 @@
 import { type PlannedIntervention, whyForbidden } from '../../../runs/judging/forbiddenFaults.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { interventionKindsOf } from '../../../view/stage/tools/toolKinds.ts'
-import type { StageAction, Tool } from '../../../view/stage/tools/tools.ts'
+import { interventionKindsOf } from '../../../view/input/tools/toolKinds.ts'
+import type { StageAction, Tool } from '../../../view/input/tools/tools.ts'
 
 export function findRestriction(...interventions: readonly PlannedIntervention[]): LocalizedText | null {
   const { pattern, run, topology } = useSession.getState()

@@ -2,9 +2,9 @@
 // clicking it again ends the fault.
 import { frames } from '../../../session/playback/playback.ts'
 import { Icon, type IconName } from '../../../view/icons.tsx'
+import { inputTexts } from '../../../view/input/texts.ts'
+import { applyTool, type Tool } from '../../../view/input/tools/tools.ts'
 import type { TopologyPart } from '../../../view/selection.ts'
-import { stageTexts } from '../../../view/stage/texts.ts'
-import { applyTool, type Tool } from '../../../view/stage/tools/tools.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { findActionRestriction } from '../faults/restrictions.ts'
 import { performAction } from '../stage/performAction.ts'
@@ -29,7 +29,7 @@ interface Props {
 
 export function ToolButtons({ target, tools, compact = false }: Props) {
   const { language } = useMessages()
-  const texts = stageTexts[language]
+  const texts = inputTexts[language]
   const titleOf = ({ title, tool }: ToolButton) => {
     if (title !== undefined) return title
     // Some tools have no choices. Spreading their missing entry gives an empty object.

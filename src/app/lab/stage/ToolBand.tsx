@@ -3,10 +3,11 @@
 import { useRef, useState } from 'react'
 import { openSide } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
-import { createDispatcher } from '../../../view/stage/tools/dispatcher.ts'
-import { ToolBar } from '../../../view/stage/tools/ToolBar.tsx'
-import { ToolHint } from '../../../view/stage/tools/ToolHint.tsx'
-import type { Tool, ToolKind } from '../../../view/stage/tools/tools.ts'
+import { inputTexts } from '../../../view/input/texts.ts'
+import { createDispatcher } from '../../../view/input/tools/dispatcher.ts'
+import { ToolBar } from '../../../view/input/tools/ToolBar.tsx'
+import { ToolHint } from '../../../view/input/tools/ToolHint.tsx'
+import type { Tool, ToolKind } from '../../../view/input/tools/tools.ts'
 import { useSize } from '../../../view/useSize.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { type StageView, useUiStore } from '../../ui/state/uiStore.ts'
@@ -35,10 +36,12 @@ export function ToolBand({ view, views }: Props) {
   return (
     <div ref={band} className={css.band} data-controls="true">
       <div ref={toolArea} className={css.tools}>
-        {tools && <ToolBar {...tools} width={toolAreaWidth} onHover={setHoveredTool} />}
+        {tools && <ToolBar {...tools} texts={inputTexts[tools.lang]} width={toolAreaWidth} onHover={setHoveredTool} />}
       </div>
       <div className={css.hint}>
-        {tools && <ToolHint {...tools} hoveredTool={hoveredTool} missCount={missCount} />}
+        {tools && (
+          <ToolHint {...tools} texts={inputTexts[tools.lang]} hoveredTool={hoveredTool} missCount={missCount} />
+        )}
         <LastEditToast />
       </div>
       <div className={css.views}>

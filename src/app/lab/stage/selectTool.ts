@@ -1,5 +1,5 @@
 import { useSession } from '../../../session/store.ts'
-import { choicesOf, type Tool } from '../../../view/stage/tools/tools.ts'
+import { choicesOf, type Tool } from '../../../view/input/tools/tools.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { findToolRestriction } from '../faults/restrictions.ts'
 

@@ -3,10 +3,9 @@
 import { useCallback, useMemo, useState } from 'react'
 import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
+import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
+import type { ToolInputProps } from '../../../view/input/useToolInput.tsx'
 import type { Selection } from '../../../view/selection.ts'
-import { stageTexts } from '../../../view/stage/texts.ts'
-import { SELECT_TOOL } from '../../../view/stage/tools/tools.ts'
-import type { ToolInputProps } from '../../../view/stage/tools/useToolInput.tsx'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { selectQuietly } from '../../ui/state/panels.ts'
@@ -37,7 +36,6 @@ export function useStageControls(side: Side, readOnly: boolean): ToolInputProps 
     highlightedNodes,
     frames: side.frames,
     lang: language,
-    texts: stageTexts[language],
     tool: readOnly ? SELECT_TOOL : tool,
     ...(!readOnly && { onTool: selectTool, onToolUsed: countMissedClicks }),
     onSelect: selectTarget,

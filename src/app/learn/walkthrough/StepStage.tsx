@@ -6,11 +6,10 @@ import type { NodePositions, Step, Walkthrough } from '../../../pattern-api/walk
 import type { Side } from '../../../session/side.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import type { PatternStyles } from '../../../view/patternStyles.ts'
 import { MAX_NODE_RADIUS } from '../../../view/stage/layout/styles.ts'
 import { Stage } from '../../../view/stage/Stage.tsx'
-import { stageTexts } from '../../../view/stage/texts.ts'
-import { SELECT_TOOL } from '../../../view/stage/tools/tools.ts'
 import { useSize } from '../../../view/useSize.ts'
 import { useDrawings } from '../../display/picture/useDrawings.ts'
 import { useVisibleView } from '../../display/views/visibleViews.ts'
@@ -90,7 +89,6 @@ function ScaledStage({
           events={noEvents}
           trace={() => side.recording().events}
           lang={language}
-          texts={stageTexts[language]}
           glyphs={glyphs}
           overlay={overlay}
           selection={null}

@@ -2,7 +2,7 @@
 // applies: close projector mode, deselect the tool, clear marked nodes and the highlighted violation, or end the
 // comparison.
 import { useSession } from '../../../session/store.ts'
-import { SELECT_TOOL } from '../../../view/stage/tools/tools.ts'
+import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
 import { closeProjector } from '../../teach/projector/projectorMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'

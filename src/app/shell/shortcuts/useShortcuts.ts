@@ -12,7 +12,7 @@ import {
   createDropAction,
   KEY_DELAY_US,
   type StageAction,
-} from '../../../view/stage/tools/tools.ts'
+} from '../../../view/input/tools/tools.ts'
 import { toggleComparison } from '../../display/comparison/comparisonActions.ts'
 import { showNextView } from '../../display/views/views.ts'
 import { startNewNote } from '../../lab/notes/startNewNote.ts'

@@ -1,5 +1,5 @@
 // The contract between the layout and the arrangements in lines.ts and ellipse.ts.
-import type { Box } from './boxes.ts'
+import type { Box } from '../../geometry/boxes.ts'
 import type { MinGap } from './footprint.ts'
 import type { Layout } from './geometry.ts'
 import type { SizedNode } from './sizeNodes.ts'

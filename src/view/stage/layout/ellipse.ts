@@ -2,10 +2,10 @@
 
 import { bisectRight, cumsum, extent, pairs, range, sum } from 'd3-array'
 import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
+import type { Point } from '../../geometry/boxes.ts'
+import { type Box, boundsOf, centreOfBox } from '../../geometry/boxes.ts'
 import type { Arrangement, Placement } from './arrangement.ts'
-import { type Box, boundsOf, centreOfBox } from './boxes.ts'
 import { footprintOf, GAP, type MinGap } from './footprint.ts'
-import type { Point } from './geometry.ts'
 import type { SizedNode } from './sizeNodes.ts'
 
 interface Options {

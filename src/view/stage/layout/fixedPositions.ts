@@ -1,7 +1,7 @@
 // Places nodes where a walkthrough wants them.
 import type { NodePositions } from '../../../pattern-api/walkthrough.ts'
+import { type Box, boundsOf, isFree, moveInside, translate } from '../../geometry/boxes.ts'
 import type { Placement } from './arrangement.ts'
-import { type Box, boundsOf, isFree, moveInside, translate } from './boxes.ts'
 import { minSlotOf, outerNameBoxOf, partsOf } from './footprint.ts'
 import type { SizedNode } from './sizeNodes.ts'
 

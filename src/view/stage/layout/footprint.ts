@@ -1,7 +1,8 @@
 // The space that a node occupies: its body, the crown and tag above it, its name, and its label. All lengths are
 // in px.
-import { type Box, boundsOf, boxAround, overlaps, pad } from './boxes.ts'
-import { gapBetween, type HostBox, type LabelSlot, type NodeOutline, type PlacedNode } from './geometry.ts'
+import { type Box, boundsOf, boxAround, overlaps, pad } from '../../geometry/boxes.ts'
+import { gapBetween, type NodeOutline } from '../../geometry/targets.ts'
+import type { HostBox, LabelSlot, PlacedNode } from './geometry.ts'
 import { NAME_LINE_HEIGHT, type SizedNode } from './sizeNodes.ts'
 import { textWidth } from './textSize.ts'
 

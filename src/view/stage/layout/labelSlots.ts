@@ -1,6 +1,6 @@
 // Enlarges label slots into the free space around them, so that labels can show more than a node's state. All lengths
 // are in px.
-import { type Box, isFree, moveInside, overlaps, pad } from './boxes.ts'
+import { type Box, isFree, moveInside, overlaps, pad } from '../../geometry/boxes.ts'
 import { hostBoundsOf, minSlotOf, partsOf } from './footprint.ts'
 import type { HostBox, LabelSlot } from './geometry.ts'
 import type { SizedNode } from './sizeNodes.ts'

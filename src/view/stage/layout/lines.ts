@@ -1,8 +1,8 @@
 // Arranges nodes in parallel lines: rows from top to bottom, or columns from left to right. Either can be turned into
 // the other to suit the shape of the stage. All lengths are in px.
 import { range } from 'd3-array'
+import type { Box } from '../../geometry/boxes.ts'
 import type { Arrangement, Placement } from './arrangement.ts'
-import type { Box } from './boxes.ts'
 import { bodyOf, footprintOf, GAP, type MinGap } from './footprint.ts'
 import type { LabelSide } from './geometry.ts'
 import { type SizedNode, turnUpright } from './sizeNodes.ts'

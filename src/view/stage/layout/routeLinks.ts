@@ -3,9 +3,9 @@
 
 import { sort } from 'd3-array'
 import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
-import { type Box, isInside } from './boxes.ts'
-import { curveBetween, distanceToPolyline, flatten, pointOnCurve } from './curves.ts'
-import { distanceToNode, type NodeOutline, type Point, type RoutedLink } from './geometry.ts'
+import { type Box, isInside, type Point } from '../../geometry/boxes.ts'
+import { curveBetween, distanceToPolyline, flatten, pointOnCurve } from '../../geometry/curves.ts'
+import { distanceToNode, type NodeOutline, type RoutedLink } from '../../geometry/targets.ts'
 
 /** With more links than this, bending them would only add to the tangle. */
 const MAX_ROUTED_LINKS = 60

@@ -2,7 +2,7 @@
 import { NODE_SIZE, RADIUS, SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
 import { CROWN_SIZE } from '../../../drawing/parts/node.ts'
 import type { NodeKind } from '../../../pattern-api/role.ts'
-import type { Size } from './boxes.ts'
+import type { Size } from '../../geometry/boxes.ts'
 import type { PlacedNode } from './geometry.ts'
 import type { NodeStyle } from './styles.ts'
 import { breakInTwo, labelHeightOf, labelSizeOf, textWidth } from './textSize.ts'

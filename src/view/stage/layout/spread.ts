@@ -1,6 +1,6 @@
 // Spreads nodes along one axis of the stage, as evenly as their sizes allow. All lengths are in px.
 import { extent, max, pairs } from 'd3-array'
-import type { Box } from './boxes.ts'
+import type { Box } from '../../geometry/boxes.ts'
 import type { SizedNode } from './sizeNodes.ts'
 
 /** The extent of a box on one axis. */

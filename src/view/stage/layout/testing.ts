@@ -1,8 +1,9 @@
 // Checks a layout as pure geometry, for tests.
-import { type Box, isInside, overlaps } from './boxes.ts'
-import { curvesOf, distanceToPolyline, flatten } from './curves.ts'
+import { type Box, isInside, overlaps } from '../../geometry/boxes.ts'
+import { curvesOf, distanceToPolyline, flatten } from '../../geometry/curves.ts'
+import { distanceToNode, gapBetween } from '../../geometry/targets.ts'
 import { hostNameBoxOf, partsOf } from './footprint.ts'
-import { distanceToNode, gapBetween, type Layout, type PlacedNode } from './geometry.ts'
+import type { Layout, PlacedNode } from './geometry.ts'
 import { NAME_LINE_HEIGHT } from './sizeNodes.ts'
 import { textWidth } from './textSize.ts'
 

@@ -1,7 +1,7 @@
 // Estimates the size of text without the DOM, so that the layout is a pure function. All lengths are in px.
 import { least } from 'd3-array'
 import { TEXT_STYLES } from '../../../drawing/canvas/style.ts'
-import type { Size } from './boxes.ts'
+import type { Size } from '../../geometry/boxes.ts'
 
 /** Upper bounds on the width of characters in semi-bold Inter, in em. */
 const CHAR_WIDTHS: readonly (readonly [chars: string, width: number])[] = [

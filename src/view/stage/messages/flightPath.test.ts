@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { snapToSteps } from '../../../drawing/links/drawMessages.ts'
 import { flightProgress } from '../../../sim/replay/runSnapshot.ts'
-import type { NodeOutline } from '../layout/geometry.ts'
+import type { NodeOutline } from '../../geometry/targets.ts'
 import { dropFraction, fadeProgress, fractionBeforeDrop, pathBetween, writePointAt } from './flightPath.ts'
 
 const nodeAt = (x: number, y: number): NodeOutline => ({

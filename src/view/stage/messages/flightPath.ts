@@ -2,8 +2,8 @@
 // to the left of its direction of travel, so that requests and responses on the same link do not overlap.
 import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
-import { curveBetween, leftOfMiddle } from '../layout/curves.ts'
-import type { NodeOutline } from '../layout/geometry.ts'
+import { curveBetween, leftOfMiddle } from '../../geometry/curves.ts'
+import type { NodeOutline } from '../../geometry/targets.ts'
 
 type FlightTimes = Pick<Flight, 'sent' | 'due' | 'held'>
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Box, overlaps } from '../layout/boxes.ts'
+import { type Box, overlaps } from '../../geometry/boxes.ts'
 import { chooseLabels, type LabelRequest } from './messageLabels.ts'
 
 const stage: Box = { x: 0, y: 0, width: 800, height: 400 }

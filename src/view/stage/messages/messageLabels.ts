@@ -1,7 +1,7 @@
 // Chooses which messages get a label, and where. Labels thin out rather than cover a node, a message or each other. All
 // lengths are in px.
 import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
-import { type Box, boxAround, type Point, pad, type Size } from '../layout/boxes.ts'
+import { type Box, boxAround, type Point, pad, type Size } from '../../geometry/boxes.ts'
 import { placeLabel } from './placeLabel.ts'
 
 /** A label that is wanted next to a point. */

@@ -1,6 +1,6 @@
 import type { Colours } from '../../colours.ts'
+import type { Box, Point } from '../../geometry/boxes.ts'
 import type { Dimmer } from '../dimmer.ts'
-import type { Box, Point } from '../layout/boxes.ts'
 import type { StageTexts } from '../texts.ts'
 import type { PaintedShape } from './shapes.ts'
 

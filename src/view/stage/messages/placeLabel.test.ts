@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Box } from '../layout/boxes.ts'
+import type { Box } from '../../geometry/boxes.ts'
 import { placeLabel } from './placeLabel.ts'
 
 const stage: Box = { x: 0, y: 0, width: 400, height: 300 }

@@ -1,5 +1,5 @@
 // Finds a position for a short label next to a point.
-import { type Box, isFree } from '../layout/boxes.ts'
+import { type Box, isFree } from '../../geometry/boxes.ts'
 
 /** Distance from a point to its label, in px. */
 const GAP = 12

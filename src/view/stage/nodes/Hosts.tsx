@@ -1,8 +1,9 @@
 // Draws a box around the nodes that share a host. The host's name is a button that opens its context menu.
 import { RADIUS } from '../../../drawing/canvas/style.ts'
 import type { NameOf } from '../../../text/nodeNames.ts'
+import type { Point } from '../../geometry/boxes.ts'
 import type { Selection } from '../../selection.ts'
-import type { HostBox, Point } from '../layout/geometry.ts'
+import type { HostBox } from '../layout/geometry.ts'
 import type { StageTexts } from '../texts.ts'
 import styles from './Hosts.module.css'
 

@@ -6,8 +6,8 @@ import type { NodeSnapshot, NodeStatus } from '../../../sim/replay/nodeSnapshot.
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import type { NameOf } from '../../../text/nodeNames.ts'
+import type { Size } from '../../geometry/boxes.ts'
 import { formatLabelSuffix, type PatternStyles, stateStyleOf, stateTone } from '../../patternStyles.ts'
-import type { Size } from '../layout/boxes.ts'
 import { breakInTwo, labelSizeOf } from '../layout/textSize.ts'
 import type { StageTexts } from '../texts.ts'
 

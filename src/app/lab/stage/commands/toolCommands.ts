@@ -1,8 +1,8 @@
 // Palette commands that select a stage tool, or apply it immediately if it needs no target.
 import { frames } from '../../../../session/playback/playback.ts'
 import { type Faults, isFullyConnected } from '../../../../sim/interventions/activeFaults.ts'
-import { stageTexts } from '../../../../view/stage/texts.ts'
-import { applyGlobalTool, TOOL_CHOICES, TOOLS, type ToolKind } from '../../../../view/stage/tools/tools.ts'
+import { inputTexts } from '../../../../view/input/texts.ts'
+import { applyGlobalTool, TOOL_CHOICES, TOOLS, type ToolKind } from '../../../../view/input/tools/tools.ts'
 import { type Command, type CommandContext, runUnless } from '../../../ui/commands/command.ts'
 import { toLocalizedText } from '../../../ui/i18n/messages.ts'
 import { findToolRestriction } from '../../faults/restrictions.ts'
@@ -30,8 +30,8 @@ const KEYWORDS: Readonly<Record<ToolKind, string>> = {
 export function toolCommands({ open, ui, frame }: CommandContext): readonly Command[] {
   if (!open) return []
   return TOOLS.flatMap((kind) => {
-    const hint = toLocalizedText(({ language }) => stageTexts[language].tool[kind].hint)
-    const name = toLocalizedText(({ language }) => stageTexts[language].tool[kind].name)
+    const hint = toLocalizedText(({ language }) => inputTexts[language].tool[kind].hint)
+    const name = toLocalizedText(({ language }) => inputTexts[language].tool[kind].name)
     if (kind === 'heal') return [healCommand(frame.faults)]
     if (kind === 'traffic') return trafficCommands()
     return [
@@ -53,9 +53,9 @@ function healCommand(faults: Faults): Command {
   return {
     id: 'tool.heal',
     group: 'action',
-    title: toLocalizedText(({ language }) => stageTexts[language].tool.heal.name),
+    title: toLocalizedText(({ language }) => inputTexts[language].tool.heal.name),
     keywords: KEYWORDS.heal,
-    detail: toLocalizedText(({ language }) => stageTexts[language].tool.heal.hint),
+    detail: toLocalizedText(({ language }) => inputTexts[language].tool.heal.hint),
     icon: 'heal',
     suggested: !isFullyConnected(faults),
     run: () => performAction(applyGlobalTool({ kind: 'heal' }, frames.current())),
@@ -67,7 +67,7 @@ function trafficCommands(): readonly Command[] {
     id: `tool.traffic.${choice}`,
     group: 'action',
     title: toLocalizedText(
-      ({ language }) => `${stageTexts[language].tool.traffic.name} ${stageTexts[language].choice.traffic[choice]}`,
+      ({ language }) => `${inputTexts[language].tool.traffic.name} ${inputTexts[language].choice.traffic[choice]}`,
     ),
     keywords: KEYWORDS.traffic,
     detail: toLocalizedText(({ palette }) => (choice === 'rise' ? palette.tenSeconds : palette.twoSeconds)),

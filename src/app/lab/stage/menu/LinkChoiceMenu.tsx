@@ -1,7 +1,7 @@
 // Asks which link the user meant, after a click that was about equally near to several.
 import type { Side } from '../../../../session/side.ts'
-import type { LinkChoice } from '../../../../view/stage/input/hitTest.ts'
-import type { Point } from '../../../../view/stage/layout/geometry.ts'
+import type { Point } from '../../../../view/geometry/boxes.ts'
+import type { LinkChoice } from '../../../../view/input/hitTest.ts'
 import { useMessages } from '../../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../../ui/i18n/useNodeNames.ts'
 import { Menu, type MenuItem } from '../../../ui/menu/Menu.tsx'

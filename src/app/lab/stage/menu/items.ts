@@ -9,17 +9,17 @@ import type { Topology } from '../../../../sim/model.ts'
 import type { Run } from '../../../../sim/run.ts'
 import type { NameOf } from '../../../../text/nodeNames.ts'
 import type { IconName } from '../../../../view/icons.tsx'
-import type { Selection } from '../../../../view/selection.ts'
-import { actionTexts } from '../../../../view/stage/tools/actionTexts.ts'
-import type { ActionWording } from '../../../../view/stage/tools/actionWording.ts'
-import { actionTimeOf, describeAction } from '../../../../view/stage/tools/describeAction.ts'
+import { actionTexts } from '../../../../view/input/tools/actionTexts.ts'
+import type { ActionWording } from '../../../../view/input/tools/actionWording.ts'
+import { actionTimeOf, describeAction } from '../../../../view/input/tools/describeAction.ts'
 import {
   createDelayAction,
   createDropAction,
   createIsolateAction,
   KEY_DELAY_US,
   type StageAction,
-} from '../../../../view/stage/tools/tools.ts'
+} from '../../../../view/input/tools/tools.ts'
+import type { Selection } from '../../../../view/selection.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import type { MenuItem } from '../../../ui/menu/Menu.tsx'
 import { simplifyError } from '../../../ui/notices/reportProblems.ts'

@@ -5,6 +5,7 @@ import type { Picture } from '../../../../drawing/picture.ts'
 import { openSide } from '../../../../session/side.ts'
 import { nodeNamer } from '../../../../text/nodeNames.ts'
 import { StageAnnouncer } from '../../../../view/stage/StageAnnouncer.tsx'
+import { stageTexts } from '../../../../view/stage/texts.ts'
 import css from '../../../display/picture/PictureArea.module.css'
 import { SidePicture } from '../../../display/picture/SidePicture.tsx'
 import { useMessages } from '../../../ui/i18n/messages.ts'
@@ -26,8 +27,8 @@ export function LabPicture(props: Props) {
   const announced = useAnnouncedEvents(side, announces)
   const [selectedPart, onSelectPart] = useState<string>()
   if (!controls) return null
-  const { topology, texts, lang, frames, highlightedNodes, selection } = controls
-  const context = { topology, texts, lang, patternStyles: pattern, nameOf: nodeNamer(topology, lang) }
+  const { topology, lang, frames, highlightedNodes, selection } = controls
+  const context = { topology, texts: stageTexts[lang], lang, patternStyles: pattern, nameOf: nodeNamer(topology, lang) }
   return (
     <div className={css.area}>
       <figure className={css.side}>

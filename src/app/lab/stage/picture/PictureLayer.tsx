@@ -3,11 +3,11 @@
 import { groups } from 'd3-array'
 import { useMemo, useRef } from 'react'
 import { pathThrough } from '../../../../drawing/canvas/primitives.ts'
+import { type ToolInputProps, useToolInput } from '../../../../view/input/useToolInput.tsx'
 import { displayedNode } from '../../../../view/patternStyles.ts'
 import { isSameSelection, type TopologyPart } from '../../../../view/selection.ts'
 import type { DescriptionContext } from '../../../../view/stage/describeStage.ts'
 import { describeLink, describeNode } from '../../../../view/stage/nodes/labelTexts.ts'
-import { type ToolInputProps, useToolInput } from '../../../../view/stage/tools/useToolInput.tsx'
 import css from '../../../display/picture/PictureLayer.module.css'
 import {
   createMessageLayer,

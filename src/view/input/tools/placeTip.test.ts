@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isInside, overlaps } from '../layout/boxes.ts'
+import { isInside, overlaps } from '../../geometry/boxes.ts'
 import { placeTip } from './placeTip.ts'
 
 const stage = { x: 0, y: 0, width: 400, height: 170 }

@@ -1,8 +1,8 @@
 // The state of a message that the user is holding with the pointer. The longer it is held in place, the more it is
 // delayed. Dragging it off its path drops it.
-import { US_PER_MS } from '../../../sim/time.ts'
-import type { Point } from '../layout/geometry.ts'
-import { type ActionContext, createDelayAction, createDropAction, type StageAction } from '../tools/tools.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import type { Point } from '../geometry/boxes.ts'
+import { type ActionContext, createDelayAction, createDropAction, type StageAction } from './tools/tools.ts'
 
 export interface HeldMessage {
   /** The message's id. */

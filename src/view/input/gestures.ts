@@ -1,14 +1,14 @@
 // Pointer gestures on the stage: holding or dragging a message, dragging a selection box around nodes, and a long press
 // to open the menu. A gesture continues outside the stage, and Escape cancels it.
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react'
-import { createObservable, type Observable } from '../../observable.ts'
-import type { Selection, TopologyPart } from '../../selection.ts'
-import type { Box } from '../layout/boxes.ts'
-import type { Point, Targets } from '../layout/geometry.ts'
-import type { ActionContext, StageAction } from '../tools/tools.ts'
-import type { MessageLayer } from '../useStagePainter.ts'
+import type { Box, Point } from '../geometry/boxes.ts'
+import type { Targets } from '../geometry/targets.ts'
+import { createObservable, type Observable } from '../observable.ts'
+import type { Selection, TopologyPart } from '../selection.ts'
 import { DELAY_STEP_MS, grabMessage, type HeldMessage, releaseMessage, updateHeldMessage } from './heldMessage.ts'
 import { boxBetween, nodesIn, partAt, TOUCH_RADIUS } from './hitTest.ts'
+import type { MessageLayer } from './messageLayer.ts'
+import type { ActionContext, StageAction } from './tools/tools.ts'
 
 export interface GestureOptions {
   readonly layout: Targets

@@ -1,14 +1,14 @@
 // Runs keyboard commands on the focused node or link, or on the message selected there.
-import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
-import { startSentence } from '../../../text/grammar.ts'
-import type { Selection, TopologyPart } from '../../selection.ts'
-import type { ActionWording } from '../tools/actionWording.ts'
-import { describeMessage } from '../tools/describeAction.ts'
-import type { Dispatcher, StageControls } from '../tools/dispatcher.ts'
-import { applyTool, createDelayAction, createDropAction, flightsOf, KEY_DELAY_US, SELECT_TOOL } from '../tools/tools.ts'
+import { isAlive } from '../../sim/replay/nodeSnapshot.ts'
+import { startSentence } from '../../text/grammar.ts'
+import type { Selection, TopologyPart } from '../selection.ts'
 import type { KeyCommand } from './keyBindings.ts'
+import type { ActionWording } from './tools/actionWording.ts'
+import { describeMessage } from './tools/describeAction.ts'
+import type { Dispatcher, StageControls } from './tools/dispatcher.ts'
+import { applyTool, createDelayAction, createDropAction, flightsOf, KEY_DELAY_US, SELECT_TOOL } from './tools/tools.ts'
 
-/** The commands handled here. useStageHandlers.ts moves the focus and opens the menu itself. */
+/** The commands handled here. useInputHandlers.ts moves the focus and opens the menu itself. */
 type CommandType = Exclude<KeyCommand['type'], 'move' | 'menu'>
 
 export interface KeyCommands {

@@ -1,8 +1,9 @@
 // The stage's pointer and keyboard handlers. They identify the target of an event and pass it to the dispatcher, the
 // gestures or the key commands.
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, type PointerEvent, useRef } from 'react'
-import { isSameSelection, type Selection, type TopologyPart } from '../../selection.ts'
-import type { Point, Targets } from '../layout/geometry.ts'
+import type { Point } from '../geometry/boxes.ts'
+import type { Targets } from '../geometry/targets.ts'
+import { isSameSelection, type Selection, type TopologyPart } from '../selection.ts'
 import { centreOf, elementOf, partOf, pointerPositionOf } from './elements.ts'
 import type { Gestures } from './gestures.ts'
 import { isBundle, type LinkChoice, TOUCH_RADIUS } from './hitTest.ts'
@@ -10,7 +11,7 @@ import { commandForKey, type Direction, findNextFocus } from './keyBindings.ts'
 import type { KeyCommands } from './keyCommands.ts'
 import { createPointerTargets, type PointerTargetOptions } from './pointerTargets.ts'
 
-interface StageHandlerOptions extends PointerTargetOptions {
+interface InputHandlerOptions extends PointerTargetOptions {
   readonly keyCommands: KeyCommands
   readonly gestures: Gestures
   onTabStop(part: TopologyPart): void
@@ -24,7 +25,7 @@ interface StageHandlerOptions extends PointerTargetOptions {
  * Returns the event handlers for the stage's root element. They set its `data-hovered` attribute to "message" while the
  * pointer is over a message, so that the CSS can change the cursor.
  */
-export function useStageHandlers(options: StageHandlerOptions) {
+export function useInputHandlers(options: InputHandlerOptions) {
   const { dispatcher, gestures, root, messages, hover, onTabStop, onMenu, offersChoices } = options
   const { targetsAt, toolTargetsAt, setHover } = createPointerTargets(options)
   const onKeyDown = useKeyHandler(options)
@@ -104,7 +105,7 @@ export function useStageHandlers(options: StageHandlerOptions) {
   }
 }
 
-function useKeyHandler({ keyCommands, layout, root, messages, onMenu }: StageHandlerOptions) {
+function useKeyHandler({ keyCommands, layout, root, messages, onMenu }: InputHandlerOptions) {
   /** The last target of an arrow key. For a link, `a` is the end that the focus came from. */
   const lastArrowTarget = useRef<TopologyPart | null>(null)
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { LinkSpec } from '../../../sim/model.ts'
-import type { NodeOutline, Targets } from '../layout/geometry.ts'
+import type { LinkSpec } from '../../sim/model.ts'
+import type { NodeOutline, Targets } from '../geometry/targets.ts'
 import { boxBetween, nearerEnd, nearestLinks, nodesIn, partAt } from './hitTest.ts'
 
 const node = (id: string, x: number, y: number, radius = 34): [string, NodeOutline] => [

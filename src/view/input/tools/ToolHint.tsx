@@ -3,14 +3,14 @@
 import { useSyncExternalStore } from 'react'
 import { nodeNamer, sentenceNamer } from '../../../text/nodeNames.ts'
 import { Icon, type IconName } from '../../icons.tsx'
-import type { StageTexts } from '../texts.ts'
+import type { InputTexts } from '../texts.ts'
 import { actionTexts } from './actionTexts.ts'
 import type { Dispatcher, StageControls } from './dispatcher.ts'
 import styles from './ToolHint.module.css'
 import { applyToolToNodes, choiceOf, choicesOf, type Tool, type ToolKind } from './tools.ts'
 
 interface Props extends StageControls {
-  readonly texts: StageTexts
+  readonly texts: InputTexts
   readonly dispatcher: Dispatcher
   readonly hoveredTool: ToolKind | null
   /** How many times in a row the active tool was used on an invalid target. */

@@ -1,10 +1,11 @@
 // Describes what a click with the active tool would do, and updates as the pointer, the focus or the playhead moves.
 import { useSyncExternalStore } from 'react'
 import type { FrameSource } from '../../frame.ts'
+import type { Point } from '../../geometry/boxes.ts'
+import type { Targets } from '../../geometry/targets.ts'
 import type { Observable } from '../../observable.ts'
 import type { Selection } from '../../selection.ts'
-import { nearerEnd } from '../input/hitTest.ts'
-import type { Point, Targets } from '../layout/geometry.ts'
+import { nearerEnd } from '../hitTest.ts'
 import type { ActionWording } from './actionWording.ts'
 import { previewClick } from './describeAction.ts'
 import type { Tool } from './tools.ts'

@@ -1,8 +1,9 @@
 // The shape of a link: a quadratic Bézier curve between the outlines of two nodes. All lengths are in px.
 
 import { range } from 'd3-array'
-import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
-import { edgeTowards, type NodeOutline, type Point, type Targets } from './geometry.ts'
+import { distanceBetween } from '../../drawing/canvas/geometry.ts'
+import type { Point } from './boxes.ts'
+import { edgeTowards, type NodeOutline, type Targets } from './targets.ts'
 
 export interface Curve {
   readonly start: Point

@@ -1,8 +1,8 @@
 // Maps between nodes or links and the DOM elements that draw them. A node's element holds its id in `data-node`, and a
 // link's element holds the ids of its ends in `data-a` and `data-b`.
 import type { MouseEvent } from 'react'
-import { isSameSelection, type TopologyPart } from '../../selection.ts'
-import type { Point } from '../layout/geometry.ts'
+import type { Point } from '../geometry/boxes.ts'
+import { isSameSelection, type TopologyPart } from '../selection.ts'
 
 /** Returns the node or link that contains an event's target, or null. A node's label counts as the node. */
 export function partOf(target: EventTarget): TopologyPart | null {

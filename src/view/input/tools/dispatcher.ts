@@ -4,9 +4,10 @@ import type { Intervention } from '../../../sim/intervention.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import type { FrameSource } from '../../frame.ts'
+import type { Point } from '../../geometry/boxes.ts'
+import type { Targets } from '../../geometry/targets.ts'
 import type { Selection, TopologyPart } from '../../selection.ts'
-import { nearerEnd } from '../input/hitTest.ts'
-import type { Point, Targets } from '../layout/geometry.ts'
+import { nearerEnd } from '../hitTest.ts'
 import {
   applyGlobalTool,
   applyTool,

@@ -1,7 +1,9 @@
 // The stage's key bindings and arrow key navigation. Arrows move from a node to one of its links, and from a link to
 // one of its ends or to the next link. Other keys, such as Space and F, are left to the page.
-import type { TopologyPart } from '../../selection.ts'
-import type { Point, RoutedLink } from '../layout/geometry.ts'
+
+import type { Point } from '../geometry/boxes.ts'
+import type { RoutedLink } from '../geometry/targets.ts'
+import type { TopologyPart } from '../selection.ts'
 
 export type Direction = 'left' | 'right' | 'up' | 'down'
 

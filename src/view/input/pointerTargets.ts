@@ -1,14 +1,14 @@
 // Works out what the pointer is on, and highlights it.
 import type { MouseEvent, RefObject } from 'react'
-import type { Observable } from '../../observable.ts'
-import type { Selection } from '../../selection.ts'
-import type { Targets } from '../layout/geometry.ts'
-import type { Dispatcher } from '../tools/dispatcher.ts'
-import type { Hover } from '../tools/usePreview.ts'
-import type { MessageLayer } from '../useStagePainter.ts'
+import type { Targets } from '../geometry/targets.ts'
+import type { Observable } from '../observable.ts'
+import type { Selection } from '../selection.ts'
 import { elementOf, partOf, pointerPositionOf } from './elements.ts'
 import { MESSAGE_RADIUS_OVER_NODE } from './gestures.ts'
 import { nearestLinks, nodeAt, TIE_MARGINS, TOUCH_RADIUS } from './hitTest.ts'
+import type { MessageLayer } from './messageLayer.ts'
+import type { Dispatcher } from './tools/dispatcher.ts'
+import type { Hover } from './tools/usePreview.ts'
 
 export interface PointerTargetOptions {
   readonly dispatcher: Dispatcher

@@ -1,4 +1,4 @@
-import { type Box, boxAround, centreOfBox, moveInside, overlaps, type Size } from '../layout/boxes.ts'
+import { type Box, boxAround, centreOfBox, moveInside, overlaps, type Size } from '../../geometry/boxes.ts'
 
 /** Places a tooltip inside `bounds`: above, below or beside `subject`. It covers `subject` only if no side has room. */
 export function placeTip(size: Size, subject: Box, bounds: Box): Box {

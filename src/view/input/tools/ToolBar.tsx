@@ -1,14 +1,14 @@
 // The bar of fault tools. Less common tools are in an overflow menu. The arrow keys move the focus between all buttons.
 import { type FocusEvent, type KeyboardEvent, useRef, useState } from 'react'
 import { Icon } from '../../icons.tsx'
-import type { StageTexts } from '../texts.ts'
+import type { InputTexts } from '../texts.ts'
 import type { Dispatcher, StageControls } from './dispatcher.ts'
 import { menuToolsFor } from './menuTools.ts'
 import styles from './ToolBar.module.css'
 import { SELECT_TOOL, TOOLS, type Tool, type ToolKind } from './tools.ts'
 
 interface ToolBarProps extends Pick<StageControls, 'tool' | 'onTool'> {
-  readonly texts: StageTexts
+  readonly texts: InputTexts
   readonly dispatcher: Dispatcher
   /** Available width in px. The narrower it is, the more tools move to the menu. */
   readonly width: number
@@ -63,7 +63,7 @@ export function ToolBar({ width, tool, texts, dispatcher, onTool, onHover, whyDi
 
 interface ToolButtonProps extends Pick<ToolBarProps, 'whyDisabled'> {
   readonly kind: ToolKind
-  readonly texts: StageTexts
+  readonly texts: InputTexts
   readonly activeTool: ToolKind
   onSelect(kind: ToolKind): void
   onHover(kind: ToolKind | null): void

@@ -1,27 +1,27 @@
 // Makes a drawing of nodes and links respond to the fault tools, by pointer, touch and keyboard. The stage and the
 // interactive layer over a pattern's picture both use it.
 import { type RefObject, useId, useMemo, useState } from 'react'
-import type { Topology } from '../../../sim/model.ts'
-import { nodeNamer } from '../../../text/nodeNames.ts'
-import { createObservable } from '../../observable.ts'
-import type { PatternStyles } from '../../patternStyles.ts'
-import { isSameSelection, type Selection, type TopologyPart } from '../../selection.ts'
-import { GestureFeedback } from '../input/GestureFeedback.tsx'
-import { useGestures } from '../input/gestures.ts'
-import { type LinkChoice, partAt } from '../input/hitTest.ts'
-import { createKeyCommands } from '../input/keyCommands.ts'
-import { useStageHandlers } from '../input/useStageHandlers.ts'
-import type { Point, Targets } from '../layout/geometry.ts'
-import { PartitionDrawingSurface } from '../partition/Partition.tsx'
-import type { StageTexts } from '../texts.ts'
-import type { MessageLayer } from '../useStagePainter.ts'
-import { createActionWording } from './actionWording.ts'
-import { createDispatcher, type StageControls } from './dispatcher.ts'
-import { PreviewTip } from './PreviewTip.tsx'
-import type { Hover } from './usePreview.ts'
+import type { Topology } from '../../sim/model.ts'
+import { nodeNamer } from '../../text/nodeNames.ts'
+import type { Point } from '../geometry/boxes.ts'
+import type { Targets } from '../geometry/targets.ts'
+import { createObservable } from '../observable.ts'
+import type { PatternStyles } from '../patternStyles.ts'
+import { isSameSelection, type Selection, type TopologyPart } from '../selection.ts'
+import { GestureFeedback } from './GestureFeedback.tsx'
+import { useGestures } from './gestures.ts'
+import { type LinkChoice, partAt } from './hitTest.ts'
+import { createKeyCommands } from './keyCommands.ts'
+import type { MessageLayer } from './messageLayer.ts'
+import { PartitionDrawingSurface } from './partition/PartitionDrawingSurface.tsx'
+import { inputTexts } from './texts.ts'
+import { createActionWording } from './tools/actionWording.ts'
+import { createDispatcher, type StageControls } from './tools/dispatcher.ts'
+import { PreviewTip } from './tools/PreviewTip.tsx'
+import type { Hover } from './tools/usePreview.ts'
+import { useInputHandlers } from './useInputHandlers.ts'
 
 export interface ToolInputProps extends StageControls {
-  readonly texts: StageTexts
   /**
    * Opens the context menu for `target`, or for the whole network if it is null, or a menu to choose between links.
    * `at` is in viewport pixels.
@@ -45,7 +45,8 @@ type Groups = readonly (readonly string[])[]
 
 export function useToolInput(props: ToolInputProps, surface: Surface) {
   const { patternStyles, root, width, height, layout, messages, partition } = surface
-  const { topology, frames, lang, texts, tool, markedNodes } = props
+  const { topology, frames, lang, tool, markedNodes } = props
+  const texts = inputTexts[lang]
   const nameOf = useMemo(() => nodeNamer(topology, lang), [topology, lang])
   const wording = useMemo(() => createActionWording(patternStyles, topology, lang), [patternStyles, topology, lang])
   const keyboardHelpId = useId()
@@ -66,7 +67,7 @@ export function useToolInput(props: ToolInputProps, surface: Surface) {
     openMenu,
     holdPlayback: props.holdPlayback,
   })
-  const handlers = useStageHandlers({
+  const handlers = useInputHandlers({
     dispatcher,
     gestures,
     layout,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { faultsAt } from '../../../sim/interventions/activeFaults.ts'
-import { initialSnapshot } from '../../../sim/replay/runSnapshot.ts'
-import type { ActionContext } from '../tools/tools.ts'
+import { faultsAt } from '../../sim/interventions/activeFaults.ts'
+import { initialSnapshot } from '../../sim/replay/runSnapshot.ts'
 import { delayUsAfter, grabMessage, releaseMessage, updateHeldMessage } from './heldMessage.ts'
+import type { ActionContext } from './tools/tools.ts'
 
 const context: ActionContext = {
   t: 2_000_000,

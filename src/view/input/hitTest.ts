@@ -1,9 +1,9 @@
 // Hit testing for nodes and links, with enough tolerance for a finger.
 import { least, sort } from 'd3-array'
-import type { TopologyPart } from '../../selection.ts'
-import type { Box } from '../layout/boxes.ts'
-import { curvesOf, distanceToPolyline, flatten } from '../layout/curves.ts'
-import { distanceToNode, type Point, type Targets } from '../layout/geometry.ts'
+import type { Box, Point } from '../geometry/boxes.ts'
+import { curvesOf, distanceToPolyline, flatten } from '../geometry/curves.ts'
+import { distanceToNode, type Targets } from '../geometry/targets.ts'
+import type { TopologyPart } from '../selection.ts'
 
 type Link = Extract<TopologyPart, { readonly kind: 'link' }>
 

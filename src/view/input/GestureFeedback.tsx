@@ -1,12 +1,12 @@
 // Draws the gesture in progress: a message being dragged off its path or held to delay it, or a selection box.
 
-import type { FrameSource } from '../../frame.ts'
-import { useObservable } from '../../observable.ts'
-import type { ActionWording } from '../tools/actionWording.ts'
-import { describeMessage } from '../tools/describeAction.ts'
+import type { FrameSource } from '../frame.ts'
+import { useObservable } from '../observable.ts'
 import styles from './GestureFeedback.module.css'
 import type { Gestures } from './gestures.ts'
 import type { HeldMessage } from './heldMessage.ts'
+import type { ActionWording } from './tools/actionWording.ts'
+import { describeMessage } from './tools/describeAction.ts'
 
 interface Props {
   readonly gestures: Gestures

@@ -6,7 +6,7 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS, US_PER_S } from '../../../sim/time.ts'
 import { type Frame, interventionTimeOf } from '../../frame.ts'
 import type { Selection, TopologyPart } from '../../selection.ts'
-import { refinePartition } from '../partition/boundary.ts'
+import { refinePartition } from '../partition/splitGroups.ts'
 
 export const TOOLS = [
   'select',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { LinkSpec } from '../../../sim/model.ts'
-import type { TopologyPart } from '../../selection.ts'
-import type { Point } from '../layout/geometry.ts'
-import { layOut } from '../layout/layout.ts'
+import type { LinkSpec } from '../../sim/model.ts'
+import type { Point } from '../geometry/boxes.ts'
+import type { TopologyPart } from '../selection.ts'
+import { layOut } from '../stage/layout/layout.ts'
 import { commandForKey, type Direction, findNextFocus, type KeyPress } from './keyBindings.ts'
 
 const key = (name: string, modifiers: Partial<KeyPress> = {}): KeyPress => ({

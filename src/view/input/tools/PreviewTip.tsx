@@ -1,8 +1,8 @@
 // A tooltip that says what a click would do. The focused element gets the same text as its accessible description.
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
+import { type Box, boundsOf, pad } from '../../geometry/boxes.ts'
 import { useObservable } from '../../observable.ts'
-import { elementOf } from '../input/elements.ts'
-import { type Box, boundsOf, pad } from '../layout/boxes.ts'
+import { elementOf } from '../elements.ts'
 import styles from './PreviewTip.module.css'
 import { placeTip } from './placeTip.ts'
 import { type Hover, type PreviewSource, usePreview } from './usePreview.ts'

@@ -1,0 +1,125 @@
+// The user-facing strings of the fault tools. Functions receive the display names of nodes, not their ids.
+import { pluralize } from '../../text/pluralize.ts'
+import type { TOOL_CHOICES, ToolKind } from './tools/tools.ts'
+
+type ChoiceTexts = {
+  readonly [Kind in keyof typeof TOOL_CHOICES]: Readonly<Record<(typeof TOOL_CHOICES)[Kind][number], string>>
+}
+
+export interface InputTexts {
+  /** Keyboard instructions for screen reader users. */
+  readonly keyboardHelp: string
+  readonly tools: string
+  readonly more: string
+  readonly moreWithTool: (tool: string) => string
+  readonly tool: Readonly<Record<ToolKind, { readonly name: string; readonly hint: string }>>
+  readonly choice: ChoiceTexts
+  readonly toolWithChoice: (tool: string, choice: string) => string
+  /** Accessible name of the group of a tool's options. */
+  readonly choices: (tool: string) => string
+  /**
+   * Lists the groups of a partition, for example while the user draws it. `noPartition` is shown instead if the line
+   * separates no nodes.
+   */
+  readonly partitionSides: (groups: readonly (readonly string[])[]) => string
+  readonly noPartition: string
+  readonly marked: (count: number) => string
+  readonly markedNodes: (nodes: readonly string[]) => string
+  readonly isolateMarked: string
+  readonly restartMarked: string
+  readonly unmark: string
+}
+
+const en: InputTexts = {
+  keyboardHelp:
+    'Use the arrow keys to move between nodes and links, and Enter to apply the current tool. On a node, C crashes it, R restarts it, P pauses it and M marks it. I isolates the marked nodes. On a link, X cuts it. The period and comma keys select a message in flight, D drops it and L delays it. A opens the menu.',
+  tools: 'Tools',
+  more: 'More',
+  moreWithTool: (tool) => `More: ${tool}`,
+  tool: {
+    select: { name: 'Select', hint: 'Click a node, link or message to inspect it' },
+    crash: { name: 'Crash', hint: 'Click a node to crash or restart it' },
+    pause: { name: 'Pause', hint: 'Click a node to pause or resume it' },
+    slow: { name: 'Slow', hint: 'Click a node to slow it down or restore its speed' },
+    cut: { name: 'Cut', hint: 'Click a link to cut or restore it' },
+    partition: { name: 'Partition', hint: 'Draw a line between nodes, or click nodes to isolate' },
+    heal: { name: 'Heal network', hint: 'Ends the partition and restores all cut links' },
+    drop: { name: 'Drop', hint: 'Click a message to drop it, or a link to make it lossy' },
+    delay: { name: 'Delay', hint: 'Click a message to delay it, or a link to add latency' },
+    duplicate: { name: 'Duplicate', hint: 'Click a link to duplicate its messages' },
+    skew: { name: 'Clock', hint: 'Click a node to add clock skew or drift' },
+    disk: { name: 'Disk', hint: 'Click a node to inject a disk fault' },
+    fail: { name: 'Errors', hint: 'Click a node to start or stop injecting errors' },
+    traffic: { name: 'Traffic', hint: 'Choose the size of the traffic spike' },
+  },
+  choice: {
+    slow: { 4: '×4', 2: '×2', 10: '×10', once: 'next call +2 s' },
+    cut: { both: 'both ways', one: 'one way' },
+    drop: { 20: '20%', 50: '50%', 100: '100%' },
+    delay: { 300: '+300 ms', 100: '+100 ms', 1000: '+1 s', reorder: 'reorder' },
+    duplicate: { 50: '50%', 20: '20%', 100: '100%' },
+    skew: { ahead: '+500 ms', behind: '−500 ms', fast: 'runs fast', slow: 'runs slow' },
+    disk: { lose: 'wipe', corrupt: 'corrupt', full: 'fill', slow: 'slow down' },
+    fail: { 60: '60%', 30: '30%', 100: '100%' },
+    traffic: { 5: '×5', 2: '×2', 10: '×10', rise: 'ramp up to ×5' },
+  },
+  toolWithChoice: (tool, choice) => `${tool}: ${choice}`,
+  choices: (tool) => `${tool}: options`,
+  partitionSides: formatGroups,
+  noPartition: 'Draw the line so that there are nodes on both sides',
+  marked: (count) => `${count} ${pluralize('en', count, 'node', 'nodes')} marked`,
+  markedNodes: (nodes) => `Marked: ${nodes.join(', ')}`,
+  isolateMarked: 'Isolate',
+  restartMarked: 'Restart',
+  unmark: 'Clear',
+}
+
+const fr: InputTexts = {
+  keyboardHelp:
+    'Utilisez les flèches pour parcourir les nœuds et les liens, et Entrée pour appliquer l’outil actif. Sur un nœud, C le fait planter, R le redémarre, P le met en pause et M le marque. I isole les nœuds marqués. Sur un lien, X le coupe. Les touches « point » et « virgule » sélectionnent un message en transit, D provoque sa perte et L le retarde. A ouvre le menu.',
+  tools: 'Outils',
+  more: 'Plus',
+  moreWithTool: (tool) => `Plus : ${tool}`,
+  tool: {
+    select: { name: 'Sélection', hint: 'Cliquez sur un nœud, un lien ou un message pour l’inspecter' },
+    crash: { name: 'Crash', hint: 'Cliquez sur un nœud pour le faire planter ou le redémarrer' },
+    pause: { name: 'Pause', hint: 'Cliquez sur un nœud pour le mettre en pause ou le faire reprendre' },
+    slow: { name: 'Lenteur', hint: 'Cliquez sur un nœud pour le ralentir ou rétablir sa vitesse' },
+    cut: { name: 'Coupure', hint: 'Cliquez sur un lien pour le couper ou le rétablir' },
+    partition: { name: 'Partition', hint: 'Tracez une ligne, ou cliquez sur les nœuds à isoler' },
+    heal: { name: 'Rétablir le réseau', hint: 'Met fin à la partition et rétablit les liens coupés' },
+    drop: { name: 'Perte', hint: 'Cliquez sur un message ou un lien pour provoquer des pertes' },
+    delay: { name: 'Retard', hint: 'Cliquez sur un message ou un lien pour ajouter de la latence' },
+    duplicate: { name: 'Doublons', hint: 'Cliquez sur un lien pour dupliquer ses messages' },
+    skew: { name: 'Horloge', hint: 'Cliquez sur un nœud pour décaler ou faire dériver son horloge' },
+    disk: { name: 'Disque', hint: 'Cliquez sur un nœud pour provoquer une panne de disque' },
+    fail: { name: 'Erreurs', hint: 'Cliquez sur un nœud pour injecter des erreurs ou y mettre fin' },
+    traffic: { name: 'Trafic', hint: 'Choisissez l’ampleur du pic de trafic' },
+  },
+  choice: {
+    slow: { 4: '×4', 2: '×2', 10: '×10', once: 'prochain appel +2 s' },
+    cut: { both: 'dans les deux sens', one: 'dans un seul sens' },
+    drop: { 20: '20 %', 50: '50 %', 100: '100 %' },
+    delay: { 300: '+300 ms', 100: '+100 ms', 1000: '+1 s', reorder: 'réordonner' },
+    duplicate: { 50: '50 %', 20: '20 %', 100: '100 %' },
+    skew: { ahead: '+500 ms', behind: '−500 ms', fast: 'trop rapide', slow: 'trop lente' },
+    disk: { lose: 'effacer', corrupt: 'corrompre', full: 'saturer', slow: 'ralentir' },
+    fail: { 60: '60 %', 30: '30 %', 100: '100 %' },
+    traffic: { 5: '×5', 2: '×2', 10: '×10', rise: 'montée jusqu’à ×5' },
+  },
+  toolWithChoice: (tool, choice) => `${tool} : ${choice}`,
+  choices: (tool) => `${tool} : options`,
+  partitionSides: formatGroups,
+  noPartition: 'Tracez la ligne de façon à laisser des nœuds de chaque côté',
+  marked: (count) => `${count} ${pluralize('fr', count, 'nœud marqué', 'nœuds marqués')}`,
+  markedNodes: (nodes) => `Nœuds marqués : ${nodes.join(', ')}`,
+  isolateMarked: 'Isoler',
+  restartMarked: 'Redémarrer',
+  unmark: 'Désélectionner',
+}
+
+export const inputTexts: Readonly<Record<'en' | 'fr', InputTexts>> = { en, fr }
+
+export function formatGroups(groups: readonly (readonly string[])[]): string {
+  return groups.map((group) => group.join(', ')).join(' | ')
+}
