@@ -1,5 +1,5 @@
 // Measures the CPU time of the library's `simulate` and of `check` for every pattern, relative to a hand-written Raft.
-// `--against FOLDER` adds the `simulate` of another checkout, whose lib/ must be built. docs/figures.md has the method.
+// `--against FOLDER` adds the `simulate` of another checkout, whose lib/ must be built. See docs/measurements.md.
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Settings } from '../../src/sim/run.ts'
