@@ -6,11 +6,12 @@ import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { EventLookup } from '../sim/replay/traceBuffer.ts'
 import type { Settings } from '../sim/run.ts'
+import type { TraceTypes, Untyped } from '../sim/trace.ts'
 import type { Language } from '../text/localizedText.ts'
 import type { FaultIcon } from './canvas/faultIcons.ts'
 
-export interface SceneProps<State = unknown, S extends Settings = Settings> {
-  readonly snapshot: RunSnapshot
+export interface SceneProps<State = unknown, S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
+  readonly snapshot: RunSnapshot<T>
   /** The time shown, in µs. */
   readonly t: number
   readonly topology: Topology
@@ -40,7 +41,7 @@ export interface FaultTag {
 }
 
 /** What the kit needs from the page, besides the props that it passes on to the picture. */
-export interface Moment<State = unknown> extends SceneProps<State> {
+export interface Moment<State = unknown> extends SceneProps<State, Settings, Untyped> {
   /** The nodes and parts that stay bright while the rest is dimmed. */
   readonly highlighted: readonly string[]
   /** The id of the message that the user has selected. */

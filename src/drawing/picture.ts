@@ -4,31 +4,32 @@ import type { Tone } from '../pattern-api/role.ts'
 import type { Flight } from '../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../sim/replay/traceFold.ts'
 import type { Settings } from '../sim/run.ts'
+import type { TraceTypes } from '../sim/trace.ts'
 import type { Token } from './canvas/token.ts'
 import type { Form, Part } from './layout/part.ts'
 import type { SceneProps } from './moment.ts'
 import type { Region } from './regions.ts'
 
 /** A pattern's picture/picture.tsx exports this as `picture`. */
-export interface Picture<State = undefined, S extends Settings = Settings> {
+export interface Picture<State = undefined, S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   /** A fold over the trace, for totals and for whatever else a snapshot does not hold. */
-  fold?(settings: S, variant: string): TraceFold<State>
+  fold?(settings: S, variant: string): TraceFold<State, T>
   /** The sizes of its parts must depend only on the settings and the form, so that nothing jumps during a run. */
-  scene(props: SceneProps<State, S> & Form): Scene
+  scene(props: SceneProps<State, S, T> & Form): Scene<T>
   /** A text alternative, for screen readers. */
-  describe(props: SceneProps<State, S>): string
+  describe(props: SceneProps<State, S, T>): string
   /** The named parts that get a toggle button in the lab. The picture receives the choice as `selectedPart`. */
-  selectableParts?(props: SceneProps<State, S>): readonly SelectablePart[]
+  selectableParts?(props: SceneProps<State, S, T>): readonly SelectablePart[]
 }
 
-export interface Scene {
+export interface Scene<T extends TraceTypes = TraceTypes> {
   readonly content: Part
   /** Default: the links of the topology. A link is left out if one of its ends is not drawn. */
-  readonly links?: readonly Link[]
+  readonly links?: readonly Link<T>[]
   /** Areas around sets of nodes, such as quorums. */
   readonly regions?: readonly Region[]
   /** Chooses how a message looks, or returns null to leave it out. Default: a token in the shape of its tone. */
-  message?(flight: Flight): MessageLook | null
+  message?(flight: Flight<T>): MessageLook | null
   /**
    * For heavy traffic: the usual messages per virtual second on a busy link. All streams then show the same sample, which
    * leaves such a link a few dots at any speed, and users can select those dots.
@@ -47,7 +48,7 @@ export interface Scene {
 }
 
 /** A link between the nodes or stacks `a` and `b`. It draws its own messages and faults. */
-export interface Link {
+export interface Link<T extends TraceTypes = TraceTypes> {
   readonly a: string
   readonly b: string
   /** Lets a story highlight or hide the link alone. */
@@ -58,7 +59,7 @@ export interface Link {
   readonly from?: string
   readonly to?: string
   /** Replaces the scene's `message`, so that links between the same two nodes can each show their part of a message. */
-  message?(flight: Flight): MessageLook | null
+  message?(flight: Flight<T>): MessageLook | null
   /**
    * `unused` is dashed, for a link that a node has stopped using. `onDemand` appears only with a message or a fault.
    * `implied` is for the many links of a crowd: its messages travel without a line, which only a fault makes appear.

@@ -2,7 +2,7 @@
 // computed by a pure fold over the trace. Playback slows down around them, the stage and screen readers present them
 // one at a time, and the event log highlights their events.
 
-import type { TraceEvent } from '../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export interface Caption {
@@ -24,8 +24,8 @@ export interface Caption {
   readonly explains?: readonly string[]
 }
 
-export interface Captions<State = unknown> {
+export interface Captions<State = unknown, T extends TraceTypes = TraceTypes> {
   readonly start: State
   /** Returns the next state without mutating the given one. `id` is the trace event's id. */
-  next(state: State, event: TraceEvent, emit: (caption: Caption) => void, id: number): State
+  next(state: State, event: TraceEvent<T>, emit: (caption: Caption) => void, id: number): State
 }

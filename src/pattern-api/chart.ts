@@ -1,6 +1,6 @@
 // Charts: values measured over virtual time.
 
-import type { TraceEvent } from '../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { MessageTone, Tone } from './role.ts'
 
@@ -29,7 +29,7 @@ export type RecordValue = (series: string, value?: number | null, perSecond?: nu
  * stacked totals per time bucket, and a `spread` chart as the p50, p95 and p99 of its one series per bucket. The zoom
  * sets the bucket width.
  */
-export interface Chart<State = unknown> {
+export interface Chart<State = unknown, T extends TraceTypes = TraceTypes> {
   readonly id: string
   readonly title: LocalizedText
   readonly kind: 'level' | 'count' | 'spread'
@@ -41,5 +41,5 @@ export interface Chart<State = unknown> {
   readonly minValues?: number
   readonly start: State
   /** Returns the next state without mutating the given one. `id` is the trace event's id. */
-  next(state: State, event: TraceEvent, record: RecordValue, id: number): State
+  next(state: State, event: TraceEvent<T>, record: RecordValue, id: number): State
 }

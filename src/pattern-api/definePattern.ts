@@ -4,7 +4,7 @@
 import type { Claim } from '../sim/claim.ts'
 import type { Model, Topology, Workload } from '../sim/model.ts'
 import type { DesignDocument, Settings } from '../sim/run.ts'
-import type { TraceEvent } from '../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Captions } from './caption.ts'
 import type { Challenge } from './challenge.ts'
@@ -168,7 +168,7 @@ interface SettingsDependentParts<S extends Settings> {
   readonly warnings?: (settings: S, variant: string) => readonly SettingsWarning<S>[]
   readonly charts?: (settings: S, variant: string) => readonly Chart[]
   readonly captions?: (settings: S, variant: string) => Captions
-  readonly metrics?: (trace: Iterable<TraceEvent>, untilUs: number, settings: S, variant: string) => Metrics
+  metrics?(trace: Iterable<TraceEvent<TraceTypes>>, untilUs: number, settings: S, variant: string): Metrics
 }
 
 /**

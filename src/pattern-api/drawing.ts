@@ -7,6 +7,7 @@ import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../sim/replay/traceFold.ts'
 import type { Settings } from '../sim/run.ts'
+import type { TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export interface GlyphProps {
@@ -28,8 +29,8 @@ export interface Glyph {
 /** Glyphs by role name. A pattern's glyph.tsx exports this as `glyphs`. */
 export type Glyphs = Readonly<Record<string, Glyph>>
 
-export interface DrawingProps<S extends Settings = Settings> {
-  readonly snapshot: RunSnapshot
+export interface DrawingProps<S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
+  readonly snapshot: RunSnapshot<T>
   /** The time shown, in µs. */
   readonly t: number
   readonly topology: Topology
@@ -60,14 +61,16 @@ export interface TagSize {
   readonly height: number
 }
 
-export interface OverlayProps<S extends Settings = Settings> extends DrawingProps<S> {
+export interface OverlayProps<S extends Settings = Settings, T extends TraceTypes = TraceTypes>
+  extends DrawingProps<S, T> {
   /** The position of each node, by node id. */
   readonly places: ReadonlyMap<string, NodePosition>
   /** In a ring layout, maps a fraction of a turn (0 to 1, clockwise from the first node) to a point on the ring. */
   readonly ringPoint: ((fraction: number) => { readonly x: number; readonly y: number }) | null
 }
 
-export interface BoardProps<S extends Settings = Settings> extends DrawingProps<S> {
+export interface BoardProps<S extends Settings = Settings, T extends TraceTypes = TraceTypes>
+  extends DrawingProps<S, T> {
   /** The state of the drawing's `fold` at the time shown; undefined if it has none. */
   readonly folded?: unknown
   /** The available size, in px. Larger content scrolls. */
@@ -76,24 +79,24 @@ export interface BoardProps<S extends Settings = Settings> extends DrawingProps<
 }
 
 /** A panel above the nodes, for tables and logs. Its HTML or SVG must also make sense to a screen reader. */
-export interface Board<S extends Settings = Settings> {
+export interface Board<S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   readonly title: LocalizedText
   /**
    * A fold over the trace that computes any state missing from the snapshot. `Draw` receives the result as `folded`.
    */
-  fold?(settings: S, variant: string): TraceFold<unknown>
+  fold?(settings: S, variant: string): TraceFold<unknown, T>
   /** Returns the height in px. `stage` is the stage's height. A board that would squeeze the nodes goes under them. */
   height(width: number, topology: Topology, settings: S, stage: number): number
-  readonly Draw: ComponentType<BoardProps<S>>
+  readonly Draw: ComponentType<BoardProps<S, T>>
 }
 
 /** Additions to the stage. A pattern's overlay.tsx exports this as `overlay`. */
-export interface StageOverlay<S extends Settings = Settings> {
+export interface StageOverlay<S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   /** SVG behind the links and nodes, in stage pixels. */
-  readonly Behind?: ComponentType<OverlayProps<S>>
+  readonly Behind?: ComponentType<OverlayProps<S, T>>
   /** SVG above the nodes and below the messages. It receives no pointer events. */
-  readonly Over?: ComponentType<OverlayProps<S>>
+  readonly Over?: ComponentType<OverlayProps<S, T>>
   /** Returns the size of the tag that a layer draws above the nodes of a role, so that the layout leaves room for it. */
   tagSize?(role: string): TagSize | undefined
-  readonly board?: Board<S>
+  readonly board?: Board<S, T>
 }

@@ -1,9 +1,10 @@
 // What a lesson says about its figures, as conditions on their runs. A pattern lists them in content/figureChecks.ts, which
 // only the tests load.
 import type { Settings } from '../sim/run.ts'
+import type { TraceTypes } from '../sim/trace.ts'
 import type { RunInstant } from './walkthrough.ts'
 
-export interface FigureCheck {
+export interface FigureCheck<T extends TraceTypes = TraceTypes> {
   /** The words that are being checked, quoted from the English lesson's paragraph before or after the figure. */
   readonly says: string
   /** Values for the figure's controls, by name. */
@@ -13,8 +14,8 @@ export interface FigureCheck {
   /** How many times to press it, each time at the end of what the last press has shown. Default: once. */
   readonly times?: number
   /** `end` is the figure's last frame. `untouched` is the last frame without `set` and `press`, for which it must be false. */
-  holds(end: RunInstant, untouched: RunInstant): boolean
+  holds(end: RunInstant<T>, untouched: RunInstant<T>): boolean
 }
 
 /** One list for each figure, in the order of the lesson. */
-export type FigureChecks = readonly (readonly FigureCheck[])[]
+export type FigureChecks<T extends TraceTypes = TraceTypes> = readonly (readonly FigureCheck<T>[])[]

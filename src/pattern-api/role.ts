@@ -1,7 +1,9 @@
 // A role is one kind of node. The kernel runs its state machine, and the other fields say how to display it.
 
-import type { AnyStateMachine } from 'xstate'
-import type { Role as NodeRole } from '../sim/model.ts'
+import type { AnyStateMachine, ContextFrom } from 'xstate'
+import type { Json } from '../sim/json.ts'
+import type { Role as NodeRole, Program } from '../sim/model.ts'
+import type { NodeMachine } from '../sim/node.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -74,7 +76,8 @@ export interface Instances {
   statesIn(event: TraceEvent): readonly (readonly [instance: number, state: string])[]
 }
 
-export interface Role extends NodeRole {
+export interface Role<Context = unknown> extends NodeRole {
+  readonly machine: NodeMachine<Context> | Program
   /** Chooses the icon, in pictures and in the Network view. Default: `client` for a client, and otherwise `server`. */
   readonly kind?: NodeKind
   /**
@@ -96,4 +99,22 @@ export interface Role extends NodeRole {
   readonly instances?: Instances
   /** Parameters that the role adds after the pattern's own. */
   readonly parameters?: readonly Parameter[]
+}
+
+type ContextOf<Machine> = 'contextType' extends keyof Machine
+  ? NonNullable<Machine['contextType']>
+  : ContextFrom<Machine>
+
+interface RoleDefinition<Machine, Fields> extends Omit<Role, 'machine' | 'show' | 'fields' | 'labels'> {
+  readonly machine: Machine
+  readonly show: (context: ContextOf<NoInfer<Machine>>) => Fields
+  readonly fields?: NoInfer<{ readonly [Field in keyof Fields]?: LocalizedText }>
+  readonly labels?: NoInfer<readonly (Label & { readonly field: keyof Fields })[]>
+}
+
+/** Checks at compile time that `show` takes the machine's context, and that the titles and labels name its fields. */
+export function defineRole<Machine extends AnyStateMachine, Fields extends Readonly<Record<string, Json>>>(
+  role: RoleDefinition<Machine, Fields>,
+): Role<ContextOf<Machine>> {
+  return role as Role<ContextOf<Machine>>
 }

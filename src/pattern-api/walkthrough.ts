@@ -6,18 +6,18 @@ import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { ClaimSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { DesignDocument, Settings } from '../sim/run.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
-import type { TraceEvent } from '../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Overrides } from './parameter.ts'
 
 /** The state of one run at one instant. */
-export interface RunInstant {
+export interface RunInstant<T extends TraceTypes = TraceTypes> {
   /** In µs. */
   readonly t: number
   readonly nodes: Readonly<Record<string, NodeSnapshot>>
   readonly claims: Readonly<Record<string, ClaimSnapshot>>
   /** Every event so far. Iterating over it is slow, so a condition should do its cheaper checks first. */
-  readonly trace: Iterable<TraceEvent>
+  readonly trace: Iterable<TraceEvent<T>>
   /** The pattern's metrics up to this instant. */
   readonly metrics: Readonly<Record<string, number | null>>
   /** The run's nodes and links. */
@@ -25,9 +25,9 @@ export interface RunInstant {
 }
 
 /** What a step's conditions see. */
-export interface Instant extends RunInstant {
+export interface Instant<T extends TraceTypes = TraceTypes> extends RunInstant<T> {
   /** The same instant in the step's twin, the second run of a side-by-side comparison. */
-  readonly twin?: RunInstant
+  readonly twin?: RunInstant<T>
 }
 
 /** Returns the seconds elapsed between the time `ms` and the instant, rounded to one decimal. */
@@ -35,7 +35,12 @@ export function secondsSince(ms: number, { t }: Pick<Instant, 't'>): number {
   return Math.round((t - ms * US_PER_MS) / (US_PER_S / 10)) / 10
 }
 
-export type Condition = (instant: Instant) => boolean
+/** Declared as a method, so that a story with its pattern's types is also a story for the code that plays any of them. */
+interface Reader<T extends TraceTypes, Value> {
+  read(instant: Instant<T>): Value
+}
+
+export type Condition<T extends TraceTypes = TraceTypes> = Reader<T, boolean>['read']
 
 /** Node positions by node id, as fractions (0 to 1) of the width and the height of the stage. */
 export type NodePositions = Readonly<Record<string, readonly [across: number, down: number]>>
@@ -56,7 +61,7 @@ export interface WalkthroughRun<S extends Settings = Settings> {
  * question, and each answer has a text (`says`) and an explanation (`why`). `right` is either a condition, evaluated at
  * the end of the next step, or a constant for a question that needs only reasoning.
  */
-export interface Question {
+export interface Question<T extends TraceTypes = TraceTypes> {
   readonly asks: LocalizedText
   readonly answers: readonly {
     readonly says: LocalizedText
@@ -64,11 +69,11 @@ export interface Question {
     readonly short?: LocalizedText
     readonly why: LocalizedText
     /** Whether this answer is correct. For an open question, meant for discussion, omit it on every answer. */
-    readonly right?: boolean | Condition
+    readonly right?: boolean | Condition<T>
   }[]
 }
 
-export interface Step<S extends Settings = Settings> {
+export interface Step<S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   /** Names the step's idea in links, such as `two-leaders`. It is unique in its walkthrough. */
   readonly id: string
   /** The ids of removed or renamed steps on the same idea. Their links, numbered or not, open this step. */
@@ -82,7 +87,7 @@ export interface Step<S extends Settings = Settings> {
   /** Where the step starts. Default: where the previous step ends, in this step's run. */
   readonly fromMs?: number
   /** Where the step ends: a time in ms, or the first instant at which the condition holds. */
-  readonly until: number | Condition
+  readonly until: number | Condition<T>
   /** A steady speed, in virtual seconds per real second. Default: the automatic speed, which follows the captions. */
   readonly speed?: number
   /**
@@ -101,7 +106,7 @@ export interface Step<S extends Settings = Settings> {
    * that `says` marks and this sentence does not.
    */
   readonly short: LocalizedText
-  readonly numbers?: (instant: Instant) => Readonly<Record<string, number | string>>
+  numbers?(instant: Instant<T>): Readonly<Record<string, number | string>>
   /** The nodes to highlight, on the network and in the picture. Their names are marked in the caption too. */
   readonly nodes?: readonly string[]
   /** The parts of the picture to highlight, by their ids. */
@@ -112,14 +117,14 @@ export interface Step<S extends Settings = Settings> {
   readonly fields?: readonly string[]
   /** What to draw: the network (the default), the pattern's picture, or the picture above the network. */
   readonly shows?: 'topology' | 'picture' | 'both'
-  readonly question?: Question
+  readonly question?: Question<T>
   /** Speaker notes: what to ask the audience, and common objections. Shown only in the speaker window. */
   readonly advice?: LocalizedText
   /** Conditions that the tests check at the end of the step. */
-  readonly holds?: readonly Condition[]
+  readonly holds?: readonly Condition<T>[]
 }
 
-export interface Walkthrough<S extends Settings = Settings> {
+export interface Walkthrough<S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   readonly id: string
   /** A question or a short description of what happens, such as "One leader or two?" */
   readonly title: LocalizedText
@@ -132,7 +137,7 @@ export interface Walkthrough<S extends Settings = Settings> {
   readonly places?: { readonly wide: NodePositions; readonly tall: NodePositions }
   /** What the steps draw, unless they have their own `shows`. `definePattern` copies it to each step. */
   readonly shows?: NonNullable<Step['shows']>
-  readonly steps: readonly Step<S>[]
+  readonly steps: readonly Step<S, T>[]
   /** The limits or the cost of the pattern, shown at the end. */
   readonly limits: LocalizedText
   readonly outage?: Outage

@@ -3,21 +3,22 @@
 import type { Condition, Goal, GoalPart } from '../pattern-api/challenge.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { Json } from '../sim/json.ts'
-import type { Outcome, TraceEvent } from '../sim/trace.ts'
+import type { Outcome, TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export const LOSS: readonly InterventionKind[] = ['partition', 'cut', 'drop', 'dropMessage']
 export const DELAY: readonly InterventionKind[] = ['delay', 'delayMessage']
 export const NETWORK: readonly InterventionKind[] = [...LOSS, ...DELAY]
 
-type EventOf<Type> = TraceEvent & { readonly type: Type }
+type EventOf<Type, T extends TraceTypes> = TraceEvent<T> & { readonly type: Type }
 
 /** Met by an event of this type for which `matches` returns true. */
-export function happens<Type extends TraceEvent['type']>(
+export function happens<Type extends TraceEvent['type'], T extends TraceTypes = TraceTypes>(
   type: Type,
-  matches: (event: EventOf<Type>) => boolean,
+  matches: (event: EventOf<Type, T>) => boolean,
 ): Condition {
-  const condition: Condition = (event) => (event.type === type && matches(event as EventOf<Type>) ? 'met' : condition)
+  const condition: Condition = (event) =>
+    event.type === type && matches(event as EventOf<Type, T>) ? 'met' : condition
   return condition
 }
 
@@ -37,6 +38,17 @@ export function shows(field: string, matches: (value: Json) => boolean, node?: s
 /** Met when `node` (or any node) sends a message of this type. */
 export function sends(type: string, node?: string): Condition {
   return happens('message.sent', ({ message, from }) => message.type === type && (node ?? from) === from)
+}
+
+/** Returns `happens` and `sends` for a pattern's own messages, timers and operations. */
+export function typedConditions<T extends TraceTypes>() {
+  return {
+    happens: <Type extends TraceEvent['type']>(type: Type, matches: (event: EventOf<Type, T>) => boolean) =>
+      happens(type, matches),
+    /** Met when `node` (or any node) sends a message of this type. */
+    sends: (type: T['message']['type'], node?: string) =>
+      happens('message.sent', ({ message, from }) => message.type === type && (node ?? from) === from),
+  }
 }
 
 /** Met when a client operation completes with one of these outcomes. */

@@ -4,7 +4,7 @@ import type { LocalizedText } from '../text/localizedText.ts'
 import type { Intervention, InterventionKind } from './intervention.ts'
 import type { TraceFold } from './replay/traceFold.ts'
 import type { Settings } from './run.ts'
-import type { TraceEvent, Untested } from './trace.ts'
+import type { TraceEvent, TraceTypes, Untested } from './trace.ts'
 
 /**
  * The kernel marks the claim as violated, with `evidence`, at time `due` (µs) unless the monitor's judgement changes
@@ -78,7 +78,7 @@ export function isMetSince(trace: readonly TraceEvent[], claim: string, t: numbe
  * A fold over the trace whose state can be judged. `next` must return the same reference when nothing has changed, so
  * that the kernel can skip `judge`.
  */
-export interface Monitor<State> extends TraceFold<State> {
+export interface Monitor<State, T extends TraceTypes = TraceTypes> extends TraceFold<State, T> {
   judge(state: State): Judgement
 }
 
@@ -91,15 +91,15 @@ interface SafetyState<State> {
  * Creates a monitor that reports "held" until `next` calls `reportViolation` with the ids of the trace events that
  * prove a violation. Only the first violation counts, and later events are ignored.
  */
-export function safetyMonitor<State>(
+export function safetyMonitor<State, T extends TraceTypes = TraceTypes>(
   start: State,
   next: (
     state: State,
-    event: TraceEvent,
+    event: TraceEvent<T>,
     id: number,
     reportViolation: (...evidence: readonly number[]) => void,
   ) => State,
-): Monitor<SafetyState<State>> {
+): Monitor<SafetyState<State>, T> {
   // One callback serves every event, because creating one per event would cost more than most monitors do.
   let reported: SafetyState<State>['evidence'] = null
   const reportViolation = (...evidence: readonly number[]) => {
@@ -126,10 +126,10 @@ interface ExercisedState<State> {
  * Wraps a monitor so that it reports "not tested" instead of "held" until the first event that exercises the claim,
  * such as the first completed read. `exercisesClaim` also receives the monitor's state after that event.
  */
-export function exercisedBy<State>(
-  exercisesClaim: (event: TraceEvent, state: State) => boolean,
-  monitor: Monitor<State>,
-): Monitor<ExercisedState<State>> {
+export function exercisedBy<State, T extends TraceTypes = TraceTypes>(
+  exercisesClaim: (event: TraceEvent<T>, state: State) => boolean,
+  monitor: Monitor<State, T>,
+): Monitor<ExercisedState<State>, T> {
   return {
     start: { state: monitor.start, isExercised: false },
     next: (previous, event, id) => {

@@ -130,8 +130,7 @@ export interface Role {
    * - The trace has its timers only if they fire, since most are timeouts that get cancelled. It has all its work.
    */
   readonly highVolume?: boolean
-  // biome-ignore lint/suspicious/noExplicitAny: each role has its own context type
-  show(context: any): Readonly<Record<string, Json>>
+  show(context: unknown): Readonly<Record<string, Json>>
 }
 
 /**

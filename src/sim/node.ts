@@ -1,8 +1,12 @@
 // The events that a node's machine receives and the effects that it can request. Machines are pure. They act only
 // through these effects, which the kernel executes in order, and through XState's timers (`after` and delayed `raise`),
 // which the kernel schedules.
+import type { AnyStateMachine } from 'xstate'
 import type { Json } from './json.ts'
 import type { Message, Operation, Outcome } from './trace.ts'
+
+/** A machine that is known to have this context. The property exists only for the compiler. */
+export type NodeMachine<Context> = AnyStateMachine & { readonly contextType?: Context }
 
 interface EventMetadata {
   /** The time of day on the node's clock, in ms. The `skew` intervention moves it forward or back. */
@@ -31,10 +35,10 @@ export type Received<M extends Message> = M extends Message
   : never
 
 /** The event that starts an operation on a client. `id` identifies the operation in the history. */
-export interface Invoked extends EventMetadata {
+export interface Invoked<O extends Operation = Operation> extends EventMetadata {
   readonly type: 'invoke'
   readonly id: number
-  readonly operation: Operation
+  readonly operation: O
 }
 
 /** Any other machine event, such as an operator's action or the completion of work. */

@@ -15,6 +15,25 @@ export interface Operation {
   readonly [field: string]: Json
 }
 
+/**
+ * The types of what a pattern's nodes put in the trace. A pattern narrows them in its protocol/trace.ts, and passes the
+ * result to its folds, claims, pictures and stories. Those that get none can read no field of a message or an operation.
+ */
+export interface TraceTypes {
+  readonly message: Message
+  /** A timer's name, such as "callTimeout 7". */
+  readonly timer: string
+  readonly operation: Operation
+  /** The value with which an operation completes. */
+  readonly result: Json
+}
+
+/** For code that handles every pattern alike, such as the kernel and the inspector. Any field can be read, as JSON. */
+export interface Untyped extends TraceTypes {
+  readonly message: Message
+  readonly operation: Operation
+}
+
 export type Outcome = 'ok' | 'fail' | 'unknown'
 
 export type DropReason = 'partition' | 'cut' | 'loss' | 'crashed' | 'away' | 'intervention' | 'queue'
@@ -43,37 +62,37 @@ interface EventBase {
   readonly untested?: Readonly<Record<string, Untested>>
 }
 
-interface MessageEventBase extends EventBase {
+interface MessageEventBase<T extends TraceTypes> extends EventBase {
   readonly id: number
   readonly from: string
   readonly to: string
-  readonly message: Message
+  readonly message: T['message']
 }
 
 /** `due` is the scheduled delivery time (µs). */
-export interface MessageSent extends MessageEventBase {
+export interface MessageSent<T extends TraceTypes = Untyped> extends MessageEventBase<T> {
   readonly type: 'message.sent'
   readonly due: number
 }
 
 /** The network made a second copy of message `of`. */
-export interface MessageDuplicated extends MessageEventBase {
+export interface MessageDuplicated<T extends TraceTypes = Untyped> extends MessageEventBase<T> {
   readonly type: 'message.duplicated'
   readonly of: number
   readonly due: number
 }
 
-export interface MessageDelivered extends MessageEventBase {
+export interface MessageDelivered<T extends TraceTypes = Untyped> extends MessageEventBase<T> {
   readonly type: 'message.delivered'
 }
 
-export interface MessageDropped extends MessageEventBase {
+export interface MessageDropped<T extends TraceTypes = Untyped> extends MessageEventBase<T> {
   readonly type: 'message.dropped'
   readonly reason: DropReason
 }
 
 /** Message `id` was delayed, or is queued behind one that was. `due` is its new delivery time (µs). */
-export interface MessageDelayed extends MessageEventBase {
+export interface MessageDelayed<T extends TraceTypes = Untyped> extends MessageEventBase<T> {
   readonly type: 'message.delayed'
   readonly due: number
 }
@@ -114,25 +133,25 @@ export interface NodeLifecycle extends EventBase {
  * names the delayed work, as in the preceding `timer.set`. Otherwise the node handles the request only at `due`, and
  * events that arrive meanwhile queue behind it.
  */
-export interface WorkDelayed extends EventBase {
+export interface WorkDelayed<T extends TraceTypes = Untyped> extends EventBase {
   readonly type: 'work.delayed'
   readonly node: string
-  readonly timer?: string
+  readonly timer?: T['timer']
   readonly due: number
 }
 
 /** `due` is in virtual time (µs), regardless of the node's own clock. */
-export interface TimerSet extends EventBase {
+export interface TimerSet<T extends TraceTypes = Untyped> extends EventBase {
   readonly type: 'timer.set'
   readonly node: string
-  readonly timer: string
+  readonly timer: T['timer']
   readonly due: number
 }
 
-export interface TimerEnd extends EventBase {
+export interface TimerEnd<T extends TraceTypes = Untyped> extends EventBase {
   readonly type: 'timer.fired' | 'timer.cancelled'
   readonly node: string
-  readonly timer: string
+  readonly timer: T['timer']
 }
 
 export interface DiskWritten extends EventBase {
@@ -156,19 +175,19 @@ export interface DiskFailed extends EventBase {
   readonly reason: 'full'
 }
 
-export interface OperationInvoked extends EventBase {
+export interface OperationInvoked<T extends TraceTypes = Untyped> extends EventBase {
   readonly type: 'operation.invoked'
   readonly client: string
   readonly id: number
-  readonly operation: Operation
+  readonly operation: T['operation']
 }
 
-export interface OperationCompleted extends EventBase {
+export interface OperationCompleted<T extends TraceTypes = Untyped> extends EventBase {
   readonly type: 'operation.completed'
   readonly client: string
   readonly id: number
   readonly outcome: Outcome
-  readonly value: Json
+  readonly value: T['result']
 }
 
 export interface InterventionEvent extends EventBase {
@@ -229,24 +248,24 @@ export interface LimitReached extends EventBase {
  */
 export type LimitName = 'events' | 'instant' | 'inFlight' | 'machine'
 
-export type TraceEvent =
-  | MessageSent
-  | MessageDuplicated
-  | MessageDelivered
-  | MessageDropped
-  | MessageDelayed
+export type TraceEvent<T extends TraceTypes = Untyped> =
+  | MessageSent<T>
+  | MessageDuplicated<T>
+  | MessageDelivered<T>
+  | MessageDropped<T>
+  | MessageDelayed<T>
   | NodeState
   | NodeContext
   | NodeCrashed
   | NodeLifecycle
-  | TimerSet
-  | WorkDelayed
-  | TimerEnd
+  | TimerSet<T>
+  | WorkDelayed<T>
+  | TimerEnd<T>
   | DiskWritten
   | DiskKeys
   | DiskFailed
-  | OperationInvoked
-  | OperationCompleted
+  | OperationInvoked<T>
+  | OperationCompleted<T>
   | InterventionEvent
   | ClaimViolated
   | ClaimPending
@@ -256,6 +275,6 @@ export type TraceEvent =
   | LimitReached
 
 /** True if the event puts a message in flight, whether a node sent it or the network duplicated it. */
-export function isSending(event: TraceEvent): event is MessageSent | MessageDuplicated {
+export function isSending<T extends TraceTypes>(event: TraceEvent<T>): event is MessageSent<T> | MessageDuplicated<T> {
   return event.type === 'message.sent' || event.type === 'message.duplicated'
 }

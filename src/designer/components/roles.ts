@@ -1,6 +1,7 @@
 // One role for each kind of component: its program, and how its states, fields and messages are displayed.
 import type { MessageStyle, NodeKind, Role } from '../../pattern-api/role.ts'
 import { REQUEST_STYLES, RESPONSE_STYLES } from '../../pattern-parts/roles/messages.ts'
+import type { Json } from '../../sim/json.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Component, Design } from '../design.ts'
 import { KIND_NAMES } from '../kindNames.ts'
@@ -128,7 +129,7 @@ function roleOf(kind: Component['kind'], design: Design): Role {
     answersErrors: !isClient,
     highVolume: true,
     syncMs: SYNC_MS,
-    show: (fields) => fields,
+    show: (fields: Readonly<Record<string, Json>>) => fields,
     states: isClient ? CLIENT_STATES : SERVER_STATES,
     fields: FIELDS,
     labels: [

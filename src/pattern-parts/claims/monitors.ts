@@ -3,7 +3,7 @@ import { type Monitor, violatedBy } from '../../sim/claim.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import type { Disturbance } from '../../sim/interventions/disturbance.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 
 /** True if an intervention targets one of `nodes`. */
 export function targetsNode(interventions: readonly Intervention[], ...nodes: readonly string[]): boolean {
@@ -20,9 +20,9 @@ interface FirstValues {
  * Returns a safety monitor that checks that each key has at most one value. `observe` extracts a key and its value from
  * an event, or returns null if the event has none.
  */
-export function atMostOne(
-  observe: (event: TraceEvent) => readonly [key: string, value: string] | null,
-): Monitor<FirstValues> {
+export function atMostOne<T extends TraceTypes = TraceTypes>(
+  observe: (event: TraceEvent<T>) => readonly [key: string, value: string] | null,
+): Monitor<FirstValues, T> {
   return {
     start: { first: EMPTY, evidence: null },
     next: (state, event, id) => {

@@ -75,7 +75,8 @@ const timerId = (type: string, about?: number | string) => (about === undefined 
  */
 type AboutArgument<Event> = Event extends { readonly about: infer About } ? [about: About] : []
 
-interface TypedEffects<Sent extends Message, Timer extends Signal<string>> {
+interface TypedEffects<Sent extends Message, Timer extends Signal<string>, Result extends Json> {
+  readonly complete: (id: number, outcome: Outcome, value?: Result) => Effect
   readonly send: (to: string | readonly string[], message: Sent) => Effect
   readonly startTimer: <Type extends Timer['type']>(
     delayMs: number,
@@ -94,11 +95,15 @@ interface TypedEffects<Sent extends Message, Timer extends Signal<string>> {
 }
 
 /**
- * Returns `send`, `startTimer`, `cancelTimer` and `work`, restricted to the messages that a role sends and to the timer
- * and work events that it handles. A misspelt type or a missing field then fails to compile.
+ * Returns the effects, restricted to a pattern's messages, its timer and work events, and the results of its operations.
+ * A misspelt type or a missing field then fails to compile.
  */
-export function typedEffects<Sent extends Message, Timer extends Signal<string>>(): TypedEffects<Sent, Timer> {
-  return { send, startTimer, cancelTimer, work } as TypedEffects<Sent, Timer>
+export function typedEffects<
+  Sent extends Message,
+  Timer extends Signal<string>,
+  Result extends Json = null,
+>(): TypedEffects<Sent, Timer, Result> {
+  return { send, complete, startTimer, cancelTimer, work } as TypedEffects<Sent, Timer, Result>
 }
 
 /** The part of XState's `enqueue` that effects need. */

@@ -1,11 +1,11 @@
 // Builds a role's machine from a reducer: one pure handler per event type, which returns a context update and effects.
 // The node's state is only a label, derived from the context afterwards. That suits a queue or a cache. If the state
 // decides how an event is handled, as in a circuit breaker or an election, write an XState statechart instead.
-import { type AnyStateMachine, setup } from 'xstate'
+import { setup } from 'xstate'
 import { DERIVED } from '../../sim/machine/transitionIds.ts'
 import { merge } from '../../sim/merge.ts'
 import type { NodeInput } from '../../sim/model.ts'
-import { effects, type Signal } from '../../sim/node.ts'
+import { effects, type NodeMachine, type Signal } from '../../sim/node.ts'
 import type { Settings } from '../../sim/run.ts'
 import { type Effect, enqueueEffects } from './effects.ts'
 
@@ -109,7 +109,7 @@ export function reducerMachine<
   Context extends object,
   Event extends NodeEvent = NodeEvent,
   S extends Settings = Settings,
->(reducer: Reducer<Context, Event, S>): AnyStateMachine {
+>(reducer: Reducer<Context, Event, S>): NodeMachine<Context> {
   const { id, start, onStart, onLeave, hasLeft } = reducer
   // The cast is safe: XState dispatches by event type, so each handler still receives only its own event.
   const handlers = reducer.on as Handlers<Context>

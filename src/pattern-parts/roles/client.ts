@@ -2,14 +2,14 @@
 // optional timeout and optional retries. Requests and responses carry the operation's id as `call` and, if the client
 // retries, the number of the `attempt`.
 
-import type { Role } from '../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../pattern-api/role.ts'
 import type { Json } from '../../sim/json.ts'
 import { merge } from '../../sim/merge.ts'
 import type { NodeInput } from '../../sim/model.ts'
 import type { Invoked, Received, Signal } from '../../sim/node.ts'
 import type { Settings } from '../../sim/run.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import type { Message, Operation, Outcome } from '../../sim/trace.ts'
+import type { Message, Operation, Outcome, TraceTypes, Untyped } from '../../sim/trace.ts'
 import {
   type Attempts,
   type Budget,
@@ -22,14 +22,15 @@ import {
 import { cancelTimer, complete, type Effect, send, startTimer, type TimerFired } from '../node/effects.ts'
 import { callsWithTimeout, idleOrBusyStates, type OpenCalls } from '../node/openCalls.ts'
 import { type HandlerResult, type Reducer, reducerMachine, sameHandlerFor } from '../node/reducerMachine.ts'
-import { REQUEST_STYLES } from './messages.ts'
+import { shownFields } from '../node/shownFields.ts'
+import { type Body, type CallOf, REQUEST_STYLES } from './messages.ts'
 
 /** A server's reply. `permanent` marks an error that a retry would get too. */
-type Response = Message & { readonly call: number; readonly attempt?: number; readonly permanent?: boolean }
+type Response = CallOf<Untyped> & { readonly permanent?: boolean }
 
-interface Completion {
+interface Completion<T extends TraceTypes> {
   readonly outcome: Outcome
-  readonly value?: Json
+  readonly value?: T['result']
 }
 
 interface OpenCall extends Attempts {
@@ -38,7 +39,7 @@ interface OpenCall extends Attempts {
   readonly mayHaveRun: boolean
 }
 
-export interface ClientContext<S extends Settings> extends OpenCalls<OpenCall> {
+export interface ClientContext<S extends Settings = Settings> extends OpenCalls<OpenCall> {
   readonly node: Omit<NodeInput<S>, 'disk'>
   /** The number of successful operations. */
   readonly done: number
@@ -49,17 +50,20 @@ export interface ClientContext<S extends Settings> extends OpenCalls<OpenCall> {
   readonly knowledge: Json
 }
 
-export interface ClientOptions<S extends Settings> extends Pick<Role, 'messages' | 'parameters'> {
+export const clientFields = shownFields(({ open, done }: ClientContext) => ({ open: open.size, done }))
+
+export interface ClientOptions<S extends Settings, T extends TraceTypes = TraceTypes, Knowledge extends Json = Json>
+  extends Pick<Role, 'messages' | 'parameters'> {
   /** Returns the request for an attempt (counting from 1) and its destination. The client adds `call` and `attempt`. */
   buildRequest(
-    operation: Operation,
+    operation: T['operation'],
     node: Omit<NodeInput<S>, 'disk'>,
     id: number,
-    knowledge: Json,
+    knowledge: Knowledge | null,
     attempt: number,
-  ): { readonly to: string; readonly message: Message }
+  ): { readonly to: string; readonly message: Body<CallOf<T>> }
   /** The outcome for each type of reply. By default, a `response` is a success and an `error` is a failure. */
-  readonly outcomes?: Readonly<Record<string, Outcome>>
+  readonly outcomes?: { readonly [Type in CallOf<T>['type']]?: Outcome }
   /** The timeout per attempt, or null to wait forever. The outcome after a timeout is `unknown`. */
   timeoutMs(settings: S): number | null
   /** The name of the timeout's timer in the trace. The folds in views/ recognize only the default name. */
@@ -68,15 +72,17 @@ export interface ClientOptions<S extends Settings> extends Pick<Role, 'messages'
    * Overrides how an operation completes, for example with a fallback. `reply` is undefined after a timeout. By
    * default, the outcome comes from `outcomes` and the value from the reply.
    */
-  completionOf?(reply: Message | undefined): Completion
+  completionOf?(reply: CallOf<T> | undefined): Completion<T>
   /** Omit this function to disable retries. */
   retryPolicy?(settings: S, variant: string): RetryPolicy
   /** Updates the client's knowledge from a response and its value. */
-  learn?(knowledge: Json, value: Json, response: Message): Json
+  learn?(knowledge: Knowledge | null, value: T['result'], response: CallOf<T>): Knowledge | null
   /** Updates the client's knowledge from unsolicited messages, by message type. */
-  readonly notifications?: Readonly<Record<string, (knowledge: Json, message: Message) => Json>>
+  readonly notifications?: {
+    readonly [M in T['message'] as M['type']]?: (knowledge: Knowledge | null, message: M) => Knowledge | null
+  }
   /** The type of the message by which a standby announces that it has taken over the server's address. */
-  readonly takeoverMessage?: string
+  readonly takeoverMessage?: T['message']['type']
 }
 
 const DEFAULT_OUTCOMES: Readonly<Record<string, Outcome>> = { response: 'ok', error: 'fail' }
@@ -85,6 +91,9 @@ const DEFAULT_OUTCOMES: Readonly<Record<string, Outcome>> = { response: 'ok', er
 // change trace hashes.
 const TIMEOUT_TIMER = 'patience'
 const BACKOFF_TIMER = 'wait'
+
+/** Both timers are about a call. `Timeout` is the `timeoutTimer` option. */
+export type ClientTimer<Timeout extends string = typeof TIMEOUT_TIMER> = TimerFired<Timeout | typeof BACKOFF_TIMER>
 
 const STATES: Role['states'] = {
   idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
@@ -98,7 +107,7 @@ function openCall({ attempt, delayMs }: Attempts, operation: Operation, mayHaveR
 }
 
 function sendAttempt<S extends Settings>(
-  options: ClientOptions<S>,
+  options: ClientOptions<S, Untyped>,
   { node, redirectedTo, knowledge }: ClientContext<S>,
   id: number,
   { operation, attempt }: OpenCall,
@@ -110,7 +119,7 @@ function sendAttempt<S extends Settings>(
 
 /** Retries the call, immediately or after a backoff, or else completes its operation. `isFinal` rules out a retry. */
 function endAttempt<S extends Settings>(
-  options: ClientOptions<S>,
+  options: ClientOptions<S, Untyped>,
   context: ClientContext<S>,
   id: number,
   outcome: Outcome,
@@ -147,9 +156,11 @@ function endAttempt<S extends Settings>(
 }
 
 /** The client's reducer, for a pattern that adds a handler or shows other states. Most use `createClientRole`. */
-export function clientReducer<S extends Settings>(
-  options: ClientOptions<S>,
+export function clientReducer<S extends Settings, T extends TraceTypes = TraceTypes, Knowledge extends Json = Json>(
+  typedOptions: ClientOptions<S, T, Knowledge>,
 ): Reducer<ClientContext<S>, Signal<string>, S> {
+  // The machine passes messages on without looking at the pattern's own fields.
+  const options = typedOptions as unknown as ClientOptions<S, Untyped>
   type Context = ClientContext<S>
   type Result = HandlerResult<Context>
   const {
@@ -207,13 +218,17 @@ export function clientReducer<S extends Settings>(
   }
 }
 
-export function createClientRole<S extends Settings = Settings>(options: ClientOptions<S>): Role {
+export function createClientRole<
+  S extends Settings = Settings,
+  T extends TraceTypes = TraceTypes,
+  Knowledge extends Json = Json,
+>(options: ClientOptions<S, T, Knowledge>): Role<ClientContext<S>> {
   const { messages = REQUEST_STYLES, parameters } = options
-  return {
+  return defineRole({
     title: { en: 'Client', fr: 'Client' },
     machine: reducerMachine(clientReducer(options)),
     client: true,
-    show: (context: ClientContext<S>) => ({ open: context.open.size, done: context.done }),
+    show: clientFields.show,
     states: STATES,
     fields: {
       open: { en: 'Pending requests', fr: 'Requêtes en cours' },
@@ -221,5 +236,5 @@ export function createClientRole<S extends Settings = Settings>(options: ClientO
     },
     messages,
     ...(parameters && { parameters }),
-  }
+  })
 }

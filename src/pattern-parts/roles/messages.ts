@@ -1,5 +1,22 @@
-// Titles and tones of the generic messages: request, response and error.
+// The messages of the shared client and server: their types, and the titles and tones of the generic ones.
 import type { MessageStyle } from '../../pattern-api/role.ts'
+import type { TraceTypes } from '../../sim/trace.ts'
+
+/** `call` is the id of the client's operation. `attempt` counts from 1, and is absent if the client never retries. */
+export type CallHeader = { readonly call: number; readonly attempt?: number }
+
+/** A request or a reply, with its own fields. Several types give one message each. */
+export type Call<Type extends string, Fields = unknown> = Type extends string
+  ? { readonly type: Type } & CallHeader & Fields
+  : never
+
+/** The requests and replies among a pattern's messages. */
+export type CallOf<T extends TraceTypes> = string extends T['message']['type']
+  ? T['message'] & CallHeader
+  : Extract<T['message'], CallHeader>
+
+/** A request or a reply, before the shared role adds its header. */
+export type Body<M> = { readonly [Field in keyof M as Exclude<Field, keyof CallHeader>]: M[Field] }
 
 export const REQUEST_STYLES = {
   request: {

@@ -3,12 +3,11 @@
 // Simplified: an accepted request fails only if an intervention (`fail 60% at …`) or the server's logic says so. It
 // then takes as long as a successful one, except that `errorsAtOnce` makes an intervention's errors immediate. Work in
 // progress is never cancelled, even if the client has timed out.
-import type { AnyStateMachine } from 'xstate'
-import type { Role } from '../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../pattern-api/role.ts'
 import type { NodeInput } from '../../sim/model.ts'
-import type { Received, Signal } from '../../sim/node.ts'
+import type { NodeMachine, Received, Signal } from '../../sim/node.ts'
 import type { Settings } from '../../sim/run.ts'
-import type { Message } from '../../sim/trace.ts'
+import type { Message, TraceTypes, Untyped } from '../../sim/trace.ts'
 import { workMs } from '../algorithms/serviceTime.ts'
 import { type Effect, send, work } from '../node/effects.ts'
 import {
@@ -18,10 +17,14 @@ import {
   reducerMachine,
   sameHandlerFor,
 } from '../node/reducerMachine.ts'
+import { shownFields } from '../node/shownFields.ts'
 import type { ServerCapacity } from '../parameters.ts'
-import { RESPONSE_STYLES } from './messages.ts'
+import { type Body, type CallOf, RESPONSE_STYLES } from './messages.ts'
 
-type Request = Message & { readonly call: number; readonly attempt?: number }
+type Request = CallOf<Untyped>
+
+/** The end of a request's service time. */
+export type ServerTimer = Signal<'done'>
 
 type Job = {
   readonly request: Request
@@ -45,10 +48,12 @@ export interface ServerContext<Data = unknown, S extends Settings = Settings> {
   readonly data: Data
 }
 
-interface ProcessResult<Data> {
+export const serverFields = shownFields(({ working, queue }: ServerContext) => ({ working, queue: queue.length }))
+
+interface ProcessResult<Data, T extends TraceTypes> {
   readonly data: Data
   /** Extra fields for the response. */
-  readonly fields?: object
+  readonly fields?: Partial<Body<CallOf<T>>>
   /** True to respond with an error. */
   readonly fails?: boolean
   /** Effects to perform before the response is sent. */
@@ -58,15 +63,20 @@ interface ProcessResult<Data> {
 }
 
 /** The application logic of a server, which runs when a request's service time has passed. */
-export interface ServerLogic<Data, S extends Settings = Settings> {
+export interface ServerLogic<Data, S extends Settings = Settings, T extends TraceTypes = TraceTypes> {
   readonly start: Data | ((input: NodeInput<S>) => Data)
-  process(data: Data, request: Message): ProcessResult<Data>
+  process(data: Data, request: CallOf<T>): ProcessResult<Data, T>
   /** Handles an operator's action (`do NODE ACTION`). */
   onAction?(data: Data, action: string): Data
 }
 
-/** A fixed reply, or a function that builds one from the request. */
-type Reply = Message | ((request: Request) => Message)
+/** A reply's type and some of its fields. The server's logic adds the others. */
+type Reply<M> = M extends { readonly type: string } ? Pick<M, 'type'> & Partial<Body<M>> : never
+
+/** For each type of request, a fixed reply or a function that builds one. */
+type Replies<T extends TraceTypes> = {
+  readonly [Type in CallOf<T>['type']]?: Reply<CallOf<T>> | ((request: CallOf<T> & { type: Type }) => Reply<CallOf<T>>)
+}
 
 type RequestHandler<Data, S extends Settings> = (
   context: ServerContext<Data, S>,
@@ -83,14 +93,14 @@ export type Lifecycle<Data = unknown, S extends Settings = Settings> = Pick<
   'onStart' | 'onLeave' | 'hasLeft'
 >
 
-interface ServerBehaviour<Data, S extends Settings> {
+interface ServerBehaviour<Data, S extends Settings, T extends TraceTypes> {
   /** The reply to each type of request, if it succeeds. */
-  readonly responses: Readonly<Record<string, Reply>>
+  readonly responses: Replies<T>
   /** The reply to each type of request, if it fails or the queue is full. */
-  readonly errors: Readonly<Record<string, Reply>>
+  readonly errors: Replies<T>
   /** The service time of a request. `random` is a 32-bit random number. */
-  durationMs(settings: S, random: number, request: Message, data: Data): number
-  readonly logic?: ServerLogic<Data, S>
+  durationMs(settings: S, random: number, request: CallOf<T>, data: Data): number
+  readonly logic?: ServerLogic<Data, S, T>
   readonly actions?: Role['actions']
   readonly extraHandlers?: ExtraHandlers<Data, S>
   readonly lifecycle?: Lifecycle<Data, S>
@@ -98,26 +108,29 @@ interface ServerBehaviour<Data, S extends Settings> {
   readonly clientTimeoutMs?: (settings: S) => number
 }
 
-interface ServerMachineOptions<Data, S extends Settings> extends ServerBehaviour<Data, S> {
+interface ServerMachineOptions<Data, S extends Settings, T extends TraceTypes> extends ServerBehaviour<Data, S, T> {
   readonly id: string
   workers(settings: S): number
   queueSize(settings: S): number
 }
 
-function initialData<Data, S extends Settings>(logic: ServerLogic<Data, S> | undefined, input: NodeInput<S>): Data {
+function initialData<Data, S extends Settings>(
+  logic: ServerLogic<Data, S, Untyped> | undefined,
+  input: NodeInput<S>,
+): Data {
   const start = logic?.start
   return (start instanceof Function ? start(input) : start) as Data
 }
 
 function serverMachine<Data = unknown, S extends Settings = Settings>(
-  options: ServerMachineOptions<Data, S>,
-): AnyStateMachine {
+  options: ServerMachineOptions<Data, S, Untyped>,
+): NodeMachine<ServerContext<Data, S>> {
   type Context = ServerContext<Data, S>
   const { id, responses, errors, workers, queueSize, durationMs, logic, clientTimeoutMs } = options
 
   const reply = (to: string, request: Request, fails: boolean, fields = {}) => {
-    const template = (fails ? errors : responses)[request.type] as Reply
-    const body = typeof template === 'function' ? template(request) : template
+    const template = (fails ? errors : responses)[request.type]
+    const body = (typeof template === 'function' ? template(request) : template) as Message
     const { call, attempt } = request
     const header = attempt === undefined ? { type: body.type, call } : { type: body.type, call, attempt }
     return send(to, Object.assign(header, body, fields))
@@ -185,8 +198,8 @@ function serverMachine<Data = unknown, S extends Settings = Settings>(
  * The options of `createServerRole`. By default, the server answers a `request` with a `response` or an `error`. Its
  * capacity comes from `serverParameters`, which must be among the parameters of the pattern or of this role.
  */
-export interface ServerOptions<Data, S extends Settings>
-  extends Partial<ServerMachineOptions<Data, S>>,
+export interface ServerOptions<Data, S extends Settings, T extends TraceTypes = TraceTypes>
+  extends Partial<ServerMachineOptions<Data, S, T>>,
     Partial<Pick<Role, 'title' | 'messages' | 'parameters'>> {
   /**
    * A constant capacity to use instead of `serverParameters`, for a supporting server that the pattern is not about.
@@ -194,9 +207,18 @@ export interface ServerOptions<Data, S extends Settings>
   readonly fixed?: ServerCapacity
 }
 
-export function createServerRole<Data = unknown, S extends Settings = Settings>(options: ServerOptions<Data, S>): Role {
-  const { title, messages, parameters = [], fixed, ...behaviour } = options
-  return {
+export function createServerRole<Data = unknown, S extends Settings = Settings, T extends TraceTypes = TraceTypes>(
+  options: ServerOptions<Data, S, T>,
+): Role<ServerContext<Data, S>> {
+  // The machine passes messages on without looking at the pattern's own fields.
+  const {
+    title,
+    messages,
+    parameters = [],
+    fixed,
+    ...behaviour
+  } = options as unknown as ServerOptions<Data, S, Untyped>
+  return defineRole({
     title: title ?? { en: 'Server', fr: 'Serveur' },
     machine: serverMachine<Data, S>({
       id: 'server',
@@ -208,7 +230,7 @@ export function createServerRole<Data = unknown, S extends Settings = Settings>(
       ...behaviour,
     }),
     answersErrors: true,
-    show: ({ working, queue }: ServerContext) => ({ working, queue: queue.length }),
+    show: serverFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
       working: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' },
@@ -222,5 +244,5 @@ export function createServerRole<Data = unknown, S extends Settings = Settings>(
     parameters,
     messages: messages ?? RESPONSE_STYLES,
     ...(options.actions && { actions: options.actions }),
-  }
+  })
 }

@@ -9,7 +9,7 @@ import { parseScript } from '../../sim/interventions/syntax/parse.ts'
 import type { Run, Settings } from '../../sim/run.ts'
 import { type ClaimVerdict, createSimulation } from '../../sim/simulation.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
+import type { MessageSent, TraceEvent, TraceTypes, Untyped } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
 export interface RunSpec {
@@ -21,17 +21,17 @@ export interface RunSpec {
   readonly seed?: number
 }
 
-export interface RunResult {
+export interface RunResult<T extends TraceTypes = Untyped> {
   readonly run: Run
   readonly settings: Settings
-  readonly trace: readonly TraceEvent[]
+  readonly trace: readonly TraceEvent<T>[]
   readonly verdicts: Readonly<Record<string, ClaimVerdict['verdict']>>
   readonly coverage: Coverage
   readonly metrics: Readonly<Record<string, number | null>>
 }
 
-/** Simulates the run to its end. Throws if an intervention cannot be parsed. */
-export function simulateSpec(pattern: Pattern, spec: RunSpec): RunResult {
+/** Simulates the run to its end. Throws if an intervention cannot be parsed. `T` is the pattern's trace types. */
+export function simulateSpec<T extends TraceTypes = Untyped>(pattern: Pattern, spec: RunSpec): RunResult<NoInfer<T>> {
   const { parameters = {}, interventions: lines = [], untilMs, seed = 1 } = spec
   const { interventions, problems } = parseScript(lines.join('\n'))
   if (problems[0]) throw new Error(problems[0].why.en)
@@ -47,10 +47,10 @@ export function simulateSpec(pattern: Pattern, spec: RunSpec): RunResult {
 }
 
 /** Returns a function that simulates a script of interventions. Its `changes` are merged into these defaults. */
-export function scriptRunner(pattern: Pattern, defaults: Partial<RunSpec>) {
-  return (interventions: readonly string[], untilMs: number, changes: Partial<RunSpec> = {}): RunResult => {
+export function scriptRunner<T extends TraceTypes = Untyped>(pattern: Pattern, defaults: Partial<RunSpec>) {
+  return (interventions: readonly string[], untilMs: number, changes: Partial<RunSpec> = {}): RunResult<T> => {
     const parameters = { ...defaults.parameters, ...changes.parameters }
-    return simulateSpec(pattern, { ...defaults, ...changes, parameters, interventions, untilMs })
+    return simulateSpec<T>(pattern, { ...defaults, ...changes, parameters, interventions, untilMs })
   }
 }
 
@@ -58,11 +58,11 @@ export function scriptRunner(pattern: Pattern, defaults: Partial<RunSpec>) {
 let cache: { readonly pattern: Pattern; readonly results: Map<string, RunResult> } | null = null
 
 /** Simulates a situation to its end. The result is cached for the pattern's other tests. */
-export function simulateSituation(pattern: Pattern, id: string): RunResult {
+export function simulateSituation<T extends TraceTypes = Untyped>(pattern: Pattern, id: string): RunResult<NoInfer<T>> {
   if (cache?.pattern !== pattern) cache = { pattern, results: new Map() }
   const result = cache.results.get(id) ?? simulateSpec(pattern, situationSpec(pattern, id))
   cache.results.set(id, result)
-  return result
+  return result as RunResult<T>
 }
 
 export function situationSpec(pattern: Pattern, id: string): RunSpec {

@@ -2,12 +2,12 @@
 
 import type { Caption, Captions } from '../../pattern-api/caption.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import type { OperationInvoked } from '../../sim/trace.ts'
+import type { OperationInvoked, TraceTypes } from '../../sim/trace.ts'
 
 /** `explain` gets each request that fails. The caption's node is the request's client. */
-export function failureCaptions(
-  explain: (request: OperationInvoked) => Omit<Caption, 'node'>,
-): Captions<SortedMap<OperationInvoked>> {
+export function failureCaptions<T extends TraceTypes = TraceTypes>(
+  explain: (request: OperationInvoked<T>) => Omit<Caption, 'node'>,
+): Captions<SortedMap<OperationInvoked<T>>, T> {
   return {
     start: SortedMap.EMPTY,
     next: (open, event, emit) => {

@@ -3,49 +3,59 @@
 import type { Caption, Captions } from '../../pattern-api/caption.ts'
 import type { Chart, RecordValue } from '../../pattern-api/chart.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 
-/** `captionOf` gets each event with the fold's state before and after it, and returns a caption or a falsy value. */
-export function captionsFromFold<State>(
-  fold: TraceFold<State>,
-  captionOf: (event: TraceEvent, before: State, after: State) => Caption | null | undefined | false,
-): Captions<State> {
+/** A caption, several, or a falsy value for none. */
+type SomeCaptions = Caption | readonly Caption[] | null | undefined | false
+
+/** `captionOf` gets each event with the fold's state before and after it. */
+export function captionsFromFold<State, T extends TraceTypes = TraceTypes>(
+  fold: TraceFold<State, T>,
+  captionOf: (event: TraceEvent<T>, before: State, after: State) => SomeCaptions,
+): Captions<State, T> {
   return {
     start: fold.start,
     next: (before, event, emit, id) => {
       const after = fold.next(before, event, id)
-      const caption = captionOf(event, before, after)
-      if (caption) emit(caption)
+      const captions = captionOf(event, before, after)
+      if (captions) for (const caption of [captions].flat()) emit(caption)
       return after
     },
   }
 }
 
-/** Runs two caption folds. If both emit at the same instant, the caption from `first` is the one shown. */
-export function combineCaptions<First, Second>(
-  first: Captions<First>,
-  second: Captions<Second>,
-): Captions<readonly [First, Second]> {
+/** For captions that depend only on their event. */
+export function eventCaptions<T extends TraceTypes = TraceTypes>(
+  captionOf: (event: TraceEvent<T>) => SomeCaptions,
+): Captions<null, T> {
+  return captionsFromFold<null, T>({ start: null, next: () => null }, captionOf)
+}
+
+/** Runs one caption fold per concern. If several emit on the same event, the earliest in the list is shown. */
+export function combineCaptions(...folds: readonly Captions[]): Captions<readonly unknown[]> {
   return {
-    start: [first.start, second.start],
+    start: folds.map(({ start }) => start),
     next: (before, event, emit, id) => {
-      // `first` runs last, because the last caption emitted at an instant is the one shown.
-      const secondState = second.next(before[1], event, emit, id)
-      const firstState = first.next(before[0], event, emit, id)
-      return firstState === before[0] && secondState === before[1] ? before : [firstState, secondState]
+      let states = before
+      // The list runs backwards, because the last caption emitted at an instant is the one shown.
+      for (let index = folds.length - 1; index >= 0; index--) {
+        const state = folds[index]?.next(before[index], event, emit, id)
+        if (state !== before[index]) states = states.with(index, state)
+      }
+      return states
     },
   }
 }
 
-interface FoldChart<State> extends Omit<Chart, 'start' | 'next'> {
+interface FoldChart<State, T extends TraceTypes> extends Omit<Chart, 'start' | 'next'> {
   /** Records the chart's values for an event, given the fold's state before and after it. */
-  measure(event: TraceEvent, record: RecordValue, before: State, after: State): void
+  measure(event: TraceEvent<T>, record: RecordValue, before: State, after: State): void
 }
 
-export function chartFromFold<State>(
-  fold: TraceFold<State>,
-  { measure, ...description }: FoldChart<State>,
-): Chart<State> {
+export function chartFromFold<State, T extends TraceTypes = TraceTypes>(
+  fold: TraceFold<State, T>,
+  { measure, ...description }: FoldChart<State, T>,
+): Chart<State, T> {
   return {
     ...description,
     start: fold.start,

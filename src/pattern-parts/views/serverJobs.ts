@@ -4,8 +4,17 @@
 
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../../sim/persistentMap.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import type { Message, TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { withKey } from '../node/records.ts'
+import { timerReader } from '../node/timers.ts'
+import type { ClientTimer } from '../roles/client.ts'
+import type { CallHeader } from '../roles/messages.ts'
+import { serverFields } from '../roles/server.ts'
+
+/** A message without a header belongs to no job. */
+interface JobTrace extends TraceTypes {
+  readonly message: { readonly type: string } & Partial<CallHeader>
+}
 
 export interface Job {
   readonly call: number
@@ -34,14 +43,14 @@ export interface Jobs {
   readonly open: PersistentMap<OpenRequest>
 }
 
-/** A client's timeout has the id `<name> <call>`. roles/client.ts uses the first name, and learners' clients the second. */
-const TIMEOUT_TIMERS = ['patience', 'attemptTimeout']
+/** Learners' clients call their timeout `attemptTimeout`. */
+const timers = timerReader<ClientTimer | ClientTimer<'attemptTimeout'>>()
 
 const IDLE: ServerLoad = { running: [], queue: [], shown: { working: 0, queue: 0 } }
 
 export const loadOf = ({ byServer }: Jobs, server: string): ServerLoad => byServer[server] ?? IDLE
 
-export const jobOf = ({ call, attempt = 1 }: Message): Job => ({ call: Number(call), attempt: Number(attempt) })
+export const jobOf = ({ call = Number.NaN, attempt = 1 }: JobTrace['message']): Job => ({ call, attempt })
 
 /** True if the job's client is still waiting for the response. */
 export function isAwaited({ open }: Jobs, { call, attempt }: Job): boolean {
@@ -49,7 +58,7 @@ export function isAwaited({ open }: Jobs, { call, attempt }: Job): boolean {
   return request !== undefined && attempt > request.endedAt.length
 }
 
-export function serverJobsFold(...servers: readonly string[]): TraceFold<Jobs> {
+export function serverJobsFold(...servers: readonly string[]): TraceFold<Jobs, JobTrace> {
   return {
     start: { byServer: Object.fromEntries(servers.map((id) => [id, IDLE])), open: EMPTY },
     next: (jobs, event) => {
@@ -64,13 +73,13 @@ export function serverJobsFold(...servers: readonly string[]): TraceFold<Jobs> {
 }
 
 /** Returns the node at which an event happens, or '' if it has none. */
-export function nodeOf(event: TraceEvent): string {
+export function nodeOf(event: TraceEvent<TraceTypes>): string {
   if (event.type === 'message.sent') return event.from
   if (event.type === 'message.delivered') return event.to
   return ('node' in event && event.node) || ''
 }
 
-function nextOpen(open: Jobs['open'], event: TraceEvent): Jobs['open'] {
+function nextOpen(open: Jobs['open'], event: TraceEvent<JobTrace>): Jobs['open'] {
   switch (event.type) {
     case 'operation.invoked':
       return put(open, String(event.id), { client: event.client, sentAt: [], endedAt: [] })
@@ -88,8 +97,8 @@ function nextOpen(open: Jobs['open'], event: TraceEvent): Jobs['open'] {
       return endAttempt(open, String(call), event.to, event.t, attempt)
     }
     case 'timer.fired': {
-      const [name = '', call = ''] = event.timer.split(' ')
-      return TIMEOUT_TIMERS.includes(name) ? endAttempt(open, call, event.node, event.t) : open
+      const call = timers.about(event.timer, 'patience') ?? timers.about(event.timer, 'attemptTimeout')
+      return call === undefined ? open : endAttempt(open, String(call), event.node, event.t)
     }
     default:
       return open
@@ -104,11 +113,11 @@ function endAttempt(open: Jobs['open'], call: string, client: string, t: number,
   return put(open, call, { client, sentAt: request.sentAt, endedAt: [...request.endedAt, t] })
 }
 
-function nextLoad(load: ServerLoad, event: TraceEvent): ServerLoad {
+function nextLoad(load: ServerLoad, event: TraceEvent<JobTrace>): ServerLoad {
   const { running, queue, shown } = load
   switch (event.type) {
     case 'node.context': {
-      const { working = shown.working, queue: queued = shown.queue } = event.changes as Partial<ServerLoad['shown']>
+      const { working = shown.working, queue: queued = shown.queue } = serverFields.changedBy(event)
       const updatedLoad = { running, queue, shown: { working, queue: queued } }
       // If the server reports more running jobs than the fold has recorded, it has started the request that just
       // arrived. A job that starts when another finishes is handled by `finishJob`.

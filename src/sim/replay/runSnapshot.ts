@@ -1,19 +1,18 @@
 // The state of a run at an instant, folded from the trace. The stage, the inspector and the command line's summary read
 // it. Faults are not included, because they are computed from the interventions.
 
-import type { Json } from '../json.ts'
-import type { DropReason, Message, Operation, Outcome, TraceEvent, Untested } from '../trace.ts'
+import type { DropReason, Outcome, TraceEvent, TraceTypes, Untested, Untyped } from '../trace.ts'
 import { type CopyOnWrite, createCopyOnWrite, foldNode, type NodeSnapshot } from './nodeSnapshot.ts'
 import type { EventLookup } from './traceBuffer.ts'
 
 /**
  * A message in flight. `sent` and `due` are its send time and scheduled delivery time (µs). It may still be dropped.
  */
-export interface Flight {
+export interface Flight<T extends TraceTypes = Untyped> {
   readonly id: number
   readonly from: string
   readonly to: string
-  readonly message: Message
+  readonly message: T['message']
   readonly sent: number
   readonly due: number
   /** For a duplicate, the id of the original message. */
@@ -36,19 +35,19 @@ export function flightProgress({ sent, due, held }: Pick<Flight, 'sent' | 'due' 
 }
 
 /** A message that was lost at `t` (µs). */
-export interface LostMessage {
-  readonly flight: Flight
+export interface LostMessage<T extends TraceTypes = Untyped> {
+  readonly flight: Flight<T>
   readonly t: number
   readonly reason: DropReason
 }
 
-export interface OperationSnapshot {
+export interface OperationSnapshot<T extends TraceTypes = Untyped> {
   readonly id: number
   readonly client: string
-  readonly operation: Operation
+  readonly operation: T['operation']
   /** When the operation started (µs). */
   readonly invoked: number
-  readonly completed?: { readonly t: number; readonly outcome: Outcome; readonly value: Json }
+  readonly completed?: { readonly t: number; readonly outcome: Outcome; readonly value: T['result'] }
 }
 
 export interface ClaimSnapshot {
@@ -63,18 +62,18 @@ export interface ClaimSnapshot {
   readonly undecided?: number
 }
 
-export interface RunSnapshot {
+export interface RunSnapshot<T extends TraceTypes = Untyped> {
   /** The number of trace events folded into this snapshot. */
   readonly index: number
   /** The time of the last of those events (µs). */
   readonly t: number
   readonly nodes: Readonly<Record<string, NodeSnapshot>>
   /** Messages in flight, by id, in order of sending. */
-  readonly flights: ReadonlyMap<number, Flight>
+  readonly flights: ReadonlyMap<number, Flight<T>>
   /** The latest 40 lost messages, oldest first. */
-  readonly lostMessages: readonly LostMessage[]
+  readonly lostMessages: readonly LostMessage<T>[]
   /** The latest 40 operations, oldest first. */
-  readonly operations: readonly OperationSnapshot[]
+  readonly operations: readonly OperationSnapshot<T>[]
   readonly claims: Readonly<Record<string, ClaimSnapshot>>
   /** The claims that have not been violated but have not been tested either, with the reason. */
   readonly untested: Readonly<Record<string, Untested>>

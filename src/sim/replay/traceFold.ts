@@ -1,25 +1,28 @@
 // A pure fold over the trace. It summarizes the history up to an instant, whereas a snapshot holds only the current
 // state.
 
-import type { TraceEvent } from '../trace.ts'
+import type { TraceEvent, TraceTypes } from '../trace.ts'
 import { createForkDetector } from './forkDetector.ts'
 import type { Trace } from './traceBuffer.ts'
 
-export interface TraceFold<State> {
+export interface TraceFold<State, T extends TraceTypes = TraceTypes> {
   readonly start: State
   /**
    * Returns the state after `event`, whose id is `id`. It must not mutate `state`. Many states are cached, so they
    * should be small.
    */
-  next(state: State, event: TraceEvent, id: number): State
+  next(state: State, event: TraceEvent<T>, id: number): State
 }
 
 /**
  * Returns the same fold, which remembers its latest step. The monitors of a run see each event one after the other, so
  * those that use this fold compute each step only once, and share its states.
  */
-export function sharedFold<State>({ start, next }: TraceFold<State>): TraceFold<State> {
-  let latest: { before: State; event: TraceEvent; id: number; after: State } | undefined
+export function sharedFold<State, T extends TraceTypes = TraceTypes>({
+  start,
+  next,
+}: TraceFold<State, T>): TraceFold<State, T> {
+  let latest: { before: State; event: TraceEvent<T>; id: number; after: State } | undefined
   return {
     start,
     next(before, event, id) {

@@ -9,6 +9,7 @@ import type { Intervention } from '../../../sim/intervention.ts'
 import { checkPeriodMs, type LoadBalancingSettings, weightOf } from '../parameters.ts'
 import { balancersOf, FAILOVER_TIMEOUT_MS } from '../protocol/failover.ts'
 import { CHECK_MS, queryMs, serversOf } from '../protocol/servers.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 import { avoidsFailedServers, whileAnyServerIsHealthy } from './serverHealth.ts'
 
 /** The longest time that the health checks need to detect a failed server. */
@@ -69,7 +70,7 @@ export function sharesFollowWeights(
   const total = sum(weights)
   return exercisedBy(
     (event, { state }) => event.type === 'message.sent' && sum(state[event.from]) >= total,
-    safetyMonitor<Counts>({}, (counts, event, id, reportViolation) => {
+    safetyMonitor<Counts, LoadBalancingTrace>({}, (counts, event, id, reportViolation) => {
       if (event.type === 'node.restarted') return { ...counts, [event.node]: undefined }
       if (event.type !== 'message.sent' || event.from === 'client' || event.message.type !== 'request') return counts
       const updated = servers.map((server, index) => (counts[event.from]?.[index] ?? 0) + (server === event.to ? 1 : 0))

@@ -15,6 +15,7 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { balancersOf } from '../protocol/failover.ts'
 import { serversOf } from '../protocol/servers.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 
 const trackDisturbance = createDisturbanceTracker({ harmless: [] })
 
@@ -46,28 +47,31 @@ export function avoidsFailedServers(settings: LoadBalancingSettings, detectionMs
   const servers = serversOf(settings)
   const pairs = balancersOf(settings).flatMap((balancer) => servers.map((server) => ({ balancer, server })))
   /** The servers that the balancer sending this message should have removed by now. */
-  const overdue = ({ outages }: OutageState, event: TraceEvent) =>
-    event.type === 'message.sent' && ['request', 'error'].includes(event.message.type)
+  const overdue = ({ outages }: OutageState, event: TraceEvent<LoadBalancingTrace>) =>
+    event.type === 'message.sent' && (event.message.type === 'request' || event.message.type === 'error')
       ? outages.filter(({ balancer, since }) => balancer === event.from && event.t - since > detectionMs * US_PER_MS)
       : []
   return exercisedBy(
     (event, { state }) => overdue(state, event).length > 0,
-    safetyMonitor<OutageState>({ disturbance: UNDISTURBED, outages: [] }, (before, event, id, reportViolation) => {
-      if (event.type === 'message.sent' && overdue(before, event).some(({ server }) => server === event.to))
-        reportViolation(id)
-      const disturbance = trackDisturbance(before.disturbance, event, id)
-      if (disturbance === before.disturbance) return before
-      if (disturbance.last === before.disturbance.last) return { ...before, disturbance }
-      const outages = pairs
-        .filter(({ balancer, server }) => isUnusable(disturbance, balancer, server))
-        .map((pair) => {
-          const known = before.outages.find(
-            ({ balancer, server }) => balancer === pair.balancer && server === pair.server,
-          )
-          return known ?? { ...pair, since: event.t }
-        })
-      return { disturbance, outages }
-    }),
+    safetyMonitor<OutageState, LoadBalancingTrace>(
+      { disturbance: UNDISTURBED, outages: [] },
+      (before, event, id, reportViolation) => {
+        if (event.type === 'message.sent' && overdue(before, event).some(({ server }) => server === event.to))
+          reportViolation(id)
+        const disturbance = trackDisturbance(before.disturbance, event, id)
+        if (disturbance === before.disturbance) return before
+        if (disturbance.last === before.disturbance.last) return { ...before, disturbance }
+        const outages = pairs
+          .filter(({ balancer, server }) => isUnusable(disturbance, balancer, server))
+          .map((pair) => {
+            const known = before.outages.find(
+              ({ balancer, server }) => balancer === pair.balancer && server === pair.server,
+            )
+            return known ?? { ...pair, since: event.t }
+          })
+        return { disturbance, outages }
+      },
+    ),
   )
 }
 

@@ -1,6 +1,8 @@
 // Captions for the choice of a server, a growing queue, the results of health checks, and failover.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
@@ -8,46 +10,56 @@ import { pluralize } from '../../../text/pluralize.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { type Activity, type CheckResult, recentActivity } from '../picture/activity.ts'
 import { PRIMARY } from '../protocol/failover.ts'
-
-interface State {
-  /** The servers that the primary considers unhealthy. */
-  readonly down: readonly string[]
-  /** The value of `down` before the instant `t`, so that simultaneous changes share one caption. */
-  readonly previous: { readonly t: number; readonly down: readonly string[] }
-  readonly activity: Activity
-}
+import { balancerFields } from '../protocol/routing.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 
 const LONG_QUEUE = 4
 
-export function captions(settings: LoadBalancingSettings, variant: string): Captions<State> {
+/** The servers that the primary considers unhealthy. */
+interface Health {
+  readonly down: readonly string[]
+  /** The value of `down` before the instant `t`, so that simultaneous changes share one caption. */
+  readonly previous: { readonly t: number; readonly down: readonly string[] }
+}
+
+export function captions(settings: LoadBalancingSettings, variant: string): Captions {
+  return combineCaptions(routingCaptions(settings, variant), healthCaptions(settings, variant), slowCheckCaptions)
+}
+
+function routingCaptions(settings: LoadBalancingSettings, variant: string): Captions<null, LoadBalancingTrace> {
+  return eventCaptions<LoadBalancingTrace>((event) => {
+    if (event.type === 'node.state' && event.previous === 'standingBy') return { node: event.node, says: FAILOVER }
+    if (event.type !== 'message.sent' && event.type !== 'message.dropped') return null
+    if (event.from !== PRIMARY || event.message.type !== 'request') return null
+    if (event.type === 'message.sent')
+      return { node: PRIMARY, once: 'request', says: describeChoice(event.to, variant) }
+    return event.reason === 'crashed' && lostRequestCaption(event.to, settings)
+  })
+}
+
+function healthCaptions(settings: LoadBalancingSettings, variant: string): Captions<Health> {
   return {
-    start: { down: [], previous: { t: 0, down: [] }, activity: recentActivity.start },
-    next(before, event, emit, id) {
-      const state = { ...before, activity: recentActivity.next(before.activity, event, id) }
-      for (const server of newlySlowServers(before.activity, state.activity))
-        emit(slowServerCaption(server, state.activity.checks[server]?.latencyUs ?? 0))
-      if (event.type === 'node.state' && event.previous === 'standingBy') emit({ node: event.node, says: FAILOVER })
-      if (event.type === 'node.context' && event.changes.queue === LONG_QUEUE) {
-        const isInRotation = event.node !== 'db' && !before.down.includes(event.node)
-        if (isInRotation) emit(longQueueCaption(event.node, variant))
-      }
+    start: { down: [], previous: { t: 0, down: [] } },
+    next(before, event, emit) {
       // A restarted load balancer assumes that every server is healthy.
-      if (event.type === 'node.restarted' && event.node === PRIMARY) return { ...state, down: [] }
-      if ((event.type === 'message.sent' || event.type === 'message.dropped') && event.from === PRIMARY) {
-        if (event.message.type !== 'request') return state
-        if (event.type === 'message.sent')
-          emit({ node: PRIMARY, once: 'request', says: describeChoice(event.to, variant) })
-        else if (event.reason === 'crashed') emit(lostRequestCaption(event.to, settings))
-      }
-      if (event.type !== 'node.context' || event.node !== PRIMARY || !event.changes.down) return state
+      if (event.type === 'node.restarted' && event.node === PRIMARY) return { ...before, down: [] }
+      if (event.type !== 'node.context') return before
+      const isInRotation = event.node !== 'db' && !before.down.includes(event.node)
+      if (isInRotation && serverFields.changedBy(event).queue === LONG_QUEUE)
+        emit(longQueueCaption(event.node, variant))
+      const { down } = balancerFields.changedBy(event)
+      if (event.node !== PRIMARY || !down) return before
       const previous = event.t === before.previous.t ? before.previous : { t: event.t, down: before.down }
-      const down = event.changes.down as State['down']
       const caption = healthChangeCaption(previous.down, down, settings)
       if (caption) emit({ node: PRIMARY, ...caption })
-      return { ...state, previous, down }
+      return { previous, down }
     },
   }
 }
+
+const slowCheckCaptions = captionsFromFold(recentActivity, (_, before, after) =>
+  newlySlowServers(before, after).map((server) => slowServerCaption(server, after.checks[server]?.latencyUs ?? 0)),
+)
 
 function healthChangeCaption(
   wereDown: readonly string[],

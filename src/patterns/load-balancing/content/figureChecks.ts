@@ -2,12 +2,13 @@
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { type Load, loadFold } from '../picture/load.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 import { activityAt, failedRequests, isUnhealthy, shareOf } from './walkthroughs/measurements.ts'
 
 const SERVERS = ['s1', 's2', 's3', 's4']
 
 /** The longest queue that each server has had so far. */
-function longestQueues({ trace }: RunInstant): number[] {
+function longestQueues({ trace }: RunInstant<LoadBalancingTrace>): number[] {
   const fold = loadFold(SERVERS)
   let load: Load = fold.start
   let longest = SERVERS.map(() => 0)
@@ -19,12 +20,14 @@ function longestQueues({ trace }: RunInstant): number[] {
   return longest
 }
 
-const longestQueue = (now: RunInstant) => Math.max(...longestQueues(now))
+const longestQueue = (now: RunInstant<LoadBalancingTrace>) => Math.max(...longestQueues(now))
 const hasAThird = (now: RunInstant, server: string) => Math.abs(shareOf(now, server) - 33) <= 2
-const countRemoved = (now: RunInstant) => SERVERS.filter((server) => isUnhealthy(now, server)).length
-const checkResults = (now: RunInstant) => Object.values(activityAt(now).checks).flatMap(({ results }) => results)
+const countRemoved = (now: RunInstant<LoadBalancingTrace>) =>
+  SERVERS.filter((server) => isUnhealthy(now, server)).length
+const checkResults = (now: RunInstant<LoadBalancingTrace>) =>
+  Object.values(activityAt(now).checks).flatMap(({ results }) => results)
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<LoadBalancingTrace> = [
   [
     { says: 'watch the queue grow', holds: (end) => longestQueue(end) >= 20 && failedRequests(end) === 0 },
     { says: 'With two servers, the queue disappears', set: { servers: 2 }, holds: (end) => longestQueue(end) <= 1 },

@@ -1,30 +1,27 @@
 // The roles (client, load balancer, server and database): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { balancerMachine } from '../protocol/balancer.ts'
 import { PRIMARY } from '../protocol/failover.ts'
-import type { BalancerContext } from '../protocol/routing.ts'
+import { balancerFields } from '../protocol/routing.ts'
 import { databaseOptions, serverOptions } from '../protocol/servers.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<LoadBalancingSettings>({
+const client = createClientRole<LoadBalancingSettings, LoadBalancingTrace>({
   buildRequest: (operation) => ({ to: PRIMARY, message: operation }),
   takeoverMessage: 'advert',
   timeoutMs: (settings) => 2 * settings.callTimeout,
 })
 
-export const balancer: Role = {
+export const balancer = defineRole({
   title: { en: 'Load balancer', fr: 'Load balancer (répartiteur de charge)' },
   kind: 'router',
   machine: balancerMachine,
-  show: ({ servers, variant }: BalancerContext) => ({
-    down: servers.filter(({ isHealthy }) => !isHealthy).map(({ id }) => id),
-    open: servers.map((server) => server.open),
-    ...(variant === 'weightedRoundRobin' && { currentWeights: servers.map(({ currentWeight }) => currentWeight) }),
-  }),
+  show: balancerFields.show,
   states: {
     starting: { title: { en: 'starting', fr: 'démarrage' }, tone: 'neutral' },
     serving: { title: { en: 'active', fr: 'actif' }, tone: 'good' },
@@ -55,7 +52,7 @@ export const balancer: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 const server = createServerRole({
   ...serverOptions,

@@ -1,6 +1,7 @@
 // Checks the fold that the picture draws against the trace.
 import { describe, expect, test } from 'vitest'
 import { type RunSpec, simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import pattern from '../pattern.ts'
 import { recentActivity, shareOf } from './activity.ts'
 
@@ -9,7 +10,7 @@ const EXACT = { jitter: 0, arrivals: 'regular', errorsAtOnce: true }
 function after(spec: Omit<RunSpec, 'untilMs'>, untilMs: number) {
   const { trace } = simulateSpec(pattern, { parameters: EXACT, ...spec, untilMs })
   return {
-    activity: trace.reduce((activity, event) => recentActivity.next(activity, event, 0), recentActivity.start),
+    activity: foldTrace(recentActivity, trace),
     trace,
   }
 }

@@ -4,6 +4,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import { PRIMARY } from '../protocol/failover.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 
 export interface RoutedRequest {
   readonly call: number
@@ -38,7 +39,7 @@ const MAX_REQUESTS = 100
 const MAX_RESULTS = 3
 const SLOW_CHECK_MS = 100
 
-export const recentActivity: TraceFold<Activity> = {
+export const recentActivity: TraceFold<Activity, LoadBalancingTrace> = {
   start: { balancer: PRIMARY, requests: [], checks: {}, failures: 0 },
   next(activity, event) {
     const { balancer, checks, failures } = activity
@@ -53,13 +54,13 @@ export const recentActivity: TraceFold<Activity> = {
     if (event.type === 'message.sent' && event.from === balancer) {
       const { results = [], latencyUs = 0 } = checks[event.to] ?? {}
       return event.message.type === 'check'
-        ? withHistory(event.to, { sentAt: event.t, round: Number(event.message.call), results, latencyUs })
+        ? withHistory(event.to, { sentAt: event.t, round: event.message.call, results, latencyUs })
         : { ...activity, requests: afterMessage(activity.requests, event) }
     }
     if (event.type === 'message.delivered' && event.to === balancer) {
+      if (event.message.type !== 'healthy' && event.message.type !== 'unhealthy') return activity
       const { type, call } = event.message
       const history = checks[event.from]
-      if (type !== 'healthy' && type !== 'unhealthy') return activity
       // Ignore a reply to a health check that has already timed out.
       if (!history || history.sentAt === null || history.round !== call) return activity
       const latencyUs = event.t - history.sentAt
@@ -83,8 +84,12 @@ function afterCheck(history: CheckHistory, result: CheckResult, latencyUs: numbe
 }
 
 /** Records that the load balancer has forwarded a request or responded to the client. */
-function afterMessage(requests: readonly RoutedRequest[], { to, message }: MessageSent): readonly RoutedRequest[] {
-  const call = Number(message.call)
+function afterMessage(
+  requests: readonly RoutedRequest[],
+  { to, message }: MessageSent<LoadBalancingTrace>,
+): readonly RoutedRequest[] {
+  if (message.type === 'advert') return requests
+  const { call } = message
   const append = (request: RoutedRequest) => [...requests, request].slice(-MAX_REQUESTS)
   if (message.type === 'request') return append({ call, server: to, outcome: 'open' })
   const outcome = message.type === 'response' ? 'answered' : 'failed'

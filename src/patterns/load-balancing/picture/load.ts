@@ -1,8 +1,12 @@
 // The picture's fold. It adds to the balancer's activity which request is where on each server.
 // A server shows only counts, so its jobs are inferred from its messages.
+
+import type { CallOf } from '../../../pattern-parts/roles/messages.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { nodeOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import { type LoadBalancingTrace, timers } from '../protocol/trace.ts'
 import { type Activity, recentActivity } from './activity.ts'
 
 export interface Job {
@@ -32,14 +36,14 @@ export interface Load {
 
 const MAX_SAMPLES = 30
 const SAMPLE_US = 100_000
-const CHECK_TYPES = ['check', 'healthy', 'unhealthy']
 
 /** A request and its response are one thing to follow, and so are a health check and its result. */
-export function keyOf({ type, call }: Message, server: string): string {
-  return CHECK_TYPES.includes(type) ? `check ${server} ${call}` : `call ${call}`
+export function keyOf({ type, call }: CallOf<LoadBalancingTrace>, server: string): string {
+  const isCheck = type === 'check' || type === 'healthy' || type === 'unhealthy'
+  return isCheck ? `check ${server} ${call}` : `call ${call}`
 }
 
-export function loadFold(serverIds: readonly string[]): TraceFold<Load> {
+export function loadFold(serverIds: readonly string[]): TraceFold<Load, LoadBalancingTrace> {
   const servers = Object.fromEntries(serverIds.map((id) => [id, { jobs: [], working: 0 }]))
   return {
     start: { activity: recentActivity.start, servers, waitingHistory: [], sampledAt: 0 },
@@ -66,24 +70,28 @@ function withSample(load: Load, t: number): Load {
   return { ...load, waitingHistory: [...load.waitingHistory, countWaiting(load)].slice(-MAX_SAMPLES), sampledAt: t }
 }
 
-function nextServer(server: Server, event: TraceEvent, id: number): Server {
+function nextServer(server: Server, event: TraceEvent<LoadBalancingTrace>, id: number): Server {
   const { jobs } = server
   switch (event.type) {
     case 'node.crashed':
       return { jobs: [], working: 0 }
     case 'node.context':
-      return { jobs, working: Number(event.changes.working ?? server.working) }
+      return { jobs, working: serverFields.changedBy(event).working ?? server.working }
     case 'message.delivered': {
       const { message, from, to } = event
-      if (from === 'db') return resumeJob(server, Number(message.call))
+      if (message.type === 'advert') return server
+      if (from === 'db') return resumeJob(server, message.call)
       const job = { key: keyOf(message, to), isCheck: message.type === 'check', arrival: id, worker: null, query: null }
       return { ...server, jobs: [...jobs, job] }
     }
-    case 'timer.fired':
-      return event.timer.startsWith('queryTimeout') ? resumeJob(server, Number(event.timer.split(' ')[1])) : server
+    case 'timer.fired': {
+      const query = timers.about(event.timer, 'queryTimeout')
+      return query === undefined ? server : resumeJob(server, query)
+    }
     case 'message.sent': {
       const { message, from, to, cause } = event
-      const query = Number(message.call)
+      if (message.type === 'advert') return server
+      const query = message.call
       if (to === 'db') return { ...server, jobs: jobs.map((job) => (job.arrival === cause ? { ...job, query } : job)) }
       const done = jobs.findIndex(({ key }) => key === keyOf(message, from))
       return done < 0 ? server : { ...server, jobs: jobs.toSpliced(done, 1) }

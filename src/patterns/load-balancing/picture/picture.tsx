@@ -14,11 +14,13 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { balancer as balancerRole } from '../content/roles.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { balancersOf } from '../protocol/failover.ts'
+import { balancerFields } from '../protocol/routing.ts'
 import { hasDatabase, serversOf } from '../protocol/servers.ts'
+import type { LoadBalancingTrace } from '../protocol/trace.ts'
 import { type CheckResult, shareOf } from './activity.ts'
 import { countWaiting, type Job, keyOf, type Load, loadFold } from './load.ts'
 
-type Props = SceneProps<Load, LoadBalancingSettings>
+type Props = SceneProps<Load, LoadBalancingSettings, LoadBalancingTrace>
 
 const TEXTS = {
   failed: { en: 'failed', fr: 'en échec' },
@@ -41,8 +43,8 @@ const CHECKS: Readonly<Record<CheckResult, Pick<Token, 'shape' | 'isFaded'> & { 
 
 /** The servers that get no requests. In panic mode, an unhealthy server still gets them. */
 function removedServers({ snapshot, folded }: Props): readonly string[] {
-  const { state, context } = snapshot.nodes[folded.activity.balancer] ?? {}
-  return state === 'panicking' ? [] : ((context?.down ?? []) as string[])
+  const active = snapshot.nodes[folded.activity.balancer]
+  return active?.state === 'panicking' ? [] : (balancerFields.of(active).down ?? [])
 }
 
 const waitingAt = ({ folded }: Props, id: string) =>
@@ -131,7 +133,7 @@ function links(props: Props & Form): Link[] {
   })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<LoadBalancingTrace> {
   const { settings, isTall } = props
   const balancers = balancersOf(settings).map((id, index) => balancer(props, id, index))
   const servers = serversOf(settings).map((id, index) => server(props, id, index + 1))
@@ -159,7 +161,7 @@ function describe(props: Props): string {
   return `${TEXTS.shares[lang]}. ${servers.join(', ')}. ${folded.activity.failures} ${TEXTS.failed[lang]}.`
 }
 
-export const picture: Picture<Load, LoadBalancingSettings> = {
+export const picture: Picture<Load, LoadBalancingSettings, LoadBalancingTrace> = {
   fold: (settings) => loadFold(serversOf(settings)),
   scene,
   describe,

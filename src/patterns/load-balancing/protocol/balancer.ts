@@ -2,22 +2,18 @@
 // (`panicking`) or nowhere (`helpless`). In those three states it holds the virtual IP address, whereas in `standingBy`
 // it waits for the primary's advertisements to stop. Health checks run in every state, so a standby is ready to take over.
 import { setup } from 'xstate'
-import { cancelTimer, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Received } from '../../../sim/node.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { advertise, FAILOVER_TIMEOUT_MS, PRIMARY } from './failover.ts'
 import {
   type BalancerContext,
-  type CheckReply,
   failPendingChecks,
   forward,
   healthyServers,
   initialContext,
   isBelowPanicThreshold,
-  type Reply,
-  type Request,
   recordCheckReply,
   reject,
   relayReply,
@@ -25,15 +21,17 @@ import {
   sendHealthChecks,
   timeOutRequest,
 } from './routing.ts'
+import {
+  type Advert,
+  type BalancerTimer,
+  type CheckReply,
+  cancelTimer,
+  type Reply,
+  type Request,
+  startTimer,
+} from './trace.ts'
 
-/** `silence` is the standby's failover timer. */
-type BalancerEvent =
-  | Request
-  | Reply
-  | CheckReply
-  | Received<{ type: 'advert' }>
-  | TimerFired<'callTimeout'>
-  | Signal<'checkInterval' | 'checkTimeout' | 'advertise' | 'silence'>
+type BalancerEvent = Received<Request | Reply | CheckReply | Advert> | BalancerTimer
 
 const base = setup({
   types: {} as { context: BalancerContext; events: BalancerEvent; input: NodeInput<LoadBalancingSettings> },
@@ -49,10 +47,12 @@ const base = setup({
 const toAction = handlerActions<BalancerContext>()
 
 const actions = {
-  forwardToHealthyServer: toAction<Request>((context, request) => forward(context, request, healthyServers(context))),
-  forwardToAnyServer: toAction<Request>((context, request) => forward(context, request, context.servers)),
+  forwardToHealthyServer: toAction<Received<Request>>((context, request) =>
+    forward(context, request, healthyServers(context)),
+  ),
+  forwardToAnyServer: toAction<Received<Request>>((context, request) => forward(context, request, context.servers)),
   // The client may have sent a request before it learned that the primary had reclaimed the address.
-  forwardLateRequest: toAction<Request>((context, request) =>
+  forwardLateRequest: toAction<Received<Request>>((context, request) =>
     forward(context, request, isBelowPanicThreshold(context) ? context.servers : healthyServers(context)),
   ),
   reject: toAction(reject),

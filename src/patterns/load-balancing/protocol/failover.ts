@@ -2,8 +2,9 @@
 // The active one sends an advertisement every second, and the standby takes over when the advertisements stop. The
 // primary reclaims the address whenever it is up.
 // Simplified: the client receives the advertisements itself. In a real network, the switches redirect the traffic.
-import { type Effect, send, startTimer } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
+import { send, startTimer } from './trace.ts'
 
 export const PRIMARY = 'balancer'
 export const STANDBY = 'balancer2'

@@ -11,20 +11,16 @@ import {
   twoChoices,
   weightedRoundRobin,
 } from '../../../pattern-parts/algorithms/loadBalancing.ts'
-import { cancelTimer, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { requestIdBase } from '../../../pattern-parts/node/openCalls.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { checkPeriodMs, type LoadBalancingSettings, weightOf } from '../parameters.ts'
-
-/** `path` and `user` are set only in the variants that hash them. */
-export type Request = Received<{ type: 'request'; call: number; path?: Json; user?: Json }>
-export type Reply = Received<{ type: 'response' | 'error'; call: number }>
-export type CheckReply = Received<{ type: 'healthy' | 'unhealthy'; call: number }>
+import { type CheckReply, cancelTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
 /** The load balancer's view of one server. */
 interface Server {
@@ -54,6 +50,12 @@ export interface BalancerContext {
   /** The id of the latest round of health checks. */
   readonly checkRound: number
 }
+
+export const balancerFields = shownFields(({ servers, variant }: BalancerContext) => ({
+  down: servers.filter(({ isHealthy }) => !isHealthy).map(({ id }) => id),
+  open: servers.map((server) => server.open),
+  ...(variant === 'weightedRoundRobin' && { currentWeights: servers.map(({ currentWeight }) => currentWeight) }),
+}))
 
 type Result = HandlerResult<BalancerContext>
 
@@ -88,7 +90,7 @@ export function isBelowPanicThreshold(context: BalancerContext): boolean {
 function pickServer(
   { variant, settings }: BalancerContext,
   candidates: readonly Server[],
-  { message, random }: Request,
+  { message, random }: Received<Request>,
 ): { readonly next: Server | undefined; readonly currentWeights?: Readonly<Record<string, number>> } {
   const servers =
     settings.loadKnown === 'checked'
@@ -114,12 +116,12 @@ const updateServer = (servers: readonly Server[], id: string, change: (server: S
   servers.map((server) => (server.id === id ? { ...server, ...change(server) } : server))
 
 /** Responds with an error, unless the request is a duplicate of one that is still active. */
-export function reject({ open }: BalancerContext, { from, message: { call } }: Request): Result {
+export function reject({ open }: BalancerContext, { from, message: { call } }: Received<Request>): Result {
   return open.has(call) ? {} : { effects: [send(from, { type: 'error', call })] }
 }
 
 /** Forwards the request to one of the candidates, or rejects it if there is none. Duplicates are ignored. */
-export function forward(context: BalancerContext, request: Request, candidates: readonly Server[]): Result {
+export function forward(context: BalancerContext, request: Received<Request>, candidates: readonly Server[]): Result {
   const { settings, open } = context
   const { message, from } = request
   if (open.has(message.call)) return {}
@@ -156,7 +158,7 @@ function finishRequest({ open, servers }: BalancerContext, call: number, type: R
 }
 
 /** A duplicate of a request may have gone to another server, so only the server that has it now can answer it. */
-export function relayReply(context: BalancerContext, { from, message: { call, type } }: Reply): Result {
+export function relayReply(context: BalancerContext, { from, message: { call, type } }: Received<Reply>): Result {
   return context.open.get(call)?.server === from ? finishRequest(context, call, type) : {}
 }
 
@@ -194,7 +196,7 @@ function afterCheck(server: Server, hasPassed: boolean, settings: LoadBalancingS
 /** Ignores late and duplicated replies. */
 export function recordCheckReply(
   { servers, settings, checkRound }: BalancerContext,
-  { from, message }: CheckReply,
+  { from, message }: Received<CheckReply>,
 ): Result {
   if (message.call !== checkRound) return {}
   const record = (server: Server) =>

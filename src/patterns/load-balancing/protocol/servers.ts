@@ -2,7 +2,6 @@
 // first and processes the request when the result arrives. Waiting does not occupy a worker.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { cancelTimer, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { requestIdBase } from '../../../pattern-parts/node/openCalls.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
 import type { ExtraHandlers, ServerContext, ServerOptions } from '../../../pattern-parts/roles/server.ts'
@@ -10,8 +9,17 @@ import { ids, maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Received } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
+import {
+  type Check,
+  cancelTimer,
+  type LoadBalancingTrace,
+  type QueryReply,
+  type QueryTimer,
+  type Request,
+  send,
+  startTimer,
+} from './trace.ts'
 
 const QUERY_MS = 25
 /** The median service time of a health check. It is fixed, so that slow requests do not make a server look unhealthy. */
@@ -28,27 +36,27 @@ export function queryMs(settings: LoadBalancingSettings): number {
   return hasDatabase(settings) ? 2 * maxLatencyMs(settings) + 6 * QUERY_MS : 0
 }
 
-type Request = Received<Message & { readonly call: number }>
+type Incoming = Received<Request | Check>
 
 interface Queries {
   readonly lastQuery?: number
   /** The requests that are waiting for the database, by query id. */
-  readonly waiting?: SortedMap<Request>
+  readonly waiting?: SortedMap<Incoming>
 }
 
 type Context = ServerContext<unknown, LoadBalancingSettings> & Queries
 type Result = HandlerResult<Context>
 
-function needsDatabase({ message, random }: Request, { deepChecks, databaseShare }: LoadBalancingSettings): boolean {
+function needsDatabase({ message, random }: Incoming, { deepChecks, databaseShare }: LoadBalancingSettings): boolean {
   if (message.type === 'check') return deepChecks
   // Use the lower bits, because the upper ones determine the service time.
   return between((random << 16) >>> 0, 1, 100) <= databaseShare
 }
 
 const databaseHandlers: ExtraHandlers<unknown, LoadBalancingSettings> = (acceptRequest) => {
-  const queryOrAccept = (context: Context, request: Request): Result => {
+  const queryOrAccept = (context: Context, request: Incoming): Result => {
     if (request.fail || !needsDatabase(request, context.settings)) return acceptRequest(context, request)
-    const { lastQuery = requestIdBase(context.boot), waiting = SortedMap.EMPTY as SortedMap<Request> } = context
+    const { lastQuery = requestIdBase(context.boot), waiting = SortedMap.EMPTY as SortedMap<Incoming> } = context
     const query = lastQuery + 1
     return {
       update: { lastQuery: query, waiting: waiting.set(query, request) },
@@ -70,19 +78,20 @@ const databaseHandlers: ExtraHandlers<unknown, LoadBalancingSettings> = (acceptR
   return {
     request: queryOrAccept,
     check: queryOrAccept,
-    rows: (context: Context, { message, random }: Request) => resume(context, message.call, false, random),
-    noRows: (context: Context, { message, random }: Request) => resume(context, message.call, true, random),
-    queryTimeout: (context: Context, { about, random }: TimerFired) => resume(context, about, true, random),
+    rows: (context: Context, { message, random }: Received<QueryReply>) => resume(context, message.call, false, random),
+    noRows: (context: Context, { message, random }: Received<QueryReply>) =>
+      resume(context, message.call, true, random),
+    queryTimeout: (context: Context, { about, random }: QueryTimer) => resume(context, about, true, random),
   }
 }
 
-export const databaseOptions: ServerOptions<unknown, LoadBalancingSettings> = {
+export const databaseOptions: ServerOptions<unknown, LoadBalancingSettings, LoadBalancingTrace> = {
   fixed: { serviceTimeMs: QUERY_MS, workers: 8, queue: 32 },
   responses: { query: { type: 'rows' } },
   errors: { query: { type: 'noRows' } },
 }
 
-export const serverOptions: ServerOptions<unknown, LoadBalancingSettings> = {
+export const serverOptions: ServerOptions<unknown, LoadBalancingSettings, LoadBalancingTrace> = {
   responses: { request: { type: 'response' }, check: { type: 'healthy' } },
   errors: { request: { type: 'error' }, check: { type: 'unhealthy' } },
   durationMs: (settings, random, { type }) =>

@@ -97,7 +97,7 @@ const storage: ServerLogic<Store> = {
   process: (store, message) => {
     const { type, key, value = null, call } = message as Request
     if (type === 'handOver') {
-      const { version, view } = message as MigratedEntry
+      const { version, view } = message as Request as MigratedEntry
       const fields = { key, value, version, ...store.entries[key], view }
       return {
         data: { ...store, isMigrating: false },

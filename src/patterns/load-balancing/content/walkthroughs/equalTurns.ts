@@ -1,14 +1,14 @@
 // A story about how round robin and least connections treat a slow server, and how health checks detect a crash.
 import type { Instant, Walkthrough, WalkthroughRun } from '../../../../pattern-api/walkthrough.ts'
 import type { LoadBalancingSettings } from '../../parameters.ts'
+import { balancerFields } from '../../protocol/routing.ts'
 import { HEAVY_TRAFFIC, isUnhealthy, secondsToLastHealthChange, shareOf } from './measurements.ts'
 
 const SLOW_MS = 2000
 const CRASH_MS = 2100
 const RESTART_MS = 7300
 
-const activeRequests = ({ nodes }: Instant, server: number) =>
-  ((nodes.balancer?.context.open ?? []) as readonly number[])[server - 1] ?? 0
+const activeRequests = ({ nodes }: Instant, server: number) => balancerFields.of(nodes.balancer).open?.[server - 1] ?? 0
 
 const CRASH: Partial<WalkthroughRun<LoadBalancingSettings>> = {
   interventions: [`crash s2 at ${CRASH_MS}ms`, `restart s2 at ${RESTART_MS}ms`],

@@ -1,0 +1,38 @@
+// Reads timers from the trace, where a timer's name is its type, followed by what it is about: "callTimeout 7".
+import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
+
+type Timer = { readonly type: string }
+type NumberedTimer = Timer & { readonly about: number }
+type RunningTimer = NodeSnapshot['timers'][string]
+
+/** The names in the trace of these timer and work events. */
+export type TimerName<T extends Timer> = T extends { readonly about: infer About extends number | string }
+  ? `${T['type']} ${About}`
+  : T['type']
+
+interface TimerReader<T extends Timer> {
+  /** The number that the timer is about, if it has this type. */
+  about(name: string, type: Extract<T, NumberedTimer>['type']): number | undefined
+  running(node: NodeSnapshot | undefined, name: TimerName<T>): RunningTimer | undefined
+  /** The node's running timers of this type, each with the number that it is about. */
+  allRunning(
+    node: NodeSnapshot | undefined,
+    type: Extract<T, NumberedTimer>['type'],
+  ): (RunningTimer & { readonly about: number })[]
+}
+
+function readAbout(name: string, type: string): number | undefined {
+  return name[type.length] === ' ' && name.startsWith(type) ? Number(name.slice(type.length + 1)) : undefined
+}
+
+export function timerReader<T extends Timer>(): TimerReader<T> {
+  return {
+    about: readAbout,
+    running: (node, name) => node?.timers[name],
+    allRunning: (node, type) =>
+      Object.entries(node?.timers ?? {}).flatMap(([name, { set, due }]) => {
+        const about = readAbout(name, type)
+        return about === undefined ? [] : [{ about, set, due }]
+      }),
+  }
+}
