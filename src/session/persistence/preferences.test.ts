@@ -1,6 +1,7 @@
 // Tests reading preferences from storage, with the browser's languages and the defaults as fallbacks.
 import { expect, test } from 'vitest'
 import { parsePreferences, usePreferences } from './preferences.ts'
+import { parseFields } from './versionedFormat.ts'
 
 test.each([
   [null, ['fr-CA', 'en'], 'fr', 'auto'],
@@ -14,7 +15,7 @@ test.each([
 ])(
   'picks the language and theme when the stored preferences are %s and the browser’s languages are %s',
   (stored, languages, lang, theme) => {
-    expect(parsePreferences(stored, languages)).toMatchObject({ lang, theme })
+    expect(parsePreferences(parseFields(stored), languages)).toMatchObject({ lang, theme })
   },
 )
 
@@ -24,7 +25,7 @@ test.each([
   ['{"dockHeights":{"lanes":-5,"charts":"high"}}', null, null],
   ['{"dockHeights":7}', null, null],
 ])('accepts only positive numbers as timeline heights when the stored preferences are %s', (stored, lanes, charts) => {
-  expect(parsePreferences(stored, []).dockHeights).toEqual({ lanes, charts })
+  expect(parsePreferences(parseFields(stored), []).dockHeights).toEqual({ lanes, charts })
 })
 
 test('preferences can be changed even when storage is unavailable', () => {

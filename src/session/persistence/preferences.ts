@@ -2,6 +2,7 @@
 import { create } from 'zustand'
 import type { Language } from '../../text/localizedText.ts'
 import { createStoredValue } from './storedValue.ts'
+import { type Fields, versionedFormat } from './versionedFormat.ts'
 
 export type Theme = 'auto' | 'light' | 'dark'
 
@@ -24,8 +25,8 @@ export interface Preferences extends SavedPreferences {
 }
 
 /** Ignores invalid stored values. The language defaults to the first of the browser's languages that we support. */
-export function parsePreferences(stored: string | null, languages: readonly string[]): SavedPreferences {
-  const { lang, theme, dockHeights } = parseFields(stored)
+export function parsePreferences(fields: Fields, languages: readonly string[]): SavedPreferences {
+  const { lang, theme, dockHeights } = fields
   const languageCodes = languages.map((language) => language.slice(0, 2).toLowerCase())
   return {
     lang: asLang(lang) ?? languageCodes.map(asLang).find((code) => code !== undefined) ?? 'en',
@@ -43,20 +44,12 @@ function asLang(lang: unknown): Language | undefined {
   return lang === 'en' || lang === 'fr' ? lang : undefined
 }
 
-function parseFields(stored: string | null): { lang?: unknown; theme?: unknown; dockHeights?: unknown } {
-  try {
-    return Object(JSON.parse(stored ?? '{}'))
-  } catch {
-    return {}
-  }
-}
-
 const languages = typeof navigator === 'undefined' ? [] : navigator.languages
 
-const storedPreferences = createStoredValue('faultline.preferences', {
-  parse: (text) => parsePreferences(text, languages),
-  print: JSON.stringify,
-})
+const storedPreferences = createStoredValue(
+  'faultline.preferences',
+  versionedFormat({ version: 1, parse: (fields) => parsePreferences(fields, languages) }),
+)
 
 /** An open tab keeps its own preferences, so two tabs can show two languages. A new tab gets the latest of each. */
 export const usePreferences = create<Preferences>()((set) => {

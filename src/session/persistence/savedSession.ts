@@ -12,6 +12,7 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { type Branch, currentBranch, type EditHistory, MAX_NAME_LENGTH, type Move } from '../branches/tree.ts'
 import * as texts from '../texts.ts'
 import { type PartialBranch, repairTree } from './repairTree.ts'
+import { type Fields, parseFields } from './versionedFormat.ts'
 
 const FORMAT_VERSION = 1
 /** The oldest undo steps are dropped if the saved text would have more characters than this. */
@@ -131,9 +132,6 @@ function toSavedMove(move: Move, indexOf: (run: Run) => RunIndex): SavedMove {
     }
   }
 }
-
-/** Parsed JSON that has not been validated. */
-type Fields = Readonly<Record<string, unknown>>
 
 /** Returns the link and the playhead of a saved session, or null if they are unreadable. */
 export function parseSummary(text: string | null): { readonly link: string; readonly playheadUs: number } | null {
@@ -268,12 +266,4 @@ function isNonNegativeInteger(value: unknown): value is number {
 
 function asArray(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : []
-}
-
-function parseFields(text: string | null): Fields {
-  try {
-    return Object(JSON.parse(text ?? '')) as Fields
-  } catch {
-    return {}
-  }
 }

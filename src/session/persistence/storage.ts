@@ -1,7 +1,7 @@
 // Wraps localStorage (scope 'browser') and sessionStorage (scope 'tab'). Nothing here throws if storage is unavailable,
 // as it is in some private windows.
 
-type StorageScope = 'browser' | 'tab'
+export type StorageScope = 'browser' | 'tab'
 
 const storageOf = (scope: StorageScope) => (scope === 'tab' ? sessionStorage : localStorage)
 

@@ -1,8 +1,10 @@
 // A value in the browser's storage, which all tabs share. Every change is applied to what storage holds at that moment,
 // never to a copy read earlier, so a tab cannot undo another tab's work.
-import { readStored, removeStored, writeStored } from './storage.ts'
+import { readStored, removeStored, type StorageScope, writeStored } from './storage.ts'
 
-interface StoredFormat<T> {
+export interface StoredFormat<T> {
+  /** Default: 'browser'. */
+  readonly scope?: StorageScope
   /** `text` is null if nothing is stored. */
   parse(text: string | null): T
   /** Returns null to remove the entry. */
@@ -12,6 +14,8 @@ interface StoredFormat<T> {
    * By default, theirs is used.
    */
   merge?(mine: T, theirs: T, base: T): T
+  /** True if a newer version wrote the text. It is then left as it is, and this tab's value lasts until the page closes. */
+  isNewer?(text: string | null): boolean
 }
 
 export interface StoredValue<T> {
@@ -22,15 +26,16 @@ export interface StoredValue<T> {
   isSaved(): boolean
 }
 
-export function createStoredValue<T>(key: string, { parse, print, merge }: StoredFormat<T>): StoredValue<T> {
+export function createStoredValue<T>(key: string, format: StoredFormat<T>): StoredValue<T> {
+  const { scope, parse, print, merge, isNewer } = format
   /** What storage held when it was last read or written. */
-  let storedText = readStored(key)
+  let storedText = readStored(key, scope)
   let value = parse(storedText)
   let isSaved = true
 
   function read(): T {
-    const text = readStored(key)
-    if (text === storedText) return value
+    const text = readStored(key, scope)
+    if (text === storedText || isNewer?.(text)) return value
     const theirs = parse(text)
     value = isSaved || !merge ? theirs : merge(value, theirs, parse(storedText))
     isSaved = value === theirs
@@ -43,9 +48,15 @@ export function createStoredValue<T>(key: string, { parse, print, merge }: Store
     value = change(current)
     if (value === current && isSaved) return
     const text = print(value)
-    if (text === null) removeStored(key)
-    isSaved = text === null || writeStored(key, text)
+    isSaved = write(text)
     if (isSaved) storedText = text
+  }
+
+  function write(text: string | null): boolean {
+    if (isNewer?.(readStored(key, scope))) return false
+    if (text !== null) return writeStored(key, text, scope)
+    removeStored(key, scope)
+    return true
   }
 
   return { read, update, isSaved: () => isSaved }

@@ -3,6 +3,7 @@
 import type { Run } from '../../sim/run.ts'
 import { PRIVATE_RUN_HASH } from '../navigation/privateRun.ts'
 import { createStoredValues } from '../persistence/storedValue.ts'
+import { type Fields, versionedFormat } from '../persistence/versionedFormat.ts'
 
 export interface Draft {
   /** What the editor holds. It is saved on every keystroke. */
@@ -13,23 +14,14 @@ export interface Draft {
   readonly otherVersions: readonly string[]
 }
 
-/** The first format had neither this field nor `otherVersions`. */
-const FORMAT_VERSION = 2
+const storedDraft = createStoredValues('faultline.draft.', () =>
+  versionedFormat({ version: 2, parse: parseDraft, merge: mergeDrafts }),
+)
 
-const storedDraft = createStoredValues<Draft | null>('faultline.draft.', () => ({
-  parse: parseDraft,
-  print: (draft) => draft && JSON.stringify({ version: FORMAT_VERSION, ...draft }),
-  merge: mergeDrafts,
-}))
-
-function parseDraft(stored: string | null): Draft | null {
-  try {
-    const { text, lastRun, otherVersions = [] } = JSON.parse(stored ?? '')
-    const isValid = [text, lastRun, ...otherVersions].every((value) => typeof value === 'string')
-    return isValid ? { text, lastRun, otherVersions } : null
-  } catch {
-    return null
-  }
+/** The first format had no `otherVersions`. */
+function parseDraft({ text, lastRun, otherVersions = [] }: Fields): Draft | null {
+  if (typeof text !== 'string' || typeof lastRun !== 'string' || !Array.isArray(otherVersions)) return null
+  return { text, lastRun, otherVersions: otherVersions.filter((version) => typeof version === 'string') }
 }
 
 /** Unsaved code stays in the editor, and the other tab's latest text becomes another version. */

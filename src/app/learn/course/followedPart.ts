@@ -3,12 +3,11 @@
 import { create } from 'zustand'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { Plan } from '../../../runs/plans/plan.ts'
-import { readStored, writeStored } from '../../../session/persistence/storage.ts'
+import { createStoredValue } from '../../../session/persistence/storedValue.ts'
+import { versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 import { useSession } from '../../../session/store.ts'
 import { useMyPlans } from './planStore.ts'
 import { plans } from './plans.ts'
-
-const STORAGE_KEY = 'faultline.followedPart'
 
 interface FollowedPart {
   readonly planId: string
@@ -16,12 +15,22 @@ interface FollowedPart {
   readonly index: number
 }
 
-export const useFollowedPart = create<FollowedPart>()(() => {
-  const [planId = '', index = '-1'] = readStored(STORAGE_KEY, 'tab')?.split(' ') ?? []
-  return { planId, index: Number(index) }
-})
+const storedPart = createStoredValue<FollowedPart>(
+  'faultline.followedPart',
+  versionedFormat({
+    version: 1,
+    scope: 'tab',
+    parse: ({ planId = '', index = -1 }) => ({ planId: String(planId), index: Number(index) }),
+    fromPlainText(text) {
+      const [planId, index] = text.split(' ')
+      return { planId, index }
+    },
+  }),
+)
 
-useFollowedPart.subscribe(({ planId, index }) => writeStored(STORAGE_KEY, `${planId} ${index}`, 'tab'))
+export const useFollowedPart = create<FollowedPart>()(storedPart.read)
+
+useFollowedPart.subscribe((part) => storedPart.update(() => part))
 
 /** Finds a built-in plan or one kept in this browser. */
 export function findPlan(id: string | null | undefined): Plan | undefined {

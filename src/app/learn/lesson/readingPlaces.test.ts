@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { parseFields } from '../../../session/persistence/versionedFormat.ts'
 import { findPlace, parsePlaces, savePlace } from './readingPlaces.ts'
 
 test('each history entry has its own place, and a lesson its latest', () => {
@@ -10,9 +11,6 @@ test('each history entry has its own place, and a lesson its latest', () => {
   expect(findPlace('saga', 1)).toBeUndefined()
 })
 
-test.each([null, '{', 'null', '{"version":1}', '{"version":1,"places":[null]}', '{"version":2,"places":[]}'])(
-  'finds no place in %s',
-  (text) => {
-    expect(parsePlaces(text)).toEqual([])
-  },
-)
+test.each([null, '{', 'null', '{"version":1}', '{"version":1,"places":[null]}'])('finds no place in %s', (text) => {
+  expect(parsePlaces(parseFields(text))).toEqual([])
+})

@@ -1,6 +1,7 @@
 // Where the reader was in each lesson page of this tab's history. A place is relative to a section, so that it survives
 // a change of language or of window size.
-import { readStored, writeStored } from '../../../session/persistence/storage.ts'
+import { createStoredValue } from '../../../session/persistence/storedValue.ts'
+import { type Fields, versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 
 export interface Place {
   /** The id of a section, or '' for what precedes the first one. */
@@ -14,21 +15,17 @@ interface SavedPlace extends Place {
   readonly entryId: number
 }
 
-const KEY = 'faultline.reading'
-const VERSION = 1
 const MAX_PLACES = 50
 
-/** The latest comes first. This copy also serves when storage is unavailable. */
-let places = parsePlaces(readStored(KEY, 'tab'))
+/** The latest place comes first. */
+const stored = createStoredValue(
+  'faultline.reading',
+  versionedFormat({ version: 1, scope: 'tab', parse: (fields) => ({ places: parsePlaces(fields) }) }),
+)
 
 /** Leaves out whatever it cannot read. */
-export function parsePlaces(text: string | null): readonly SavedPlace[] {
-  try {
-    const stored = JSON.parse(text ?? '{}')
-    return stored.version === VERSION ? stored.places.filter(isPlace) : []
-  } catch {
-    return []
-  }
+export function parsePlaces({ places }: Fields): readonly SavedPlace[] {
+  return Array.isArray(places) ? places.filter(isPlace) : []
 }
 
 function isPlace(place: Partial<SavedPlace> | null): boolean {
@@ -36,11 +33,13 @@ function isPlace(place: Partial<SavedPlace> | null): boolean {
 }
 
 export function savePlace(place: SavedPlace): void {
-  places = [place, ...places.filter(({ entryId }) => entryId !== place.entryId)].slice(0, MAX_PLACES)
-  writeStored(KEY, JSON.stringify({ version: VERSION, places }), 'tab')
+  stored.update(({ places }) => ({
+    places: [place, ...places.filter(({ entryId }) => entryId !== place.entryId)].slice(0, MAX_PLACES),
+  }))
 }
 
 /** Returns the place saved for a history entry or, without `entryId`, the latest place in the lesson. */
 export function findPlace(lesson: string, entryId?: number): Place | undefined {
+  const { places } = stored.read()
   return places.find((place) => place.lesson === lesson && (entryId === undefined || place.entryId === entryId))
 }

@@ -23,7 +23,10 @@ const stored = createStoredValue<Progress | null>('faultline.progress', {
   merge: (mine, theirs) => (mine && theirs ? mergeProgress(mine, theirs) : theirs),
 })
 
-/** Earlier versions stored only the ids of the passed exercises. One may still be open in another tab and add to them. */
+/**
+ * An earlier release stored only the ids of the passed exercises, without a version. It may still be open in another tab
+ * and add to them, so this list keeps its format. Each update copies it into the progress, which has a version.
+ */
 const passedExercises = createStoredValue<readonly string[]>('faultline.passedExercises', {
   parse: (text) => text?.match(/[\w-]+/g) ?? [],
   print: (ids) => ids.join(' ') || null,

@@ -1,24 +1,27 @@
 // Remembers recently used palette commands across visits.
+import { readStored } from '../../../session/persistence/storage.ts'
 import { createStoredValue } from '../../../session/persistence/storedValue.ts'
+import { parseFields, versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 
 const MAX_RECENT = 6
 
-const storedIds = createStoredValue<readonly string[]>('faultline.palette', { parse: parseIds, print: JSON.stringify })
+/** Before 1.0.0, this key held a bare array. A tab of such a release would overwrite any other format, so it is only read. */
+const FORMER_KEY = 'faultline.palette'
 
-function parseIds(text: string | null): readonly string[] {
-  try {
-    const saved: unknown = JSON.parse(text ?? '[]')
-    return Array.isArray(saved) ? saved.filter((id) => typeof id === 'string').slice(0, MAX_RECENT) : []
-  } catch {
-    return []
-  }
+const recent = createStoredValue(
+  'faultline.recentCommands',
+  versionedFormat({ version: 1, parse: ({ ids }) => ({ ids: parseIds(ids ?? parseFields(readStored(FORMER_KEY))) }) }),
+)
+
+function parseIds(saved: unknown): readonly string[] {
+  return Array.isArray(saved) ? saved.filter((id) => typeof id === 'string').slice(0, MAX_RECENT) : []
 }
 
 /** Returns command ids, newest first. */
 export function loadRecentCommands(): readonly string[] {
-  return storedIds.read()
+  return recent.read().ids
 }
 
 export function rememberCommand(id: string): void {
-  storedIds.update((ids) => [id, ...ids.filter((other) => other !== id)].slice(0, MAX_RECENT))
+  recent.update(({ ids }) => ({ ids: [id, ...ids.filter((other) => other !== id)].slice(0, MAX_RECENT) }))
 }

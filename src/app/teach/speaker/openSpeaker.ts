@@ -1,6 +1,7 @@
 // Opens the speaker window and keeps it in sync with the presentation. That window runs no simulation, so the main
 // window sends it its notes.
-import { readStored, removeStored, writeStored } from '../../../session/persistence/storage.ts'
+import { createStoredValue } from '../../../session/persistence/storedValue.ts'
+import { versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 import { useSession } from '../../../session/store.ts'
 import { useWalkthroughStore } from '../../learn/walkthrough/walkthroughStore.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
@@ -9,14 +10,22 @@ import { type MainWindowMessage, openChannel, type SpeakerMessage } from './prot
 import { isSpeakerOpen, openSpeakerWindow, setSpeakerOpen } from './speakerWindow.ts'
 
 /** The page id, which names the channel, is saved per tab so that a reloaded page can find its speaker window again. */
-const STORAGE_KEY = 'faultline.speaker'
+const storedPage = createStoredValue(
+  'faultline.speaker',
+  versionedFormat({
+    version: 1,
+    scope: 'tab',
+    parse: ({ pageId }) => (typeof pageId === 'string' ? { pageId } : null),
+    fromPlainText: (pageId) => ({ pageId }),
+  }),
+)
 
 let isConnected = false
 
 export function openSpeaker(): void {
-  const pageId = readStored(STORAGE_KEY, 'tab') ?? String(performance.timeOrigin)
+  const pageId = storedPage.read()?.pageId ?? String(performance.timeOrigin)
   if (!openSpeakerWindow(pageId)) return useSession.getState().showToast(toLocalizedText((m) => m.speaker.popupBlocked))
-  writeStored(STORAGE_KEY, pageId, 'tab')
+  storedPage.update(() => ({ pageId }))
   connect(pageId)
 }
 
@@ -26,11 +35,11 @@ export function openSpeaker(): void {
  */
 export function reconnectSpeaker(): void {
   if (isConnected) return
-  const pageId = readStored(STORAGE_KEY, 'tab')
-  if (pageId === null) return
+  const pageId = storedPage.read()?.pageId
+  if (pageId === undefined) return
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (navigation?.type === 'reload') connect(pageId)
-  else removeStored(STORAGE_KEY, 'tab')
+  else storedPage.update(() => null)
 }
 
 function connect(pageId: string): void {

@@ -1,5 +1,6 @@
 // The panels that the user has chosen to open. They are stored in the browser and restored on the next visit.
 import { createStoredValue } from '../../../session/persistence/storedValue.ts'
+import { type Fields, versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 
 const RIGHT_TABS = ['inspect', 'claims', 'log', 'compare'] as const
 /** The `compare` tab only exists during a comparison. */
@@ -27,12 +28,8 @@ export const DEFAULT_PANELS: PanelChoices = {
   dockView: 'lanes',
 }
 
-const VERSION = 1
-
-/** An invalid choice falls back to its default. Returns null for the format of a later version. */
-export function parsePanelChoices(text: string | null): PanelChoices | null {
-  const stored = parseFields(text)
-  if (Number(stored.version) > VERSION) return null
+/** An invalid choice falls back to its default. */
+export function parsePanelChoices(stored: Fields): PanelChoices {
   const readFlag = (name: 'leftOpen' | 'parametersOpen' | 'rightOpen' | 'timelineOpen'): boolean => {
     const value = stored[name]
     return typeof value === 'boolean' ? value : DEFAULT_PANELS[name]
@@ -47,24 +44,12 @@ export function parsePanelChoices(text: string | null): PanelChoices | null {
   }
 }
 
-function parseFields(text: string | null): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(text ?? '{}'))
-  } catch {
-    return {}
-  }
-}
-
-const storedChoices = createStoredValue('faultline.panels', {
-  parse: parsePanelChoices,
-  print: (choices) => JSON.stringify({ version: VERSION, ...choices }),
-})
+const storedChoices = createStoredValue('faultline.panels', versionedFormat({ version: 1, parse: parsePanelChoices }))
 
 export function readPanelChoices(): PanelChoices {
-  return storedChoices.read() ?? DEFAULT_PANELS
+  return storedChoices.read()
 }
 
-/** Leaves the choices of a later version as they are. */
 export function savePanelChoices(change: Partial<PanelChoices>): void {
-  storedChoices.update((choices) => choices && { ...choices, ...change })
+  storedChoices.update((choices) => ({ ...choices, ...change }))
 }
