@@ -1,6 +1,9 @@
 // The user's work survives a reload, Back and Forward, a new tab, and an upgrade from an earlier version.
 import type { Page } from '@playwright/test'
-import released from '../../compat/browser-state-36575c5.json' with { type: 'json' }
+import state621ecaa from '../../compat/browserState/621ecaa.json' with { type: 'json' }
+import state7432dbdd from '../../compat/browserState/7432dbdd.json' with { type: 'json' }
+import state36575c5 from '../../compat/browserState/36575c5.json' with { type: 'json' }
+import stateb1056470 from '../../compat/browserState/b1056470.json' with { type: 'json' }
 import { expect, test } from '../support/fixtures.ts'
 import { type Lab, labOf } from '../support/lab.ts'
 
@@ -95,16 +98,15 @@ test('a new tab starts with the last run, and each tab then keeps its own', asyn
   await expect(secondTab.marker('crash n2 at 3s')).toHaveCount(0)
 })
 
+async function fillStorage(page: Page, stored: Record<string, string>): Promise<void> {
+  await page.addInitScript((entries) => {
+    for (const [key, value] of entries) localStorage.setItem(key, value)
+  }, Object.entries(stored))
+}
+
 test('restores everything that the first released version saved', async ({ page }) => {
   const lab = labOf(page, 'fr')
-  await page.addInitScript(() => {
-    const link =
-      '#/saga?engine=2&variant=orchestration&seed=7&until=20s&requestRate=3&do=crash+payment+at+5s&do=restart+payment+at+9s'
-    localStorage.setItem('faultline.last', JSON.stringify({ link, playheadUs: 1515160 }))
-    const preferences = { lang: 'fr', theme: 'dark', dockHeights: { lanes: 291, charts: null } }
-    localStorage.setItem('faultline.preferences', JSON.stringify(preferences))
-    localStorage.setItem('faultline.palette', '["line"]')
-  })
+  await fillStorage(page, state621ecaa.localStorage)
   await lab.open()
 
   await expect(page).toHaveTitle(/Saga/)
@@ -115,12 +117,10 @@ test('restores everything that the first released version saved', async ({ page 
 
 test('restores the challenge and branches that the second released version saved', async ({ page }) => {
   const lab = labOf(page)
-  await page.addInitScript((entries) => {
-    for (const [key, value] of entries) localStorage.setItem(key, value)
-  }, Object.entries(released.localStorage))
+  await fillStorage(page, state36575c5.localStorage)
   await lab.open()
 
-  await expect(page).toHaveURL((url) => url.hash === released.address)
+  await expect(page).toHaveURL((url) => url.hash === state36575c5.address)
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   await expect(lab.playhead).toHaveValue('2500000')
   await expect(lab.marker('cut n1--n2 from 1s')).toBeVisible()
@@ -128,6 +128,18 @@ test('restores the challenge and branches that the second released version saved
   await expect(rowOf(lab, 'cut n1--n2 from 1s')).toBeVisible()
   await expect(rowOf(lab, lab.labels.branches.original)).toBeVisible()
 })
+
+for (const [commit, state] of Object.entries({ '7432dbdd': state7432dbdd, b1056470: stateb1056470 })) {
+  test(`restores the run that the release at ${commit} saved`, async ({ page }) => {
+    const lab = labOf(page)
+    await fillStorage(page, state.localStorage)
+    await lab.open()
+
+    await expect(page).toHaveURL((url) => url.hash === state.address)
+    await expect(lab.playhead).toHaveValue('6000000')
+    await expect(lab.marker('crash n2 at 3s')).toBeVisible()
+  })
+}
 
 test('runs still open when storage is full or unavailable', async ({ page }) => {
   await page.addInitScript(() => {

@@ -1,0 +1,121 @@
+// What each release left in the browser must open whole. browserState/ holds one real visit per release.
+import { afterEach, expect, test, vi } from 'vitest'
+import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { parseSession } from '../../src/session/persistence/savedSession.ts'
+import { createFakeStorage } from '../../src/session/testing/fakeStorage.ts'
+import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
+import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
+import state36575c5 from './browserState/36575c5.json' with { type: 'json' }
+import stateb1056470 from './browserState/b1056470.json' with { type: 'json' }
+
+type Entries = Record<string, string>
+
+afterEach(() => void vi.unstubAllGlobals())
+
+async function openTab(state: { localStorage: Entries; sessionStorage: Entries }) {
+  const local = Object.assign(createFakeStorage().entries, state.localStorage)
+  const session = Object.assign(createFakeStorage().entries, state.sessionStorage)
+  vi.stubGlobal('localStorage', local)
+  vi.stubGlobal('sessionStorage', session)
+  vi.resetModules()
+  return {
+    local,
+    session,
+    ...(await import('../../src/app/design/saved/designStore.ts')),
+    ...(await import('../../src/app/learn/course/followedPart.ts')),
+    ...(await import('../../src/app/learn/lesson/readingPlaces.ts')),
+    ...(await import('../../src/app/learn/progress/progressStore.ts')),
+    ...(await import('../../src/app/shell/palette/recentCommands.ts')),
+    ...(await import('../../src/app/ui/state/panelChoices.ts')),
+    ...(await import('../../src/session/persistence/preferences.ts')),
+    ...(await import('../../src/session/programs/drafts.ts')),
+    ...(await import('../../src/session/programs/lastWorkload.ts')),
+  }
+}
+
+test.each([
+  ['36575c5', state36575c5, 3],
+  ['7432dbdd', state7432dbdd, 3],
+  ['b1056470', stateb1056470, 2],
+])('the last session of %s keeps its branches', async (_, state, branchCount) => {
+  const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
+  expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
+})
+
+test.each([
+  ['621ecaa', state621ecaa],
+  ['36575c5', state36575c5],
+  ['7432dbdd', state7432dbdd],
+])('the preferences and recent commands of %s gain a version, and stay readable for that release', async (_, state) => {
+  const preferences = JSON.parse(state.localStorage['faultline.preferences'])
+  const commands = JSON.parse(state.localStorage['faultline.palette'])
+  const tab = await openTab(state)
+  expect(tab.usePreferences.getState()).toMatchObject(preferences)
+  expect(tab.loadRecentCommands()).toEqual(commands)
+
+  tab.usePreferences.getState().setTheme('light')
+  tab.rememberCommand('share')
+  expect(JSON.parse(tab.local['faultline.preferences'] ?? '')).toEqual({ ...preferences, version: 1, theme: 'light' })
+  expect(JSON.parse(tab.local['faultline.recentCommands'] ?? '')).toEqual({ version: 1, ids: ['share', ...commands] })
+  expect(tab.local['faultline.palette']).toBe(state.localStorage['faultline.palette'])
+})
+
+test('the plan, followed part, drafts and passed exercise of 7432dbdd open, and gain a version', async () => {
+  const tab = await openTab(state7432dbdd)
+  const { planId, index } = tab.useFollowedPart.getState()
+  expect(tab.findPlan(planId)).toMatchObject({ title: { en: 'Week 3: sagas' }, parts: { length: 3 } })
+  expect(index).toBe(0)
+  expect(tab.readDraft('failure-detector')?.text).toContain('// Half done')
+  expect(tab.readDraft('token-bucket')?.text).toContain('refilledAt')
+  expect(Object.keys(tab.useProgress.getState().progress.done)).toEqual(['exercise:token-bucket'])
+
+  tab.useFollowedPart.setState({ index: 1 })
+  tab.updateProgress((progress) => progress)
+  expect(JSON.parse(tab.session['faultline.followedPart'] ?? '')).toEqual({ version: 1, planId, index: 1 })
+  expect(JSON.parse(tab.local['faultline.progress'] ?? '')).toMatchObject({
+    faultlineProgress: 1,
+    done: { 'exercise:token-bucket': { at: 0 } },
+  })
+  expect(tab.local['faultline.passedExercises']).toBe('token-bucket')
+})
+
+test('the plan, design, progress, drafts and panels of b1056470 open', async () => {
+  const tab = await openTab(stateb1056470)
+  const { planId, index } = tab.useFollowedPart.getState()
+  const { done, places, answers } = JSON.parse(stateb1056470.localStorage['faultline.progress'])
+  expect(tab.findPlan(planId)).toMatchObject({ title: { en: 'Week 5: failures' }, parts: { length: 3 } })
+  expect(index).toBe(-1)
+  expect(tab.useMyDesigns.getState()).toMatchObject({
+    designs: [{ design: { name: 'Small shop' } }],
+    hasUnreadable: false,
+  })
+  expect(tab.useProgress.getState().progress).toEqual({ done, places, answers })
+  expect(tab.readDraft('failure-detector')?.text).toContain('// Half done')
+  for (const id of ['blank-page', 'blank-page.unique-ids']) expect(tab.readDraft(id)?.text).toContain('// An id is')
+  expect(tab.lastWorkload.read()).toEqual({ variant: 'unique-ids', parameters: { nodes: 5 } })
+  expect(tab.readPanelChoices().timelineOpen).toBe(true)
+})
+
+test('what a later release stored is neither read nor replaced', async () => {
+  const newer = JSON.stringify({ version: 99, theme: 'dark', ids: ['line'], rightOpen: true, index: 2 })
+  const entriesOf = (...names: string[]) => Object.fromEntries(names.map((name) => [`faultline.${name}`, newer]))
+  const state = {
+    localStorage: entriesOf('preferences', 'recentCommands', 'panels', 'lastWorkload', 'draft.gossip'),
+    sessionStorage: entriesOf('followedPart', 'reading'),
+  }
+  const tab = await openTab(state)
+  expect(tab.usePreferences.getState().theme).toBe('auto')
+  expect(tab.loadRecentCommands()).toEqual([])
+  expect(tab.readPanelChoices().rightOpen).toBe(false)
+  expect(tab.useFollowedPart.getState().index).toBe(-1)
+
+  tab.usePreferences.getState().setTheme('light')
+  tab.rememberCommand('share')
+  tab.savePanelChoices({ leftOpen: false })
+  tab.lastWorkload.update(() => ({ variant: 'broadcast', parameters: {} }))
+  tab.saveDraft('gossip', 'code', null)
+  tab.useFollowedPart.setState({ index: 0 })
+  tab.savePlace({ lesson: 'retry', entryId: 1, section: '', fraction: 0 })
+  expect({ localStorage: { ...tab.local }, sessionStorage: { ...tab.session } }).toEqual(state)
+  expect(tab.isDraftSaved('gossip')).toBe(false)
+})
