@@ -3,7 +3,7 @@
 
 import type { Json } from '../json.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
-import type { Operation, TraceEvent } from '../trace.ts'
+import type { TraceEvent, TraceTypes, Untyped } from '../trace.ts'
 
 /**
  * A read or write of one register in a key-value store. Writing null deletes the key. Values are compared by their
@@ -18,7 +18,10 @@ export type Access =
  * Maps one of a pattern's operations to an access, or to null if it does not touch a register. `value` is the
  * operation's result, and is null until it completes. The kind, the key and the written value must not depend on it.
  */
-export type AccessOf = (operation: Operation, value: Json) => Access | null
+export type AccessOf<T extends TraceTypes = Untyped> = (
+  operation: T['operation'],
+  value: T['result'] | null,
+) => Access | null
 
 /**
  * A pending or completed access. `invoked` and `completed` are trace event ids, which order events even within one µs.
@@ -43,16 +46,16 @@ export interface Call {
 export type CallEvent = { readonly phase: 'invoked' | 'ok' | 'fail' | 'unknown'; readonly call: Call }
 
 /** Calls that have been invoked but have not completed, by operation id. */
-export type PendingCalls = PersistentMap<{ readonly call: Call; readonly operation: Operation }>
+export type PendingCalls = PersistentMap<{ readonly call: Call; readonly operation: TraceTypes['operation'] }>
 
 export const NO_PENDING_CALLS: PendingCalls = EMPTY
 
 /** Updates the pending calls with a trace event. Returns null if the event neither invokes nor completes an access. */
-export function trackCall(
+export function trackCall<T extends TraceTypes>(
   pending: PendingCalls,
-  event: TraceEvent,
+  event: TraceEvent<T>,
   id: number,
-  accessOf: AccessOf,
+  accessOf: AccessOf<T>,
 ): { readonly pending: PendingCalls; readonly callEvent: CallEvent } | null {
   if (event.type === 'operation.invoked') {
     const access = accessOf(event.operation, null)

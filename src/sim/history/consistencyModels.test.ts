@@ -13,7 +13,7 @@ import {
   isViolation,
   monitorOf,
 } from './consistencyModels.ts'
-import { type ByKey, INITIAL_VERSION, NO_HISTORY, nextHistory, WINDOW } from './transactions.ts'
+import { type ByKey, INITIAL_VERSION, NO_HISTORY, nextHistory, type TransactionTrace, WINDOW } from './transactions.ts'
 
 /**
  * A transaction with its version numbers by key, where 0 is the initial version. `to` is Infinity if it never
@@ -27,7 +27,7 @@ interface TransactionSpec {
   readonly writes: ByKey<number>
 }
 
-function traceOf(rows: readonly TransactionSpec[]): TraceEvent[] {
+function traceOf(rows: readonly TransactionSpec[]): TraceEvent<TransactionTrace>[] {
   const versions = (clocks: ByKey<number>) =>
     Object.fromEntries(
       Object.entries(clocks).map(([key, clock]) => [
@@ -36,7 +36,7 @@ function traceOf(rows: readonly TransactionSpec[]): TraceEvent[] {
       ]),
     )
   return rows
-    .flatMap(({ client, from, to, reads, writes }, id): TraceEvent[] => [
+    .flatMap(({ client, from, to, reads, writes }, id): TraceEvent<TransactionTrace>[] => [
       { t: from, type: 'operation.invoked', client, id, operation: { type: 'transaction' } },
       {
         t: to,

@@ -21,6 +21,7 @@ import {
   nextHistory,
   type ReadWriteSet,
   type Transaction,
+  type TransactionTrace,
   WINDOW,
 } from './transactions.ts'
 
@@ -248,11 +249,14 @@ export function followsWrite(
  * Turns a check into a monitor. It reports "not tested" until a transaction has accessed a key that another transaction
  * wrote. For linearizability, the two must also not overlap in time.
  */
-export function monitorOf(check: Check, window = WINDOW): Monitor<{ readonly state: { readonly history: History } }> {
+export function monitorOf(
+  check: Check,
+  window = WINDOW,
+): Monitor<{ readonly state: { readonly history: History } }, TransactionTrace> {
   const exercisesCheck = (history: History, transaction: Transaction) =>
     transaction.isCompleted &&
     followsWrite(history, transaction, ({ id }) => check !== checkLinearizable || id < transaction.invoked.id)
-  return exercisedBy<{ history: History; judgement: Judgement }>(
+  return exercisedBy<{ history: History; judgement: Judgement }, TransactionTrace>(
     (event, { history }) =>
       event.type === 'operation.completed' &&
       history.changed.some((transaction) => exercisesCheck(history, transaction)),

@@ -4,7 +4,7 @@ import { HELD, type Judgement, type Monitor, NOT_EXERCISED } from '../claim.ts'
 import { merge } from '../merge.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../persistentMap.ts'
 import { SortedMap } from '../sortedMap.ts'
-import type { TraceEvent } from '../trace.ts'
+import type { TraceEvent, TraceTypes } from '../trace.ts'
 import { type AccessOf, type Call, type CallEvent, NO_PENDING_CALLS, type PendingCalls, trackCall } from './calls.ts'
 import {
   acknowledgeWrite,
@@ -29,9 +29,9 @@ export interface LinearizabilityResult {
 }
 
 /** Runs `linearizabilityMonitor` over a finished trace. */
-export function checkLinearizability(
-  trace: Iterable<TraceEvent>,
-  accessOf: AccessOf,
+export function checkLinearizability<T extends TraceTypes>(
+  trace: Iterable<TraceEvent<T>>,
+  accessOf: AccessOf<T>,
   budget = SEARCH_BUDGET,
 ): LinearizabilityResult {
   const { start, next } = linearizabilityMonitor(accessOf, budget)
@@ -64,7 +64,10 @@ interface MonitorState {
  * written more than once and matching a read takes more than `budget` tries. That read is then skipped, and later
  * violations are still found.
  */
-export function linearizabilityMonitor(accessOf: AccessOf, budget = SEARCH_BUDGET): Monitor<MonitorState> {
+export function linearizabilityMonitor<T extends TraceTypes>(
+  accessOf: AccessOf<T>,
+  budget = SEARCH_BUDGET,
+): Monitor<MonitorState, T> {
   return {
     start: {
       pending: NO_PENDING_CALLS,

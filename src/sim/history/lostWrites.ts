@@ -1,6 +1,8 @@
 // Detects lost writes: acknowledged writes that no read returns for a long time, as opposed to a single stale read.
+
 import { type Monitor, NOT_EXERCISED, violatedBy } from '../claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../persistentMap.ts'
+import type { TraceTypes } from '../trace.ts'
 import type { AccessOf, Call } from './calls.ts'
 import { type CheckedRead, eventIdsOf, noStaleReads, type ReadsState } from './staleReads.ts'
 import { missesWrite } from './writes.ts'
@@ -33,7 +35,10 @@ const NONE: readonly MissingWrite[] = []
  * needs to repair itself. A write whose key is never read is never reported. If several writes are missed together, the
  * one that began last is reported.
  */
-export function noLostWrites(accessOf: AccessOf, withinUs: number): Monitor<LostWritesState> {
+export function noLostWrites<T extends TraceTypes>(
+  accessOf: AccessOf<T>,
+  withinUs: number,
+): Monitor<LostWritesState, T> {
   const staleMonitor = noStaleReads(accessOf)
   return {
     start: { reads: staleMonitor.start, missing: EMPTY, lost: [], evidence: null },

@@ -1,7 +1,9 @@
 // The monotonic reads guarantee: a client never sees older data than it has already seen.
+
 import { type Monitor, NOT_EXERCISED, violatedBy } from '../claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
 import { SortedMap } from '../sortedMap.ts'
+import type { TraceTypes } from '../trace.ts'
 import { type AccessOf, type Call, NO_PENDING_CALLS, type PendingCalls, trackCall } from './calls.ts'
 import { NO_SESSIONS, nextSessions, type Sessions, sessionKeyOf } from './sessions.ts'
 import { eventIdsOf } from './staleReads.ts'
@@ -54,7 +56,7 @@ const EMPTY_VIEW: SessionView = {
  * Overlapping reads may be ordered either way. A session is a client until it crashes. A value that was written more
  * than once is attributed to the oldest of its writes that the session can still have seen.
  */
-export function monotonicReads(accessOf: AccessOf): Monitor<MonitorState> {
+export function monotonicReads<T extends TraceTypes>(accessOf: AccessOf<T>): Monitor<MonitorState, T> {
   return {
     start: {
       pending: NO_PENDING_CALLS,

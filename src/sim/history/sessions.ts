@@ -1,7 +1,7 @@
 // Tracks client sessions for the session guarantees (read-your-writes and monotonic reads). A session lasts until its
 // client crashes, because the client then forgets what it has seen.
 import { EMPTY, lookUp, type PersistentMap, put } from '../persistentMap.ts'
-import type { TraceEvent } from '../trace.ts'
+import type { TraceEvent, TraceTypes } from '../trace.ts'
 import type { Call } from './calls.ts'
 
 /** The number of times each client has crashed. */
@@ -9,7 +9,7 @@ export type Sessions = PersistentMap<number>
 
 export const NO_SESSIONS: Sessions = EMPTY
 
-export function nextSessions(sessions: Sessions, event: TraceEvent): Sessions {
+export function nextSessions(sessions: Sessions, event: TraceEvent<TraceTypes>): Sessions {
   if (event.type !== 'node.crashed') return sessions
   return put(sessions, event.node, (lookUp(sessions, event.node) ?? 0) + 1)
 }

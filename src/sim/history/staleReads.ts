@@ -2,7 +2,7 @@
 import { HELD, type Monitor, NOT_EXERCISED } from '../claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
 import { SortedMap } from '../sortedMap.ts'
-import type { TraceEvent } from '../trace.ts'
+import type { TraceEvent, TraceTypes } from '../trace.ts'
 import { type AccessOf, type Call, type CallEvent, NO_PENDING_CALLS, type PendingCalls, trackCall } from './calls.ts'
 import { NO_SESSIONS, nextSessions, type Sessions, sessionKeyOf } from './sessions.ts'
 import { missesWrite, NO_WRITES, nextWrites, sourcesOf, type WriteIndex } from './writes.ts'
@@ -69,7 +69,7 @@ const INITIAL_STATE: ReadsState = {
  * Shao, Welch, Pierce and Lee, "Multiwriter consistency conditions for shared memory registers", 2011). It is weaker
  * than linearizability: two reads may see two concurrent writes in different orders.
  */
-export function noStaleReads(accessOf: AccessOf): Monitor<ReadsState> {
+export function noStaleReads<T extends TraceTypes>(accessOf: AccessOf<T>): Monitor<ReadsState, T> {
   return createReadMonitor(accessOf, ({ key }) => key)
 }
 
@@ -79,12 +79,15 @@ export function noStaleReads(accessOf: AccessOf): Monitor<ReadsState> {
  * one, as in `noStaleReads`. A session is a client until it crashes. Writes that failed or are of unknown outcome need
  * not be seen.
  */
-export function readYourWrites(accessOf: AccessOf): Monitor<ReadsState> {
+export function readYourWrites<T extends TraceTypes>(accessOf: AccessOf<T>): Monitor<ReadsState, T> {
   return createReadMonitor(accessOf, sessionKeyOf)
 }
 
 /** Counts the completed reads in a trace, and how many of them were stale. */
-export function countStaleReads(trace: Iterable<TraceEvent>, accessOf: AccessOf): Pick<ReadsState, 'reads' | 'missed'> {
+export function countStaleReads<T extends TraceTypes>(
+  trace: Iterable<TraceEvent<T>>,
+  accessOf: AccessOf<T>,
+): Pick<ReadsState, 'reads' | 'missed'> {
   const { start, next } = noStaleReads(accessOf)
   let state = start
   let id = 0
@@ -92,10 +95,10 @@ export function countStaleReads(trace: Iterable<TraceEvent>, accessOf: AccessOf)
   return state
 }
 
-function createReadMonitor(
-  accessOf: AccessOf,
+function createReadMonitor<T extends TraceTypes>(
+  accessOf: AccessOf<T>,
   scopeOf: (call: Call, sessions: Sessions) => string,
-): Monitor<ReadsState> {
+): Monitor<ReadsState, T> {
   return {
     start: INITIAL_STATE,
     next: (state, event, id) => {

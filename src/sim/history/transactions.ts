@@ -4,7 +4,7 @@
 // values. Simplification: only committed writes get a version, so dirty reads cannot be expressed. For a transaction
 // that never completed, only the writes that others have read are known.
 import type { EventRef } from '../interventions/disturbance.ts'
-import type { OperationCompleted, OperationInvoked, TraceEvent } from '../trace.ts'
+import type { OperationCompleted, OperationInvoked, TraceEvent, TraceTypes } from '../trace.ts'
 
 /**
  * A version of a key. Versions are ordered by `clock`. `op` is the id of the operation that wrote the version, and
@@ -31,6 +31,11 @@ export function mergeNewest<V extends Version>(a: ByKey<V>, b: ByKey<V>): ByKey<
 
 /** The value with which a successful operation completes. Its reads come before its writes. */
 export type TransactionResult<V = Version> = { readonly reads: ByKey<V>; readonly writes: ByKey<V> }
+
+/** What the checks read in a trace. The result is null unless the operation succeeded. */
+export interface TransactionTrace<V extends Version = Version> extends TraceTypes {
+  readonly result: TransactionResult<V> | null
+}
 
 export const isReadOnly = ({ writes }: TransactionResult): boolean => Object.keys(writes).length === 0
 
@@ -91,9 +96,11 @@ export interface History {
   readonly isIncomplete: boolean
 }
 
+const NO_ACCESSES: TransactionResult = { reads: {}, writes: {} }
+
 export const NO_HISTORY: History = {
   recent: [],
-  forgotten: toReadWriteSet({ reads: {}, writes: {} }, { t: 0, id: 0 }),
+  forgotten: toReadWriteSet(NO_ACCESSES, { t: 0, id: 0 }),
   changed: [],
   isIncomplete: false,
 }
@@ -105,9 +112,16 @@ export const WINDOW = 100
  * Caches the last call of `nextHistory`. All monitors of a run process each event in turn, so they can share one
  * history.
  */
-let lastCall: { before: History; event: TraceEvent; id: number; window: number; after: History } | undefined
+let lastCall:
+  | { before: History; event: TraceEvent<TransactionTrace>; id: number; window: number; after: History }
+  | undefined
 
-export function nextHistory(before: History, event: TraceEvent, id: number, window = WINDOW): History {
+export function nextHistory(
+  before: History,
+  event: TraceEvent<TransactionTrace>,
+  id: number,
+  window = WINDOW,
+): History {
   const isSuccess = event.type === 'operation.completed' && event.outcome === 'ok'
   if (!isSuccess && event.type !== 'operation.invoked') return before
   if (lastCall?.before === before && lastCall.event === event && lastCall.id === id && lastCall.window === window)
@@ -120,7 +134,7 @@ export function nextHistory(before: History, event: TraceEvent, id: number, wind
 
 function withInvocation(
   history: History,
-  { t, id: op, client }: OperationInvoked,
+  { t, id: op, client }: OperationInvoked<TransactionTrace>,
   id: number,
   window: number,
 ): History {
@@ -137,8 +151,8 @@ function withInvocation(
 const indexOf = (recent: readonly Transaction[], op: number) =>
   recent.findLastIndex((transaction) => transaction.op === op)
 
-function withCompletion(history: History, event: OperationCompleted, id: number): History {
-  const result = toReadWriteSet(event.value as TransactionResult, { t: event.t, id })
+function withCompletion(history: History, event: OperationCompleted<TransactionTrace>, id: number): History {
+  const result = toReadWriteSet(event.value ?? NO_ACCESSES, { t: event.t, id })
   const recent = history.recent.slice()
   const ownIndex = indexOf(recent, event.id)
   const changed = new Set<number>()
