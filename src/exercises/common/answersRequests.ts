@@ -2,21 +2,21 @@ import type { Monitor } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
+import type { MessageDelivered, MessageSent, TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { backlogDeadlines, deadlineMonitor } from './ruleMonitor.ts'
 
 /** The time allowed for an immediate reply, which may have to wait for several disk syncs. */
 export const REPLY_MS = 100
 
-interface Exchange<History> {
+interface Exchange<History, T extends TraceTypes> {
   isServer(node: string): boolean
   readonly withinMs: number
   /** Computes the history that `requestKey` receives, for requests whose need for a reply depends on the past. */
-  readonly fold?: TraceFold<History>
+  readonly fold?: TraceFold<History, T>
   /** Identifies a request among those of its server. Returns null for a message that needs no reply. */
-  requestKey(event: MessageDelivered, before: History): string | null
+  requestKey(event: MessageDelivered<T>, before: History): string | null
   /** The key of the request that a message answers, or null if it answers none. */
-  replyKey(event: MessageSent): string | null
+  replyKey(event: MessageSent<T>): string | null
 }
 
 interface Requests<History> {
@@ -29,9 +29,11 @@ interface Requests<History> {
  * A monitor that requires a server to reply in time to every request that reaches it, unless it crashes first. One
  * reply is enough for all the copies of a request that have arrived so far.
  */
-export function answersRequests<History = undefined>(exchange: Exchange<History>): Monitor<unknown> {
+export function answersRequests<History = undefined, T extends TraceTypes = TraceTypes>(
+  exchange: Exchange<History, T>,
+): Monitor<unknown> {
   const { fold, withinMs, isServer, replyKey } = exchange
-  const requestsFold: TraceFold<Requests<History>> = {
+  const requestsFold: TraceFold<Requests<History>, T> = {
     start: { history: fold?.start as History, unanswered: [] },
     next: (before, event, id) => {
       const after = trackRequests(exchange, before, event, id)
@@ -46,10 +48,10 @@ export function answersRequests<History = undefined>(exchange: Exchange<History>
   )
 }
 
-function trackRequests<History>(
-  { isServer, requestKey, replyKey }: Exchange<History>,
+function trackRequests<History, T extends TraceTypes>(
+  { isServer, requestKey, replyKey }: Exchange<History, T>,
   state: Requests<History>,
-  event: TraceEvent,
+  event: TraceEvent<T>,
   id: number,
 ): Requests<History> {
   const { history, unanswered } = state

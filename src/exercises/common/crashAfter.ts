@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { AimedFault } from '../exercise.ts'
 
@@ -8,9 +8,9 @@ const DELAY_MS = 0.5
 const OUTAGE_MS = 150
 
 /** Crashes the node just after the first event that `isTarget` selects, and soon restarts it. */
-export function crashAfter(
+export function crashAfter<T extends TraceTypes = TraceTypes>(
   node: string,
-  isTarget: (event: TraceEvent) => boolean,
+  isTarget: (event: TraceEvent<T>) => boolean,
   ifMissed: LocalizedText,
 ): AimedFault {
   return {

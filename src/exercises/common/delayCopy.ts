@@ -1,8 +1,10 @@
 // An aimed fault that makes a duplicate arrive long after its original.
+
+import type { TraceTypes } from '../../sim/trace.ts'
 import type { AimedFault } from '../exercise.ts'
 
 /** Delays the first duplicate of a message of this type. The link must reorder, or later messages would wait too. */
-export function delayCopy(type: string, byMs: number): AimedFault {
+export function delayCopy<T extends TraceTypes = TraceTypes>(type: T['message']['type'], byMs: number): AimedFault {
   return {
     linesFor: (event, { after }) =>
       event.type === 'message.duplicated' && event.message.type === type

@@ -1,8 +1,9 @@
 // The random faults of the bully and Raft exercises.
 import { pick, type Random } from '../../sim/random.ts'
 import { US_PER_MS } from '../../sim/time.ts'
+import type { TraceTypes } from '../../sim/trace.ts'
 import type { AimedFault } from '../exercise.ts'
-import { sending } from './sentBy.ts'
+import { sendingTests } from './sentBy.ts'
 
 /** A longer delay would end in a burst of messages, and a node that syncs its disk for each one would fall behind. */
 const DELAY_MS_MAX = 250
@@ -24,8 +25,12 @@ export function drawElectionRequests(random: Random, nodes: readonly string[], c
 }
 
 /** Crashes a node just after it has sent a message of one of these types, and soon restarts it. */
-export function drawCrashOfSender(random: Random, types: readonly string[], toMs: number): AimedFault {
-  const isTarget = sending(pick(random, types))
+export function drawCrashOfSender<T extends TraceTypes = TraceTypes>(
+  random: Random,
+  types: readonly T['message']['type'][],
+  toMs: number,
+): AimedFault {
+  const isTarget = sendingTests<T>().sending(pick(random, types))
   const fromUs = random.int(0, toMs) * US_PER_MS
   const delayMs = random.int(1, 10)
   const outageMs = random.int(1, pick(random, [20, 400]))

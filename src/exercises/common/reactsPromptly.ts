@@ -2,7 +2,7 @@
 import type { Monitor } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { backlogDeadlines, deadlineMonitor } from './ruleMonitor.ts'
 import { REACTION_US } from './sendsPromptly.ts'
 
@@ -17,12 +17,12 @@ interface Reactions<State, Duty> {
  * `dutyAfter` receives an event and the state of `fold` before it, and returns what a node now has to do, if anything.
  * `isDone` must then be true at some point within `REACTION_US`, unless the node crashes.
  */
-export function reactsPromptly<State, Duty extends { readonly node: string }>(
-  fold: TraceFold<State>,
-  dutyAfter: (event: TraceEvent, before: State) => Duty | null,
+export function reactsPromptly<State, Duty extends { readonly node: string }, T extends TraceTypes = TraceTypes>(
+  fold: TraceFold<State, T>,
+  dutyAfter: (event: TraceEvent<T>, before: State) => Duty | null,
   isDone: (duty: Duty, state: State) => boolean,
 ): Monitor<unknown> {
-  const reactionsFold: TraceFold<Reactions<State, Duty>> = {
+  const reactionsFold: TraceFold<Reactions<State, Duty>, T> = {
     start: { state: fold.start, open: [], isTested: false },
     next: (before, event, id) => {
       const state = fold.next(before.state, event, id)

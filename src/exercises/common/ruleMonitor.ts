@@ -3,7 +3,7 @@ import { type Deadline, exercisedBy, HELD, type Monitor, safetyMonitor } from '.
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 
 /** How far the timing of an answer may be off, in µs. It allows for delays that are rounded to whole milliseconds. */
 export const TOLERANCE_US = 2 * US_PER_MS
@@ -22,12 +22,13 @@ export function backlogDeadlines(oldest: EventRef | undefined, limitUs: number):
  * A safety rule. `isAllowed` judges each event that `appliesTo` selects, given the model just before that event. It
  * returns null if the rule has nothing to say in that state, and the event then does not count as a test of it.
  */
-export function ruleMonitor<Model, Event extends TraceEvent>(
-  fold: TraceFold<Model>,
-  appliesTo: (event: TraceEvent) => event is Event,
+export function ruleMonitor<Model, T extends TraceTypes, Event extends TraceEvent<T>>(
+  fold: TraceFold<Model, T>,
+  appliesTo: (event: TraceEvent<T>) => event is Event,
   isAllowed: (event: Event, model: Model) => boolean | null,
 ): Monitor<unknown> {
-  const monitor = safetyMonitor({ model: fold.start, isTested: false }, (before, event, id, reportViolation) => {
+  const start = { model: fold.start, isTested: false }
+  const monitor = safetyMonitor<typeof start, T>(start, (before, event, id, reportViolation) => {
     const verdict = appliesTo(event) ? isAllowed(event, before.model) : null
     if (verdict === false) reportViolation(id)
     const model = fold.next(before.model, event, id)
@@ -38,12 +39,12 @@ export function ruleMonitor<Model, Event extends TraceEvent>(
 }
 
 /** A liveness rule. It is violated when one of the model's deadlines passes. */
-export function deadlineMonitor<Model>(
-  fold: TraceFold<Model>,
-  isExercisedBy: (event: TraceEvent, after: Model) => boolean,
+export function deadlineMonitor<Model, T extends TraceTypes = TraceTypes>(
+  fold: TraceFold<Model, T>,
+  isExercisedBy: (event: TraceEvent<T>, after: Model) => boolean,
   deadlinesOf: (model: Model) => readonly Deadline[],
 ): Monitor<unknown> {
-  return exercisedBy(isExercisedBy, {
+  return exercisedBy<Model, T>(isExercisedBy, {
     ...fold,
     judge: (model: Model) => {
       const [deadline] = deadlinesOf(model).toSorted((a, b) => a.due - b.due)

@@ -4,28 +4,31 @@ import type { ElectionSettings } from '../../patterns/leader-election/parameters
 import type { Deadline, Monitor } from '../../sim/claim.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { otherNodes } from './elections.ts'
 import { deadlineMonitor } from './ruleMonitor.ts'
 import { REACTION_US } from './sendsPromptly.ts'
-import { sending } from './sentBy.ts'
+import { sendingTests } from './sentBy.ts'
 
 /** When the next heartbeat is due, by leader and recipient. */
 type Schedules = Readonly<Record<string, Readonly<Record<string, Deadline>>>>
 
-interface Protocol {
-  readonly heartbeat: string
+interface Protocol<T extends TraceTypes> {
+  readonly heartbeat: T['message']['type']
   /** False if the leader announces itself with another message. */
   readonly isFirstImmediate: boolean
   /** Returns the node that may start a new interval at this event, if any. */
-  restartIn?(event: TraceEvent): string | undefined
+  restartIn?(event: TraceEvent<T>): string | undefined
 }
 
-export function sendsHeartbeats(settings: ElectionSettings, protocol: Protocol): Monitor<unknown> {
+export function sendsHeartbeats<T extends TraceTypes = TraceTypes>(
+  settings: ElectionSettings,
+  protocol: Protocol<T>,
+): Monitor<unknown> {
   const { heartbeat, isFirstImmediate, restartIn } = protocol
-  const isHeartbeat = sending(heartbeat)
+  const isHeartbeat = sendingTests<T>().sending(heartbeat)
   const intervalUs = settings.heartbeatInterval * US_PER_MS
-  const schedulesFold: TraceFold<Schedules> = {
+  const schedulesFold: TraceFold<Schedules, T> = {
     start: {},
     next: (schedules, event, id) => {
       if (event.type === 'node.state' && event.state === 'leader') {

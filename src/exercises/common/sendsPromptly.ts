@@ -2,16 +2,16 @@ import type { Monitor } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { backlogDeadlines, deadlineMonitor } from './ruleMonitor.ts'
 
 /** A node that reacts immediately may still have to wait for a few disk syncs. */
 export const REACTION_US = 50 * US_PER_MS
 
-interface RequiredMessage {
+interface RequiredMessage<T extends TraceTypes = TraceTypes> {
   readonly from: string
   readonly to: string
-  readonly type: string
+  readonly type: T['message']['type']
 }
 
 interface Obligations<State> {
@@ -24,11 +24,11 @@ interface Obligations<State> {
  * A monitor for rules of the form "when this happens, send that". `requiredBy` receives an event and the state of
  * `fold` before it. A crash releases a node from its obligations, but a pause or a slowdown does not.
  */
-export function sendsPromptly<State>(
-  fold: TraceFold<State>,
-  requiredBy: (event: TraceEvent, before: State) => readonly RequiredMessage[],
+export function sendsPromptly<State, T extends TraceTypes = TraceTypes>(
+  fold: TraceFold<State, T>,
+  requiredBy: (event: TraceEvent<T>, before: State) => readonly RequiredMessage<T>[],
 ): Monitor<unknown> {
-  const obligationsFold: TraceFold<Obligations<State>> = {
+  const obligationsFold: TraceFold<Obligations<State>, T> = {
     start: { state: fold.start, open: [] },
     next: (before, event, id) => {
       const state = fold.next(before.state, event, id)
@@ -45,7 +45,7 @@ export function sendsPromptly<State>(
   )
 }
 
-function isSettledBy(event: TraceEvent, { from, to, type }: RequiredMessage): boolean {
+function isSettledBy(event: TraceEvent<TraceTypes>, { from, to, type }: RequiredMessage): boolean {
   if (event.type === 'node.crashed') return event.node === from
   return event.type === 'message.sent' && event.from === from && event.to === to && event.message.type === type
 }
