@@ -15,6 +15,7 @@ import type { ChangeDescriber, RecordDescriber } from './evidence.ts'
 import { type Metrics, withOperationMetrics } from './metrics.ts'
 import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
+import type { Remedy } from './remedy.ts'
 import type { MessageStyle, Role } from './role.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
@@ -127,6 +128,8 @@ export interface Pattern extends Model {
   readonly describeRecord?: RecordDescriber
   /** Says what the changes to a node's fields mean, in the evidence for a violation. */
   readonly describeChange?: ChangeDescriber
+  /** The changes that can prevent a violation, with their costs. The best come first. */
+  readonly remedies?: readonly Remedy[]
   /** Guided stories, in the order in which a newcomer should take them. */
   readonly walkthroughs?: readonly Walkthrough[]
   /** The default length of a run. */
@@ -161,6 +164,7 @@ interface SettingsDependentParts<S extends Settings> {
   readonly variants: readonly Variant<S>[]
   readonly situations: readonly SituationSpec<S>[]
   readonly claims: readonly Claim<S>[]
+  readonly remedies?: readonly Remedy<S>[]
   readonly challenges?: readonly Challenge<S>[]
   readonly walkthroughs?: readonly Walkthrough<S>[]
   readonly topology: (settings: S, variant: string, seed: number) => Topology

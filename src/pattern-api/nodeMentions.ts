@@ -58,7 +58,7 @@ function resolveCaptions({ start, next }: Captions, nodes: readonly NodeSpec[]):
 }
 
 /** Resolves every `LocalizedText` inside `value`. Parts without mentions keep their identity. */
-function resolveDeep<T>(value: T, getNodes: GetNodes): T {
+export function resolveDeep<T>(value: T, getNodes: GetNodes): T {
   if (typeof value !== 'object' || value === null) return value
   if (isLocalizedText(value)) return hasMentions(value) ? (resolveMentions(value, { nodes: getNodes() }) as T) : value
   const changes = Object.entries(value).flatMap(([key, part]) => {

@@ -5,6 +5,7 @@ import type { Intervention, InterventionKind } from './intervention.ts'
 import type { TraceFold } from './replay/traceFold.ts'
 import type { Settings } from './run.ts'
 import type { TraceEvent, TraceTypes, Untested } from './trace.ts'
+import type { Account, Violation } from './violation.ts'
 
 /**
  * The kernel marks the claim as violated, with `evidence`, at time `due` (µs) unless the monitor's judgement changes
@@ -183,7 +184,11 @@ export interface Claim<S extends Settings = Settings> {
   readonly sentence: LocalizedText
   /** The assumptions, in words. */
   readonly assumes: LocalizedText
-  /** Describes the violation, for a claim whose violations have no caption. It must be true of every violation. */
+  /** Says what went wrong, from the trace alone. It must be right for every violation, not only the counterexample. */
+  explain?(violation: Violation<S>): Account
+  /** The ids of the pattern's `remedies` that are real remedies for this claim even where they do not guarantee it. */
+  readonly candidates?: readonly string[]
+  /** A fixed sentence, for an exercise's claim that has no `explain`. It must be true of every violation. */
   readonly failure?: LocalizedText
   /**
    * Set this if no caption `explains` the claim before it is violated. The search then has no near miss to look for, and

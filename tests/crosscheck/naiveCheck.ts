@@ -5,7 +5,8 @@ import type { Intervention } from '../../src/sim/intervention.ts'
 import type { Json } from '../../src/sim/json.ts'
 import type { Random } from '../../src/sim/random.ts'
 import type { Run, Settings } from '../../src/sim/run.ts'
-import type { Operation, Outcome, TraceEvent } from '../../src/sim/trace.ts'
+import type { Operation, Outcome, TraceEvent, Untyped } from '../../src/sim/trace.ts'
+import type { Violation } from '../../src/sim/violation.ts'
 
 /**
  * The result of a naive check. With `violated`, the monitor must report a violation, and with `held` it must not.
@@ -29,6 +30,11 @@ export type NaiveCheck = (finished: FinishedRun) => NaiveVerdict
 export interface CrossCheck {
   /** The naive check of each claim, by claim id. */
   readonly claims: Readonly<Record<string, NaiveCheck>>
+  /**
+   * By claim id: the counts, totals, durations (ms) and nodes that its sentence names although no cited event holds them.
+   * Each is computed again here, naively and from the trace.
+   */
+  readonly derived?: Readonly<Record<string, (violation: Violation<Settings, Untyped>) => readonly (number | string)[]>>
   /**
    * Generates a random request line as a user might type it, without its time: `ask client put x=1`. It should reuse
    * keys, so that requests conflict.

@@ -13,6 +13,7 @@ import {
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
+import type { TraceTypes } from '../../sim/trace.ts'
 
 /**
  * The outstanding items, each as the event at which it began. A list may be in any order; a map, which suits a long
@@ -20,7 +21,7 @@ import { US_PER_MS } from '../../sim/time.ts'
  */
 type Items = readonly EventRef[] | SortedMap<EventRef>
 
-interface Backlog<State> extends TraceFold<State> {
+interface Backlog<State, T extends TraceTypes> extends TraceFold<State, T> {
   outstanding(state: State): Items
   /** The time limit for an item (ms). It restarts when the last fault ends. */
   readonly withinMs: number
@@ -67,7 +68,9 @@ function summarize(items: Items): Pick<Progress<unknown>, 'count' | 'oldest'> {
   return { count: items.length, oldest }
 }
 
-export function finishesInTime<State>(backlog: Backlog<State>): Monitor<Progress<State>> {
+export function finishesInTime<State, T extends TraceTypes = TraceTypes>(
+  backlog: Backlog<State, T>,
+): Monitor<Progress<State>, T> {
   const { start, next, outstanding, withinMs, timedFrom, lateMs = Number.POSITIVE_INFINITY, outageMs } = backlog
   const trackDisturbance = createDisturbanceTracker({ ...backlog.ignoredFaults, ignoresObserverDelays: true })
   return {

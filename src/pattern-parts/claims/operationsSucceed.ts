@@ -23,7 +23,8 @@ import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import type { Settings } from '../../sim/run.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { OperationCompleted, OperationInvoked, Outcome, TraceEvent } from '../../sim/trace.ts'
+import type { OperationCompleted, OperationInvoked, Outcome, TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import { explainFailedOperation } from '../accounts/failedOperation.ts'
 
 /** The longest grace period after a fault. A system that needs longer to recover is outside the claim's assumptions. */
 export const MAX_GRACE_MS = 60_000
@@ -85,7 +86,12 @@ interface SuccessOptions<S extends Settings> extends Partial<Claim<S>> {
 }
 
 /** Advances the scope's fold. After an intervention, it also exempts the open operations that are no longer covered. */
-function trackScope(scope: OperationScope<unknown>, state: SuccessState, event: TraceEvent, id: number): SuccessState {
+function trackScope(
+  scope: OperationScope<unknown>,
+  state: SuccessState,
+  event: TraceEvent<TraceTypes>,
+  id: number,
+): SuccessState {
   const scoped = scope.next(state.scoped, event, id)
   if (scoped === state.scoped) return state
   const toCheck = event.type === 'intervention' ? [...state.open] : []
@@ -121,9 +127,12 @@ function successMonitor<S extends Settings>(
     const faultFreeAt = faultFreeSince(disturbance)
     return hasSeenFault(disturbance) && t < faultFreeAt + graceUs && !scope.waivesGrace(scoped, faultFreeAt)
   }
-  const mustSucceed = ({ client, id, t }: OperationInvoked, state: SuccessState) =>
+  const mustSucceed = ({ client, id, t }: OperationInvoked<TraceTypes>, state: SuccessState) =>
     covers(client) && scope.covers(state.scoped, id) && isFaultFree(state.disturbance) && !isInGrace(state, t)
-  const trackEarlyRecovery = (state: SuccessState, { client, outcome, t }: OperationCompleted): SuccessState => {
+  const trackEarlyRecovery = (
+    state: SuccessState,
+    { client, outcome, t }: OperationCompleted<TraceTypes>,
+  ): SuccessState => {
     if (!acceptsEarlyRecovery || !covers(client) || !isFaultFree(state.disturbance)) return state
     if (!acceptedOutcomes.includes(outcome)) return { ...state, lastFailure: t, proven: false }
     const quietSince = Math.max(state.lastFailure, faultFreeSince(state.disturbance))
@@ -209,6 +218,7 @@ export function operationsSucceed<S extends Settings = Settings>(options: Succes
       fr: 'La charge ne dépasse pas la capacité du système.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: (violation) => explainFailedOperation(violation),
     promised: (settings, variant, interventions) =>
       isValidGrace(recoveryMs(settings, variant)) && promised(settings, variant, interventions),
     monitor: (settings, variant) => successMonitor(options, settings, variant),

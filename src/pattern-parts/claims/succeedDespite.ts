@@ -6,7 +6,7 @@ import type { Claim, Monitor } from '../../sim/claim.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import type { Settings } from '../../sim/run.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { operationsSucceed } from './operationsSucceed.ts'
 
 type SuccessOptions<S extends Settings> = Omit<Parameters<typeof operationsSucceed<S>>[0], 'toleratedNodes'>
@@ -23,7 +23,7 @@ export function succeedDespite<S extends Settings = Settings>(
   return { ...claim, monitor: (settings, variant) => hideFaults(nodesOf(settings), claim.monitor(settings, variant)) }
 }
 
-const NODE_FAULTS = new Set<TraceEvent['type']>([
+const NODE_FAULTS = new Set<TraceEvent<TraceTypes>['type']>([
   'node.crashed',
   'node.restarted',
   'node.paused',

@@ -68,7 +68,7 @@ export function chartFromFold<State, T extends TraceTypes = TraceTypes>(
 }
 
 /** Returns the fold's state at the end of the trace. */
-export function foldTrace<State>({ start, next }: TraceFold<State>, trace: Iterable<TraceEvent>): State {
+export function foldTrace<State>({ start, next }: TraceFold<State>, trace: Iterable<TraceEvent<TraceTypes>>): State {
   let state = start
   let id = 0
   for (const event of trace) state = next(state, event, id++)

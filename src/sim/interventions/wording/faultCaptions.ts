@@ -113,7 +113,7 @@ function diskCaption(node: string, en: string, fr: string): LocalizedText {
   return { en: `The disk on ${node} ${en}`, fr: `Le disque de ${node} ${fr}` }
 }
 
-function linkCaption(link: LinkSelector, en: string, fr: string): LocalizedText {
+export function linkCaption(link: LinkSelector, en: string, fr: string): LocalizedText {
   const subject = describeLinks(link)
   return { en: `${subject.en} ${en}`, fr: `${subject.fr} ${fr}` }
 }

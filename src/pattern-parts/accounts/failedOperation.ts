@@ -1,0 +1,100 @@
+// The account of an operation that had to succeed, but failed or was still open at its deadline.
+import type { DropReason, MessageDropped, TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
+import { formatClockSeconds, formatDuration } from '../../text/durations.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { barOf, type ClientOperation, causesOf, operationOf, required } from './parts.ts'
+
+type Operation = ClientOperation<TraceTypes>
+
+/** `causes` are up to two steps that show, in the pattern's own terms, what held the operation up. */
+export function explainFailedOperation(violation: Violation, causes?: readonly AccountStep[]): Account {
+  const operation = operationOf(violation, required(violation.cited('operation.invoked')[0]).id)
+  const { invoked, completed } = operation
+  const { client } = invoked
+  const end = completed ?? violation.event
+  const { label, what, says } = describeEnd(operation, formatDuration(end.t - invoked.t))
+  const start = { event: invoked, says: { en: `@${client} starts a request.`, fr: `@${client} lance une requête.` } }
+  const deadline = { t: end.t, label: { en: 'deadline', fr: 'échéance' } }
+  return {
+    what,
+    marks: [{ node: client, label, isWrong: true }],
+    steps: [start, ...(causes ?? findLostMessage(violation, invoked)), { event: end, says }],
+    diagram: {
+      kind: 'lanes',
+      bars: [barOf(operation, { label, isWrong: true })],
+      ...(!completed && { line: deadline }),
+    },
+  }
+}
+
+function describeEnd({ invoked: { client, t }, completed }: Operation, { en, fr }: LocalizedText) {
+  const at = formatClockSeconds(t)
+  const request = {
+    en: `The request that @${client} sent at ${at.en}`,
+    fr: `La requête lancée par @${client} à ${at.fr}`,
+  }
+  if (!completed)
+    return {
+      label: { en: 'still waiting', fr: 'toujours en attente' },
+      what: {
+        en: `${request.en} had to succeed within ${en}, but still had no result by then.`,
+        fr: `${request.fr} devait aboutir en ${fr}, mais elle est restée sans résultat pendant ce délai.`,
+      },
+      says: { en: `@${client} is still waiting after ${en}.`, fr: `@${client} attend toujours au bout de ${fr}.` },
+    }
+  if (completed.outcome === 'fail')
+    return {
+      label: { en: 'failed', fr: 'échec' },
+      what: {
+        en: `${request.en} had to succeed, but failed after ${en}.`,
+        fr: `${request.fr} devait aboutir, mais elle a échoué au bout de ${fr}.`,
+      },
+      says: { en: `The request of @${client} ends in an error.`, fr: `La requête de @${client} se termine en erreur.` },
+    }
+  return {
+    label: { en: 'gave up', fr: 'abandon' },
+    what: {
+      en: `${request.en} had to succeed, but was abandoned after ${en}.`,
+      fr: `${request.fr} devait aboutir, mais elle a été abandonnée au bout de ${fr}.`,
+    },
+    says: {
+      en: `@${client} gives up, without knowing whether the request was executed.`,
+      fr: `@${client} abandonne, sans savoir si la requête a été exécutée.`,
+    },
+  }
+}
+
+/** Following a message back takes a pass over the trace. */
+const MAX_LOSSES_TRACED = 50
+
+function findLostMessage(violation: Violation, invoked: TraceEvent<TraceTypes>): AccountStep[] {
+  const lost = violation
+    .all('message.dropped')
+    .filter(({ t }) => t >= invoked.t)
+    .slice(0, MAX_LOSSES_TRACED)
+    .find((event) => causesOf(violation, event).includes(invoked))
+  return lost ? [lostMessageStep(lost)] : []
+}
+
+const LOSS_REASONS: Partial<Record<DropReason, (to: string) => LocalizedText>> = {
+  crashed: (to) => ({ en: `, because @${to} is down`, fr: `, car @${to} est en panne` }),
+  partition: () => ({ en: ' in the partition', fr: ' à cause de la partition' }),
+  cut: () => ({ en: ', because the link is cut', fr: ', car le lien est coupé' }),
+}
+
+/** `name` is the subject of the sentence. In French, it must be masculine. */
+export function lostMessageStep(
+  event: MessageDropped<TraceTypes>,
+  name: LocalizedText = { en: 'A message', fr: 'Un message' },
+): AccountStep {
+  const { from, to } = event
+  const reason = LOSS_REASONS[event.reason]?.(to) ?? { en: '', fr: '' }
+  return {
+    event,
+    says: {
+      en: `${name.en} from @${from} to @${to} is lost${reason.en}.`,
+      fr: `${name.fr} de @${from} à @${to} est perdu${reason.fr}.`,
+    },
+  }
+}

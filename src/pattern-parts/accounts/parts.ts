@@ -1,0 +1,72 @@
+// Small parts from which a claim builds the account of its violation.
+
+import type { Settings } from '../../sim/run.ts'
+import {
+  isSending,
+  type OperationCompleted,
+  type OperationInvoked,
+  type TraceEvent,
+  type TraceTypes,
+} from '../../sim/trace.ts'
+import type { EventOf, Labelled, LanesDiagram, Violation } from '../../sim/violation.ts'
+
+/** For an event that every violation of the claim has. If it is missing, the account is dropped and the tests fail. */
+export function required<Value>(value: Value | undefined | null): Value {
+  if (value === undefined || value === null) throw new Error('The trace lacks something that the account requires.')
+  return value
+}
+
+/** A client's operation. `completed` is missing if it was still open at the violation. */
+export interface ClientOperation<T extends TraceTypes> {
+  readonly invoked: OperationInvoked<T>
+  readonly completed: OperationCompleted<T> | undefined
+}
+
+export function operationOf<T extends TraceTypes>({ all }: Violation<Settings, T>, id: number): ClientOperation<T> {
+  return {
+    invoked: required(all('operation.invoked').find((event) => event.id === id)),
+    completed: all('operation.completed').find((event) => event.id === id),
+  }
+}
+
+export function barOf({ invoked, completed }: ClientOperation<TraceTypes>, look: Labelled) {
+  return { ...look, node: invoked.client, from: invoked.t, to: completed?.t ?? null }
+}
+
+type MessageEvent<T extends TraceTypes> = EventOf<`message.${string}`, T>
+
+/** The arrow of the message that this event sends, delivers or drops. */
+export function arrowOf(
+  { all }: Violation,
+  { id, from, to }: MessageEvent<TraceTypes>,
+  look: Labelled,
+): NonNullable<LanesDiagram['arrows']>[number] {
+  const sent = required([...all('message.sent'), ...all('message.duplicated')].find((event) => event.id === id))
+  const arrivedAt = all('message.delivered').find((event) => event.id === id)?.t ?? null
+  return { ...look, from, to, sentAt: sent.t, arrivedAt }
+}
+
+/**
+ * The event, then its cause, then the cause of that, and so on. It also follows a message back to its sending, and a
+ * timer back to when it was set.
+ */
+export function causesOf<T extends TraceTypes>(
+  { trace }: Violation<Settings, T>,
+  event: TraceEvent<T>,
+): TraceEvent<T>[] {
+  const chain = [event]
+  for (let id = trace.lastIndexOf(event) - 1; id >= 0; id--) {
+    const [effect, candidate] = [chain.at(-1), trace[id]] as [TraceEvent<T>, TraceEvent<T>]
+    if (effect.cause === id || isOriginOf(effect, candidate)) chain.push(candidate)
+  }
+  return chain
+}
+
+function isOriginOf(effect: TraceEvent<TraceTypes>, earlier: TraceEvent<TraceTypes>): boolean {
+  if (effect.type === 'message.delivered' || effect.type === 'message.dropped')
+    return isSending(earlier) && earlier.id === effect.id
+  if (effect.type === 'message.duplicated') return earlier.type === 'message.sent' && earlier.id === effect.of
+  // Pieces of work without an id share one name, so only the due time tells them apart.
+  if (effect.type !== 'timer.fired' || earlier.type !== 'timer.set') return false
+  return earlier.node === effect.node && earlier.timer === effect.timer && earlier.due === effect.t
+}

@@ -1,0 +1,100 @@
+// Lists the changes of settings that are worth simulating as remedies. A change that merely makes one run pass is often
+// luck, so each must either guarantee the claim or be one of the claim's own candidates.
+import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import type { Parameter } from '../../pattern-api/parameter.ts'
+import type { Remedy } from '../../pattern-api/remedy.ts'
+import { appliesToVariant, resolveSettings } from '../../pattern-api/settings.ts'
+import { claimAppliesTo } from '../../sim/assumptions.ts'
+import type { Claim } from '../../sim/claim.ts'
+import type { ParameterValue, Run } from '../../sim/run.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { checkRun } from '../checkRun.ts'
+import { type Comparison, twinOf } from '../comparison.ts'
+import { describeSetting, describeVariant, joinTitles } from './texts.ts'
+
+export interface Change {
+  readonly title: LocalizedText
+  /** Empty for a change that the pattern's `remedies` do not describe. */
+  readonly costs: readonly LocalizedText[]
+  readonly comparison: Comparison
+}
+
+/** The pattern's own remedies come first, then single settings, and last a combination of several. */
+export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change & { readonly isGuaranteed: boolean })[] {
+  const isValid = ({ comparison }: Change) => {
+    const twin = twinOf(run, comparison, pattern)
+    return countChanges(comparison) > 0 && claimAppliesTo(claim, twin.variant) && checkRun(twin, pattern).length === 0
+  }
+  const guarantees = ({ comparison }: Change) => assumptionsHoldIn(twinOf(run, comparison, pattern), pattern, claim)
+  const remedies = (pattern.remedies ?? []).map((remedy) => ({ ...changeOf(remedy, run, pattern), id: remedy.id }))
+  const singles = [...remedies, ...singleChanges(run, pattern)].filter(isValid)
+  const candidates = remedies.filter((change) => claim.candidates?.includes(change.id) && isValid(change))
+  const guaranteeing = singles.filter(guarantees)
+  const combined = guaranteeing.length === 0 ? combine(singles, (change) => isValid(change) && guarantees(change)) : []
+  return [...new Set([...guaranteeing, ...combined, ...candidates])].map((change) => ({
+    ...change,
+    isGuaranteed: guarantees(change),
+  }))
+}
+
+const countChanges = ({ variant, parameters }: Comparison) => Object.keys(parameters).length + (variant ? 1 : 0)
+
+/** True if `larger` makes every change that `smaller` makes. */
+export function includesChange(larger: Comparison, { variant = larger.variant, parameters }: Comparison): boolean {
+  return (
+    variant === larger.variant && Object.entries(parameters).every(([id, value]) => larger.parameters[id] === value)
+  )
+}
+
+/** Leaves out whatever the run already has. */
+function changeOf({ title, cost, variant, parameters = {} }: Remedy, run: Run, pattern: Pattern): Change {
+  const twin = twinOf(run, { variant: variant ?? run.variant, parameters: {} }, pattern)
+  const settings = resolveSettings(pattern, twin.variant, twin.parameters)
+  const applies = (id: string) =>
+    pattern.parameters.some((parameter) => parameter.id === id && appliesToVariant(parameter, twin.variant))
+  const changed = Object.entries(parameters).filter(([id, value]) => applies(id) && settings[id] !== value)
+  const comparison = { parameters: Object.fromEntries(changed), ...(twin.variant !== run.variant && { variant }) }
+  return { title, costs: [cost], comparison }
+}
+
+/** Each switch flipped, each other choice and variant, and each changed number back at its default. */
+function singleChanges(run: Run, pattern: Pattern): Change[] {
+  const settings = resolveSettings(pattern, run.variant, run.parameters)
+  const defaults = resolveSettings(pattern, run.variant, {})
+  const valuesOf = (parameter: Parameter): readonly ParameterValue[] => {
+    if (parameter.kind === 'switch') return [true, false]
+    return parameter.kind === 'choice'
+      ? parameter.choices.map(({ value }) => value)
+      : [defaults[parameter.id] as number]
+  }
+  const ofParameters = pattern.parameters
+    .filter((parameter) => appliesToVariant(parameter, run.variant))
+    .flatMap((parameter) =>
+      valuesOf(parameter)
+        .filter((value) => value !== settings[parameter.id])
+        .map((value) => ({
+          title: describeSetting(parameter, value),
+          comparison: { parameters: { [parameter.id]: value } },
+        })),
+    )
+  const ofVariants = pattern.variants
+    .filter(({ id }) => id !== run.variant)
+    .map((variant) => ({ title: describeVariant(variant), comparison: { variant: variant.id, parameters: {} } }))
+  return [...ofParameters, ...ofVariants].map((change) => ({ ...change, costs: [] }))
+}
+
+/** Returns the first pair of changes that `works`, for a run in which two safeguards are off. */
+function combine(changes: readonly Change[], works: (change: Change) => boolean): Change[] {
+  for (const [index, second] of changes.entries())
+    for (const first of changes.slice(0, index)) {
+      const [a, b] = [first.comparison, second.comparison]
+      const pair = {
+        title: joinTitles(first.title, second.title),
+        costs: [...first.costs, ...second.costs],
+        comparison: { ...a, ...b, parameters: { ...a.parameters, ...b.parameters } },
+      }
+      if (includesChange(pair.comparison, a) && works(pair)) return [pair]
+    }
+  return []
+}

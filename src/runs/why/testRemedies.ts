@@ -1,0 +1,64 @@
+// Simulates the same run with each change, and keeps those under which the claim is tested and holds.
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { withOperationMetrics } from '../../pattern-api/metrics.ts'
+import { resolveSettings } from '../../pattern-api/settings.ts'
+import { type Claim, isMetSince } from '../../sim/claim.ts'
+import type { Run } from '../../sim/run.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { resolveMentions } from '../../text/mentions.ts'
+import { type Comparison, twinOf } from '../comparison.ts'
+import { includesChange, listChanges } from './changes.ts'
+import type { Replayed, Replayer } from './replay.ts'
+import { describeMeasuredCost, joinSentences, NO_MEASURED_COST, type RunCost } from './texts.ts'
+
+const REMEDIES_MAX = 3
+
+export interface TestedRemedy {
+  readonly text: LocalizedText
+  /** What it costs in general, then what it cost in this run. */
+  readonly cost: LocalizedText
+  readonly comparison: Comparison
+  /** False if it only helps: the claim holds in this run, but its assumptions are still not met. */
+  readonly guaranteed: boolean
+  /** The ids of the claims that are violated with the change, but not without it. */
+  readonly violates: readonly string[]
+}
+
+export function testRemedies(run: Run, pattern: Pattern, claim: Claim, { replay }: Replayer): TestedRemedy[] {
+  const changes = listChanges(run, pattern, claim)
+  const original = changes.length > 0 && replay(run, { goesOn: true })
+  if (!original) return []
+  const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const remedies: TestedRemedy[] = []
+  for (const { title, costs, comparison, isGuaranteed } of changes) {
+    if (remedies.length === REMEDIES_MAX) break
+    if (remedies.some((remedy) => includesChange(comparison, remedy.comparison))) continue
+    const twin = replay(twinOf(run, comparison, pattern))
+    if (!twin || !isTestedAndHolds(twin)) continue
+    const measured = describeMeasuredCost(costOf(original), costOf(twin)) ?? (costs.length > 0 ? [] : NO_MEASURED_COST)
+    remedies.push({
+      text: resolveMentions(title, topology),
+      cost: resolveMentions(joinSentences(costs.concat(measured)), topology),
+      comparison,
+      guaranteed: isGuaranteed,
+      violates: violatedIn(twin).filter((id) => !violatedIn(original).includes(id)),
+    })
+  }
+  return remedies
+}
+
+/** A liveness claim can end a run pending, because it is waiting for the latest request. */
+function isTestedAndHolds({ trace, verdict: { id, verdict, untested, undecided } }: Replayed): boolean {
+  if (verdict !== 'pending') return verdict === 'held' && !untested && !undecided
+  const lastFault = trace.findLast(({ type }) => type.startsWith('intervention') || type === 'node.restarted')
+  return isMetSince(trace, id, lastFault?.t ?? 0)
+}
+
+const violatedIn = ({ verdicts }: Replayed) =>
+  verdicts.flatMap(({ id, verdict }) => (verdict === 'violated' ? [id] : []))
+
+function costOf({ trace }: Replayed): RunCost {
+  const { ok, latencyP50Ms } = withOperationMetrics(trace, () => ({}))
+  const messages = trace.filter(({ type }) => type === 'message.sent').length
+  return { successes: ok ?? 0, latencyMs: latencyP50Ms ?? null, messages }
+}

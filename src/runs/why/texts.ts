@@ -1,0 +1,114 @@
+// The sentences of an explanation that no claim writes itself.
+import type { Variant } from '../../pattern-api/definePattern.ts'
+import type { Parameter } from '../../pattern-api/parameter.ts'
+import type { Claim } from '../../sim/claim.ts'
+import type { ParameterValue } from '../../sim/run.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import { formatDuration } from '../../text/durations.ts'
+import { joinWithAnd } from '../../text/grammar.ts'
+import type { Language, LocalizedText } from '../../text/localizedText.ts'
+import { formatNumber } from '../../text/numbers.ts'
+import { NNBSP } from '../../text/punctuation.ts'
+
+const inBoth = (write: (lang: Language) => string): LocalizedText => ({ en: write('en'), fr: write('fr') })
+const quote = ({ en, fr }: LocalizedText): LocalizedText => ({ en: `“${en}”`, fr: `«${NNBSP}${fr}${NNBSP}»` })
+
+export const joinSentences = (sentences: readonly LocalizedText[]) =>
+  inBoth((lang) => sentences.map((sentence) => sentence[lang]).join(' '))
+
+export const joinTitles = (first: LocalizedText, second: LocalizedText) =>
+  inBoth((lang) => joinWithAnd([first[lang], second[lang].replace(/^./, (letter) => letter.toLowerCase())], lang))
+
+export function describeSetting(parameter: Parameter, value: ParameterValue): LocalizedText {
+  const { en, fr } = quote(parameter.title)
+  if (parameter.kind === 'switch')
+    return value ? { en: `Turn on ${en}`, fr: `Activer ${fr}` } : { en: `Turn off ${en}`, fr: `Désactiver ${fr}` }
+  const choice = parameter.kind === 'choice' && parameter.choices.find((candidate) => candidate.value === value)
+  const unit = parameter.kind === 'number' && parameter.unit !== 'nodes' && parameter.unit !== 'calls' && parameter.unit
+  const to = choice
+    ? quote(choice.title)
+    : inBoth((lang) => formatNumber(Number(value), lang) + (unit ? NNBSP + unit : ''))
+  return { en: `Set ${en} to ${to.en}`, fr: `Régler ${fr} sur ${to.fr}` }
+}
+
+export function describeVariant({ title }: Variant): LocalizedText {
+  const { en, fr } = quote(title)
+  return { en: `Use the variant ${en}`, fr: `Utiliser la variante ${fr}` }
+}
+
+export interface RunCost {
+  readonly successes: number
+  /** The median over the successful requests. */
+  readonly latencyMs: number | null
+  readonly messages: number
+}
+
+/** A smaller rise in latency or traffic is noise, since any change of settings shifts the random delays. */
+const NOTICEABLE_RATIO = 1.1
+
+/** Names only what gets worse, and returns null if nothing does. */
+export function describeMeasuredCost(before: RunCost, after: RunCost): LocalizedText | null {
+  const costs: LocalizedText[] = []
+  if (after.successes < before.successes)
+    costs.push({
+      en: `successful requests fall from ${before.successes} to ${after.successes}`,
+      fr: `le nombre de requêtes réussies tombe de ${before.successes} à ${after.successes}`,
+    })
+  if (before.latencyMs !== null && after.latencyMs !== null && after.latencyMs > before.latencyMs * NOTICEABLE_RATIO) {
+    const [from, to] = [formatDuration(before.latencyMs * US_PER_MS), formatDuration(after.latencyMs * US_PER_MS)]
+    costs.push({
+      en: `p50 latency rises from ${from.en} to ${to.en}`,
+      fr: `la latence p50 monte de ${from.fr} à ${to.fr}`,
+    })
+  }
+  if (after.messages > before.messages * NOTICEABLE_RATIO)
+    costs.push({
+      en: `the nodes send ${after.messages} messages instead of ${before.messages}`,
+      fr: `les nœuds envoient ${after.messages} messages au lieu de ${before.messages}`,
+    })
+  if (costs.length === 0) return null
+  const list = inBoth((lang) =>
+    joinWithAnd(
+      costs.map((cost) => cost[lang]),
+      lang,
+    ),
+  )
+  return { en: `In this run, ${list.en}.`, fr: `Dans cette exécution, ${list.fr}.` }
+}
+
+export const NO_MEASURED_COST: LocalizedText = {
+  en: 'We measured no cost in this run.',
+  fr: 'Aucun coût n’a été mesuré dans cette exécution.',
+}
+
+export const DECISIVE_FAULT: LocalizedText = {
+  en: 'Without this fault, the claim is not violated.',
+  fr: 'Sans cette panne, la propriété n’est pas violée.',
+}
+
+export const NO_FAULT_NEEDED: LocalizedText = {
+  en: 'No fault is needed: the claim is violated even without one.',
+  fr: `Aucune panne n’est nécessaire${NNBSP}: la propriété est violée même sans panne.`,
+}
+
+export const FAULTS_NOT_TESTED: LocalizedText = {
+  en: 'This run is too long, or has too many faults, to test which of them were needed.',
+  fr: 'Cette exécution est trop longue, ou compte trop de pannes, pour tester lesquelles étaient nécessaires.',
+}
+
+export const REMEDIES_NOT_TESTED: LocalizedText = {
+  en: 'Some remedies were not tested, because this run is too long.',
+  fr: 'Certains remèdes n’ont pas été testés, car cette exécution est trop longue.',
+}
+
+export function describeNoRemedy({ assumes }: Claim, limit: LocalizedText | undefined): LocalizedText {
+  const none = {
+    en: 'We found no setting that reliably prevents it in this run.',
+    fr: 'Nous n’avons trouvé aucun réglage qui l’évite de façon fiable dans cette exécution.',
+  }
+  const assumptions = {
+    en: `The claim is guaranteed only under these assumptions. ${assumes.en}`,
+    fr: `La propriété n’est garantie que sous les hypothèses suivantes. ${assumes.fr}`,
+  }
+  return joinSentences([none, limit ?? assumptions])
+}
