@@ -13,6 +13,10 @@ export type TimerName<T extends Timer> = T extends { readonly about: infer About
 interface TimerReader<T extends Timer> {
   /** The number that the timer is about, if it has this type. */
   about(name: string, type: Extract<T, NumberedTimer>['type']): number | undefined
+  /** For a timer that is about something other than a number. */
+  hasType(name: string, type: T['type']): boolean
+  /** Likewise, the node's running timers of this type. */
+  ofType(node: NodeSnapshot | undefined, type: T['type']): RunningTimer[]
   running(node: NodeSnapshot | undefined, name: TimerName<T>): RunningTimer | undefined
   /** The node's running timers of this type, each with the number that it is about. */
   allRunning(
@@ -21,6 +25,8 @@ interface TimerReader<T extends Timer> {
   ): (RunningTimer & { readonly about: number })[]
 }
 
+const hasType = (name: string, type: string) => name === type || name.startsWith(`${type} `)
+
 function readAbout(name: string, type: string): number | undefined {
   return name[type.length] === ' ' && name.startsWith(type) ? Number(name.slice(type.length + 1)) : undefined
 }
@@ -28,6 +34,9 @@ function readAbout(name: string, type: string): number | undefined {
 export function timerReader<T extends Timer>(): TimerReader<T> {
   return {
     about: readAbout,
+    hasType,
+    ofType: (node, type) =>
+      Object.entries(node?.timers ?? {}).flatMap(([name, timer]) => (hasType(name, type) ? timer : [])),
     running: (node, name) => node?.timers[name],
     allRunning: (node, type) =>
       Object.entries(node?.timers ?? {}).flatMap(([name, { set, due }]) => {
