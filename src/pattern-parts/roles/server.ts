@@ -207,6 +207,8 @@ export interface ServerOptions<Data, S extends Settings, T extends TraceTypes = 
   readonly fixed?: ServerCapacity
 }
 
+export const SERVER_LABELS = [{ field: 'queue', title: { en: 'queue', fr: 'file' }, states: ['saturated'] }] as const
+
 export function createServerRole<Data = unknown, S extends Settings = Settings, T extends TraceTypes = TraceTypes>(
   options: ServerOptions<Data, S, T>,
 ): Role<ServerContext<Data, S>> {
@@ -240,7 +242,7 @@ export function createServerRole<Data = unknown, S extends Settings = Settings, 
       working: { en: 'Requests in progress', fr: 'Requêtes en traitement' },
       queue: { en: 'Queued requests', fr: 'Requêtes en file' },
     },
-    labels: [{ field: 'queue', title: { en: 'queue', fr: 'file' }, states: ['saturated'] }],
+    labels: SERVER_LABELS,
     parameters,
     messages: messages ?? RESPONSE_STYLES,
     ...(options.actions && { actions: options.actions }),
