@@ -7,7 +7,7 @@ import type { Claim } from '../sim/claim.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { Random } from '../sim/random.ts'
 import type { Settings } from '../sim/run.ts'
-import type { TraceEvent } from '../sim/trace.ts'
+import type { TraceEvent, TraceTypes, Untyped } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import type { Contract } from './contract.ts'
 import type { Level } from './levels.ts'
@@ -29,17 +29,17 @@ export type ExerciseClaim<S extends Settings = Settings> = Omit<Claim<S>, 'count
   readonly failure: LocalizedText
 }
 
-export interface Aim {
+export interface Aim<T extends TraceTypes = Untyped> {
   /** The events up to and including the one being examined. */
-  readonly trace: readonly TraceEvent[]
+  readonly trace: readonly TraceEvent<T>[]
   /** Returns the time `delayMs` after that event, as written in a fault line. `delayMs` must be positive. */
   after(delayMs: number): string
 }
 
 /** Faults that are aimed at an event, because the timing of a learner's program is not known in advance. */
-export interface AimedFault {
+export interface AimedFault<T extends TraceTypes = Untyped> {
   /** Returns the fault lines to add if this is the event to aim at, and otherwise undefined. */
-  linesFor(event: TraceEvent, aim: Aim): readonly string[] | undefined
+  linesFor(event: TraceEvent<T>, aim: Aim<T>): readonly string[] | undefined
   /** The reason why the check fails if that event never happens. Without it, the run goes on without the faults. */
   readonly ifMissed?: LocalizedText
 }

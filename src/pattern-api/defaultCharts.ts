@@ -3,7 +3,7 @@ import type { Json } from '../sim/json.ts'
 import type { NodeSpec } from '../sim/model.ts'
 import { SortedMap } from '../sim/sortedMap.ts'
 import { US_PER_MS } from '../sim/time.ts'
-import type { Outcome, TraceEvent } from '../sim/trace.ts'
+import type { Outcome, TraceEvent, TraceTypes } from '../sim/trace.ts'
 import { nodeNamer } from '../text/nodeNames.ts'
 import type { Chart } from './chart.ts'
 
@@ -32,12 +32,15 @@ export function nodeFieldsChart(node: string, description: ChartDescription): Ch
   }
 }
 
-interface CountDescription extends ChartDescription {
+interface CountDescription<T extends TraceTypes> extends ChartDescription {
   /** Returns the id of the series in which an event counts, or false if it does not count. */
-  seriesOf(event: TraceEvent): string | false
+  seriesOf(event: TraceEvent<T>): string | false
 }
 
-export function countChart({ seriesOf, ...description }: CountDescription): Chart<null> {
+export function countChart<T extends TraceTypes = TraceTypes>({
+  seriesOf,
+  ...description
+}: CountDescription<T>): Chart<null, T> {
   return {
     ...description,
     kind: 'count',
