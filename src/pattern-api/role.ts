@@ -106,7 +106,7 @@ type ContextOf<Machine> = 'contextType' extends keyof Machine
   : ContextFrom<Machine>
 
 interface RoleDefinition<Machine, Fields> extends Omit<Role, 'machine' | 'show' | 'fields' | 'labels'> {
-  readonly machine: Machine
+  readonly machine: Machine | Program
   readonly show: (context: ContextOf<NoInfer<Machine>>) => Fields
   readonly fields?: NoInfer<{ readonly [Field in keyof Fields]?: LocalizedText }>
   readonly labels?: NoInfer<readonly (Label & { readonly field: keyof Fields })[]>
