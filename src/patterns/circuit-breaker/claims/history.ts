@@ -1,7 +1,13 @@
 // The one fold behind the picture, the captions and the metrics. Times are in µs.
+
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
+import type { NodeContext, OperationCompleted, Outcome, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import { breakerFields } from '../protocol/breaker.ts'
+import { poolFields } from '../protocol/client.ts'
+import type { Message } from '../protocol/messages.ts'
+import type { BreakerTrace, FallbackCause } from '../protocol/trace.ts'
 
 export interface History {
   /** The breaker's state, 'crashed' included, with the time at which it began and the state before it. */
@@ -11,15 +17,15 @@ export interface History {
   /** The time spent in each state before `since`. */
   readonly timeIn: Counts
   /** The breaker's displayed fields. */
-  readonly fields: Counts
+  readonly fields: Partial<FieldsOf<typeof breakerFields>>
   /** The sliding window: true for each success, among the latest calls that ended while the breaker was closed. */
   readonly results: readonly boolean[]
   /** The latest round of probes. `succeeded` is null while a probe is in flight. */
   readonly probes: readonly { readonly call: number; readonly succeeded: boolean | null }[]
   /** The completed calls, by `outcomeOf`. */
-  readonly outcomes: Counts
+  readonly outcomes: Counts<CallOutcome>
   /** The messages that reached the service, by type. */
-  readonly received: Counts
+  readonly received: Counts<Message['type']>
   readonly sentWhileOpen: number
   readonly opens: number
   /** The late responses, including those that the breaker forgot in a crash. */
@@ -27,22 +33,26 @@ export interface History {
   readonly maxThreadsInUse: number | null
 }
 
-type Counts = Readonly<Record<string, number>>
+type Counts<Key extends string = string> = { readonly [K in Key]?: number }
 
-const add = (counts: Counts, key: string, amount = 1): Counts => ({ ...counts, [key]: (counts[key] ?? 0) + amount })
+type CallOutcome = Outcome | FallbackCause
+
+function add<Key extends string>(counts: Counts<Key>, key: Key, amount = 1): Counts<Key> {
+  return { ...counts, [key]: (counts[key] ?? 0) + amount }
+}
 
 export const isClosed = (state: string) => state === 'closed' || state === 'forcedClosed'
 export const isOpen = (state: string) => state === 'open' || state === 'forcedOpen'
 
 /** The breaker's new state, 'crashed' included; null for any other event. */
-export function breakerState(event: TraceEvent): string | null {
+export function breakerState(event: TraceEvent<TraceTypes>): string | null {
   if (event.type === 'node.state' && event.node === 'breaker') return event.state
   return event.type === 'node.crashed' && event.node === 'breaker' ? 'crashed' : null
 }
 
-/** 'ok', 'unknown', or the reason for the fallback: 'error', 'timeout', 'open' or 'pool'. */
-export function outcomeOf({ outcome, value }: OperationCompleted): string {
-  return value !== null && typeof value === 'object' && 'why' in value ? String(value.why) : outcome
+/** 'ok', 'unknown', or the reason for the fallback. */
+export function outcomeOf({ outcome, value }: OperationCompleted<BreakerTrace>): CallOutcome {
+  return value?.fallback ? value.why : outcome
 }
 
 export const timeInStates = ({ timeIn, state, since }: History, t: number) => add(timeIn, state, t - since)
@@ -54,7 +64,7 @@ export function windowSizeOf(settings: BreakerSettings, variant: string): number
   return variant === 'rate' || variant === 'adaptive' ? settings.slidingWindowSize : DEFAULT_WINDOW_SIZE
 }
 
-export function historyFold(settings: BreakerSettings, variant: string): TraceFold<History> {
+export function historyFold(settings: BreakerSettings, variant: string): TraceFold<History, BreakerTrace> {
   const window = windowSizeOf(settings, variant)
   return {
     start: {
@@ -77,7 +87,7 @@ export function historyFold(settings: BreakerSettings, variant: string): TraceFo
       if (entered !== null) return afterTransition(history, entered, event.t)
       switch (event.type) {
         case 'node.context':
-          return afterFieldChange(history, event.node, event.changes as Counts)
+          return afterFieldChange(history, event)
         case 'message.sent':
           return event.from === 'breaker' ? afterBreakerMessage(history, event.message, event.t, window) : history
         case 'message.delivered':
@@ -106,17 +116,18 @@ function afterTransition(history: History, state: string, t: number): History {
   }
 }
 
-function afterFieldChange(history: History, node: string, changes: Counts): History {
-  if (node === 'client')
-    return { ...history, maxThreadsInUse: Math.max(history.maxThreadsInUse ?? 0, changes.threadsInUse ?? 0) }
-  if (node !== 'breaker') return history
-  const fields = { ...history.fields, ...changes }
+function afterFieldChange(history: History, event: NodeContext): History {
+  if (event.node === 'client') {
+    const { threadsInUse = 0 } = poolFields.changedBy(event)
+    return { ...history, maxThreadsInUse: Math.max(history.maxThreadsInUse ?? 0, threadsInUse) }
+  }
+  if (event.node !== 'breaker') return history
+  const fields = { ...history.fields, ...breakerFields.changedBy(event) }
   return { ...history, fields, late: history.late + (fields.late ?? 0) - (history.fields.late ?? 0) }
 }
 
-function afterBreakerMessage(history: History, { type, call: id }: Message, t: number, window: number): History {
+function afterBreakerMessage(history: History, { type, call }: Message, t: number, window: number): History {
   const { state, probes, results } = history
-  const call = Number(id)
   if (type === 'rejected') return history
   if (type === 'request' || type === 'probe') {
     const sentWhileOpen = history.sentWhileOpen + (isOpen(state) ? 1 : 0)

@@ -3,19 +3,21 @@
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import type { BreakerTrace } from '../protocol/trace.ts'
 import { breakerState } from './history.ts'
 
 /** The id of a call that is sent to the service, or duplicated on its way there; null for other events. */
-function callSent(event: TraceEvent): number | null {
+function callSent(event: TraceEvent<BreakerTrace>): number | null {
   if (event.type !== 'message.sent' && event.type !== 'message.duplicated') return null
-  return event.to === 'service' ? Number(event.message.call) : null
+  return event.to === 'service' ? event.message.call : null
 }
 
-const isRejection = (event: TraceEvent) => event.type === 'message.sent' && event.message.type === 'rejected'
+const isRejection = (event: TraceEvent<BreakerTrace>) =>
+  event.type === 'message.sent' && event.message.type === 'rejected'
 
-export function isOperatorAction(event: TraceEvent): boolean {
+export function isOperatorAction(event: TraceEvent<TraceTypes>): boolean {
   return event.type === 'intervention' && event.text.startsWith('do breaker ')
 }
 
@@ -29,24 +31,27 @@ interface OpenState {
 /** Checks that no call reaches the service during the wait or, if forced open, before the next operator action. */
 export function noCallsWhileOpen(settings: BreakerSettings): Monitor<unknown> {
   const waitUs = settings.waitDurationInOpenState * US_PER_MS
-  const monitor = safetyMonitor<OpenState>({ wait: null, operator: null }, (state, event, id, reportViolation) => {
-    if (state.wait && callSent(event) !== null && event.t < state.wait.until) reportViolation(state.wait.opening, id)
-    if (isOperatorAction(event)) return { ...state, operator: id, wait: null }
-    // A breaker that resumes may be handling an earlier action, with the latest one still queued.
-    const operator = state.operator !== null && (event.cause ?? id) < state.operator ? state.operator : null
-    switch (breakerState(event)) {
-      case 'open':
-        return { ...state, wait: { opening: id, until: event.t + waitUs } }
-      case 'forcedOpen':
-        return { ...state, operator, wait: { opening: id, until: Number.POSITIVE_INFINITY } }
-      case 'forcedClosed':
-        return { ...state, operator, wait: null }
-      case 'closed':
-        return state.operator !== null ? { ...state, operator, wait: null } : state
-      default:
-        return state
-    }
-  })
+  const monitor = safetyMonitor<OpenState, BreakerTrace>(
+    { wait: null, operator: null },
+    (state, event, id, reportViolation) => {
+      if (state.wait && callSent(event) !== null && event.t < state.wait.until) reportViolation(state.wait.opening, id)
+      if (isOperatorAction(event)) return { ...state, operator: id, wait: null }
+      // A breaker that resumes may be handling an earlier action, with the latest one still queued.
+      const operator = state.operator !== null && (event.cause ?? id) < state.operator ? state.operator : null
+      switch (breakerState(event)) {
+        case 'open':
+          return { ...state, wait: { opening: id, until: event.t + waitUs } }
+        case 'forcedOpen':
+          return { ...state, operator, wait: { opening: id, until: Number.POSITIVE_INFINITY } }
+        case 'forcedClosed':
+          return { ...state, operator, wait: null }
+        case 'closed':
+          return state.operator !== null ? { ...state, operator, wait: null } : state
+        default:
+          return state
+      }
+    },
+  )
   return exercisedBy(
     (event, { state: { wait } }) => wait !== null && event.t < wait.until && isRejection(event),
     monitor,
@@ -55,7 +60,7 @@ export function noCallsWhileOpen(settings: BreakerSettings): Monitor<unknown> {
 
 /** The state is the event ids of the calls sent in the current half-open state, or null in any other state. */
 export function probeLimit({ permittedNumberOfCallsInHalfOpenState: permitted }: BreakerSettings): Monitor<unknown> {
-  const monitor = safetyMonitor<readonly number[] | null>(null, (sent, event, id, reportViolation) => {
+  const monitor = safetyMonitor<readonly number[] | null, BreakerTrace>(null, (sent, event, id, reportViolation) => {
     const entered = breakerState(event)
     if (entered) return entered === 'halfOpen' ? [] : null
     if (!sent || callSent(event) === null) return sent
@@ -115,7 +120,7 @@ export function protectsFailingService(settings: BreakerSettings, variant: strin
     }
   }
 
-  function next(state: ProtectionState, event: TraceEvent, id: number): ProtectionState {
+  function next(state: ProtectionState, event: TraceEvent<BreakerTrace>, id: number): ProtectionState {
     const call = callSent(event)
     if (call !== null) return afterCall(state, call, event.t, id)
     if (isOperatorAction(event)) return NO_FAILURES
@@ -125,13 +130,13 @@ export function protectsFailingService(settings: BreakerSettings, variant: strin
       return event.previous === 'crashed' ? state : { ...NO_FAILURES, protection: state.protection }
     }
     if (event.type !== 'message.sent' || event.to !== 'client' || isRejection(event)) return state
-    const counted = state.counted.delete(Number(event.message.call))
+    const counted = state.counted.delete(event.message.call)
     if (counted === state.counted) return state
     if (event.message.type === 'error') return afterFailure({ ...state, counted }, id, event.t)
     return { ...state, counted, failures: [] }
   }
 
-  const monitor = safetyMonitor(NO_FAILURES, (before, event, id, reportViolation) => {
+  const monitor = safetyMonitor<ProtectionState, BreakerTrace>(NO_FAILURES, (before, event, id, reportViolation) => {
     const state = next(before, event, id)
     const { failures = [], calls = [] } = state.protection ?? {}
     if (calls.length > permitted) reportViolation(...failures, ...calls)

@@ -1,56 +1,60 @@
 // Captions for the breaker's transitions, and for the first call that it forwards or rejects.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { type History, historyFold } from '../claims/history.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import type { Message } from '../protocol/messages.ts'
 
-export function captions(settings: BreakerSettings, variant: string): Captions<History> {
-  return captionsFromFold(historyFold(settings, variant), (event, before, { state, previous, since, fields }) => {
-    const node = 'breaker'
-    if (event.type === 'message.sent' && event.from === node) {
-      const once = `${state} ${event.message.type}`
-      const says = CALL_CAPTIONS[once]
-      return says && { node, once, says }
-    }
-    if (event.type === 'node.state' && event.state === 'exhausted') {
-      const says = describeExhaustion(settings.threadPool)
-      return { node: event.node, once: 'exhausted', explains: ['failing-service-shielded'], says }
-    }
-    if (!('node' in event) || event.node !== node || event.t !== since) return null
-    const transition = `${previous} ${state}`
+export function captions(settings: BreakerSettings, variant: string): Captions {
+  return captionsFromFold(historyFold(settings, variant), (event, before, after) => {
+    if (event.type === 'message.sent') return event.from === 'breaker' && callCaption(after.state, event.message)
+    if (event.type !== 'node.state' && event.type !== 'node.context') return null
+    if (event.type === 'node.state' && event.state === 'exhausted') return exhaustionCaption(settings.threadPool)
+    if (event.node !== 'breaker' || event.t !== after.since) return null
     // The failure counts arrive in the context event that follows the state change.
-    if (event.type === 'node.context' && transition === 'closed open') {
-      const { en, fr } = describeFailures(fields, settings)
-      const says = { en: `${en}, so the breaker opens.`, fr: `${fr} : le disjoncteur s’ouvre.` }
-      return { node, once: `opened at ${since}`, says }
-    }
-    const says =
-      event.type === 'node.state' && describeTransition(transition, formatDuration(since - before.since), settings)
-    return says && { node, says }
+    return event.type === 'node.state' ? transitionCaption(before, after, settings) : openingCaption(after, settings)
   })
 }
 
-/** Keyed by the breaker's state and the type of the message that it sends. */
-const CALL_CAPTIONS: Readonly<Record<string, LocalizedText>> = {
-  'closed request': {
-    en: 'The breaker is closed, so calls go through to the service.',
-    fr: 'Le disjoncteur est fermé : il transmet les appels au service.',
-  },
-  'open rejected': {
-    en: 'The breaker is open, so it rejects the call immediately.',
-    fr: 'Le disjoncteur est ouvert : il rejette l’appel immédiatement.',
-  },
+function callCaption(state: string, { type }: Message): Caption | null {
+  const caption = { node: 'breaker', once: `${state} ${type}` }
+  if (state === 'closed' && type === 'request') return { ...caption, says: FORWARDED }
+  return state === 'open' && type === 'rejected' ? { ...caption, says: REJECTED } : null
 }
 
-function describeExhaustion(threads: number): LocalizedText {
-  return {
+function openingCaption({ previous, state, since, fields }: History, settings: BreakerSettings): Caption | null {
+  if (previous !== 'closed' || state !== 'open') return null
+  const { en, fr } = describeFailures(fields, settings)
+  const says = { en: `${en}, so the breaker opens.`, fr: `${fr} : le disjoncteur s’ouvre.` }
+  return { node: 'breaker', once: `opened at ${since}`, says }
+}
+
+function transitionCaption(before: History, after: History, settings: BreakerSettings): Caption | null {
+  const duration = formatDuration(after.since - before.since)
+  const says = describeTransition(`${after.previous} ${after.state}`, duration, settings)
+  return says && { node: 'breaker', says }
+}
+
+const FORWARDED: LocalizedText = {
+  en: 'The breaker is closed, so calls go through to the service.',
+  fr: 'Le disjoncteur est fermé : il transmet les appels au service.',
+}
+
+const REJECTED: LocalizedText = {
+  en: 'The breaker is open, so it rejects the call immediately.',
+  fr: 'Le disjoncteur est ouvert : il rejette l’appel immédiatement.',
+}
+
+function exhaustionCaption(threads: number): Caption {
+  const says = {
     en: `All ${threads} of the client’s threads are waiting for the service, so new calls fail.`,
     fr: `Les ${threads} threads du client attendent le service : les nouveaux appels échouent.`,
   }
+  return { node: 'client', once: 'exhausted', explains: ['failing-service-shielded'], says }
 }
 
 function describeTransition(transition: string, after: LocalizedText, settings: BreakerSettings): LocalizedText | null {
@@ -82,13 +86,13 @@ function describeTransition(transition: string, after: LocalizedText, settings: 
   }
 }
 
-function describeFailures(
-  { failures, calls = 0, failureRate = 0, slowCallRate = 0 }: History['fields'],
-  settings: BreakerSettings,
-): LocalizedText {
+function describeFailures(fields: History['fields'], settings: BreakerSettings): LocalizedText {
+  const { failures, calls = 0 } = fields
   if (failures !== undefined) {
     return { en: `${failures} calls have failed`, fr: `${failures} appels ont échoué` }
   }
+  const failureRate = fields.failureRate ?? 0
+  const slowCallRate = fields.slowCallRate ?? 0
   const isSlow = slowCallRate >= settings.slowCallRateThreshold && slowCallRate > failureRate
   const count = Math.round(((isSlow ? slowCallRate : failureRate) * calls) / 100)
   return isSlow

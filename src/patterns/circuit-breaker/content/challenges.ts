@@ -1,8 +1,11 @@
 // The challenges, from easiest to hardest.
 
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { enters, NETWORK, once, sends, times } from '../../../pattern-parts/goals.ts'
+import { enters, NETWORK, once, times, typedConditions } from '../../../pattern-parts/goals.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import type { BreakerTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<BreakerTrace>()
 
 export const challenges: readonly Challenge<BreakerSettings>[] = [
   {

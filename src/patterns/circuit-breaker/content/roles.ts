@@ -1,41 +1,10 @@
 // The roles (client, breaker and service): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
-import { failureRate, slowCallRate } from '../../../pattern-parts/algorithms/slidingWindow.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
-import type { Json } from '../../../sim/json.ts'
-import type { BreakerSettings } from '../parameters.ts'
-import { type BreakerContext, breakerMachine } from '../protocol/breaker.ts'
-import { clientMachine, type PooledClientContext } from '../protocol/client.ts'
-import { rateThreshold } from '../protocol/rules.ts'
-import { serviceOptions } from '../protocol/service.ts'
-
-const showClient = ({ open, node }: PooledClientContext) => ({
-  threadsInUse: open.size,
-  threadPool: node.settings.threadPool,
-})
-
-const roundRate = (rate: number | null) => (rate === null ? null : Math.round(rate * 10) / 10)
-
-/** The fields shown in the inspector: the variant's trip condition, then the call counters. */
-export function showBreaker(context: BreakerContext): Record<string, Json> {
-  const { variant, tally, settings, baseline } = context
-  const minimum = settings.minimumNumberOfCalls
-  const shown: Record<string, Json> = {}
-  if (variant === 'consecutive' || variant === 'timed') shown.failures = tally.failures
-  else if (variant === 'count') shown.failures = tally.failuresAt.length
-  else {
-    shown.calls = tally.window.results.length
-    shown.failureRate = roundRate(failureRate(tally.window, minimum))
-    shown.slowCallRate = roundRate(slowCallRate(tally.window, minimum))
-  }
-  if (variant === 'rate' || variant === 'adaptive')
-    shown.threshold = roundRate(rateThreshold(variant, baseline, settings))
-  else if (variant !== 'manual') shown.threshold = settings.failureThreshold
-  if (variant === 'adaptive') shown.baseline = roundRate(baseline.percent)
-  const { open, probes, rejected, late } = context
-  return Object.assign(shown, { inFlight: open.size, probes, rejected, late })
-}
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import { createServerRole } from '../../../pattern-parts/roles/server.ts'
+import { breakerFields, breakerMachine } from '../protocol/breaker.ts'
+import { clientMachine, poolFields } from '../protocol/client.ts'
+import { serviceFields, serviceOptions } from '../protocol/service.ts'
 
 const server = createServerRole({
   ...serviceOptions,
@@ -44,22 +13,19 @@ const server = createServerRole({
   messages: {},
 })
 
-const service: Role = {
+const service = defineRole({
   ...server,
-  show: ({ working, queue, settings }: ServerContext<unknown, BreakerSettings>) => ({
-    working,
-    workers: settings.serviceWorkers,
-    queue: queue.length,
-  }),
+  show: serviceFields.show,
   fields: { ...server.fields, workers: { en: 'Workers', fr: 'Workers' } },
-}
+  labels: [{ field: 'queue', title: { en: 'queue', fr: 'file' }, states: ['saturated'] }],
+})
 
 export const roles: Readonly<Record<string, Role>> = {
-  client: {
+  client: defineRole({
     title: { en: 'Client', fr: 'Client' },
     machine: clientMachine,
     client: true,
-    show: showClient,
+    show: poolFields.show,
     states: {
       serving: { title: { en: 'serving', fr: 'en service' }, tone: 'calm' },
       exhausted: { title: { en: 'pool exhausted', fr: 'pool épuisé' }, tone: 'bad' },
@@ -75,8 +41,8 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'request',
       },
     },
-  },
-  breaker: {
+  }),
+  breaker: defineRole({
     title: { en: 'Circuit breaker', fr: 'Disjoncteur' },
     kind: 'breaker',
     machine: breakerMachine,
@@ -85,7 +51,7 @@ export const roles: Readonly<Record<string, Role>> = {
       forceClose: { en: 'Force closed', fr: 'Forcer la fermeture' },
       reset: { en: 'Reset', fr: 'Réarmer' },
     },
-    show: showBreaker,
+    show: breakerFields.show,
     states: {
       closed: { title: { en: 'closed', fr: 'fermé' }, tone: 'good' },
       open: { title: { en: 'open', fr: 'ouvert' }, tone: 'warning' },
@@ -140,6 +106,6 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'news',
       },
     },
-  },
+  }),
   service,
 }

@@ -3,6 +3,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type History, historyFold } from '../claims/history.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import type { BreakerTrace } from '../protocol/trace.ts'
 
 export interface Calls {
   readonly history: History
@@ -12,7 +13,7 @@ export interface Calls {
   readonly windowChanges: number
 }
 
-export function callsFold(settings: BreakerSettings, variant: string): TraceFold<Calls> {
+export function callsFold(settings: BreakerSettings, variant: string): TraceFold<Calls, BreakerTrace> {
   const { start, next } = historyFold(settings, variant)
   return {
     start: { history: start, threads: [], windowChanges: 0 },
@@ -24,10 +25,10 @@ export function callsFold(settings: BreakerSettings, variant: string): TraceFold
   }
 }
 
-function nextThreads(threads: Calls['threads'], event: TraceEvent): Calls['threads'] {
+function nextThreads(threads: Calls['threads'], event: TraceEvent<BreakerTrace>): Calls['threads'] {
   if (event.type === 'node.crashed' && event.node === 'client') return []
   if (event.type === 'operation.completed') return threads.map((call) => (call === event.id ? null : call))
   if (event.type !== 'message.sent' || event.from !== 'client') return threads
-  const call = Number(event.message.call)
+  const { call } = event.message
   return threads.includes(null) ? threads.with(threads.indexOf(null), call) : [...threads, call]
 }

@@ -4,14 +4,18 @@ import type { Chart, ReferenceLine } from '../../../pattern-api/chart.ts'
 import { latencyChart, nodeFieldsChart } from '../../../pattern-api/defaultCharts.ts'
 import { outcomeOf } from '../claims/history.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import { breakerFields } from '../protocol/breaker.ts'
+import { poolFields } from '../protocol/client.ts'
 import type { BreakerVariant } from '../protocol/rules.ts'
+import { serviceFields } from '../protocol/service.ts'
+import type { BreakerTrace } from '../protocol/trace.ts'
 
 export function charts(settings: BreakerSettings, variant: string): readonly Chart[] {
   const tripCondition = settings.breaker ? [tripConditionChart(settings, variant as BreakerVariant)] : []
   return [outcomes, ...tripCondition, latency, load(settings), threads(settings)]
 }
 
-const outcomes: Chart<null> = {
+const outcomes: Chart<null, BreakerTrace> = {
   id: 'outcomes',
   title: { en: 'Calls by outcome', fr: 'Appels par résultat' },
   kind: 'count',
@@ -38,7 +42,7 @@ function tripConditionChart(settings: BreakerSettings, variant: BreakerVariant):
     return nodeFieldsChart('breaker', {
       id: 'failures',
       title: { en: 'Failure count', fr: 'Nombre d’échecs' },
-      series: [{ id: 'failures', title: { en: 'failures', fr: 'échecs' }, tone: 'bad' }],
+      series: [{ id: breakerFields.name('failures'), title: { en: 'failures', fr: 'échecs' }, tone: 'bad' }],
       bounds: [{ title: threshold, value: settings.failureThreshold }],
     })
   }
@@ -47,10 +51,12 @@ function tripConditionChart(settings: BreakerSettings, variant: BreakerVariant):
     title: { en: 'Failure rate', fr: 'Taux d’échec' },
     unit: '%',
     series: [
-      { id: 'failureRate', title: { en: 'failed', fr: 'échoués' }, tone: 'bad' },
-      { id: 'slowCallRate', title: { en: 'slow', fr: 'lents' }, tone: 'warning' },
+      { id: breakerFields.name('failureRate'), title: { en: 'failed', fr: 'échoués' }, tone: 'bad' },
+      { id: breakerFields.name('slowCallRate'), title: { en: 'slow', fr: 'lents' }, tone: 'warning' },
       // An adaptive threshold changes over time, so it is a series rather than a fixed line.
-      ...(variant === 'adaptive' ? [{ id: 'threshold', title: threshold, tone: 'calm' as const }] : []),
+      ...(variant === 'adaptive'
+        ? [{ id: breakerFields.name('threshold'), title: threshold, tone: 'calm' as const }]
+        : []),
     ],
     bounds: variant === 'rate' ? rateBounds(settings) : [],
   })
@@ -77,8 +83,8 @@ function load(settings: BreakerSettings): Chart {
     id: 'load',
     title: { en: 'Service load', fr: 'Charge du service' },
     series: [
-      { id: 'working', title: { en: 'in progress', fr: 'en traitement' }, tone: 'request' },
-      { id: 'queue', title: { en: 'queued', fr: 'en file' }, tone: 'warning' },
+      { id: serviceFields.name('working'), title: { en: 'in progress', fr: 'en traitement' }, tone: 'request' },
+      { id: serviceFields.name('queue'), title: { en: 'queued', fr: 'en file' }, tone: 'warning' },
     ],
     bounds: [{ title: { en: 'workers', fr: 'workers' }, value: settings.serviceWorkers }],
   })
@@ -88,7 +94,7 @@ function threads(settings: BreakerSettings): Chart {
   return nodeFieldsChart('client', {
     id: 'threads',
     title: { en: 'Client threads', fr: 'Threads du client' },
-    series: [{ id: 'threadsInUse', title: { en: 'in use', fr: 'occupés' }, tone: 'command' }],
+    series: [{ id: poolFields.name('threadsInUse'), title: { en: 'in use', fr: 'occupés' }, tone: 'command' }],
     bounds: [{ title: { en: 'pool size', fr: 'taille du pool' }, value: settings.threadPool }],
   })
 }

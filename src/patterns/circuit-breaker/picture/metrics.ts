@@ -3,14 +3,14 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { historyFold, timeInStates } from '../claims/history.ts'
 import type { BreakerSettings } from '../parameters.ts'
 
 const STATES = ['closed', 'open', 'halfOpen', 'forcedOpen', 'forcedClosed']
 
 export function metrics(
-  trace: Iterable<TraceEvent>,
+  trace: Iterable<TraceEvent<TraceTypes>>,
   untilUs: number,
   settings: BreakerSettings,
   variant: string,

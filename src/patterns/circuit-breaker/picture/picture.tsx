@@ -16,10 +16,11 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { type History, isClosed, isOpen, windowSizeOf } from '../claims/history.ts'
 import { roles } from '../content/roles.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import { type BreakerTrace, timers } from '../protocol/trace.ts'
 import { type Calls, callsFold } from './calls.ts'
 import { breakerSwitch } from './switch.ts'
 
-type Props = SceneProps<Calls, BreakerSettings>
+type Props = SceneProps<Calls, BreakerSettings, BreakerTrace>
 
 const TEXTS = {
   off: { en: 'off', fr: 'désactivé' },
@@ -100,8 +101,9 @@ function stateRow({ folded, snapshot, lang }: Props): Part {
     const { title, tone } = styleOf(id) as StateStyle
     return { id, title: title[lang], tone, isTimed: id === 'open' }
   })
-  const timers = Object.entries(snapshot.nodes.breaker?.timers ?? {})
-  const [, wait] = timers.find(([name]) => name.includes('waitDurationInOpenState')) ?? []
+  const { breaker } = snapshot.nodes
+  const wait =
+    timers.running(breaker, 'waitDurationInOpenState') ?? timers.allRunning(breaker, 'waitDurationInOpenState')[0]
   return states(options, folded.history.state, wait)
 }
 
@@ -116,7 +118,7 @@ function figures(props: Props & Form): Part {
   return inRoomOf(line(parts, { gap: 'group' }), line(shown, { gap: 'group' }))
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<BreakerTrace> {
   const { folded, settings, variant, lang, isTall } = props
   const { tokens, text } = resultsOf(props)
   const length = Math.min(MAX_RESULTS, windowSizeOf(settings, variant))
@@ -156,4 +158,4 @@ function describe(props: Props): string {
   return `${sentences.filter(Boolean).join('. ')}.`
 }
 
-export const picture: Picture<Calls, BreakerSettings> = { fold: callsFold, scene, describe }
+export const picture: Picture<Calls, BreakerSettings, BreakerTrace> = { fold: callsFold, scene, describe }

@@ -5,10 +5,9 @@ import { resolveSettings } from '../../../pattern-api/settings.ts'
 import { startMachine, stepMachine } from '../../../sim/machine/adapter.ts'
 import type { MachineAction, StepResult } from '../../../sim/machine/step.ts'
 import type { Settings } from '../../../sim/run.ts'
-import { showBreaker } from '../content/roles.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
-import { type BreakerContext, breakerMachine } from './breaker.ts'
+import { type BreakerContext, breakerFields, breakerMachine } from './breaker.ts'
 
 /** Drives a breaker directly. For example, `play('SSF')` makes two calls that succeed and one that fails. */
 function createDriver(variant: string, parameters: Settings = {}) {
@@ -50,7 +49,7 @@ function createDriver(variant: string, parameters: Settings = {}) {
       return step.snapshot.value
     },
     get shown() {
-      return showBreaker(step.snapshot.context as BreakerContext)
+      return breakerFields.show(step.snapshot.context as BreakerContext)
     },
     get timers() {
       return Object.keys(timers)

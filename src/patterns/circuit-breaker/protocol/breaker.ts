@@ -5,15 +5,16 @@
 // its call began (gobreaker's generations), whereas Resilience4j counts it in the state in which it ends.
 
 import { setup } from 'xstate'
-import { type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import { failureRate, slowCallRate } from '../../../pattern-parts/algorithms/slidingWindow.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { callsWithTimeout, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { BreakerSettings } from '../parameters.ts'
-import type { FromBreaker, ToBreaker } from './messages.ts'
+import type { ToBreaker } from './messages.ts'
 import {
   type Baseline,
   type BreakerVariant,
@@ -21,10 +22,12 @@ import {
   emptyTally,
   evaluateProbes,
   NO_BASELINE,
+  rateThreshold,
   shouldTrip,
   type Tally,
   updateBaseline,
 } from './rules.ts'
+import { type CallTimer, type OpenTimer, send } from './trace.ts'
 
 /** A call that was forwarded and has not completed yet. */
 interface Call {
@@ -51,16 +54,44 @@ export interface BreakerContext extends OpenCalls<Call> {
   readonly late: number
 }
 
-type BreakerEvent =
-  | Received<ToBreaker>
-  | TimerFired<'callTimeout'>
-  | Signal<'forceOpen'>
-  | Signal<'forceClose'>
-  | Signal<'reset'>
+/** Each variant shows only the fields on which it decides to open. A rate is null until enough calls have ended. */
+type TripFields = {
+  failures?: number
+  calls?: number
+  failureRate?: number | null
+  slowCallRate?: number | null
+  threshold?: number | null
+  baseline?: number | null
+}
+
+const roundRate = (rate: number | null) => (rate === null ? null : Math.round(rate * 10) / 10)
+
+function showTripCondition({ variant, tally, settings, baseline }: BreakerContext): TripFields {
+  const minimum = settings.minimumNumberOfCalls
+  const shown: TripFields = {}
+  if (variant === 'consecutive' || variant === 'timed') shown.failures = tally.failures
+  else if (variant === 'count') shown.failures = tally.failuresAt.length
+  else {
+    shown.calls = tally.window.results.length
+    shown.failureRate = roundRate(failureRate(tally.window, minimum))
+    shown.slowCallRate = roundRate(slowCallRate(tally.window, minimum))
+  }
+  if (variant === 'rate' || variant === 'adaptive')
+    shown.threshold = roundRate(rateThreshold(variant, baseline, settings))
+  else if (variant !== 'manual') shown.threshold = settings.failureThreshold
+  if (variant === 'adaptive') shown.baseline = roundRate(baseline.percent)
+  return shown
+}
+
+export const breakerFields = shownFields((context: BreakerContext) => {
+  const { open, probes, rejected, late } = context
+  return Object.assign(showTripCondition(context), { inFlight: open.size, probes, rejected, late })
+})
+
+type BreakerEvent = Received<ToBreaker> | CallTimer | Signal<'forceOpen'> | Signal<'forceClose'> | Signal<'reset'>
 
 type Handler = (context: BreakerContext, event: BreakerEvent) => HandlerResult<BreakerContext>
 
-const { send } = typedEffects<FromBreaker, TimerFired<'callTimeout'>>()
 const calls = callsWithTimeout('callTimeout')
 
 function callOf(event: BreakerEvent): number {
@@ -112,6 +143,10 @@ const base = setup({
   actions: effects,
 })
 
+const delays = {
+  waitDurationInOpenState: ({ context }: { context: BreakerContext }) => context.settings.waitDurationInOpenState,
+} satisfies Record<OpenTimer['type'], unknown>
+
 const toAction = handlerActions<BreakerContext>()
 
 export const breakerMachine = base
@@ -140,7 +175,7 @@ export const breakerMachine = base
         evaluateProbes(variant, tally, baseline, settings) === 'passed',
       inFlight: ({ context, event }) => context.open.has(callOf(event)),
     },
-    delays: { waitDurationInOpenState: ({ context }) => context.settings.waitDurationInOpenState },
+    delays,
   })
   .createMachine({
     id: 'breaker',

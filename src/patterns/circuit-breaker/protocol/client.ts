@@ -3,33 +3,39 @@
 // Simplified: a real breaker runs in the caller's thread. Here it is a separate node, so the client has its own
 // deadline in case that node stops responding.
 
-import { complete } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { type ClientContext, clientReducer } from '../../../pattern-parts/roles/client.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { Invoked, Signal } from '../../../sim/node.ts'
 import type { BreakerSettings } from '../parameters.ts'
+import { type BreakerTrace, complete, type FallbackCause } from './trace.ts'
 
-export interface PooledClientContext extends ClientContext<BreakerSettings> {
+interface PooledClientContext extends ClientContext<BreakerSettings> {
   /** True if the latest call found no free thread. */
   readonly hasRejected?: boolean
 }
 
+export const poolFields = shownFields(({ open, node }: PooledClientContext) => ({
+  threadsInUse: open.size,
+  threadPool: node.settings.threadPool,
+}))
+
 /** How much longer than the breaker's timeout the client waits, in ms. */
 const DEADLINE_MARGIN_MS = 100
 
-const shared = clientReducer<BreakerSettings>({
+const shared = clientReducer<BreakerSettings, BreakerTrace>({
   buildRequest: () => ({ to: 'breaker', message: { type: 'request' } }),
   outcomes: { response: 'ok', error: 'fail', rejected: 'fail' },
   timeoutMs: ({ callTimeout }) => callTimeout + DEADLINE_MARGIN_MS,
   timeoutTimer: 'deadline',
-  completionOf: (reply) =>
-    reply?.type === 'response'
-      ? { outcome: 'ok', value: { fallback: false } }
-      : { outcome: 'fail', value: fallback(reply?.type === 'rejected' ? 'open' : (reply?.why ?? 'timeout')) },
+  completionOf: (reply) => {
+    if (reply?.type === 'response') return { outcome: 'ok', value: { fallback: false } }
+    if (reply?.type === 'rejected') return { outcome: 'fail', value: fallback('open') }
+    return { outcome: 'fail', value: fallback(reply?.type === 'error' ? reply.why : 'timeout') }
+  },
 })
 
-const fallback = (why: Json): Json => ({ fallback: true, why })
+const fallback = (why: FallbackCause) => ({ fallback: true, why }) as const
 const isPoolFull = ({ open, node }: PooledClientContext) => open.size === node.settings.threadPool
 const poolExhausted = (context: PooledClientContext) => context.hasRejected === true && isPoolFull(context)
 

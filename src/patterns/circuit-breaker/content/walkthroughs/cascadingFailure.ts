@@ -3,12 +3,13 @@
 import type { Instant, RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import type { BreakerSettings } from '../../parameters.ts'
+import { poolFields } from '../../protocol/client.ts'
 
 const SLOW_FROM_S = 2
 const WITHOUT_BREAKER = { breaker: false, requestRate: 20 }
 
-const busyThreads = ({ nodes }: RunInstant) => Number(nodes.client?.context.threadsInUse ?? 0)
-const poolSize = ({ nodes }: Instant) => Number(nodes.client?.context.threadPool)
+const busyThreads = ({ nodes }: RunInstant) => poolFields.of(nodes.client).threadsInUse ?? 0
+const poolSize = ({ nodes }: Instant) => poolFields.of(nodes.client).threadPool ?? Number.NaN
 const isFull = (now: Instant) => busyThreads(now) === poolSize(now)
 const rejectedByPool = ({ metrics }: Instant) => Number(metrics.refusedByPool)
 const maxBusyThreads = ({ metrics }: Instant) => Number(metrics.threadsInUseMax)

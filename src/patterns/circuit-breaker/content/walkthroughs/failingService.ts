@@ -1,9 +1,12 @@
 // An introduction to the breaker's three states.
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
+import type { FieldsOf } from '../../../../pattern-parts/node/shownFields.ts'
 import type { BreakerSettings } from '../../parameters.ts'
+import { breakerFields } from '../../protocol/breaker.ts'
 
 const breakerOf = ({ nodes }: Instant) => nodes.breaker
-const breakerField = (now: Instant, field: string) => Number(breakerOf(now)?.context[field] ?? 0)
+const breakerField = (now: Instant, field: keyof FieldsOf<typeof breakerFields>) =>
+  breakerFields.of(breakerOf(now))[field] ?? 0
 const failedCalls = (now: Instant) => Math.round((breakerField(now, 'failureRate') * breakerField(now, 'calls')) / 100)
 
 export const failingService: Walkthrough<BreakerSettings> = {
