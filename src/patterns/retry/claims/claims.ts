@@ -3,6 +3,7 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../..
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { RetrySettings } from '../parameters.ts'
+import { isPermanentError, type RetryTrace } from '../protocol/trace.ts'
 import { recovers } from './recovers.ts'
 
 interface PlacedOrders {
@@ -17,12 +18,12 @@ const NO_ORDERS: PlacedOrders = { crashes: 0, first: SortedMap.EMPTY, hasRepeate
 
 const oneOrderEach = exercisedBy(
   (_, { state }) => state.hasRepeated,
-  safetyMonitor(NO_ORDERS, (state, event, id, violate) => {
+  safetyMonitor<PlacedOrders, RetryTrace>(NO_ORDERS, (state, event, id, violate) => {
     if (event.type === 'node.crashed' && event.node === 'service') return { ...state, crashes: state.crashes + 1 }
     if (event.type !== 'message.sent' || event.message.type !== 'response') return state
     // Order numbers start again after a crash, so the number alone does not identify an order.
     const order = `${state.crashes}.${event.message.order}`
-    const call = Number(event.message.call)
+    const { call } = event.message
     const first = state.first.get(call)
     if (!first) return { ...state, first: state.first.set(call, { order, id }) }
     if (first.order !== order) violate(first.id, id)
@@ -65,15 +66,15 @@ function markRead(state: PermanentErrors, call: number, delivery: number): Perma
   return { ...state, open: state.open.set(call, delivery), unread: state.unread.delete(delivery), hasRead: true }
 }
 
-function trackErrors(before: PermanentErrors, event: TraceEvent, id: number): PermanentErrors {
+function trackErrors(before: PermanentErrors, event: TraceEvent<RetryTrace>, id: number): PermanentErrors {
   const { cause = -1 } = event
   const actedOn = before.unread.get(cause)
   const state = actedOn === undefined ? before : markRead(before, actedOn, cause)
   if (event.type === 'intervention' && /^(pause|slow) client /.test(event.text)) return { ...state, mayLag: true }
   if (event.type === 'operation.invoked') return { ...state, open: state.open.set(event.id, null) }
   if (event.type === 'operation.completed') return { ...state, open: state.open.delete(event.id) }
-  if (event.type !== 'message.delivered' || event.message.permanent !== true) return state
-  const call = Number(event.message.call)
+  if (event.type !== 'message.delivered' || !isPermanentError(event.message)) return state
+  const { call } = event.message
   return state.mayLag ? { ...state, unread: state.unread.set(id, call) } : markRead(state, call, id)
 }
 
@@ -81,10 +82,10 @@ const NO_ERRORS: PermanentErrors = { open: SortedMap.EMPTY, mayLag: false, unrea
 
 const noRetryAfterPermanentError = exercisedBy(
   (_, { state }) => state.hasRead,
-  safetyMonitor(NO_ERRORS, (before, event, id, violate) => {
+  safetyMonitor<PermanentErrors, RetryTrace>(NO_ERRORS, (before, event, id, violate) => {
     const state = trackErrors(before, event, id)
     if (event.type !== 'message.sent' || event.message.type !== 'request') return state
-    const delivery = state.open.get(Number(event.message.call))
+    const delivery = state.open.get(event.message.call)
     if (typeof delivery === 'number') violate(delivery, id)
     return state
   }),

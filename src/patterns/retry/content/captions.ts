@@ -5,10 +5,11 @@ import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
 import { isAwaited, jobOf, loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { entriesIn, lookUp } from '../../../sim/persistentMap.ts'
 import { US_PER_MS, US_PER_S } from '../../../sim/time.ts'
-import type { MessageSent, OperationCompleted, TimerSet } from '../../../sim/trace.ts'
+import type { MessageSent, OperationCompleted, TimerSet, TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { queueDelayUs, type RetrySettings, retryPolicyOf } from '../parameters.ts'
 import { type Attempts, attemptsFold } from '../picture/attempts.ts'
+import { isPermanentError, type RetryTrace, timers } from '../protocol/trace.ts'
 
 /** Consecutive failed requests before we consider the service down. */
 const OUTAGE_FAILURES = 10
@@ -18,28 +19,39 @@ const STORM_QUEUE_LENGTH = 10
 const WAVE = { size: 4, spread: 0.25 }
 
 export function captions(settings: RetrySettings, variant: string): Captions {
+  const explainRetry = retryExplainer(settings, variant)
+  return captionsFromFold(
+    attemptsFold,
+    (event, before, after) =>
+      explainRetry(event, before) ?? explainResponse(event, before, after) ?? explainOverload(event, before, settings),
+  )
+}
+
+/** Says why and when the client retries, or why it does not. */
+function retryExplainer(settings: RetrySettings, variant: string) {
   const hasFixedDelays = retryPolicyOf(settings, variant).backoff?.jitter === 'none'
-  return captionsFromFold(attemptsFold, (event, before, after) => {
-    switch (event.type) {
-      case 'message.sent':
-        if (event.from === 'client')
-          return (hasFixedDelays && describeWave(before, event)) || describeRetry(before, event, settings)
-        return after.duplicates > before.duplicates ? DUPLICATE_ORDER : describeKnownKey(before, event)
-      case 'timer.set':
-        return describeBackoff(before, event, settings)
-      case 'message.delivered':
-        if (event.message.permanent === true && settings.tellErrorsApart) return PERMANENT_ERROR
-        return after.wasted > before.wasted && LATE_RESPONSE
-      case 'intervention.ended':
-        return event.text.startsWith('traffic') && !settings.dropExpired && describeBacklog(before, settings)
-      case 'claim.violated':
-        return event.claim === 'recovers' && describeRetryStorm(before)
-      case 'operation.completed':
-        return describeRecovery(before, event)
-      default:
-        return null
-    }
-  })
+  return (event: TraceEvent<RetryTrace>, before: Attempts): Caption | null => {
+    if (event.type === 'timer.set') return describeBackoff(before, event, settings)
+    if (event.type === 'message.delivered')
+      return isPermanentError(event.message) && settings.tellErrorsApart ? PERMANENT_ERROR : null
+    if (event.type !== 'message.sent' || event.from !== 'client') return null
+    return (hasFixedDelays && describeWave(before, event)) || describeRetry(before, event, settings)
+  }
+}
+
+/** Points out a response that repeats an order, or that comes too late. */
+function explainResponse(event: TraceEvent<RetryTrace>, before: Attempts, after: Attempts): Caption | null {
+  if (event.type === 'message.delivered') return after.wasted > before.wasted ? LATE_RESPONSE : null
+  if (event.type !== 'message.sent') return null
+  return after.duplicates > before.duplicates ? DUPLICATE_ORDER : describeKnownKey(before, event)
+}
+
+/** Follows an overload from the end of the traffic spike to the recovery. */
+function explainOverload(event: TraceEvent<RetryTrace>, before: Attempts, settings: RetrySettings): Caption | null {
+  if (event.type === 'intervention.ended' && event.text.startsWith('traffic') && !settings.dropExpired)
+    return describeBacklog(before, settings)
+  if (event.type === 'claim.violated' && event.claim === 'recovers') return describeRetryStorm(before)
+  return event.type === 'operation.completed' ? describeRecovery(before, event) : null
 }
 
 const PERMANENT_ERROR: Caption = {
@@ -99,9 +111,13 @@ const DUPLICATE_ORDER: Caption = {
 }
 
 /** Applies to the backoff after an error, which takes the place of the caption on its retry. */
-function describeBackoff({ jobs }: Attempts, { timer, t }: TimerSet, settings: RetrySettings): Caption | null {
-  const [name, call = ''] = timer.split(' ')
-  const attempts = (name === 'wait' && lookUp(jobs.open, call)?.sentAt) || []
+function describeBackoff(
+  { jobs }: Attempts,
+  { timer, t }: TimerSet<RetryTrace>,
+  settings: RetrySettings,
+): Caption | null {
+  const call = timers.about(timer, 'wait')
+  const attempts = (call !== undefined && lookUp(jobs.open, String(call))?.sentAt) || []
   const sentAt = attempts.at(-1)
   if (sentAt === undefined || t - sentAt >= settings.callTimeout * US_PER_MS || !settings.tellErrorsApart) return null
   if (attempts.length === 2) return SECOND_BACKOFF
@@ -113,7 +129,7 @@ function describeBackoff({ jobs }: Attempts, { timer, t }: TimerSet, settings: R
 }
 
 /** Applies to the first retry of a group of requests that failed together. */
-function describeWave({ jobs }: Attempts, { message, t }: MessageSent): Caption | null {
+function describeWave({ jobs }: Attempts, { message, t }: MessageSent<RetryTrace>): Caption | null {
   const failedAt = lookUp(jobs.open, String(message.call))?.endedAt.at(-1)
   if (failedAt === undefined || failedAt === t) return null
   const { attempt } = jobOf(message)
@@ -136,7 +152,11 @@ function describeWave({ jobs }: Attempts, { message, t }: MessageSent): Caption 
   return { node: 'client', once: `wave ${attempt}`, says }
 }
 
-function describeRetry({ jobs }: Attempts, { message }: MessageSent, settings: RetrySettings): Caption | null {
+function describeRetry(
+  { jobs }: Attempts,
+  { message }: MessageSent<RetryTrace>,
+  settings: RetrySettings,
+): Caption | null {
   const request = lookUp(jobs.open, String(message.call))
   const sentAt = request?.sentAt.at(-1)
   const failedAt = request?.endedAt.at(-1)
@@ -151,7 +171,7 @@ function describeRetry({ jobs }: Attempts, { message }: MessageSent, settings: R
   return { node: 'client', once: 'retry after timeout', says }
 }
 
-function describeKnownKey({ firstOrders, jobs }: Attempts, { message }: MessageSent): Caption | null {
+function describeKnownKey({ firstOrders, jobs }: Attempts, { message }: MessageSent<RetryTrace>): Caption | null {
   const job = jobOf(message)
   if (message.type !== 'response' || !firstOrders.has(job.call) || !isAwaited(jobs, job)) return null
   const says = {
@@ -189,7 +209,7 @@ function describeRetryStorm({ jobs, recentAttempts, consecutiveFailures }: Attem
   return { node: 'service', says, explains: ['recovers'] }
 }
 
-function describeRecovery(before: Attempts, { outcome, t }: OperationCompleted): Caption | null {
+function describeRecovery(before: Attempts, { outcome, t }: OperationCompleted<RetryTrace>): Caption | null {
   const outageUs = t - (before.recentSuccesses.last()?.value.t ?? 0)
   if (outcome !== 'ok' || before.consecutiveFailures < OUTAGE_FAILURES || outageUs < US_PER_S) return null
   const outage = formatDuration(outageUs)

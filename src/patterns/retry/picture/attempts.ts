@@ -6,6 +6,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import type { RetryTrace } from '../protocol/trace.ts'
 
 /** Averaging window for per-second rates, in seconds. */
 export const RATE_WINDOW_S = 5
@@ -32,7 +33,7 @@ export interface Attempts {
 }
 
 /** Without `servers`, the service's queue is not tracked, which is faster. */
-function trackAttempts(...servers: readonly string[]): TraceFold<Attempts> {
+function trackAttempts(...servers: readonly string[]): TraceFold<Attempts, RetryTrace> {
   const jobsFold = serverJobsFold(...servers)
   return {
     start: {
@@ -60,7 +61,7 @@ export const attemptsFold = trackAttempts('service')
 
 export const attemptsWithoutQueue = trackAttempts()
 
-function countEvent(state: Attempts, event: TraceEvent): Attempts {
+function countEvent(state: Attempts, event: TraceEvent<RetryTrace>): Attempts {
   switch (event.type) {
     case 'operation.completed': {
       if (event.outcome !== 'ok') return { ...state, consecutiveFailures: state.consecutiveFailures + 1 }
@@ -82,7 +83,7 @@ function countEvent(state: Attempts, event: TraceEvent): Attempts {
   }
 }
 
-function countAttempt(state: Attempts, { message, t }: MessageSent): Attempts {
+function countAttempt(state: Attempts, { message, t }: MessageSent<RetryTrace>): Attempts {
   const job = jobOf(message)
   return {
     ...state,
@@ -92,9 +93,9 @@ function countAttempt(state: Attempts, { message, t }: MessageSent): Attempts {
   }
 }
 
-function countOrder(state: Attempts, { message }: MessageSent): Attempts {
+function countOrder(state: Attempts, { message }: MessageSent<RetryTrace>): Attempts {
   if (message.type !== 'response') return state
-  const { call } = jobOf(message)
+  const { call } = message
   const order = `${state.crashes}.${message.order}`
   const first = state.firstOrders.get(call)
   if (first === undefined) return { ...state, firstOrders: state.firstOrders.set(call, order) }

@@ -1,6 +1,7 @@
 // Charts of the useful and the wasted work, and of the service's queue.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { nodeFieldsChart } from '../../../pattern-api/defaultCharts.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import { attemptsWithoutQueue } from './attempts.ts'
 
@@ -21,6 +22,12 @@ export const charts = (): readonly Chart[] => [
   nodeFieldsChart('service', {
     id: 'queue',
     title: { en: 'Queue length', fr: 'Longueur de la file' },
-    series: [{ id: 'queue', title: { en: 'queued attempts', fr: 'tentatives en attente' }, tone: 'warning' }],
+    series: [
+      {
+        id: serverFields.name('queue'),
+        title: { en: 'queued attempts', fr: 'tentatives en attente' },
+        tone: 'warning',
+      },
+    ],
   }),
 ]

@@ -12,15 +12,15 @@ import { pool, recent } from '../../../drawing/parts/tokens.ts'
 import type { Link, MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
 import { isAwaited, jobOf, loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { US_PER_S } from '../../../sim/time.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { capacityOf, type RetrySettings } from '../parameters.ts'
+import type { Message, RetryTrace } from '../protocol/trace.ts'
 import { RATE_WINDOW_S } from './attempts.ts'
 import { funnel } from './funnel.ts'
 import { type History, historyFold, SHOWN_RESULTS } from './history.ts'
 import {
   attemptToken,
-  BACKOFF_TIMER,
+  BACKOFF_TIMERS,
   backoffBelt,
   isFollowed,
   jobToken,
@@ -57,7 +57,7 @@ function attemptsPerSecond({ folded, t }: Props): number {
 
 function client(props: Props & Form): Part {
   const { variant, lang, isTall } = props
-  const { length } = requestsWith(props, BACKOFF_TIMER)
+  const { length } = requestsWith(props, BACKOFF_TIMERS)
   const note = length > 0 && { text: TEXTS.backingOff(length)[lang] }
   if (isFollowed(props)) return node('client', { holds: lanes(props), note, labelsAt: isTall ? 'above' : 'below' })
   return node('client', variant === 'immediate' ? {} : { holds: backoffBelt(props), note })
@@ -119,7 +119,7 @@ function rates(props: Props): Part[] {
 }
 
 /** Each lane has its own link, so that requests which travel together are seen side by side. */
-function laneLinks(props: Props & Form): Link[] {
+function laneLinks(props: Props & Form): Link<RetryTrace>[] {
   const large = { isLarge: true, largeSize: numberedSize(props) }
   return range(laneCountOf(props)).map((lane) => ({
     a: 'client',
@@ -127,13 +127,11 @@ function laneLinks(props: Props & Form): Link[] {
     from: laneCountOf(props) > 1 ? `lane ${lane}` : 'client',
     to: hasFunnel(props) ? `entrance ${lane}` : 'service',
     message: ({ message }) =>
-      laneOf(props, Number(message.call)) === lane
-        ? { ...lookOf(props, message), ...large, text: String(message.call) }
-        : null,
+      laneOf(props, message.call) === lane ? { ...lookOf(props, message), ...large, text: String(message.call) } : null,
   }))
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<RetryTrace> {
   const ends = centred(stretched({ x: 1.6, y: 1 }, flow([client(props), service(props)])))
   if (isFollowed(props)) return { content: ends, links: laneLinks(props) }
   const [attempts, capacity] = rates(props)
@@ -153,11 +151,11 @@ function describe(props: Props): string {
   const facts = [
     `${attemptsPerSecond(props)} ${TEXTS.attempts[lang]}`,
     `${loadOf(jobs, 'service').queue.length} ${QUEUED[lang]}`,
-    TEXTS.backingOff(requestsWith(props, BACKOFF_TIMER).length)[lang],
+    TEXTS.backingOff(requestsWith(props, BACKOFF_TIMERS).length)[lang],
     summaryOf(props),
     duplicates > 0 && TEXTS.duplicates(duplicates)[lang],
   ]
   return `${facts.filter(Boolean).join(', ')}.`
 }
 
-export const picture: Picture<History, RetrySettings> = { fold: () => historyFold, scene, describe }
+export const picture: Picture<History, RetrySettings, RetryTrace> = { fold: () => historyFold, scene, describe }

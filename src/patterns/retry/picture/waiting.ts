@@ -14,16 +14,19 @@ import { lookUp } from '../../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { OperationCompleted } from '../../../sim/trace.ts'
 import { type RetrySettings, retryPolicyOf } from '../parameters.ts'
+import { type CallTimer, type RetryTrace, timers } from '../protocol/trace.ts'
 import { belt, type Rider, TOKEN_SHARE } from './belt.ts'
 import type { History } from './history.ts'
 
-export type Props = SceneProps<History, RetrySettings>
+export type Props = SceneProps<History, RetrySettings, RetryTrace>
 
 export const QUEUED = { en: 'queued', fr: 'en file' }
 
+type TimerTypes = readonly CallTimer['type'][]
+
 /** The timers of the shared client, and those of a learner's client. */
-export const BACKOFF_TIMER = /^(?:wait|backoff) (\d+)$/
-const TIMEOUT_TIMER = /^(?:patience|attemptTimeout) (\d+)$/
+export const BACKOFF_TIMERS: TimerTypes = ['wait', 'backoff']
+const TIMEOUT_TIMERS: TimerTypes = ['patience', 'attemptTimeout']
 const LANES = 8
 /** A queue of up to this many places is a single line. */
 const SHORT_QUEUE = 10
@@ -48,16 +51,16 @@ export function attemptToken({ call, attempt }: Job): Token {
 /** An attempt fades once its client has stopped waiting for it. */
 export const jobToken = (jobs: Jobs, job: Job): Token => ({ ...attemptToken(job), isFaded: !isAwaited(jobs, job) })
 
-export function resultToken({ id, outcome }: OperationCompleted): Token {
+export function resultToken({ id, outcome }: OperationCompleted<RetryTrace>): Token {
   return { key: `result ${id}`, shape: outcome === 'ok' ? 'answer' : 'error', text: String(id) }
 }
 
 /** The open requests for which the client has such a timer, each with its latest attempt. */
-export function requestsWith({ snapshot, folded }: Props, timerName: RegExp) {
-  return Object.entries(snapshot.nodes.client?.timers ?? {}).flatMap(([name, timer]) => {
-    const call = timerName.exec(name)?.[1]
-    const request = call && lookUp(folded.counts.jobs.open, call)
-    return request ? { call: Number(call), attempt: request.sentAt.length, timer } : []
+export function requestsWith({ snapshot, folded }: Props, types: TimerTypes) {
+  const running = types.flatMap((type) => timers.allRunning(snapshot.nodes.client, type))
+  return running.flatMap(({ about: call, ...timer }) => {
+    const request = lookUp(folded.counts.jobs.open, String(call))
+    return request ? { call, attempt: request.sentAt.length, timer } : []
   })
 }
 
@@ -65,7 +68,7 @@ export function requestsWith({ snapshot, folded }: Props, timerName: RegExp) {
 function plannedRetries(props: Props, length: number): Rider[] {
   const { backoff } = retryPolicyOf(props.settings, props.variant)
   if (!backoff) return []
-  return requestsWith(props, BACKOFF_TIMER).map(({ call, attempt, timer: { set, due } }) => {
+  return requestsWith(props, BACKOFF_TIMERS).map(({ call, attempt, timer: { set, due } }) => {
     const wholeUs = Math.max(due - set, backoffMs({ ...backoff, jitter: 'none' }, attempt, 0, 0) * US_PER_MS)
     const along = (length - 1) * timeLeftOf({ set: due - wholeUs, due }, props.t)
     return { token: attemptToken({ call, attempt: attempt + 1 }), along, across: laneOf(props, call) }
@@ -86,7 +89,7 @@ export function lanes(props: Props & Form): Part {
   const { folded, variant, t } = props
   const count = laneCountOf(props)
   const pitch = ((count === 1 ? 2 : 1) * numberedSize(props)) / TOKEN_SHARE
-  const awaited = requestsWith(props, TIMEOUT_TIMER).map(({ timer, ...job }) => ({
+  const awaited = requestsWith(props, TIMEOUT_TIMERS).map(({ timer, ...job }) => ({
     token: { ...attemptToken(job), key: `awaited ${job.call}`, isHollow: true, timeLeft: timeLeftOf(timer, t) },
     along: 0,
     across: laneOf(props, job.call),

@@ -5,6 +5,7 @@
 import type { ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { RetrySettings } from '../parameters.ts'
+import type { RetryTrace } from './trace.ts'
 
 interface Orders {
   readonly count: number
@@ -13,21 +14,22 @@ interface Orders {
   readonly failsPermanently: boolean
 }
 
-const orders: ServerLogic<Orders> = {
+const orders: ServerLogic<Orders, RetrySettings, RetryTrace> = {
   start: { count: 0, byKey: EMPTY, failsPermanently: false },
-  process: (data, { key }) => {
+  process: (data, request) => {
     if (data.failsPermanently) return { data, fails: true, fields: { permanent: true } }
-    const existing = typeof key === 'string' ? lookUp(data.byKey, key) : undefined
+    const key = request.type === 'request' ? request.key : undefined
+    const existing = key === undefined ? undefined : lookUp(data.byKey, key)
     if (existing !== undefined) return { data, fields: { order: existing } }
     const order = data.count + 1
-    const byKey = typeof key === 'string' ? put(data.byKey, key, order) : data.byKey
+    const byKey = key === undefined ? data.byKey : put(data.byKey, key, order)
     return { data: { ...data, count: order, byKey }, fields: { order } }
   },
   // The only action is `failForGood`.
   onAction: (data) => ({ ...data, failsPermanently: true }),
 }
 
-export const serviceOptions: ServerOptions<Orders, RetrySettings> = {
+export const serviceOptions: ServerOptions<Orders, RetrySettings, RetryTrace> = {
   errors: { request: { type: 'error', permanent: false } },
   logic: orders,
   clientTimeoutMs: (settings) => settings.callTimeout,

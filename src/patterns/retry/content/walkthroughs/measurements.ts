@@ -1,6 +1,7 @@
 // Measurements that the story quotes and checks.
 
 import type { RunInstant } from '../../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../../pattern-parts/roles/server.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import { RATE_WINDOW_S } from '../../picture/attempts.ts'
 
@@ -29,7 +30,7 @@ export function recoveredAtS({ trace }: RunInstant): number {
   return Math.ceil(last / US_PER_S)
 }
 
-export const queueLength = ({ nodes }: RunInstant) => Number(nodes.service?.context.queue ?? 0)
+export const queueLength = ({ nodes }: RunInstant) => serverFields.of(nodes.service).queue ?? 0
 
 /** How long a new attempt would wait in the queue, in seconds. */
 export const backlogS = (now: RunInstant) => Math.round(queueLength(now) / 20)
