@@ -7,6 +7,7 @@ import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { isBucket, limitsOf, maxPerWindow, type RateLimiterSettings } from '../parameters.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
 import { outcomeOf } from './decisions.ts'
 
 interface RecentRequests {
@@ -21,7 +22,7 @@ function judgedWindowUs(settings: RateLimiterSettings, variant: string): number 
   return Math.max(windowUs, Math.floor(US_PER_S / rate))
 }
 
-function monitor(settings: RateLimiterSettings, variant: string): Monitor<RecentRequests> {
+function monitor(settings: RateLimiterSettings, variant: string): Monitor<RecentRequests, RateLimiterTrace> {
   const windowUs = judgedWindowUs(settings, variant)
   const limit = maxPerWindow(settings, variant)
   return {
@@ -45,7 +46,7 @@ function monitor(settings: RateLimiterSettings, variant: string): Monitor<Recent
   }
 }
 
-/** Faults of the limiter that let too many requests through. A slow leaky bucket falls behind, then releases requests burstAt. */
+/** Faults of the limiter that let too many requests through. A slow leaky bucket falls behind, then releases requests in a burst. */
 const harmfulFaults = (variant: string): readonly InterventionKind[] =>
   variant === 'leakyBucket' ? ['crash', 'drift', 'slow'] : ['crash', 'drift']
 

@@ -4,6 +4,7 @@ import { pushWithin } from '../../../pattern-parts/algorithms/timeWindow.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
 
 type Outcome = 'admitted' | 'rejected'
 
@@ -25,13 +26,13 @@ export interface Decisions {
 }
 
 /** Returns the limiter's decision if the event forwards or rejects a request, and null otherwise. */
-export function outcomeOf(event: TraceEvent): Outcome | null {
+export function outcomeOf(event: TraceEvent<RateLimiterTrace>): Outcome | null {
   if (event.type !== 'message.sent' || event.from !== 'limiter') return null
   if (event.message.type === 'rejected') return 'rejected'
   return event.message.type === 'request' ? 'admitted' : null
 }
 
-export function decisionsFold(windowUs: number): TraceFold<Decisions> {
+export function decisionsFold(windowUs: number): TraceFold<Decisions, RateLimiterTrace> {
   return {
     start: {
       latest: null,
@@ -49,7 +50,7 @@ export function decisionsFold(windowUs: number): TraceFold<Decisions> {
       if (outcome === 'rejected') return { ...before, latest: outcome, rejected: before.rejected + 1 }
       const lastWindow = pushWithin(before.lastWindow, { t }, windowUs)
       const peak = Math.max(before.peak, lastWindow.size)
-      const remembered = pushWithin(before.remembered, { t, call: Number(event.message.call) }, 2 * windowUs)
+      const remembered = pushWithin(before.remembered, { t, call: event.message.call }, 2 * windowUs)
       return { ...before, latest: outcome, remembered, lastWindow, peak, admitted: before.admitted + 1 }
     },
   }

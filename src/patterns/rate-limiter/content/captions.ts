@@ -1,28 +1,42 @@
 // Explains the first token taken, the first delayed request, the first rejection, the first admission after it, and how
 // the limit was exceeded.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { decisionsFold, outcomeOf } from '../claims/decisions.ts'
+import { type Decisions, decisionsFold, outcomeOf } from '../claims/decisions.ts'
 import { limitsOf, maxPerWindow, type RateLimiterSettings } from '../parameters.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
 
 export function captions(settings: RateLimiterSettings, variant: string): Captions {
   const limit = maxPerWindow(settings, variant)
-  const excessCause = settings.limiter ? EXCESS_CAUSES[variant] : LIMITER_OFF
   return captionsFromFold(decisionsFold(limitsOf(settings, variant).windowUs), (event, before, after) => {
     if (event.type === 'timer.set' && event.node === 'limiter')
       return { node: 'limiter', once: 'delayed', says: delayed(formatDuration(event.due - event.t)) }
-    if (excessCause && before.peak <= limit && after.peak > limit)
-      return { node: 'limiter', says: excessCause, explains: ['within-limit'] }
-    const outcome = outcomeOf(event)
-    if (outcome === 'admitted' && before.latest === null && settings.limiter && variant === 'tokenBucket')
-      return { node: 'limiter', says: TOKEN_TAKEN }
-    if (!outcome || outcome === (before.latest ?? 'admitted')) return null
-    const says = outcome === 'admitted' ? admittedAgain(variant) : rejected(variant, limit)
-    return { node: 'limiter', once: outcome, says }
+    const exceedsLimit = before.peak <= limit && after.peak > limit
+    return (exceedsLimit && excessCaption(settings, variant)) || decisionCaption(event, before, settings, variant)
   })
+}
+
+function excessCaption({ limiter }: RateLimiterSettings, variant: string): Caption | undefined {
+  const says = limiter ? EXCESS_CAUSES[variant] : LIMITER_OFF
+  return says && { node: 'limiter', says, explains: ['within-limit'] }
+}
+
+function decisionCaption(
+  event: TraceEvent<RateLimiterTrace>,
+  { latest }: Decisions,
+  settings: RateLimiterSettings,
+  variant: string,
+): Caption | null {
+  const outcome = outcomeOf(event)
+  if (outcome === 'admitted' && latest === null && settings.limiter && variant === 'tokenBucket')
+    return { node: 'limiter', says: TOKEN_TAKEN }
+  if (!outcome || outcome === (latest ?? 'admitted')) return null
+  const says = outcome === 'admitted' ? admittedAgain(variant) : rejected(variant, maxPerWindow(settings, variant))
+  return { node: 'limiter', once: outcome, says }
 }
 
 const TOKEN_TAKEN: LocalizedText = {

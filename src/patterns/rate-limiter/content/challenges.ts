@@ -1,6 +1,9 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, once, sends, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { RateLimiterSettings } from '../parameters.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<RateLimiterTrace>()
 
 export const challenges: readonly Challenge<RateLimiterSettings>[] = [
   {

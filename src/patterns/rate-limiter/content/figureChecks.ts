@@ -1,8 +1,11 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { limiterFields } from '../protocol/limiter.ts'
 
-const queued = ({ nodes }: RunInstant) => Number(nodes.service?.context.queue)
+const queued = ({ nodes }: RunInstant) => serverFields.of(nodes.service).queue ?? Number.NaN
+const tokens = ({ nodes }: RunInstant) => limiterFields.of(nodes.limiter).tokens ?? Number.NaN
 const admitted = ({ metrics }: RunInstant) => Number(metrics.passed)
 const rejected = ({ metrics }: RunInstant) => Number(metrics.refused)
 const peak = ({ metrics }: RunInstant) => Number(metrics.passedMost)
@@ -15,7 +18,7 @@ export const figureChecks: FigureChecks = [
   [
     {
       says: 'Watch it run dry',
-      holds: (end) => Number(end.nodes.limiter?.context.tokens) < 1 && rejected(end) > 5,
+      holds: (end) => tokens(end) < 1 && rejected(end) > 5,
     },
     {
       says: 'A larger bucket admits a longer burst',

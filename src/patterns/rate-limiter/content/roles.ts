@@ -1,45 +1,23 @@
 // The roles (client, limiter and service): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Bucket, bucketCapacity, levelAt, type Windows } from '../../../pattern-parts/algorithms/rateLimiting.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
-import type { Json } from '../../../sim/json.ts'
-import { US_PER_MS } from '../../../sim/time.ts'
-import { serviceParameters } from '../parameters.ts'
-import { type LimiterContext, limiterMachine } from '../protocol/limiter.ts'
+import { type RateLimiterSettings, serviceParameters } from '../parameters.ts'
+import { limiterFields, limiterMachine } from '../protocol/limiter.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
 
-const client = createClientRole({
+const client = createClientRole<RateLimiterSettings, RateLimiterTrace>({
   buildRequest: () => ({ to: 'limiter', message: { type: 'request' } }),
   outcomes: { response: 'ok', error: 'fail', rejected: 'fail' },
   timeoutMs: () => 10_000,
 })
 
-/** The algorithm's state as displayed fields, in requests. */
-function showState({ variant, limits, state, at }: LimiterContext): Record<string, Json> {
-  const level = () => Math.round(1000 * levelAt(state as Bucket, at, limits.rate)) / 1000
-  switch (variant) {
-    case 'tokenBucket':
-      return { tokens: bucketCapacity(limits.burst) - level() }
-    case 'leakyBucket':
-      return { level: level() }
-    case 'slidingLog':
-      return { entries: (state as readonly number[]).length }
-    default: {
-      const { count, previousCount: before } = state as Windows
-      return { count, before }
-    }
-  }
-}
-
-const limiter: Role = {
+const limiter = defineRole({
   title: { en: 'Rate limiter', fr: 'Limiteur de débit' },
   kind: 'guard',
   machine: limiterMachine,
-  show: (context: LimiterContext) => ({
-    ...(context.isOn && { ...showState(context), at: context.at / US_PER_MS }),
-    refused: context.rejected,
-  }),
+  show: limiterFields.show,
   states: {
     passing: { title: { en: 'admitting', fr: 'admet' }, tone: 'good' },
     refusing: { title: { en: 'throttling', fr: 'rejette' }, tone: 'warning' },
@@ -64,8 +42,8 @@ const limiter: Role = {
       tone: 'error',
     },
   },
-}
+})
 
-const service = createServerRole({ parameters: serviceParameters })
+const service = createServerRole<unknown, RateLimiterSettings, RateLimiterTrace>({ parameters: serviceParameters })
 
 export const roles: Readonly<Record<string, Role>> = { client, limiter, service }

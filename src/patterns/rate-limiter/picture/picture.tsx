@@ -14,6 +14,7 @@ import { loadOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { decisionsFold } from '../claims/decisions.ts'
 import { isBucket, limitsOf, type RateLimiterSettings } from '../parameters.ts'
+import { type RateLimiterTrace, timers } from '../protocol/trace.ts'
 import { bucket } from './bucket.ts'
 import { type Props, readTokens, readWindow, type Traffic } from './readLimiter.ts'
 import { windows } from './windows.ts'
@@ -29,14 +30,13 @@ const TEXTS = {
   queued: { en: 'Queued at the service:', fr: 'En file devant le service :' },
 }
 
-const requestOf = ({ call }: { readonly call?: unknown }): Token => ({ key: `call ${call}`, shape: 'request' })
+const requestOf = ({ call }: { readonly call: number }): Token => ({ key: `call ${call}`, shape: 'request' })
 
 /** Tokens are numbered in the order in which requests take them. */
 const coin = (number: number): Token => ({ key: `token ${number}`, shape: 'command', colour: toneColour('leading') })
 
-/** Each delayed request has a timer, which is named after it. */
 const delayedRequests = ({ snapshot }: Props) =>
-  Object.keys(snapshot.nodes.limiter?.timers ?? {}).map((timer) => requestOf({ call: timer.split(' ')[1] }))
+  timers.allRunning(snapshot.nodes.limiter, 'wait').map(({ about }) => requestOf({ call: about }))
 
 function gauge(props: Props): Part {
   const { settings, variant, folded } = props
@@ -76,7 +76,7 @@ function withTotal({ folded, lang, isTall }: Props & Form, id: 'admitted' | 'rej
   return isTall ? fan([total, part], { anchor: 1 }) : fan([part, total], { anchor: 0, gap: 'box' })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<RateLimiterTrace> {
   const { settings, variant, folded, isCompact } = props
   const { admitted, remembered } = folded.decisions
   const spenders = settings.limiter && variant === 'tokenBucket' ? remembered.values() : []
@@ -84,7 +84,7 @@ function scene(props: Props & Form): Scene {
   return {
     content: flow([client, limiter(props), withTotal(props, 'admitted', service(props))]),
     message: ({ message, to }) => {
-      const request = requestOf({ call: message.call })
+      const request = requestOf(message)
       const index = to === 'service' ? spenders.findLastIndex(({ call }) => call === message.call) : -1
       if (index < 0) return { key: request.key }
       const cargo = [coin(admitted - spenders.length + index), request]
@@ -109,7 +109,7 @@ function describe(props: Props): string {
   return `${state}. ${admitted} ${TEXTS.admitted[lang]}, ${rejected} ${TEXTS.rejected[lang]}. ${queued}.`
 }
 
-function fold(settings: RateLimiterSettings, variant: string): TraceFold<Traffic> {
+function fold(settings: RateLimiterSettings, variant: string): TraceFold<Traffic, RateLimiterTrace> {
   const decisions = decisionsFold(limitsOf(settings, variant).windowUs)
   const jobs = serverJobsFold('service')
   return {
@@ -121,7 +121,7 @@ function fold(settings: RateLimiterSettings, variant: string): TraceFold<Traffic
   }
 }
 
-export const picture: Picture<Traffic, RateLimiterSettings> = {
+export const picture: Picture<Traffic, RateLimiterSettings, RateLimiterTrace> = {
   fold,
   scene,
   describe,

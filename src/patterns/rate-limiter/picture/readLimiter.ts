@@ -5,28 +5,31 @@ import type { Jobs } from '../../../pattern-parts/views/serverJobs.ts'
 import { US_PER_MS, US_PER_S } from '../../../sim/time.ts'
 import type { Decisions } from '../claims/decisions.ts'
 import { limitsOf, type RateLimiterSettings } from '../parameters.ts'
+import { limiterFields } from '../protocol/limiter.ts'
+import type { RateLimiterTrace } from '../protocol/trace.ts'
 
 export interface Traffic {
   readonly decisions: Decisions
   readonly jobs: Jobs
 }
 
-export type Props = SceneProps<Traffic, RateLimiterSettings>
+export type Props = SceneProps<Traffic, RateLimiterSettings, RateLimiterTrace>
 
 export type WindowReading = ReturnType<typeof readWindow>
 
 const driftOf = ({ faults }: Props) => faults.drift.limiter ?? 1
 
 /** The time since the limiter's last update, in µs on its own clock. */
-const sinceUpdate = (props: Props) => (props.t - (props.snapshot.nodes.limiter?.changedAt.at ?? 0)) * driftOf(props)
+const sinceUpdate = (props: Props) =>
+  (props.t - (limiterFields.changedAt(props.snapshot.nodes.limiter).at ?? 0)) * driftOf(props)
 
 /** The fractional part is the progress towards the next token. A crashed limiter has none. */
 export function readTokens(props: Props): number {
   const { snapshot, settings } = props
   const capacity = bucketCapacity(settings.burst)
-  const { status, context } = snapshot.nodes.limiter ?? {}
-  const tokens = Number(context?.tokens ?? capacity) + (sinceUpdate(props) * settings.rate) / US_PER_S
-  return status === 'crashed' ? 0 : Math.max(0, Math.min(capacity, tokens))
+  const { limiter } = snapshot.nodes
+  const tokens = (limiterFields.of(limiter).tokens ?? capacity) + (sinceUpdate(props) * settings.rate) / US_PER_S
+  return limiter?.status === 'crashed' ? 0 : Math.max(0, Math.min(capacity, tokens))
 }
 
 /** The requests that the limiter remembers, and the window in which it counts them. Times are in µs on its clock. */
@@ -34,8 +37,8 @@ export function readWindow(props: Props) {
   const { snapshot, settings, variant, folded, t } = props
   const limits = limitsOf(settings, variant)
   const { windowUs } = limits
-  const { status, context } = snapshot.nodes.limiter ?? {}
-  const now = status === 'crashed' ? 0 : Number(context?.at ?? 0) * US_PER_MS + sinceUpdate(props)
+  const { limiter } = snapshot.nodes
+  const now = limiter?.status === 'crashed' ? 0 : (limiterFields.of(limiter).at ?? 0) * US_PER_MS + sinceUpdate(props)
   const boundary = Math.floor(now / windowUs) * windowUs
   const from = variant === 'fixedWindow' ? boundary : now - windowUs
   const admitted = folded.decisions.remembered.values().map(({ call, t: admittedAt }) => ({

@@ -3,29 +3,27 @@
 // Simplified: there is one client and so one counter. A real limiter keeps one per user or IP address.
 
 import {
+  type Bucket,
+  bucketCapacity,
   ceilToMs,
   fixedWindow,
   type Limiter,
   type Limits,
   leakyBucket,
+  levelAt,
   slidingCounter,
   slidingLog,
   tokenBucket,
+  type Windows,
 } from '../../../pattern-parts/algorithms/rateLimiting.ts'
-import { type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { limitsOf, type RateLimiterSettings } from '../parameters.ts'
+import { type LimiterTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
-type Request = { readonly type: 'request'; readonly call: number }
-type Reply = { readonly type: 'response' | 'error'; readonly call: number }
-/** `retryAfter` is in ms. */
-type Rejection = { readonly type: 'rejected'; readonly call: number; readonly retryAfter: number }
-type Timer = TimerFired<'wait'>
-type LimiterEvent = Received<Request> | Received<Reply> | Timer
-
-const { send, startTimer } = typedEffects<Request | Reply | Rejection, Timer>()
+type LimiterEvent = Received<Request> | Received<Reply> | LimiterTimer
 
 const ALGORITHMS: Readonly<Record<string, Limiter>> = {
   tokenBucket,
@@ -35,7 +33,7 @@ const ALGORITHMS: Readonly<Record<string, Limiter>> = {
   slidingCounter,
 }
 
-export interface LimiterContext {
+interface LimiterContext {
   readonly variant: string
   readonly isOn: boolean
   readonly limits: Limits
@@ -47,6 +45,30 @@ export interface LimiterContext {
   /** True if the latest request was rejected. */
   readonly isThrottling: boolean
 }
+
+/** The algorithm's state, in requests. Each variant shows only its own fields. */
+type StateFields = { tokens?: number; level?: number; entries?: number; count?: number; before?: number }
+
+function showState({ variant, limits, state, at }: LimiterContext): StateFields {
+  const level = () => Math.round(1000 * levelAt(state as Bucket, at, limits.rate)) / 1000
+  switch (variant) {
+    case 'tokenBucket':
+      return { tokens: bucketCapacity(limits.burst) - level() }
+    case 'leakyBucket':
+      return { level: level() }
+    case 'slidingLog':
+      return { entries: (state as readonly number[]).length }
+    default: {
+      const { count, previousCount: before } = state as Windows
+      return { count, before }
+    }
+  }
+}
+
+export const limiterFields = shownFields((context: LimiterContext) => ({
+  ...(context.isOn && { ...showState(context), at: context.at / US_PER_MS }),
+  refused: context.rejected,
+}))
 
 const forward = (call: number) => send('service', { type: 'request', call })
 

@@ -1,6 +1,7 @@
 // End-to-end runs of worked examples. The algorithms themselves are tested in rateLimiting.test.ts.
 import { expect, test } from 'vitest'
 import { simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { decisionsFold } from '../claims/decisions.ts'
 import { burstAt, SCRIPTED_ONLY } from '../content/situations.ts'
@@ -54,7 +55,6 @@ test('a limiter that restarts loses its count', () => {
   const { metrics, trace, verdicts } = simulateSpec(pattern, spec)
   expect(metrics.passedMost).toBe(20)
   expect(verdicts['within-limit']).toBe('violated')
-  const { start, next } = decisionsFold(1_000_000)
-  const { admitted, remembered } = trace.reduce(next, start)
+  const { admitted, remembered } = foldTrace(decisionsFold(1_000_000), trace)
   expect([admitted, remembered.size]).toEqual([20, 10])
 })

@@ -1,13 +1,14 @@
 // Shows what a rate limiter is for, then how four algorithms handle the same bursts.
 
 import type { Instant, RunInstant, Walkthrough, WalkthroughRun } from '../../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../../pattern-parts/roles/server.ts'
 import type { RateLimiterSettings } from '../../parameters.ts'
 import { SCRIPTED_ONLY, UNHURRIED } from '../situations.ts'
 
 const peak = ({ metrics }: RunInstant) => Number(metrics.passedMost)
 const admitted = ({ metrics }: RunInstant) => Number(metrics.passed)
 const rejected = ({ metrics }: RunInstant) => Number(metrics.refused)
-const queued = ({ nodes }: RunInstant) => Number(nodes.service?.context.queue ?? 0)
+const queued = ({ nodes }: RunInstant) => serverFields.of(nodes.service).queue ?? 0
 const queuedInTwin = ({ twin }: Instant) => (twin ? queued(twin) : 0)
 
 const LATENCY_MS = 150
