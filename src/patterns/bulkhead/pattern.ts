@@ -14,6 +14,7 @@ import { parameters, warnings } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
 import { SERVICES } from './protocol/app.ts'
+import type { BulkheadTrace } from './protocol/trace.ts'
 
 const NAMES: Readonly<Record<string, NodeName>> = {
   client: CLIENT_NAME,
@@ -73,7 +74,10 @@ export default definePattern({
     return {
       next: (_, count) => ({
         client: 'client',
-        operation: { type: 'request', to: requestsForA(count + 1) > requestsForA(count) ? 'a' : 'b' },
+        operation: {
+          type: 'request',
+          to: requestsForA(count + 1) > requestsForA(count) ? 'a' : 'b',
+        } satisfies BulkheadTrace['operation'],
       }),
     }
   },

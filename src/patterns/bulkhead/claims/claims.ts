@@ -25,6 +25,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
 import { hasBulkheads, isService, poolLimits, SERVICES, serviceOf } from '../protocol/app.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
 
 /** The number of calls that each service has received and not yet answered. */
 type OpenCalls = Readonly<Record<string, number>>
@@ -36,7 +37,7 @@ function concurrencyLimitMonitor(settings: BulkheadSettings, variant: string): M
   return exercisedBy(
     (event, { state }) =>
       busiestPoolLoad(state) >= maxSize || (event.type === 'message.sent' && event.message.type === 'rejected'),
-    safetyMonitor<OpenCalls>({ a: 0, b: 0 }, (before, event, id, violate) => {
+    safetyMonitor<OpenCalls, BulkheadTrace>({ a: 0, b: 0 }, (before, event, id, violate) => {
       const addCalls = (service: string, change: number) => {
         const calls = { ...before, [service]: Number(before[service]) + change }
         if (busiestPoolLoad(calls) > maxSize) violate(id)
@@ -57,7 +58,7 @@ interface IsolationState {
 }
 
 /** Checks that every request for `a` succeeds in time. Tested once one does so during a fault in `b` or its link. */
-function faultIsolationMonitor(settings: BulkheadSettings): Monitor<IsolationState> {
+function faultIsolationMonitor(settings: BulkheadSettings): Monitor<IsolationState, BulkheadTrace> {
   const trackDisturbance = createDisturbanceTracker({ harmless: ['do', 'skew'], observers: ['client', 'a'] })
   return {
     start: { disturbance: UNDISTURBED, open: SortedMap.EMPTY, isExercised: false, evidence: null },

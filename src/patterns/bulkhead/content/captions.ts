@@ -22,7 +22,7 @@ export function captions(settings: BulkheadSettings, variant: string): Captions 
     if (event.type === 'message.sent' && isService(event.to))
       return { node: 'app', once: 'held', says: variant === 'threadPool' ? THREAD_HELD : PERMIT_HELD }
     if (event.type !== 'message.sent' || event.message.type !== 'rejected') return null
-    const service = usage.open.get(Number(event.message.call))
+    const service = usage.open.get(event.message.call)
     if (!service) return null
     const explains = service === 'a' ? ['a-unharmed'] : []
     return { node: 'app', once: service, says: explainRejection(service, usage), explains }

@@ -1,6 +1,9 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { NETWORK, once, sends, violates } from '../../../pattern-parts/goals.ts'
+import { NETWORK, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { BulkheadSettings } from '../parameters.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<BulkheadTrace>()
 
 export const challenges: readonly Challenge<BulkheadSettings>[] = [
   {

@@ -1,10 +1,12 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { type AppFields, appFields } from '../protocol/app.ts'
 
 const rejectedCheckouts = ({ metrics }: RunInstant) => Number(metrics.refusedA)
 const rejectedSearches = ({ metrics }: RunInstant) => Number(metrics.refusedB)
-const shop = ({ nodes }: RunInstant, field: string) => Number(nodes.app?.context[field])
+const shop = ({ nodes }: RunInstant, field: keyof AppFields) => appFields.of(nodes.app)[field] ?? Number.NaN
 
 export const figureChecks: FigureChecks = [
   [
@@ -35,5 +37,5 @@ export const figureChecks: FigureChecks = [
     },
     { says: 'serve every request', set: { walls: false }, holds: ({ metrics }) => metrics.failed === 0 },
   ],
-  [{ says: 'grow well beyond its three permits', holds: ({ nodes }) => Number(nodes.b?.context.working) >= 9 }],
+  [{ says: 'grow well beyond its three permits', holds: ({ nodes }) => (serverFields.of(nodes.b).working ?? 0) >= 9 }],
 ]

@@ -1,12 +1,13 @@
 // The roles (client, application and services): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { type BulkheadSettings, clientTimeoutMs, serviceParameters } from '../parameters.ts'
-import { type AppContext, appMachine, type Service, serviceOf } from '../protocol/app.ts'
+import { appFields, appMachine, serviceOf } from '../protocol/app.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<BulkheadSettings>({
+const client = createClientRole<BulkheadSettings, BulkheadTrace>({
   buildRequest: (operation) => ({ to: 'app', message: { type: 'request', to: serviceOf(operation) } }),
   outcomes: { response: 'ok', error: 'fail', rejected: 'fail' },
   timeoutMs: clientTimeoutMs,
@@ -22,17 +23,10 @@ const client = createClientRole<BulkheadSettings>({
   },
 })
 
-const countRunning = ({ pools }: AppContext, service: Service) =>
-  Object.values(pools).reduce((sum, { running }) => sum + running.filter(({ to }) => to === service).length, 0)
-
-const app: Role = {
+const app = defineRole({
   title: { en: 'Application', fr: 'Application' },
   machine: appMachine,
-  show: (context: AppContext) => {
-    const toA = countRunning(context, 'a')
-    const toB = countRunning(context, 'b')
-    return { toA, toB, waitingForA: context.counts.a - toA, waitingForB: context.counts.b - toB }
-  },
+  show: appFields.show,
   states: {
     afloat: { title: { en: 'available', fr: 'disponible' }, tone: 'good' },
     full: { title: { en: 'pool full', fr: 'pool plein' }, tone: 'warning' },
@@ -57,8 +51,8 @@ const app: Role = {
       tone: 'error',
     },
   },
-}
+})
 
-const server = createServerRole({ parameters: serviceParameters })
+const server = createServerRole<unknown, BulkheadSettings, BulkheadTrace>({ parameters: serviceParameters })
 
 export const roles: Readonly<Record<string, Role>> = { client, app, server }

@@ -4,7 +4,7 @@ import type { Chart } from '../../../pattern-api/chart.ts'
 import { nodeFieldsChart } from '../../../pattern-api/defaultCharts.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import type { BulkheadSettings } from '../parameters.ts'
-import { hasBulkheads, poolLimits } from '../protocol/app.ts'
+import { appFields, hasBulkheads, poolLimits } from '../protocol/app.ts'
 import { isRejection, poolUsageFold } from './poolUsage.ts'
 
 const CHECKOUT = { title: { en: 'Checkout', fr: 'Paiement' }, tone: 'request' } as const
@@ -15,8 +15,8 @@ export function charts(settings: BulkheadSettings, variant: string): readonly Ch
     id: 'places',
     title: { en: 'Concurrent calls per service', fr: 'Appels simultanés par service' },
     series: [
-      { id: 'toA', ...CHECKOUT },
-      { id: 'toB', ...SEARCH },
+      { id: appFields.name('toA'), ...CHECKOUT },
+      { id: appFields.name('toB'), ...SEARCH },
     ],
     bounds: [
       {

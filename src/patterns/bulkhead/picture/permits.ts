@@ -3,6 +3,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { isService, type Service } from '../protocol/app.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
 import { type PoolUsage, poolUsageFold } from './poolUsage.ts'
 
 export interface Call {
@@ -18,7 +19,7 @@ export interface Permits {
   readonly calls: SortedMap<Call>
 }
 
-export function permitsFold(isIsolated: boolean): TraceFold<Permits> {
+export function permitsFold(isIsolated: boolean): TraceFold<Permits, BulkheadTrace> {
   return {
     start: { usage: poolUsageFold.start, calls: SortedMap.EMPTY },
     next: ({ usage, calls }, event, id) => ({
@@ -28,15 +29,14 @@ export function permitsFold(isIsolated: boolean): TraceFold<Permits> {
   }
 }
 
-function nextCalls(calls: Permits['calls'], event: TraceEvent, isIsolated: boolean): Permits['calls'] {
+function nextCalls(calls: Permits['calls'], event: TraceEvent<BulkheadTrace>, isIsolated: boolean): Permits['calls'] {
   if (event.type === 'node.crashed' && event.node === 'app') return SortedMap.EMPTY
-  if (event.type === 'message.delivered' && event.from === 'client') {
-    const id = Number(event.message.call)
-    const service = event.message.to
+  if (event.type === 'message.delivered' && event.from === 'client' && event.message.type === 'request') {
+    const { call: id, to: service } = event.message
     return isService(service) && !calls.has(id) ? calls.set(id, { id, service }) : calls
   }
   if (event.type !== 'message.sent' || event.from !== 'app') return calls
-  const id = Number(event.message.call)
+  const id = event.message.call
   const service = event.to
   if (!isService(service)) return calls.delete(id)
   const taken = calls.values().flatMap((call) => (isIsolated && call.service !== service ? [] : (call.slot ?? [])))

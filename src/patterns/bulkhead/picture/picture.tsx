@@ -13,12 +13,14 @@ import { figure } from '../../../drawing/parts/figure.ts'
 import { node } from '../../../drawing/parts/node.ts'
 import { pool, queue } from '../../../drawing/parts/tokens.ts'
 import type { Link, Picture, Scene } from '../../../drawing/picture.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import type { BulkheadSettings } from '../parameters.ts'
 import { hasBulkheads, poolLimits, SERVICES, type Service } from '../protocol/app.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
 import { type Permits, permitsFold } from './permits.ts'
 import { countCalls } from './poolUsage.ts'
 
-type Props = SceneProps<Permits, BulkheadSettings>
+type Props = SceneProps<Permits, BulkheadSettings, BulkheadTrace>
 
 const TEXTS = {
   permits: { en: 'permits', fr: 'permis' },
@@ -95,7 +97,7 @@ function shop(props: Props & Form): Part {
 }
 
 function service({ snapshot, folded, lang }: Props, id: Service): Part {
-  const working = Number(snapshot.nodes[id]?.context.working ?? 0)
+  const { working = 0 } = serverFields.of(snapshot.nodes[id])
   const hasAbandonedWork = working > countCalls(folded.usage, [id]).running
   const text = `${working} ${TEXTS.inProgress[lang]}`
   return node(id, {
@@ -117,7 +119,7 @@ function client({ folded, lang, nameOf, isTall }: Props & Form): Part {
   return fan([a, node('client', { labelsAt: isTall ? 'above' : 'below' }), b], { anchor: 1 })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<BulkheadTrace> {
   const { settings, variant } = props
   const links = SERVICES.map(
     (id): Link => ({
@@ -150,7 +152,7 @@ function describe(props: Props): string {
   return sentences.join(' ')
 }
 
-export const picture: Picture<Permits, BulkheadSettings> = {
+export const picture: Picture<Permits, BulkheadSettings, BulkheadTrace> = {
   fold: (settings, variant) => permitsFold(hasBulkheads(settings, variant)),
   scene,
   describe,

@@ -2,7 +2,8 @@
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { OperationCompleted } from '../../../sim/trace.ts'
-import { isService, type Service, serviceOf } from '../protocol/app.ts'
+import { type AppFields, appFields, isService, type Service, serviceOf } from '../protocol/app.ts'
+import type { BulkheadTrace } from '../protocol/trace.ts'
 
 interface Outcomes {
   readonly completed: number
@@ -11,20 +12,20 @@ interface Outcomes {
 
 export interface PoolUsage extends Readonly<Record<Service, Outcomes>> {
   /** The fields that the application shows. */
-  readonly fields: Readonly<Record<string, number>>
+  readonly fields: Partial<AppFields>
   /** The service that each open request needs, by request id. */
   readonly open: SortedMap<Service>
 }
 
 const NO_OUTCOMES: Outcomes = { completed: 0, rejected: 0 }
 
-export const isRejection = ({ value }: OperationCompleted) => value === 'full'
+export const isRejection = ({ value }: OperationCompleted<BulkheadTrace>) => value === 'full'
 
-export const poolUsageFold: TraceFold<PoolUsage> = {
+export const poolUsageFold: TraceFold<PoolUsage, BulkheadTrace> = {
   start: { fields: {}, open: SortedMap.EMPTY, a: NO_OUTCOMES, b: NO_OUTCOMES },
   next: (usage, event) => {
     if (event.type === 'node.context' && event.node === 'app')
-      return { ...usage, fields: { ...usage.fields, ...(event.changes as PoolUsage['fields']) } }
+      return { ...usage, fields: { ...usage.fields, ...appFields.changedBy(event) } }
     if (event.type === 'node.crashed' && event.node === 'app') return { ...usage, fields: {} }
     if (event.type === 'operation.invoked') {
       const service = serviceOf(event.operation)
@@ -43,7 +44,7 @@ export const poolUsageFold: TraceFold<PoolUsage> = {
 
 /** The number of running and of waiting calls to the given services. */
 export function countCalls({ fields }: PoolUsage, services: readonly Service[]) {
-  const sum = (fieldOf: Readonly<Record<Service, string>>) =>
+  const sum = (fieldOf: Readonly<Record<Service, keyof AppFields>>) =>
     services.reduce((total, service) => total + (fields[fieldOf[service]] ?? 0), 0)
   return { running: sum({ a: 'toA', b: 'toB' }), waiting: sum({ a: 'waitingForA', b: 'waitingForB' }) }
 }

@@ -8,12 +8,13 @@
 // that waits for a permit blocks one of the caller's threads, but those never run out.
 
 import { type Pool, removeJob, submit } from '../../../pattern-parts/algorithms/threadPool.ts'
-import { type Effect, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { type FieldsOf, shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { BulkheadSettings } from '../parameters.ts'
+import { type AppTimer, cancelTimer, type Destination, type Reply, type Request, send, startTimer } from './trace.ts'
 
 /** The node ids of Checkout and Search. */
 export const SERVICES = ['a', 'b'] as const
@@ -22,16 +23,9 @@ export type Service = (typeof SERVICES)[number]
 export const isService = (name: unknown): name is Service => SERVICES.some((service) => service === name)
 
 /** The service that a request needs; `a` by default. A request typed by the user may name one that does not exist. */
-export const serviceOf = ({ to = 'a' }: Readonly<Record<string, Json>>) => to
+export const serviceOf = ({ to = 'a' }: Destination) => to
 
-type Request = { readonly type: 'request'; readonly call: number }
-type ClientRequest = Request & { readonly to: Json }
-type Reply = { readonly type: 'response' | 'error'; readonly call: number }
-type Rejection = { readonly type: 'rejected'; readonly call: number; readonly value: 'full' }
-type Timer = TimerFired<'maxWait'> | TimerFired<'callTimeout'>
-type AppEvent = Received<ClientRequest> | Received<Reply> | Timer
-
-const { send, startTimer, cancelTimer } = typedEffects<Request | Reply | Rejection, Timer>()
+type AppEvent = Received<Request> | Received<Reply> | AppTimer
 
 interface Job {
   readonly call: number
@@ -39,7 +33,7 @@ interface Job {
   readonly to: Service
 }
 
-export interface AppContext {
+interface AppContext {
   readonly settings: BulkheadSettings
   readonly variant: string
   /** One pool per service, or a single pool named `all` if there are no bulkheads. */
@@ -49,6 +43,17 @@ export interface AppContext {
   /** The number of `jobs` for each service. */
   readonly counts: Readonly<Record<Service, number>>
 }
+
+const countRunning = ({ pools }: AppContext, service: Service) =>
+  Object.values(pools).reduce((sum, { running }) => sum + running.filter(({ to }) => to === service).length, 0)
+
+export const appFields = shownFields((context: AppContext) => {
+  const toA = countRunning(context, 'a')
+  const toB = countRunning(context, 'b')
+  return { toA, toB, waitingForA: context.counts.a - toA, waitingForB: context.counts.b - toB }
+})
+
+export type AppFields = FieldsOf<typeof appFields>
 
 type Result = HandlerResult<AppContext>
 
@@ -93,7 +98,7 @@ const startCall = (context: AppContext, job: Job): readonly Effect[] => [
 
 const reject = ({ from, call }: Job) => send(from, { type: 'rejected', call, value: 'full' })
 
-function acceptRequest(context: AppContext, { from, message: { call, to } }: Received<ClientRequest>): Result {
+function acceptRequest(context: AppContext, { from, message: { call, to } }: Received<Request>): Result {
   const { settings, variant, pools, jobs, counts } = context
   const isDuplicate = jobs.has(call)
   if (isDuplicate) return {}

@@ -3,6 +3,7 @@
 import { type Instant, type RunInstant, secondsSince, type Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import type { BulkheadSettings } from '../../parameters.ts'
+import { appFields } from '../../protocol/app.ts'
 import { UNHURRIED } from '../situations.ts'
 
 const HANGS_AT_MS = 2000
@@ -37,7 +38,10 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
         en: 'Each call holds a permit until its response arrives. Most permits are free.',
         fr: 'Chaque appel garde un permis jusqu’à sa réponse. La plupart des permis sont libres.',
       },
-      numbers: ({ nodes }) => ({ used: Number(nodes.app?.context.toA) + Number(nodes.app?.context.toB) }),
+      numbers: ({ nodes }) => {
+        const { toA = 0, toB = 0 } = appFields.of(nodes.app)
+        return { used: toA + toB }
+      },
       hides: ['outcomes-a', 'outcomes-b'],
       holds: [(now) => rejectedCheckouts(now) === 0],
       advice: {
@@ -71,7 +75,7 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
     },
     {
       id: 'permits-exhausted',
-      until: (now) => now.nodes.app?.context.toB === 10 && rejectedCheckouts(now) > 0,
+      until: (now) => appFields.of(now.nodes.app).toB === 10 && rejectedCheckouts(now) > 0,
       speed: 0.45,
       leadIn: {
         en: '@b is about to hang. Watch who holds the permits.',
@@ -192,7 +196,7 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
       },
       twin: { variant: 'shared' },
       fromMs: 0,
-      until: ({ t, nodes }) => t > 3200 * US_PER_MS && nodes.app?.context.toA === 5,
+      until: ({ t, nodes }) => t > 3200 * US_PER_MS && appFields.of(nodes.app).toA === 5,
       speed: 0.38,
       leadIn: {
         en: 'The sale begins. Compare the two sides of the wall.',
