@@ -1,5 +1,6 @@
 // The claims of the timeout pattern: the client's wait is bounded, and servers cancel the calls that it has abandoned.
 
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import {
   ALL_BUT_DISK_LOSS,
@@ -17,13 +18,12 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { TimeoutSettings } from '../parameters.ts'
+import { chainFields } from '../protocol/server.ts'
+import type { TimeoutTrace } from '../protocol/trace.ts'
 import { SERVERS } from './work.ts'
 
 /** The calls that a server is working on, and those in its queue. */
-interface Holding {
-  readonly calls?: readonly number[]
-  readonly queue?: readonly number[]
-}
+type Holding = Partial<FieldsOf<typeof chainFields>>
 
 interface Abandoned {
   readonly holdings: Readonly<Record<string, Holding>>
@@ -37,7 +37,7 @@ interface Abandoned {
 }
 
 /** A server drops an abandoned call, and sends nothing more for it, once a message from the client could have reached it. */
-function abandonedCallsAreDropped(settings: TimeoutSettings): Monitor<Abandoned> {
+function abandonedCallsAreDropped(settings: TimeoutSettings): Monitor<Abandoned, TimeoutTrace> {
   const tripUs = maxLatencyMs(settings) * US_PER_MS
   const dueAt = (server: string, since: EventRef) => since.t + Math.ceil((SERVERS.indexOf(server) + 1) * tripUs)
 
@@ -53,18 +53,18 @@ function abandonedCallsAreDropped(settings: TimeoutSettings): Monitor<Abandoned>
     return { ...state, deadline, isExercised: state.isExercised || deadline !== null }
   }
 
-  function next(state: Abandoned, event: TraceEvent, id: number): Abandoned {
+  function next(state: Abandoned, event: TraceEvent<TimeoutTrace>, id: number): Abandoned {
     const { holdings, abandoned } = state
     if (event.type === 'operation.completed' && event.outcome === 'unknown')
       return withDeadline({ ...state, abandoned: abandoned.set(event.id, { t: event.t, id }) })
     if (event.type === 'node.crashed') return withDeadline({ ...state, holdings: { ...holdings, [event.node]: {} } })
     if (event.type === 'node.context' && SERVERS.includes(event.node)) {
-      const holding = { ...holdings[event.node], ...(event.changes as Holding) }
+      const holding = { ...holdings[event.node], ...chainFields.changedBy(event) }
       return withDeadline({ ...state, holdings: { ...holdings, [event.node]: holding } })
     }
     // An error can be the refusal of a call that the server never held.
     if (event.type !== 'message.sent' || event.from === 'client' || event.message.type === 'error') return state
-    const since = abandoned.get(Number(event.message.call))
+    const since = abandoned.get(event.message.call)
     return since && event.t > dueAt(event.from, since) ? { ...state, evidence: [since.id, id] } : state
   }
 

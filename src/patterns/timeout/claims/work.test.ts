@@ -1,6 +1,7 @@
 // Compares the wasted work that the fold reports with a direct count over the trace.
 import { expect, test } from 'vitest'
 import { simulateSituation, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import pattern from '../pattern.ts'
@@ -33,7 +34,7 @@ test.each(['one-slow-answer', 'all-stop-together', 'done-and-not-known'])('%s: w
 
 test('wasted work grows while the servers hold an abandoned call', () => {
   const { trace } = simulateSpec(pattern, { ...situationSpec(pattern, 'one-slow-answer'), untilMs: 2400 })
-  const work = trace.reduce((before, event, id) => workFold.next(before, event, id), workFold.start)
+  const work = foldTrace(workFold, trace)
   // All three servers have held the call since the client timed out at 2 s.
   expect(wastedUs(work, 2_400_000)).toBe(3 * 400_000)
   expect(heldCalls(work).map(({ node, call }) => `${node}${call}`)).toEqual(['shop1', 'payment1', 'bank1'])

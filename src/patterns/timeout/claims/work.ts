@@ -2,7 +2,8 @@
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { SERVICE_TIME_PARAMETERS } from '../protocol/server.ts'
+import { chainFields, SERVICE_TIME_PARAMETERS } from '../protocol/server.ts'
+import type { TimeoutTrace } from '../protocol/trace.ts'
 
 export interface Work {
   /** By call that the client is waiting for, when it was invoked (µs). */
@@ -43,7 +44,7 @@ export function wastedUs(work: Work, t: number): number {
   return work.wastedUs + (t - work.t) * work.abandoned
 }
 
-export const workFold: TraceFold<Work> = {
+export const workFold: TraceFold<Work, TimeoutTrace> = {
   start: {
     open: SortedMap.EMPTY,
     finished: SortedMap.EMPTY,
@@ -63,7 +64,7 @@ export const workFold: TraceFold<Work> = {
   },
 }
 
-function next(work: Work, event: TraceEvent): Work {
+function next(work: Work, event: TraceEvent<TimeoutTrace>): Work {
   const { open, held, finished, unfinished, executedAnyway } = work
   switch (event.type) {
     case 'operation.invoked':
@@ -75,12 +76,14 @@ function next(work: Work, event: TraceEvent): Work {
       if (finished.has(event.id)) return { ...ended, executedAnyway: executedAnyway + 1 }
       return { ...ended, unfinished: unfinished.set(event.id, true) }
     }
-    case 'node.context':
-      return event.changes.calls ? { ...work, held: { ...held, [event.node]: event.changes.calls as number[] } } : work
+    case 'node.context': {
+      const { calls } = chainFields.changedBy(event)
+      return calls ? { ...work, held: { ...held, [event.node]: calls } } : work
+    }
     case 'node.crashed':
       return { ...work, held: { ...held, [event.node]: [] } }
     case 'message.sent': {
-      const call = Number(event.message.call)
+      const { call } = event.message
       if (event.from !== LAST_SERVER || event.message.type !== 'response') return work
       if (open.has(call)) return { ...work, finished: finished.set(call, true) }
       return unfinished.has(call)

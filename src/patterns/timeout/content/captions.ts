@@ -3,16 +3,17 @@
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { OperationCompleted } from '../../../sim/trace.ts'
+import type { MessageSent, OperationCompleted } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { heldCalls, LAST_SERVER, type Work, workFold } from '../claims/work.ts'
 import type { TimeoutSettings } from '../parameters.ts'
+import { type TimeoutTrace, timers } from '../protocol/trace.ts'
 
 export function captions({ callTimeout, serverTimeout, timeouts }: TimeoutSettings, variant: string): Captions {
   const clientLimit = formatDuration(callTimeout * US_PER_MS)
   const serverLimit = formatDuration(serverTimeout * US_PER_MS)
-  const hasTimedOut = ({ open }: Work, { id, t }: OperationCompleted) =>
+  const hasTimedOut = ({ open }: Work, { id, t }: OperationCompleted<TimeoutTrace>) =>
     timeouts && t - (open.get(id) ?? t) >= callTimeout * US_PER_MS
   return captionsFromFold(workFold, (event, before, after) => {
     switch (event.type) {
@@ -21,18 +22,22 @@ export function captions({ callTimeout, serverTimeout, timeouts }: TimeoutSettin
         if (event.outcome !== 'unknown' || !hasTimedOut(before, event)) return null
         return describeClientTimeout(after, event.id, clientLimit, variant)
       case 'timer.fired':
-        return event.timer.startsWith('callTimeout') && describeServerTimeout(event.node, serverLimit)
-      case 'message.sent': {
-        const call = Number(event.message.call)
-        if (event.from === 'client') return 'timeout' in event.message && describeBudget(clientLimit)
-        const isWasted = event.from === LAST_SERVER && event.message.type === 'response' && !after.open.has(call)
-        return isWasted && describeWastedCall(call)
-      }
+        return timers.about(event.timer, 'callTimeout') !== undefined && describeServerTimeout(event.node, serverLimit)
+      case 'message.sent':
+        if (carriesClientBudget(event)) return describeBudget(clientLimit)
+        return isWasted(event, after) && describeWastedCall(event.message.call)
       default:
         return null
     }
   })
 }
+
+const carriesClientBudget = ({ from, message }: MessageSent<TimeoutTrace>) =>
+  from === 'client' && message.type === 'request' && message.timeout !== undefined
+
+/** True if the last server has executed a call that the client no longer waits for. */
+const isWasted = ({ from, message }: MessageSent<TimeoutTrace>, { open }: Work) =>
+  from === LAST_SERVER && message.type === 'response' && !open.has(message.call)
 
 function describeBudget({ en, fr }: LocalizedText): Caption {
   const says = {

@@ -1,12 +1,13 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
+import { chainFields } from '../protocol/server.ts'
 import { serversHolding, succeeded, timedOut } from './walkthroughs/measurements.ts'
 
 export const figureChecks: FigureChecks = [
   [
     {
       says: 'the calls pile up in front of the shop',
-      holds: (end) => succeeded(end) === 0 && ((end.nodes.shop?.context.queue ?? []) as number[]).length >= 4,
+      holds: (end) => succeeded(end) === 0 && (chainFields.of(end.nodes.shop).queue ?? []).length >= 4,
     },
     { says: 'calls succeed again', set: { timeouts: true }, holds: (end) => succeeded(end) >= 3 },
   ],

@@ -1,12 +1,13 @@
 // The roles (client and server): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import type { TimeoutSettings } from '../parameters.ts'
-import { type ChainServerContext, serverMachine } from '../protocol/server.ts'
+import { chainFields, serverMachine } from '../protocol/server.ts'
+import type { TimeoutTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<TimeoutSettings>({
+const client = createClientRole<TimeoutSettings, TimeoutTrace>({
   buildRequest: (_, { settings, variant }) => ({
     to: 'shop',
     message: {
@@ -27,15 +28,11 @@ const client = createClientRole<TimeoutSettings>({
   },
 })
 
-const server: Role = {
+const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
   answersErrors: true,
-  show: ({ running, waiting, done }: ChainServerContext) => ({
-    calls: running.map(({ call }) => call),
-    queue: waiting.map(({ call }) => call),
-    done,
-  }),
+  show: chainFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     working: { title: { en: 'working', fr: 'occupé' }, tone: 'good' },
@@ -51,6 +48,6 @@ const server: Role = {
     { field: 'queue', title: { en: 'queue', fr: 'file' } },
   ],
   messages: RESPONSE_STYLES,
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, server }

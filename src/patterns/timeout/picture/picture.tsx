@@ -16,9 +16,11 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { heldCalls, LAST_SERVER, SERVERS } from '../claims/work.ts'
 import type { TimeoutSettings } from '../parameters.ts'
+import { chainFields } from '../protocol/server.ts'
+import { type TimeoutTrace, timers } from '../protocol/trace.ts'
 import { type Calls, callsFold } from './calls.ts'
 
-type Props = SceneProps<Calls, TimeoutSettings>
+type Props = SceneProps<Calls, TimeoutSettings, TimeoutTrace>
 
 const TEXTS = {
   call: { en: 'call', fr: 'appel' },
@@ -39,7 +41,7 @@ function callToken(call: number, isAbandoned: boolean): Token {
 }
 
 const workOf = ({ snapshot }: Props, id: string, call: number | undefined) =>
-  snapshot.nodes[id]?.timers[`worked ${call}`]
+  call === undefined ? undefined : timers.running(snapshot.nodes[id], `worked ${call}`)
 
 /** The call itself is only in the node that is working on it. */
 function heldToken(props: Props, id: string, call: number, isAbandoned: boolean): Token {
@@ -48,8 +50,13 @@ function heldToken(props: Props, id: string, call: number, isAbandoned: boolean)
 }
 
 function timerOf({ snapshot }: Props, id: string, call: number | undefined): Countdown | undefined {
-  const timers = snapshot.nodes[id]?.timers ?? {}
-  return timers[`patience ${call}`] ?? timers[`callTimeout ${call}`] ?? timers[`deadline ${call}`]
+  if (call === undefined) return undefined
+  const node = snapshot.nodes[id]
+  return (
+    timers.running(node, `patience ${call}`) ??
+    timers.running(node, `callTimeout ${call}`) ??
+    timers.running(node, `deadline ${call}`)
+  )
 }
 
 /** A bar under the ring shows how far the node's own work on the call has got. */
@@ -82,7 +89,7 @@ function client(props: Props & Form): Part {
   })
 }
 
-const queueOf = ({ snapshot }: Props, id: string) => (snapshot.nodes[id]?.context.queue ?? []) as readonly number[]
+const queueOf = ({ snapshot }: Props, id: string) => chainFields.of(snapshot.nodes[id]).queue ?? []
 
 function serverNote(props: Props, id: string, call: number | undefined): Remark | undefined {
   const { folded, lang } = props
@@ -121,7 +128,7 @@ function totalsOf({ folded: { work, succeeded }, lang }: Props) {
   ] as const
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<TimeoutTrace> {
   const { folded, lang, isTall, isCompact } = props
   // A short flight is still shown after it has arrived, when its call may be over.
   const isAbandoned = (call: number) =>
@@ -132,13 +139,17 @@ function scene(props: Props & Form): Scene {
     content: isTall
       ? row([column(totals, { gap: 'group' }), chain], { gap: 'group' })
       : column([centred(padded(chain)), row(totals, { gap: 'group' })], { gap: 'group' }),
-    message: ({ message: { type, call, timeout } }) => ({
-      ...callToken(Number(call), type === 'request' && isAbandoned(Number(call))),
-      shape: type === 'request' ? 'request' : type === 'error' ? 'error' : 'answer',
-      isLarge: true,
-      largeSize: isCompact ? 18 : 24,
-      label: typeof timeout === 'number' ? formatDuration(timeout * US_PER_MS)[lang] : undefined,
-    }),
+    message: ({ message }) => {
+      const { type, call } = message
+      const timeout = message.type === 'request' ? message.timeout : undefined
+      return {
+        ...callToken(call, type === 'request' && isAbandoned(call)),
+        shape: type === 'request' ? 'request' : type === 'error' ? 'error' : 'answer',
+        isLarge: true,
+        largeSize: isCompact ? 18 : 24,
+        label: timeout === undefined ? undefined : formatDuration(timeout * US_PER_MS)[lang],
+      }
+    },
   }
 }
 
@@ -154,4 +165,4 @@ function describe(props: Props): string {
   return `${[...held, ...queues, ...totalsOf(props).map(({ value, name }) => `${value} ${name}`)].join('. ')}.`
 }
 
-export const picture: Picture<Calls, TimeoutSettings> = { fold: () => callsFold, scene, describe }
+export const picture: Picture<Calls, TimeoutSettings, TimeoutTrace> = { fold: () => callsFold, scene, describe }

@@ -7,19 +7,15 @@
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { type Pool, removeJob, submit } from '../../../pattern-parts/algorithms/threadPool.ts'
-import { type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { TimeoutSettings } from '../parameters.ts'
+import { type ChainTimer, cancelTimer, type Reply, type Request, send, startTimer, work } from './trace.ts'
 
-/** `timeout` is the time that the caller will still wait, in ms. */
-type Request = { readonly type: 'request'; readonly call: number; readonly timeout?: number }
-type Reply = { readonly type: 'response' | 'error'; readonly call: number }
-type Timer = TimerFired<'worked'> | TimerFired<'callTimeout'> | TimerFired<'deadline'>
-type ServerEvent = Received<Request> | Received<Reply> | Timer
-
-const { send, startTimer, cancelTimer, work } = typedEffects<Request | Reply, Timer>()
+type ServerEvent = Received<Request> | Received<Reply> | ChainTimer
 
 interface Job {
   readonly call: number
@@ -32,7 +28,7 @@ interface Job {
   readonly isForwarded: boolean
 }
 
-export interface ChainServerContext extends Pool<Job> {
+interface ChainServerContext extends Pool<Job> {
   readonly settings: TimeoutSettings
   readonly variant: string
   readonly medianWorkMs: number
@@ -41,6 +37,12 @@ export interface ChainServerContext extends Pool<Job> {
   /** The number of successful responses. */
   readonly done: number
 }
+
+export const chainFields = shownFields(({ running, waiting, done }: ChainServerContext) => ({
+  calls: running.map(({ call }) => call),
+  queue: waiting.map(({ call }) => call),
+  done,
+}))
 
 type Result = HandlerResult<ChainServerContext>
 
