@@ -1,13 +1,11 @@
 // What the shop's customers expect: a response, one ticket per purchase, and a count that is up to date.
 import { atMostOne } from '../../../pattern-parts/claims/monitors.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
-import type { Json } from '../../../sim/json.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type PrimerSettings, WITH_DATABASE } from '../parameters.ts'
-import { DATABASE, hasBalancer, hasDatabase, hasReplica, type Stock, serversOf } from '../protocol/shop.ts'
-
-export const stockOf = (value: Json | undefined): Partial<Stock> => (value ?? {}) as Partial<Stock>
+import { DATABASE, hasBalancer, hasDatabase, hasReplica, serversOf } from '../protocol/shop.ts'
+import type { PrimerTrace } from '../protocol/trace.ts'
 
 /** True if no request ever waits in a queue, and every response comes back before its timeouts. */
 function keepsUp(settings: PrimerSettings, variant: string): boolean {
@@ -25,9 +23,9 @@ const noFailure = safetyMonitor(null, (state, event, id, reportViolation) => {
   return state
 })
 
-function findIssuedTicket(event: TraceEvent): readonly [call: string, ticket: string] | null {
-  if (event.type !== 'message.sent' || event.from !== DATABASE) return null
-  const { ticket } = stockOf(event.message.value)
+function findIssuedTicket(event: TraceEvent<PrimerTrace>): readonly [call: string, ticket: string] | null {
+  if (event.type !== 'message.sent' || event.from !== DATABASE || event.message.type !== 'response') return null
+  const ticket = event.message.value?.ticket
   return ticket === undefined ? null : [String(event.message.call), String(ticket)]
 }
 
@@ -42,14 +40,14 @@ interface Reads {
   readonly isTested: boolean
 }
 
-const freshReads = safetyMonitor<Reads>(
+const freshReads = safetyMonitor<Reads, PrimerTrace>(
   { latestSale: null, open: SortedMap.EMPTY, isTested: false },
   (state, event, id, reportViolation) => {
     const { latestSale, open } = state
     if (event.type === 'operation.invoked' && event.operation.type === 'browse' && latestSale)
       return { ...state, open: open.set(event.id, latestSale) }
     if (event.type !== 'operation.completed') return state
-    const { left = 0, ticket } = stockOf(event.value)
+    const { left = 0, ticket } = event.value ?? {}
     if (ticket !== undefined)
       return latestSale && latestSale.left <= left ? state : { ...state, latestSale: { id, left } }
     const sale = open.get(event.id)

@@ -1,18 +1,18 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import type { PrimerTrace, Stock } from '../protocol/trace.ts'
 
 const failures = ({ metrics }: RunInstant) => Number(metrics.failed) + Number(metrics.unknown)
 const inProgress = (now: RunInstant) => Number(now.metrics.operations) - Number(now.metrics.ok) - failures(now)
 
 /** Whether the client's latest response contains these values. */
-function wasTold({ trace }: RunInstant, values: Readonly<Record<string, number>>): boolean {
-  const latest = [...trace].findLast((event) => event.type === 'operation.completed')
-  const response = new Map(Object.entries(latest?.value ?? {}))
-  return Object.entries(values).every(([name, value]) => response.get(name) === value)
+function wasTold({ trace }: RunInstant<PrimerTrace>, { left, ticket }: Stock): boolean {
+  const stock = [...trace].findLast((event) => event.type === 'operation.completed')?.value
+  return stock?.left === left && (ticket === undefined || stock.ticket === ticket)
 }
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<PrimerTrace> = [
   [
     { says: 'Watch its queue', holds: (end) => inProgress(end) >= 10 },
     { says: 'the queue stays empty', set: { requestRate: 6 }, holds: (end) => inProgress(end) <= 3 },

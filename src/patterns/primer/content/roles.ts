@@ -1,14 +1,15 @@
 // The roles of the ticket shop: how their states, fields and messages are displayed.
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import type { PrimerSettings } from '../parameters.ts'
-import { type Balancer, balancerMachine } from '../protocol/balancer.ts'
-import { type Database, databaseMachine, type Replica, replicaMachine } from '../protocol/database.ts'
+import { balancerFields, balancerMachine } from '../protocol/balancer.ts'
+import { databaseFields, databaseMachine, replicaFields, replicaMachine } from '../protocol/database.ts'
 import { serverOptions } from '../protocol/server.ts'
-import { BALANCER, hasBalancer, TICKETS } from '../protocol/shop.ts'
+import { BALANCER, hasBalancer } from '../protocol/shop.ts'
+import type { PrimerTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<PrimerSettings>({
+const client = createClientRole<PrimerSettings, PrimerTrace>({
   buildRequest: (operation, { variant }) => ({ to: hasBalancer(variant) ? BALANCER : 's1', message: operation }),
   timeoutMs: ({ callTimeout }) => callTimeout,
   retryPolicy: ({ maxAttempts }) => ({ maxAttempts, backoff: null, budget: null }),
@@ -26,11 +27,11 @@ const client = createClientRole<PrimerSettings>({
   },
 })
 
-const balancer: Role = {
+const balancer = defineRole({
   title: { en: 'Load balancer', fr: 'Load balancer (répartiteur de charge)' },
   kind: 'router',
   machine: balancerMachine,
-  show: ({ open, removed }: Balancer) => ({ open: open.size, removed }),
+  show: balancerFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     waiting: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' },
@@ -39,7 +40,7 @@ const balancer: Role = {
     open: { en: 'Pending requests', fr: 'Requêtes en cours' },
     removed: { en: 'Removed servers', fr: 'Serveurs retirés' },
   },
-}
+})
 
 const STOCK_DISPLAY = {
   kind: 'database',
@@ -49,13 +50,13 @@ const STOCK_DISPLAY = {
   },
   fields: { left: { en: 'Tickets left', fr: 'Billets restants' } },
   labels: [{ field: 'left', title: { en: 'tickets', fr: 'billets' } }],
-} satisfies Partial<Role>
+} as const
 
-const database: Role = {
+const database = defineRole({
   ...STOCK_DISPLAY,
   title: { en: 'Database', fr: 'Base de données' },
   machine: databaseMachine,
-  show: ({ sales }: Database) => ({ left: TICKETS - sales.length }),
+  show: databaseFields.show,
   messages: {
     update: {
       name: { en: 'an update', fr: 'une mise à jour' },
@@ -66,13 +67,13 @@ const database: Role = {
       tone: 'command',
     },
   },
-}
+})
 
-const replica: Role = {
+const replica = defineRole({
   ...STOCK_DISPLAY,
   title: { en: 'Replica', fr: 'Réplica' },
   machine: replicaMachine,
-  show: ({ sold }: Replica) => ({ left: TICKETS - sold }),
+  show: replicaFields.show,
   messages: {
     updated: {
       name: { en: 'an acknowledgement', fr: 'un acquittement' },
@@ -80,7 +81,7 @@ const replica: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = {
   client,

@@ -1,9 +1,13 @@
 // The primer's story. A ticket shop outgrows its only server, and each machine that it adds brings a new way to fail.
 import type { Instant, Walkthrough, WalkthroughRun } from '../../../pattern-api/walkthrough.ts'
-import { stockOf } from '../claims/claims.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import type { PrimerSettings } from '../parameters.ts'
+import { balancerFields } from '../protocol/balancer.ts'
+import { databaseFields } from '../protocol/database.ts'
+import type { PrimerTrace } from '../protocol/trace.ts'
 import { PURCHASES, RUSH } from './situations.ts'
 
+type Now = Instant<PrimerTrace>
 type Run = WalkthroughRun<PrimerSettings>
 
 const ONE_REQUEST: Partial<Run> = { parameters: { requestRate: 0 }, interventions: ['ask client browse at 10ms'] }
@@ -32,19 +36,19 @@ const WITH_REPLICA: Partial<Run> = {
   ],
 }
 
-const completionsOf = ({ trace }: Instant) => [...trace].filter((event) => event.type === 'operation.completed')
-const failures = (now: Instant) => completionsOf(now).filter(({ outcome }) => outcome !== 'ok').length
-const lastStock = (now: Instant) => stockOf(completionsOf(now).at(-1)?.value)
-const queueAt = ({ nodes }: Instant, server: string) => Number(nodes[server]?.context.queue)
-const ticketsAt = ({ nodes }: Instant, store: string) => Number(nodes[store]?.context.left)
+const completionsOf = ({ trace }: Now) => [...trace].filter((event) => event.type === 'operation.completed')
+const failures = (now: Now) => completionsOf(now).filter(({ outcome }) => outcome !== 'ok').length
+const lastStock = (now: Now) => completionsOf(now).at(-1)?.value
+const queueAt = ({ nodes }: Now, server: string) => serverFields.of(nodes[server]).queue ?? Number.NaN
+const ticketsAt = ({ nodes }: Now, store: string) => databaseFields.of(nodes[store]).left
 
 /** True if the latest `count` requests all succeeded, or else all failed. */
-function endsWith(now: Instant, count: number, result: 'successes' | 'failures'): boolean {
+function endsWith(now: Now, count: number, result: 'successes' | 'failures'): boolean {
   const latest = completionsOf(now).slice(-count)
   return latest.length === count && latest.every(({ outcome }) => (outcome === 'ok') === (result === 'successes'))
 }
 
-export const story: Walkthrough<PrimerSettings> = {
+export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
   id: 'one-server-or-many',
   title: { en: 'Why use more than one server?', fr: 'Pourquoi utiliser plusieurs serveurs ?' },
   minutes: 5,
@@ -183,7 +187,7 @@ export const story: Walkthrough<PrimerSettings> = {
         fr: 'Lors de cette **panne partielle**, {lost} requêtes échouent, puis les autres serveurs prennent le relais.',
       },
       numbers: (now) => ({ lost: failures(now) }),
-      holds: [({ nodes }) => String(nodes.balancer?.context.removed) === 's2', (now) => failures(now) > 1],
+      holds: [({ nodes }) => balancerFields.of(nodes.balancer).removed?.join() === 's2', (now) => failures(now) > 1],
     },
     {
       id: 'shared-database',
@@ -204,7 +208,7 @@ export const story: Walkthrough<PrimerSettings> = {
         fr: 'Les serveurs partagent une base de données, pour qu’aucune place ne soit vendue deux fois.',
       },
       hides: ['queue', 'timeout'],
-      holds: [(now) => lastStock(now).ticket === 1 && ticketsAt(now, 'db') === 4],
+      holds: [(now) => lastStock(now)?.ticket === 1 && ticketsAt(now, 'db') === 4],
       question: {
         asks: {
           en: 'During the next purchase, the network loses the response. The client waits, then sends its request again. How many of the four tickets will be left?',
@@ -256,7 +260,7 @@ export const story: Walkthrough<PrimerSettings> = {
         fr: 'Seule la réponse s’était perdue : la **nouvelle tentative** achète un second billet.',
       },
       hides: ['queue'],
-      holds: [(now) => lastStock(now).ticket === 3, ({ claims }) => claims['one-ticket']?.verdict === 'violated'],
+      holds: [(now) => lastStock(now)?.ticket === 3, ({ claims }) => claims['one-ticket']?.verdict === 'violated'],
     },
     {
       id: 'replication',
@@ -279,7 +283,7 @@ export const story: Walkthrough<PrimerSettings> = {
       hides: ['queue', 'timeout'],
       holds: [
         (now) => ticketsAt(now, 'db') === 1 && ticketsAt(now, 'replica') === 1,
-        (now) => lastStock(now).left === 1,
+        (now) => lastStock(now)?.left === 1,
       ],
       question: {
         asks: {
@@ -293,7 +297,7 @@ export const story: Walkthrough<PrimerSettings> = {
               en: 'Only the database knows that, and it cannot reach the replica.',
               fr: 'Seule la base le sait, et elle ne peut pas joindre le réplica.',
             },
-            right: (now) => lastStock(now).left === 0,
+            right: (now) => lastStock(now)?.left === 0,
           },
           {
             says: { en: 'An error message', fr: 'Un message d’erreur' },
@@ -309,7 +313,7 @@ export const story: Walkthrough<PrimerSettings> = {
               en: 'The replica answers from its copy, which has missed the last sale.',
               fr: 'Le réplica répond d’après sa copie, où manque la dernière vente.',
             },
-            right: (now) => lastStock(now).left === 1,
+            right: (now) => lastStock(now)?.left === 1,
           },
         ],
       },

@@ -2,8 +2,8 @@
 import { isAwaited, type Job, type Jobs, jobOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { stockOf } from '../claims/claims.ts'
-import { CLIENT, DATABASE, REPLICA, type Stock } from '../protocol/shop.ts'
+import { CLIENT, DATABASE, REPLICA } from '../protocol/shop.ts'
+import { type PrimerTrace, type Stock, stockIn, timers } from '../protocol/trace.ts'
 
 /** How one attempt ended for the client. */
 export interface Result extends Job, Partial<Stock> {
@@ -20,25 +20,24 @@ export interface Activity {
 
 export const MAX_RESULTS = 18
 
-/** Returns the call that one of the client's timers is about. */
-const callOfTimer = (timer: string): number => Number(timer.split(' ')[1])
-
-function findResult(jobs: Jobs, event: TraceEvent): Result | null {
-  if (event.type === 'timer.fired' && event.node === CLIENT)
+function findResult(jobs: Jobs, event: TraceEvent<PrimerTrace>): Result | null {
+  if (event.type === 'timer.fired') {
+    const call = timers.about(event.timer, 'patience')
     // No message ends this attempt, so the event's time tells it apart from the call's other attempts.
-    return { call: callOfTimer(event.timer), attempt: -event.t, hasFailed: true }
+    return call === undefined ? null : { call, attempt: -event.t, hasFailed: true }
+  }
   if (event.type !== 'message.delivered' || event.to !== CLIENT) return null
   const job = jobOf(event.message)
   if (!isAwaited(jobs, job)) return null
-  return { ...job, ...stockOf(event.message.value), hasFailed: event.message.type === 'error' }
+  return { ...job, ...stockIn(event.message), hasFailed: event.message.type === 'error' }
 }
 
 /** A response on its way back passes through a server without becoming one of its jobs. */
-function isFromDatabase(event: TraceEvent): boolean {
+function isFromDatabase(event: TraceEvent<PrimerTrace>): boolean {
   return event.type === 'message.delivered' && (event.from === DATABASE || event.from === REPLICA)
 }
 
-export function activityFold(servers: readonly string[]): TraceFold<Activity> {
+export function activityFold(servers: readonly string[]): TraceFold<Activity, PrimerTrace> {
   const jobsFold = serverJobsFold(...servers)
   return {
     start: { jobs: jobsFold.start, results: [], served: 0, failed: 0 },

@@ -13,8 +13,9 @@ import type { Link, MessageLook, Picture, Remark, Scene } from '../../../drawing
 import { type Job, jobOf, loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { stockOf } from '../claims/claims.ts'
 import type { PrimerSettings } from '../parameters.ts'
+import { balancerFields } from '../protocol/balancer.ts'
+import { databaseFields } from '../protocol/database.ts'
 import { QUEUE_SIZE } from '../protocol/server.ts'
 import {
   BALANCER,
@@ -27,10 +28,11 @@ import {
   serversOf,
   TICKETS,
 } from '../protocol/shop.ts'
+import { type PrimerTrace, stockIn, timers } from '../protocol/trace.ts'
 import { type Activity, activityFold, MAX_RESULTS, type Result } from './activity.ts'
 import { timer, tray } from './parts.ts'
 
-type Props = SceneProps<Activity, PrimerSettings>
+type Props = SceneProps<Activity, PrimerSettings, PrimerTrace>
 
 const TEXTS = {
   clients: { en: 'Clients', fr: 'Clients' },
@@ -65,9 +67,9 @@ function resultToken(result: Result): Token {
 }
 
 /** Undefined while the node is crashed. */
-const ticketsLeftAt = ({ snapshot }: Props, id: string) => snapshot.nodes[id]?.context.left as number | undefined
+const ticketsLeftAt = ({ snapshot }: Props, id: string) => databaseFields.of(snapshot.nodes[id]).left
 
-const removedServers = ({ snapshot }: Props) => (snapshot.nodes[BALANCER]?.context.removed ?? []) as readonly string[]
+const removedServers = ({ snapshot }: Props) => balancerFields.of(snapshot.nodes[BALANCER]).removed ?? []
 
 /** What the client has just read, unless its latest request was a purchase. A single client forgets it at its next request. */
 function reading(props: Props): Remark | undefined {
@@ -91,7 +93,7 @@ function results({ folded, variant, isTall }: Props & Form): Part {
 
 /** The timeout of the client's oldest request. */
 function timeout({ snapshot, lang }: Props): Part {
-  const [countdown] = Object.values(snapshot.nodes[CLIENT]?.timers ?? {})
+  const [countdown] = timers.allRunning(snapshot.nodes[CLIENT], 'patience')
   const ring = column([note(TEXTS.timeout[lang]), timer(countdown ?? { set: 0, due: 0 })], { gap: 'text', anchor: 1 })
   return named('timeout', shownIf(countdown !== undefined, ring))
 }
@@ -149,13 +151,13 @@ function links(props: Props & Form): Link[] {
   })
 }
 
-function lookOf({ message }: Flight): MessageLook {
-  if (message.call === undefined) return { isMinor: message.type === 'updated' }
-  const { ticket } = stockOf(message.value)
+function lookOf({ message }: Flight<PrimerTrace>): MessageLook {
+  if (message.type === 'update' || message.type === 'updated') return { isMinor: message.type === 'updated' }
+  const { ticket } = stockIn(message)
   return ticket === undefined ? { key: keyOf(jobOf(message)) } : ticketToken(ticket)
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<PrimerTrace> {
   const { settings, variant } = props
   const stores = [store(props, DATABASE), hasReplica(variant) && store(props, REPLICA)]
   const content = flow([
@@ -186,7 +188,7 @@ function describe(props: Props): string {
   return `${[...servers, ...stores, TEXTS.totals(folded.served, folded.failed)[lang]].join('. ')}.`
 }
 
-export const picture: Picture<Activity, PrimerSettings> = {
+export const picture: Picture<Activity, PrimerSettings, PrimerTrace> = {
   fold: (settings, variant) => activityFold(serversOf(settings, variant)),
   scene,
   describe,

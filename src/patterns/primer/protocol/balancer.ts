@@ -2,25 +2,28 @@
 // misses a timeout is left out for a while.
 // Simplified: a failed request is not sent to another server. If every server is left out, all of them are used.
 import { roundRobin } from '../../../pattern-parts/algorithms/loadBalancing.ts'
-import { send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { callsWithTimeout, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { PrimerSettings } from '../parameters.ts'
-import { CLIENT, type Reply, type Request, serversOf } from './shop.ts'
+import { CLIENT, serversOf } from './shop.ts'
+import { type BalancerTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
 const REMOVAL_MS = 5000
 
-export interface Balancer extends OpenCalls<{ readonly server: string; readonly attempt: number }> {
+interface Balancer extends OpenCalls<{ readonly server: string; readonly attempt: number }> {
   readonly settings: PrimerSettings
   readonly servers: readonly { readonly id: string; readonly lastRequestNumber: number }[]
   readonly requestCount: number
   readonly removed: readonly string[]
 }
 
-type Restore = Signal<'restore', { readonly about: string }>
-type BalancerEvent = Received<Request> | Received<Reply> | TimerFired<'serverTimeout'> | Restore
+export const balancerFields = shownFields(({ open, removed }: Balancer) => ({ open: open.size, removed }))
+
+type BalancerEvent = Received<Request> | Received<Reply> | BalancerTimer
 
 const calls = callsWithTimeout('serverTimeout')
 
