@@ -11,8 +11,9 @@ import {
 } from '../../../sim/interventions/disturbance.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
-import { CHECK_INTERVAL_MS } from '../protocol/detector.ts'
+import { CHECK_INTERVAL_MS, detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import type { HeartbeatTrace } from '../protocol/trace.ts'
 import { peerIndex } from './fields.ts'
 import { type Observations, observationsFold, restartGraceUs } from './observations.ts'
 
@@ -39,27 +40,30 @@ export function detectsFailures(settings: HeartbeatSettings, variant: string): M
       : variant === 'swim'
         ? settings.suspicion
         : settings.timeout
-  return exercisedBy<Detection>((_, { observed }) => observed.declared.some((node) => node in observed.failed), {
-    start: { disturbance: UNDISTURBED, observed: fold.start, learned: [] },
-    next: (before, event, id) => {
-      const disturbance = trackDisturbance(before.disturbance, event, id)
-      const observed = fold.next(before.observed, event, id)
-      const learned = event.type === 'node.context' && event.node === MONITOR ? event.changes.patience : undefined
-      if (disturbance === before.disturbance && observed === before.observed && !learned) return before
-      return { disturbance, observed, learned: (learned as readonly number[] | undefined) ?? before.learned }
+  return exercisedBy<Detection, HeartbeatTrace>(
+    (_, { observed }) => observed.declared.some((node) => node in observed.failed),
+    {
+      start: { disturbance: UNDISTURBED, observed: fold.start, learned: [] },
+      next: (before, event, id) => {
+        const disturbance = trackDisturbance(before.disturbance, event, id)
+        const observed = fold.next(before.observed, event, id)
+        const learned = detectorFields.changedBy(event).patience
+        if (disturbance === before.disturbance && observed === before.observed && !learned) return before
+        return { disturbance, observed, learned: learned ?? before.learned }
+      },
+      judge: ({ disturbance, observed: { failed, declared }, learned }) => {
+        if (MONITOR in disturbance.down || !isFaultFree(disturbance, ['crash'])) return DISTURBED
+        const [earliest] = Object.entries(failed)
+          .filter(([node]) => !declared.includes(node))
+          .map(([node, { t, id }]) => ({
+            due: Math.max(t, faultFreeSince(disturbance)) + Math.ceil((timeoutMs(node, learned) + slackMs) * US_PER_MS),
+            evidence: [id],
+          }))
+          .sort((one, other) => one.due - other.due)
+        return earliest ? { verdict: 'pending', ...earliest } : HELD
+      },
     },
-    judge: ({ disturbance, observed: { failed, declared }, learned }) => {
-      if (MONITOR in disturbance.down || !isFaultFree(disturbance, ['crash'])) return DISTURBED
-      const [earliest] = Object.entries(failed)
-        .filter(([node]) => !declared.includes(node))
-        .map(([node, { t, id }]) => ({
-          due: Math.max(t, faultFreeSince(disturbance)) + Math.ceil((timeoutMs(node, learned) + slackMs) * US_PER_MS),
-          evidence: [id],
-        }))
-        .sort((one, other) => one.due - other.due)
-      return earliest ? { verdict: 'pending', ...earliest } : HELD
-    },
-  })
+  )
 }
 
 interface Accuracy {
@@ -74,7 +78,7 @@ interface Accuracy {
  */
 export function hasNoFalsePositives(settings: HeartbeatSettings, variant: string): Monitor<unknown> {
   const fold = observationsFold(settings, variant)
-  return exercisedBy<Accuracy>((event) => event.type === 'message.delivered' && event.to === MONITOR, {
+  return exercisedBy<Accuracy, HeartbeatTrace>((event) => event.type === 'message.delivered' && event.to === MONITOR, {
     start: { observed: fold.start, isPaused: false, falsePositive: null },
     next: (before, event, id) => {
       const observed = fold.next(before.observed, event, id)

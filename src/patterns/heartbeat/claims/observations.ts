@@ -6,7 +6,9 @@ import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
+import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import type { HeartbeatTrace } from '../protocol/trace.ts'
 
 export interface Observations {
   /** The servers that the monitor has declared dead. */
@@ -31,7 +33,10 @@ export function restartGraceUs(settings: HeartbeatSettings, variant: string): nu
   return ((variant === 'swim' ? settings.interval + 2 * tripMs : tripMs) + 1) * US_PER_MS
 }
 
-export function observationsFold(settings: HeartbeatSettings, variant: string): TraceFold<Observations> {
+export function observationsFold(
+  settings: HeartbeatSettings,
+  variant: string,
+): TraceFold<Observations, HeartbeatTrace> {
   const graceUs = restartGraceUs(settings, variant)
 
   function afterVerdict(before: Observations, declared: readonly string[], t: number): Observations {
@@ -71,13 +76,15 @@ export function observationsFold(settings: HeartbeatSettings, variant: string): 
     },
     next: (before, event, id) => {
       const { t } = event
-      if (event.type === 'message.delivered' && event.to === MONITOR)
-        return { ...before, heardAt: withKey(before.heardAt, String(event.message.about ?? event.from), t) }
+      if (event.type === 'message.delivered' && event.to === MONITOR) {
+        const server = event.message.type === 'ack' ? event.message.about : event.from
+        return { ...before, heardAt: withKey(before.heardAt, server, t) }
+      }
       if (!('node' in event) || event.node === undefined) return before
       const { node } = event
       if (node === MONITOR) {
-        if (event.type === 'node.context' && Array.isArray(event.changes.dead))
-          return afterVerdict(before, event.changes.dead.map(String), t)
+        const { dead } = detectorFields.changedBy(event)
+        if (dead) return afterVerdict(before, dead, t)
         if (event.type === 'node.crashed') return { ...before, declared: [] }
         if (event.type === 'node.paused') return { ...before, lastPause: [t, t] }
         return event.type === 'node.resumed' ? afterResume(before, t) : before

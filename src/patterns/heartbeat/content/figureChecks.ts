@@ -2,20 +2,22 @@
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { shownFor } from '../claims/fields.ts'
+import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import type { HeartbeatTrace } from '../protocol/trace.ts'
 
 /** Each list of dead servers that the monitor has had, such as `n2,n3`. Empty lists are left out. */
 const verdictsOf = ({ trace }: RunInstant) =>
-  [...trace].flatMap((event) => (event.type === 'node.context' && String(event.changes.dead ?? '')) || [])
+  [...trace].flatMap((event) => detectorFields.changedBy(event).dead?.join() || [])
 
 const timeoutOf = ({ nodes }: RunInstant, id: string) => shownFor(nodes[MONITOR], 'patience', id) ?? 0
 const detectionOf = ({ metrics }: RunInstant) => metrics.detectionMs ?? Number.NaN
 const falsePositivesOf = ({ metrics }: RunInstant) => Number(metrics.falseSuspicions)
 
-const countDelivered = ({ trace }: RunInstant, type: string) =>
+const countDelivered = ({ trace }: RunInstant<HeartbeatTrace>, type: HeartbeatTrace['message']['type']) =>
   [...trace].filter((event) => event.type === 'message.delivered' && event.message.type === type).length
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<HeartbeatTrace> = [
   [
     {
       says: 'each heartbeat refill the gauge before it is empty',

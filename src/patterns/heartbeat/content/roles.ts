@@ -1,13 +1,13 @@
 // The roles, with the titles of their states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { detectorMachine, showDetector } from '../protocol/detector.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { detectorFields, detectorMachine } from '../protocol/detector.ts'
 import { serverMachine } from '../protocol/server.ts'
 
-const monitor: Role = {
+const monitor = defineRole({
   title: { en: 'Monitor', fr: 'Moniteur' },
   kind: 'coordinator',
   machine: detectorMachine,
-  show: showDetector,
+  show: detectorFields.show,
   states: {
     trusting: { title: { en: 'all alive', fr: 'tous vivants' }, tone: 'calm' },
     accusing: { title: { en: 'alert', fr: 'alerte' }, tone: 'warning' },
@@ -37,9 +37,9 @@ const monitor: Role = {
       tone: 'request',
     },
   },
-}
+})
 
-const server: Role = {
+const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
   show: () => ({}),
@@ -66,6 +66,6 @@ const server: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { watcher: monitor, node: server }

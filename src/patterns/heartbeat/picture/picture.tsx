@@ -16,6 +16,7 @@ import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import type { HeartbeatTrace } from '../protocol/trace.ts'
 import { type Belief, beliefAbout, type Props, type Watch, watchFold } from './watch.ts'
 
 const VERDICTS: Readonly<Record<Belief['verdict'], LocalizedText>> = {
@@ -108,16 +109,16 @@ function links(props: Props & Form): Link[] {
   })
 }
 
-function messageLook({ nameOf }: Props, { message, from, to }: Flight): MessageLook {
+function messageLook({ nameOf }: Props, { message, from, to }: Flight<HeartbeatTrace>): MessageLook {
   if (message.type === 'heartbeat') return SIGN_OF_LIFE
   // An indirect probe carries the letter of the server that it is about.
-  const about = String(message.about ?? to)
+  const about = message.type === 'ping' ? to : message.about
   const letter = { shape: 'cell', text: nameOf(about).slice(-1) } as const
   if (message.type === 'ack') return about === from && to === MONITOR ? SIGN_OF_LIFE : { ...SIGN_OF_LIFE, ...letter }
   return about === to && from === MONITOR ? {} : { ...letter, colour: messageColour('probe'), isHollow: true }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<HeartbeatTrace> {
   const servers = serversOf(props).map((id) => server(props, id))
   return {
     content: flow([column(servers, { gap: 'group' }), monitor(props)]),
@@ -135,4 +136,4 @@ function describe(props: Props): string {
   return `${[...beliefs, TEXTS.falsePositives(folded.observed.falsePositives)[lang]].join('. ')}.`
 }
 
-export const picture: Picture<Watch, HeartbeatSettings> = { fold: watchFold, scene, describe }
+export const picture: Picture<Watch, HeartbeatSettings, HeartbeatTrace> = { fold: watchFold, scene, describe }

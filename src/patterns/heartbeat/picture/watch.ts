@@ -7,7 +7,9 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import { peerIndex, shownFor } from '../claims/fields.ts'
 import { type Observations, observationsFold } from '../claims/observations.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
+import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import { type HeartbeatTrace, timers } from '../protocol/trace.ts'
 
 /** When the silence that the monitor is timing began: on its own clock (ms), which may drift, and in true time (µs). */
 interface Silence {
@@ -24,9 +26,9 @@ export interface Watch {
   readonly backlog: Readonly<Record<string, readonly number[]>>
 }
 
-export type Props = SceneProps<Watch, HeartbeatSettings>
+export type Props = SceneProps<Watch, HeartbeatSettings, HeartbeatTrace>
 
-export function watchFold(settings: HeartbeatSettings, variant: string): TraceFold<Watch> {
+export function watchFold(settings: HeartbeatSettings, variant: string): TraceFold<Watch, HeartbeatTrace> {
   const observations = observationsFold(settings, variant)
   return {
     start: { observed: observations.start, silences: [], isPaused: false, backlog: {} },
@@ -37,7 +39,7 @@ export function watchFold(settings: HeartbeatSettings, variant: string): TraceFo
   }
 }
 
-function nextWatch(watch: Watch, event: TraceEvent): Watch {
+function nextWatch(watch: Watch, event: TraceEvent<HeartbeatTrace>): Watch {
   if (event.type === 'message.delivered' && event.to === MONITOR && watch.isPaused) {
     const backlog = withKey(watch.backlog, event.from, [...(watch.backlog[event.from] ?? []), event.id])
     return { ...watch, backlog }
@@ -45,10 +47,11 @@ function nextWatch(watch: Watch, event: TraceEvent): Watch {
   if (!('node' in event) || event.node !== MONITOR) return watch
   if (event.type === 'node.paused') return { ...watch, isPaused: true, backlog: {} }
   if (event.type === 'node.resumed' || event.type === 'node.crashed') return { ...watch, isPaused: false }
-  if (event.type !== 'node.context' || !Array.isArray(event.changes.since)) return watch
+  const { since } = detectorFields.changedBy(event)
+  if (!since) return watch
   const justHeard = Object.entries(watch.observed.heardAt).flatMap(([id, t]) => (t === event.t ? peerIndex(id) : []))
-  const silences = event.changes.since.map((clockMs, index) => {
-    if (typeof clockMs !== 'number') return null
+  const silences = since.map((clockMs, index) => {
+    if (clockMs === null) return null
     const old = watch.silences[index]
     const isNew = !old || (justHeard.includes(index) && clockMs !== old.clockMs)
     return { clockMs, since: isNew ? event.t : Math.min(event.t, old.since + (clockMs - old.clockMs) * US_PER_MS) }
@@ -85,7 +88,7 @@ export function beliefAbout(props: Props, id: string): Belief {
   const now = isPaused && settings.doubtsItself ? observed.lastPause[0] : t
   const silence = folded.silences[peerIndex(id)]
   if (!silence) {
-    const period = snapshot.nodes[MONITOR]?.timers.ask ?? { set: now, due: now }
+    const period = timers.running(snapshot.nodes[MONITOR], 'ask') ?? { set: now, due: now }
     const hasAcked = (observed.heardAt[id] ?? -1) >= period.set && unread.length === 0
     const left = timeout + Math.max(0, period.due - now) + (hasAcked ? interval : 0)
     return { verdict: 'alive', patience, left, unread }

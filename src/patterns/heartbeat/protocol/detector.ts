@@ -6,14 +6,15 @@
 // Simplified: in real SWIM every node probes one peer per period, and suspicions are piggybacked on the pings with incarnation
 // numbers. Here only the monitor probes, it pings every server in each period, and an ack to a later ping clears a suspicion.
 
-import { typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
-import type { Ack, Heartbeat, Ping, PingReq } from './messages.ts'
+import type { Ack, Heartbeat } from './messages.ts'
 import { firstIntervals, statisticsOf, timeoutAtThreshold, withInterval } from './phi.ts'
+import { type DetectorTimer, send, startTimer } from './trace.ts'
 
 /** How often the monitor checks for expired timeouts. Akka and Cassandra check once per second. */
 export const CHECK_INTERVAL_MS = 100
@@ -46,10 +47,7 @@ interface Detector {
   readonly round: number
 }
 
-type Timer = Signal<'begin'> | Signal<'look'> | Signal<'ask'> | Signal<'askOthers'>
 type Result = HandlerResult<Detector>
-
-const { send, startTimer } = typedEffects<Ping | PingReq, Timer>()
 
 const updateAll = (peers: Peers, change: (peer: Peer) => Partial<Peer>): Peers =>
   mapValues(peers, (peer) => ({ ...peer, ...change(peer) }))
@@ -131,7 +129,7 @@ function onAck({ peers }: Detector, { message: { about, round } }: Received<Ack>
 
 const declaredDead = ({ peers }: Detector) => Object.keys(peers).filter((id) => peers[id]?.isDead)
 
-export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack> | Timer, HeartbeatSettings>({
+export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack> | DetectorTimer, HeartbeatSettings>({
   id: 'watcher',
   start: ({ id, nodes, settings, variant }) => {
     // The timeouts run from the start, so a server that crashes before its first heartbeat is detected too (Akka Cluster's
@@ -169,7 +167,7 @@ export const detectorMachine = reducerMachine<Detector, Received<Heartbeat | Ack
 })
 
 /** Every list but `dead` has one item per server. */
-export function showDetector(detector: Detector) {
+export const detectorFields = shownFields((detector: Detector) => {
   const peers = Object.values(detector.peers)
   return {
     dead: declaredDead(detector),
@@ -179,4 +177,4 @@ export function showDetector(detector: Detector) {
       deviation: peers.map(({ intervals }) => Math.round(statisticsOf(intervals ?? firstIntervals(1000)).deviation)),
     }),
   }
-}
+})

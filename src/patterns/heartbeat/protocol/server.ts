@@ -1,12 +1,12 @@
 // A monitored server. It sends heartbeats or, in SWIM, responds to pings. A stuck server does no work, but its heartbeats
 // continue if they come from a separate thread.
 
-import { typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
-import { type Ack, type Heartbeat, MONITOR, type Ping, type PingReq } from './messages.ts'
+import { type Ack, MONITOR, type Ping, type PingReq } from './messages.ts'
+import { type BeatTimer, send, startTimer } from './trace.ts'
 
 interface Server {
   readonly id: string
@@ -16,9 +16,7 @@ interface Server {
   readonly firstBeatMs: number | null
 }
 
-type ServerEvent = Received<Ping | PingReq | Ack> | Signal<'beat'> | Signal<'getStuck'>
-
-const { send, startTimer } = typedEffects<Heartbeat | Ping | Ack, Signal<'beat'>>()
+type ServerEvent = Received<Ping | PingReq | Ack> | BeatTimer | Signal<'getStuck'>
 
 const isSilent = ({ isStuck, settings }: Server) => isStuck && settings.beatsAsItWorks
 

@@ -2,12 +2,13 @@
 import { type RunInstant, secondsSince, type Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { shownFor } from '../../claims/fields.ts'
 import type { HeartbeatSettings } from '../../parameters.ts'
+import { detectorFields } from '../../protocol/detector.ts'
 import { SLOW_LINK } from '../situations.ts'
 
 const isDeclaredDead =
   (id: string) =>
   ({ nodes }: RunInstant) =>
-    Array.isArray(nodes.n1?.context.dead) && nodes.n1.context.dead.includes(id)
+    detectorFields.of(nodes.n1).dead?.includes(id) ?? false
 
 const silenceSeconds = (now: RunInstant, id: string) => secondsSince(shownFor(now.nodes.n1, 'since', id) ?? 0, now)
 const timeoutSeconds = (now: RunInstant, id: string) =>
