@@ -2,7 +2,6 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { pick } from '../../sim/random.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
@@ -18,6 +17,7 @@ import { KEYS, parameters } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
 import { clientIds } from './protocol/ring.ts'
+import type { StoreOperation } from './protocol/trace.ts'
 
 export default definePattern({
   card,
@@ -69,7 +69,7 @@ export default definePattern({
       next: (random, count) => {
         const client = pick(random, clients)
         const key = pick(random, keys)
-        const operation: Operation = random.chance(50) ? { type: 'put', key, value: count } : { type: 'get', key }
+        const operation: StoreOperation = random.chance(50) ? { type: 'put', key, value: count } : { type: 'get', key }
         return { client, operation }
       },
     }

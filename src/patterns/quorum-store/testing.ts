@@ -10,9 +10,9 @@ import {
   situationSpec,
 } from '../../pattern-parts/testing/simulate.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
-import { keyField, type ShownVersion, valuesOf } from './claims/fields.ts'
 import { NO_REPAIRS } from './content/situations.ts'
 import pattern from './pattern.ts'
+import { keyField, type ShownVersion, valuesOf } from './protocol/fields.ts'
 
 export const simulate = (spec: RunSpec): RunResult => simulateSpec(pattern, spec)
 

@@ -14,10 +14,10 @@ import {
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
+import { changedKeys, type KeyVersions, type ShownVersion } from '../protocol/fields.ts'
 import { HEARTBEAT_MS } from '../protocol/heartbeats.ts'
 import { HANDOFF_MS } from '../protocol/repair.ts'
 import { clientIds, peersOf, preferenceList, replicaIds } from '../protocol/ring.ts'
-import { changedKeys, type ShownVersion } from './fields.ts'
 
 export interface Replicas {
   /** By key and then by node, the versions in that node's memory. */
@@ -29,7 +29,7 @@ export interface Replicas {
 export function replicasFold(settings: QuorumSettings): TraceFold<Replicas> {
   const ring = replicaIds(settings)
 
-  function update(replicas: Replicas, node: string, changes: ReturnType<typeof changedKeys>): Replicas {
+  function update(replicas: Replicas, node: string, changes: readonly KeyVersions[]): Replicas {
     if (changes.length === 0) return replicas
     const versions = { ...replicas.versions }
     for (const [key, held] of changes) versions[key] = { ...ownValue(versions, key), [node]: held }

@@ -8,8 +8,8 @@ import { missesWrite, sourcesOf } from '../../../sim/history/writes.ts'
 import { EMPTY, lookUp } from '../../../sim/persistentMap.ts'
 import { type Disks, disksFold } from '../../../sim/replay/diskSnapshot.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { isHintRecord } from '../protocol/context.ts'
-import type { VersionsByKey } from '../protocol/messages.ts'
+import { hintRecords, isHintRecord, keyRecords } from '../protocol/context.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 import { staleReadMonitor } from './history.ts'
 import { nextSeenWrites, type SeenWrites, seenWritesOf } from './seenWrites.ts'
 
@@ -29,7 +29,7 @@ export function ackedNotLost(conflict: ConflictPolicy) {
   const start: Durability = { history: staleReadMonitor.start, disks: {}, seen: {} }
   return exercisedBy(
     (_, { state }) => state.history.acknowledged !== EMPTY,
-    safetyMonitor(start, (state, event, id, violate) => {
+    safetyMonitor<Durability, QuorumTrace>(start, (state, event, id, violate) => {
       const history = staleReadMonitor.next(state.history, event, id)
       const disks = disksFold.next(state.disks, event, id)
       const seen = conflict === 'lww' ? state.seen : nextSeenWrites(state.seen, event, id, state.history.pending)
@@ -43,13 +43,13 @@ export function ackedNotLost(conflict: ConflictPolicy) {
 }
 
 /** The keys that the event acknowledges, syncs, loses or corrupts. A hint record affects the keys that it held before. */
-function affectedKeys({ history, disks }: Durability, event: TraceEvent): readonly string[] {
+function affectedKeys({ history, disks }: Durability, event: TraceEvent<QuorumTrace>): readonly string[] {
   if (event.type === 'operation.completed') {
     const call = lookUp(history.pending, String(event.id))?.call
     return call?.kind === 'write' ? [call.key] : []
   }
   if (event.type !== 'disk.synced' && event.type !== 'disk.lost' && event.type !== 'disk.corrupted') return []
-  const hintedIn = (record: string) => Object.keys(disks[event.node]?.[record]?.durable ?? {})
+  const hintedIn = (record: string) => Object.keys(hintRecords.read(record, disks[event.node]?.[record]?.durable) ?? {})
   return [...new Set(event.keys.flatMap((record) => (isHintRecord(record) ? hintedIn(record) : [record])))]
 }
 
@@ -79,9 +79,10 @@ function durableVersions({ disks }: Durability, key: string): Versions {
   const lists: Versions[] = []
   for (const disk of Object.values(disks))
     for (const [record, { durable, corrupted }] of Object.entries(disk)) {
-      if (durable === undefined || durable === null || corrupted) continue
-      if (record === key) lists.push(durable as Versions)
-      else if (isHintRecord(record)) lists.push(ownValue(durable as VersionsByKey, key) ?? [])
+      if (corrupted) continue
+      const hints = hintRecords.read(record, durable)
+      if (record === key) lists.push(keyRecords.read(record, durable) ?? [])
+      else if (hints) lists.push(ownValue(hints, key) ?? [])
     }
   return lists.flat()
 }

@@ -3,16 +3,15 @@ import type { AccessOf } from '../../../sim/history/calls.ts'
 import { noStaleReads, type ReadsState } from '../../../sim/history/staleReads.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import { keyOfOperation } from '../protocol/messages.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 
 /** The values in the result of a get. */
 export const valuesRead = (result: Json): readonly Json[] =>
   Array.isArray(result) ? result : result === null ? [] : [result]
 
-export const accessOf: AccessOf = (operation, result) => {
+export const accessOf: AccessOf<QuorumTrace> = (operation, result) => {
   const key = keyOfOperation(operation)
   if (operation.type === 'put') return { kind: 'write', key, value: operation.value ?? null }
-  if (operation.type !== 'get') return null
   return { kind: 'read', key, values: valuesRead(result) }
 }
 
@@ -24,7 +23,7 @@ export interface ReadCounts {
   readonly checked: number
 }
 
-export const readCounts: TraceFold<ReadCounts> = {
+export const readCounts: TraceFold<ReadCounts, QuorumTrace> = {
   start: { history: staleReadMonitor.start, checked: 0 },
   next: (state, event, id) => {
     const history = staleReadMonitor.next(state.history, event, id)

@@ -5,7 +5,7 @@ import { ownValue, withoutKey } from '../../../pattern-parts/node/records.ts'
 import type { PendingCalls } from '../../../sim/history/calls.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { keyOfOperation, messageOf } from '../protocol/messages.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 
 type WriteLists = Readonly<Record<string, readonly number[]>>
 
@@ -26,7 +26,12 @@ export const seenWritesOf = (seen: SeenWrites, key: string): KeyHistory =>
   ownValue(seen, key) ?? { byClient: {}, byWrite: {}, frontier: {} }
 
 /** `pending` holds the calls that were pending before the event. */
-export function nextSeenWrites(seen: SeenWrites, event: TraceEvent, id: number, pending: PendingCalls): SeenWrites {
+export function nextSeenWrites(
+  seen: SeenWrites,
+  event: TraceEvent<QuorumTrace>,
+  id: number,
+  pending: PendingCalls,
+): SeenWrites {
   switch (event.type) {
     case 'operation.invoked': {
       const key = keyOfOperation(event.operation)
@@ -37,7 +42,7 @@ export function nextSeenWrites(seen: SeenWrites, event: TraceEvent, id: number, 
     case 'message.delivered': {
       // A client ignores late and duplicate responses. A paused client reads its responses later, but still before it
       // sends any write that was invoked after they arrived.
-      const message = messageOf(event)
+      const { message } = event
       if (message.type !== 'GET_RESPONSE' && !(message.type === 'PUT_RESPONSE' && message.ok)) return seen
       const call = lookUp(pending, String(message.id))?.call
       if (call?.client !== event.to) return seen

@@ -5,18 +5,18 @@ import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { Call } from '../../../sim/history/calls.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
-import type { MessageSent } from '../../../sim/trace.ts'
+import type { MessageSent, OperationCompleted } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
 import { findRequest, overlapOf, type Quorums, quorumOf, quorumsFold } from '../picture/quorums.ts'
-import { messageOf } from '../protocol/messages.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 
 export const captions = (settings: QuorumSettings) =>
   combineCaptions(outageCaptions(settings), requestCaptions(settings))
 
 /** Points out the first write that succeeds while a replica is down. The state lists the crashed replicas. */
-const outageCaptions = ({ W }: QuorumSettings): Captions<readonly string[]> => ({
+const outageCaptions = ({ W }: QuorumSettings): Captions<readonly string[], QuorumTrace> => ({
   start: [],
   next(down, event, emit) {
     if (event.type === 'node.crashed' && !event.node.startsWith('client')) return [...down, event.node]
@@ -37,21 +37,26 @@ const requestCaptions = (settings: QuorumSettings) =>
   captionsFromFold(quorumsFold(settings), (event, previous, quorums) => {
     if (event.type === 'message.sent')
       return captionOfQuorum(event, quorums, settings) ?? captionOfMessage(event, settings)
-    if (event.type !== 'operation.completed') return null
-    const before = previous.reads.history
-    const after = quorums.reads.history
-    const node = event.client
-    const call = lookUp(before.pending, String(event.id))?.call
-    if (event.outcome !== 'ok' && call?.kind === 'write')
-      return { node, once: 'unconfirmed', says: unacknowledged(call) }
-    const read = after === before ? null : after.latest
-    if (!read) return null
-    if (read.missed && read.requiredWrite)
-      return { node, once: 'stale', says: staleRead(read.call, read.requiredWrite, settings) }
-    const [, request] = findRequest(quorums, event.id) ?? []
-    if (!request?.goesBack || !request.previousSource) return null
-    return { node, once: 'goes back', says: olderValue(node, request.previousSource) }
+    return event.type === 'operation.completed' && captionOfOutcome(event, previous, quorums, settings)
   })
+
+/** Points out a write without an acknowledgement, a stale read, and a read that goes back in time. */
+function captionOfOutcome(
+  { id, client: node, outcome }: OperationCompleted<QuorumTrace>,
+  before: Quorums,
+  after: Quorums,
+  settings: QuorumSettings,
+): Caption | null {
+  const call = lookUp(before.reads.history.pending, String(id))?.call
+  if (outcome !== 'ok' && call?.kind === 'write') return { node, once: 'unconfirmed', says: unacknowledged(call) }
+  const read = after.reads.history === before.reads.history ? null : after.reads.history.latest
+  if (!read) return null
+  if (read.missed && read.requiredWrite)
+    return { node, once: 'stale', says: staleRead(read.call, read.requiredWrite, settings) }
+  const [, request] = findRequest(after, id) ?? []
+  if (!request?.goesBack || !request.previousSource) return null
+  return { node, once: 'goes back', says: olderValue(node, request.previousSource) }
+}
 
 const unacknowledged = ({ client, key, values }: Call): LocalizedText => ({
   en: `@${client} received no acknowledgement of ${key} = ${values}, so it cannot know whether the write took effect.`,
@@ -81,8 +86,8 @@ function staleRead({ client, key, values }: Call, missed: Call, settings: Quorum
 }
 
 /** Points out a write that succeeds without reaching every replica, and a read that the overlap saves from being stale. */
-function captionOfQuorum(event: MessageSent, quorums: Quorums, settings: QuorumSettings): Caption | null {
-  const message = messageOf(event)
+function captionOfQuorum(event: MessageSent<QuorumTrace>, quorums: Quorums, settings: QuorumSettings): Caption | null {
+  const { message } = event
   if ((message.type !== 'PUT_RESPONSE' && message.type !== 'GET_RESPONSE') || !message.ok) return null
   const [key, request] = findRequest(quorums, message.id) ?? []
   if (key === undefined || !request) return null
@@ -107,9 +112,8 @@ function captionOfQuorum(event: MessageSent, quorums: Quorums, settings: QuorumS
   return { node: shared, once: 'overlap', says }
 }
 
-function captionOfMessage(event: MessageSent, { R, W }: QuorumSettings): Caption | null {
-  const { from: node, to } = event
-  const message = messageOf(event)
+function captionOfMessage(event: MessageSent<QuorumTrace>, { R, W }: QuorumSettings): Caption | null {
+  const { from: node, to, message } = event
   const caption = (says: LocalizedText, once: string = message.type) => ({ node, once, says })
   switch (message.type) {
     case 'WRITE': {

@@ -1,14 +1,14 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import { keyField, versionsInField } from '../claims/fields.ts'
+import { versionsOn } from '../protocol/fields.ts'
 import { countCopies, lastRead, successesOf } from './walkthroughs/measurements.ts'
 
 const staleShare = ({ metrics }: RunInstant) => Number(metrics.staleReadRate)
 
 /** True if each of the three replicas has this many values for x. */
 const allKeep = ({ nodes }: RunInstant, count: number) =>
-  ['r1', 'r2', 'r3'].every((node) => versionsInField(nodes[node]?.context[keyField('x')]).length === count)
+  ['r1', 'r2', 'r3'].every((node) => versionsOn(nodes[node], 'x').length === count)
 
 export const figureChecks: FigureChecks = [
   [

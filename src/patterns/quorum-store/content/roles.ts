@@ -1,17 +1,17 @@
 // The two roles, with the titles of their states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { keyField, showReplica } from '../claims/fields.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { KEYS } from '../parameters.ts'
-import { type ClientContext, clientMachine } from '../protocol/client.ts'
+import { clientFields, clientMachine } from '../protocol/client.ts'
+import { keyField, replicaFields } from '../protocol/fields.ts'
 import { replicaMachine } from '../protocol/replica.ts'
 
 export const roles: Readonly<Record<string, Role>> = {
-  replica: {
+  replica: defineRole({
     title: { en: 'Replica', fr: 'Réplica' },
     kind: 'database',
     machine: replicaMachine,
     actions: { repair: { en: 'Run anti-entropy now', fr: 'Lancer l’anti-entropie' } },
-    show: showReplica,
+    show: replicaFields.show,
     states: {
       requests: { title: { en: 'requests', fr: 'requêtes' }, tone: 'neutral' },
       'requests.none': { title: { en: 'no request', fr: 'aucune requête' }, tone: 'calm' },
@@ -118,12 +118,12 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'news',
       },
     },
-  },
-  client: {
+  }),
+  client: defineRole({
     title: { en: 'Client', fr: 'Client' },
     machine: clientMachine,
     client: true,
-    show: ({ open, succeeded }: ClientContext) => ({ open: open.size, done: succeeded }),
+    show: clientFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
       asking: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -139,5 +139,5 @@ export const roles: Readonly<Record<string, Role>> = {
       },
       GET: { title: { en: 'A request to read a key.', fr: 'Demande de lecture d’une clé.' }, tone: 'request' },
     },
-  },
+  }),
 }

@@ -1,8 +1,10 @@
 // A table above the network, with one row per key. It shows the copy on each of the key's replicas, and any hints.
+
 import type { Board, BoardProps } from '../../../pattern-api/drawing.ts'
 import { MAX_NAMED_REPLICAS } from '../content/topology.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
 import { replicaIds } from '../protocol/ring.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 import {
   type Copy,
   copiesOf,
@@ -40,7 +42,7 @@ function keysPerRow(width: number, settings: QuorumSettings): number {
   return Math.min(3, Math.floor(width / (NAME + copyWidth * copyCount(settings))))
 }
 
-export const board: Board<QuorumSettings> = {
+export const board: Board<QuorumSettings, QuorumTrace> = {
   title: TEXTS.title,
   height(width, _, settings, stage) {
     const most = settings.replicas > MANY || stage < LOW ? ROWS_OF_MANY : ROWS_MAX
@@ -50,7 +52,7 @@ export const board: Board<QuorumSettings> = {
   Draw,
 }
 
-function Draw({ snapshot, settings, lang, width, nameOf }: BoardProps<QuorumSettings>) {
+function Draw({ snapshot, settings, lang, width, nameOf }: BoardProps<QuorumSettings, QuorumTrace>) {
   const keys = keysOf(snapshot, settings)
   const focus = currentKey(snapshot)
   if (keys.length === 0) return <p className={css.none}>{TEXTS.empty[lang]}</p>

@@ -3,9 +3,11 @@
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { countChart, outcomeOf } from '../../../pattern-api/defaultCharts.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { replicasFold } from '../claims/convergence.ts'
 import { readCounts } from '../claims/history.ts'
 import { copyCount, type QuorumSettings, staleProbability } from '../parameters.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 
 export function charts(settings: QuorumSettings): readonly Chart[] {
   const predicted = Math.round(staleProbability(copyCount(settings), settings.R, settings.W) * 1000) / 10
@@ -37,7 +39,7 @@ export function charts(settings: QuorumSettings): readonly Chart[] {
   ]
 }
 
-const REPAIR_MESSAGES = ['HINT_ACK', 'REPAIR', 'SYNC']
+const REPAIR_MESSAGES: readonly QuorumTrace['message']['type'][] = ['HINT_ACK', 'REPAIR', 'SYNC']
 
 const repairs = countChart({
   id: 'mending',
@@ -47,7 +49,7 @@ const repairs = countChart({
     { id: 'REPAIR', title: { en: 'read repair', fr: 'réparation à la lecture' }, tone: 'good' },
     { id: 'SYNC', title: { en: 'anti-entropy', fr: 'anti-entropie' }, tone: 'calm' },
   ],
-  seriesOf: (event) =>
+  seriesOf: (event: TraceEvent<QuorumTrace>) =>
     event.type === 'message.sent' && REPAIR_MESSAGES.includes(event.message.type) && event.message.type,
 })
 

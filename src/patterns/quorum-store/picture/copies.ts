@@ -4,10 +4,10 @@ import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { keyField, keyOfField, type ShownVersion, valuesOf, versionsInField } from '../claims/fields.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
-import { keyOfOperation } from '../protocol/messages.ts'
+import { keysIn, replicaFields, type ShownVersion, valuesOf, versionsOn } from '../protocol/fields.ts'
 import { preferenceList, replicaIds } from '../protocol/ring.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 
 /** How a replica's copy compares with those of the other running replicas. */
 export type CopyStatus = 'newest' | 'siblings' | 'stale' | 'missing' | 'down'
@@ -29,29 +29,28 @@ export interface Copy {
 }
 
 /** The key of the latest pending request, or else of the latest request. */
-export function currentKey({ operations }: RunSnapshot): string | null {
+export function currentKey({ operations }: RunSnapshot<QuorumTrace>): string | null {
   const request = operations.findLast(({ completed }) => !completed) ?? operations.at(-1)
   return request ? keyOfOperation(request.operation) : null
 }
 
 /** The stored keys and the current key, sorted. */
-export function keysOf(snapshot: RunSnapshot, settings: QuorumSettings): string[] {
-  const fields = replicaIds(settings).flatMap((node) => Object.keys(snapshot.nodes[node]?.context ?? {}))
-  return [...new Set([...fields.map(keyOfField), currentKey(snapshot)])].filter((key) => key !== null).sort()
+export function keysOf(snapshot: RunSnapshot<QuorumTrace>, settings: QuorumSettings): string[] {
+  const stored = replicaIds(settings).flatMap((node) => keysIn(replicaFields.of(snapshot.nodes[node])))
+  return [...new Set([...stored.map(([key]) => key), currentKey(snapshot)])].filter((key) => key !== null).sort()
 }
 
 export function copiesOf(
-  snapshot: RunSnapshot,
+  snapshot: RunSnapshot<QuorumTrace>,
   settings: QuorumSettings,
   key: string,
   hints = hintsIn(snapshot, replicaIds(settings)),
 ): Copy[] {
   const replicas = preferenceList(replicaIds(settings), key, copyCount(settings))
-  const versionsOn = (node: string) => versionsInField(snapshot.nodes[node]?.context[keyField(key)])
-  const all = replicas.flatMap(versionsOn)
+  const all = replicas.flatMap((node) => versionsOn(snapshot.nodes[node], key))
   const newest = new Set(all.filter((version) => !all.some((other) => supersedes(other, version))).map(({ op }) => op))
   return replicas.map((node) => {
-    const versions = versionsOn(node)
+    const versions = versionsOn(snapshot.nodes[node], key)
     return {
       node,
       status: snapshot.nodes[node]?.status === 'crashed' ? 'down' : statusOf(versions, newest),
@@ -81,9 +80,9 @@ interface Hint {
   readonly keys: readonly string[]
 }
 
-export function hintsIn(snapshot: RunSnapshot, ring: readonly string[]): Hint[] {
+export function hintsIn(snapshot: RunSnapshot<QuorumTrace>, ring: readonly string[]): Hint[] {
   return ring.flatMap((holder) => {
-    const hints = (snapshot.nodes[holder]?.context.hints ?? {}) as Readonly<Record<string, readonly string[]>>
+    const { hints = {} } = replicaFields.of(snapshot.nodes[holder])
     return Object.entries(hints).map(([node, keys]) => ({ holder, node, keys }))
   })
 }

@@ -4,15 +4,15 @@ import type { SceneProps } from '../../../drawing/moment.ts'
 import { valueToken } from '../../../drawing/parts/values.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
 import type { Json } from '../../../sim/json.ts'
-import { valuesOf } from '../claims/fields.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
-import { hintRecord } from '../protocol/context.ts'
-import type { VersionsByKey } from '../protocol/messages.ts'
+import { hintRecord, hintRecords } from '../protocol/context.ts'
+import { valuesOf } from '../protocol/fields.ts'
 import { clientIds, clockwise, rangeOf, replicaIds } from '../protocol/ring.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 import { formatValues, hintsIn, truncate } from './copies.ts'
 import { type KeyActivity, type Quorums, quorumOf, type Response, versionNumberOf } from './quorums.ts'
 
-export type Props = SceneProps<Quorums, QuorumSettings>
+export type Props = SceneProps<Quorums, QuorumSettings, QuorumTrace>
 
 export interface FollowedKey extends KeyActivity {
   readonly name: string
@@ -81,7 +81,8 @@ export function hintsHeldBy({ snapshot }: Props, key: FollowedKey, holder: strin
   return hintsIn(snapshot, [holder])
     .filter(({ keys }) => keys.includes(key.name))
     .map(({ node }) => {
-      const saved = snapshot.nodes[holder]?.disk[hintRecord(node)]?.value as VersionsByKey | undefined
+      const record = hintRecord(node)
+      const saved = hintRecords.read(record, snapshot.nodes[holder]?.disk[record]?.value) ?? {}
       return { replica: node, values: valuesOf(ownValue(saved, key.name)) }
     })
 }

@@ -1,10 +1,12 @@
 // How each message looks. One that carries a value of the followed key has the token of the place where it will land.
 import { toneColour } from '../../../drawing/canvas/style.ts'
 import type { MessageLook } from '../../../drawing/picture.ts'
+import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
-import { valuesOf } from '../claims/fields.ts'
-import { keyOfOperation, messageOf, type StoreMessage } from '../protocol/messages.ts'
+import { valuesOf } from '../protocol/fields.ts'
+import { operationIdOf, type StoreMessage } from '../protocol/messages.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 import { copyToken, type FollowedKey, hintToken, type Props, payloadToken } from './followedKey.ts'
 import { acknowledgementToken, READ_COLOUR, responseToken } from './readouts.ts'
 import { TEXTS } from './texts.ts'
@@ -13,20 +15,43 @@ import { TEXTS } from './texts.ts'
 const BACKGROUND: MessageLook = { isMinor: true, colour: toneColour('neutral') }
 
 function concerns({ snapshot }: Props, key: string, message: StoreMessage): boolean {
-  if ('key' in message) return message.key === key
-  if ('data' in message) return ownValue(message.data, key) !== undefined
-  if (!('id' in message)) return false
-  const request = snapshot.operations.findLast(({ id }) => id === message.id)
-  return request !== undefined && keyOfOperation(request.operation) === key
+  switch (message.type) {
+    case 'PUT':
+    case 'GET':
+    case 'WRITE':
+    case 'READ':
+    case 'REPAIR':
+      return message.key === key
+    case 'HINT':
+    case 'SYNC':
+      return ownValue(message.data, key) !== undefined
+    default: {
+      const request = snapshot.operations.findLast(({ id }) => id === operationIdOf(message))
+      return request !== undefined && keyOfOperation(request.operation) === key
+    }
+  }
 }
 
-export function messageLook(props: Props, key: FollowedKey, flight: Flight): MessageLook {
+function versionsIn(message: StoreMessage, key: string): Versions | undefined {
+  switch (message.type) {
+    case 'HINT':
+    case 'SYNC':
+      return ownValue(message.data, key)
+    case 'WRITE':
+    case 'READ_RESPONSE':
+    case 'REPAIR':
+    case 'GET_RESPONSE':
+      return message.versions
+    default:
+      return undefined
+  }
+}
+
+export function messageLook(props: Props, key: FollowedKey, flight: Flight<QuorumTrace>): MessageLook {
   const { lang } = props
-  const { from, to } = flight
-  const message = messageOf(flight)
+  const { from, to, message } = flight
   if (!concerns(props, key.name, message)) return BACKGROUND
-  const versions = 'data' in message ? ownValue(message.data, key.name) : 'versions' in message ? message.versions : []
-  const carried = valuesOf(versions)
+  const carried = valuesOf(versionsIn(message, key.name))
   const siblings = carried.length > 1 && { cargo: carried.map((value) => copyToken(key, to, value)) }
   const payload = { ...payloadToken(key, to, carried), ...siblings }
   switch (message.type) {

@@ -2,14 +2,14 @@
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { replicasFold } from '../claims/convergence.ts'
-import { changedKeys } from '../claims/fields.ts'
 import { readCounts, staleRate } from '../claims/history.ts'
 import { copyCount, type QuorumSettings, staleProbability } from '../parameters.ts'
-import { isHintRecord } from '../protocol/context.ts'
-import { messageOf, type VersionsByKey } from '../protocol/messages.ts'
+import { hintRecords } from '../protocol/context.ts'
+import { changedKeys } from '../protocol/fields.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 
 /** `siblings` is the largest number of versions that a replica held for one key. `divergentKeys` is measured at the end. */
-export function metrics(trace: Iterable<TraceEvent>, _: number, settings: QuorumSettings) {
+export function metrics(trace: Iterable<TraceEvent<QuorumTrace>>, _: number, settings: QuorumSettings) {
   const fold = replicasFold(settings)
   const requests = { puts: 0, putsUnknown: 0, gets: 0, getsFailed: 0 }
   const repairs = { hintsStored: 0, hintsHandedOver: 0, readRepairs: 0, antiEntropySyncs: 0 }
@@ -27,14 +27,15 @@ export function metrics(trace: Iterable<TraceEvent>, _: number, settings: Quorum
     }
     if (event.type === 'node.context')
       for (const [, versions] of changedKeys(event)) siblings = Math.max(siblings, versions.length)
-    if (event.type === 'disk.written' && isHintRecord(event.key)) {
+    const hints = hintRecords.writtenBy(event)
+    if (event.type === 'disk.written' && hints) {
       const record = `${event.node} ${event.key}`
-      const writes = Object.values(event.value as VersionsByKey).flatMap((versions) => versions.map(({ op }) => op))
+      const writes = Object.values(hints).flatMap((versions) => versions.map(({ op }) => op))
       repairs.hintsStored += writes.filter((op) => !hinted.get(record)?.has(op)).length
       hinted.set(record, new Set(writes))
     }
     if (event.type === 'message.sent') {
-      const message = messageOf(event)
+      const { message } = event
       if (message.type === 'REPAIR') repairs.readRepairs += 1
       if (message.type === 'SYNC') repairs.antiEntropySyncs += 1
       if (message.type === 'HINT_ACK') repairs.hintsHandedOver += message.ops.length

@@ -7,6 +7,7 @@ import { OUTLINE, RADIUS } from '../../../drawing/canvas/style.ts'
 import type { NodePosition, OverlayProps, StageOverlay } from '../../../pattern-api/drawing.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
 import { positionOf, replicaIds } from '../protocol/ring.ts'
+import type { QuorumTrace } from '../protocol/trace.ts'
 import { board } from './Board.tsx'
 import {
   type Copy,
@@ -22,7 +23,7 @@ import {
 import { Envelope, STATUS_COLOURS, StatusMark } from './marks.tsx'
 import css from './overlay.module.css'
 
-type Props = OverlayProps<QuorumSettings>
+type Props = OverlayProps<QuorumSettings, QuorumTrace>
 type Rim = (share: number) => Point
 
 /** The number of segments in a full turn of the ring. */
@@ -210,7 +211,7 @@ function Tag({ copy: { status }, text, width, at }: TagProps) {
   )
 }
 
-export const overlay: StageOverlay<QuorumSettings> = {
+export const overlay: StageOverlay<QuorumSettings, QuorumTrace> = {
   Behind: RingBehind,
   Over: RingOver,
   board,

@@ -10,11 +10,11 @@ import type { Link, Picture, Remark, Scene } from '../../../drawing/picture.ts'
 import type { Json } from '../../../sim/json.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatDuration } from '../../../text/durations.ts'
-import { keyField, type ShownVersion, versionsInField } from '../claims/fields.ts'
 import { valuesRead } from '../claims/history.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
-import { keyOfOperation } from '../protocol/messages.ts'
+import { type ShownVersion, versionsOn } from '../protocol/fields.ts'
 import { clientIds } from '../protocol/ring.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 import { copiesOf, STATUS_TITLES, shortName, truncate } from './copies.ts'
 import {
   copyToken,
@@ -34,7 +34,7 @@ import { TEXTS } from './texts.ts'
 const MAX_FULL_NAMES = 5
 
 function storedOn({ snapshot }: Props, key: FollowedKey, id: string): readonly ShownVersion[] {
-  return versionsInField(snapshot.nodes[id]?.context[keyField(key.name)])
+  return versionsOn(snapshot.nodes[id], key.name)
 }
 
 /** Under last write wins, the timestamp explains why a replica keeps a value. */
@@ -119,7 +119,7 @@ function linksAmong(clients: readonly string[], replicas: readonly string[]): Li
   ]
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<QuorumTrace> {
   const { topology, isTall } = props
   const key = followKey(props)
   const clients = key.shownClients
@@ -171,4 +171,4 @@ function describe(props: Props): string {
   return `${sentences.filter(Boolean).join('. ')}.`
 }
 
-export const picture: Picture<Quorums, QuorumSettings> = { fold: quorumsFold, scene, describe }
+export const picture: Picture<Quorums, QuorumSettings, QuorumTrace> = { fold: quorumsFold, scene, describe }

@@ -8,11 +8,12 @@ import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { OperationInvoked, Outcome, TraceEvent } from '../../../sim/trace.ts'
 import { type Replicas, replicasFold } from '../claims/convergence.ts'
-import { valuesOf } from '../claims/fields.ts'
 import { type ReadCounts, readCounts, valuesRead } from '../claims/history.ts'
 import { copyCount, KEYS, type QuorumSettings, quorumSize } from '../parameters.ts'
-import { keyOfOperation, messageOf } from '../protocol/messages.ts'
+import { valuesOf } from '../protocol/fields.ts'
+import { operationIdOf } from '../protocol/messages.ts'
 import { preferenceList, replicaIds } from '../protocol/ring.ts'
+import { keyOfOperation, type QuorumTrace } from '../protocol/trace.ts'
 
 export interface Response {
   readonly node: string
@@ -98,7 +99,7 @@ export function versionNumberOf({ versions = [] }: KeyActivity, value: Json): nu
   return versions.find((version) => version.json === json)?.number ?? 0
 }
 
-export function quorumsFold(settings: QuorumSettings): TraceFold<Quorums> {
+export function quorumsFold(settings: QuorumSettings): TraceFold<Quorums, QuorumTrace> {
   const fold = replicasFold(settings)
   const followedKey = settings.requestRate > 0 ? KEYS[0] : 'x'
   return {
@@ -123,7 +124,11 @@ export function findRequest(
   return undefined
 }
 
-function startRequest(state: Quorums, { id, client, operation }: OperationInvoked, settings: QuorumSettings): Quorums {
+function startRequest(
+  state: Quorums,
+  { id, client, operation }: OperationInvoked<QuorumTrace>,
+  settings: QuorumSettings,
+): Quorums {
   const key = keyOfOperation(operation)
   const activity = ownValue(state.byKey, key) ?? {}
   const request = { id, client, contacted: [], unreached: [], responses: [] }
@@ -149,9 +154,10 @@ function withVersion(activity: KeyActivity, value: Json): NonNullable<KeyActivit
   return [...versions, { json: JSON.stringify(value), number }].slice(-MAX_VERSIONS)
 }
 
-function trackRequest(state: Quorums, event: TraceEvent): Quorums {
-  const id = event.type === 'operation.completed' ? event.id : 'message' in event ? event.message.id : undefined
-  const found = typeof id === 'number' && findRequest(state, id)
+function trackRequest(state: Quorums, event: TraceEvent<QuorumTrace>): Quorums {
+  const id =
+    event.type === 'operation.completed' ? event.id : 'message' in event ? operationIdOf(event.message) : undefined
+  const found = id !== undefined && findRequest(state, id)
   if (!found) return state
   const [key, request] = found
   const changes = requestChanges(state, key, request, event)
@@ -162,7 +168,12 @@ function trackRequest(state: Quorums, event: TraceEvent): Quorums {
 
 type Changes = Partial<TrackedRequest>
 
-function requestChanges(state: Quorums, key: string, request: TrackedRequest, event: TraceEvent): Changes | null {
+function requestChanges(
+  state: Quorums,
+  key: string,
+  request: TrackedRequest,
+  event: TraceEvent<QuorumTrace>,
+): Changes | null {
   if (event.type === 'operation.completed') {
     const { outcome, value } = event
     if (request.kind === 'write') return { outcome }
@@ -178,8 +189,7 @@ function requestChanges(state: Quorums, key: string, request: TrackedRequest, ev
     }
   }
   if (!('message' in event)) return null
-  const message = messageOf(event)
-  const { from, to, t: since } = event
+  const { from, to, message, t: since } = event
   const isOpen = request.succeeded === undefined
   switch (message.type) {
     case 'PUT':
@@ -200,7 +210,7 @@ function requestChanges(state: Quorums, key: string, request: TrackedRequest, ev
       const replica = message.standsFor ?? from
       if (event.type !== 'message.delivered' || !isOpen || request.responses.some((other) => other.replica === replica))
         return null
-      const values = 'versions' in message ? valuesOf(message.versions) : []
+      const values = message.type === 'READ_RESPONSE' ? valuesOf(message.versions) : []
       return { responses: [...request.responses, { node: from, replica, values, since }] }
     }
     case 'PUT_RESPONSE':

@@ -4,7 +4,7 @@
 
 import { type CausalContext, joinContexts } from '../../../pattern-parts/algorithms/causalContext.ts'
 import { contextOfVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'
-import { complete, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import { complete, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import {
   callsWithTimeout,
   finishCall,
@@ -13,12 +13,14 @@ import {
 } from '../../../pattern-parts/node/openCalls.ts'
 import { ownValue, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { copyCount, type QuorumSettings } from '../parameters.ts'
-import { type Get, keyOfOperation, type Put, type ToClient } from './messages.ts'
+import type { Put, ToClient } from './messages.ts'
 import { clockwise, rangeOf, replicaIds } from './ring.ts'
+import { keyOfOperation, type StoreOperation, send } from './trace.ts'
 
 interface OpenRequest {
   readonly kind: 'put' | 'get'
@@ -26,7 +28,7 @@ interface OpenRequest {
   readonly coordinator: string
 }
 
-export interface ClientContext extends OpenCalls<OpenRequest> {
+interface ClientContext extends OpenCalls<OpenRequest> {
   readonly ring: readonly string[]
   readonly settings: QuorumSettings
   readonly started: number
@@ -39,10 +41,11 @@ export interface ClientContext extends OpenCalls<OpenRequest> {
   readonly timedOutAt: Readonly<Record<string, number>>
 }
 
+export const clientFields = shownFields(({ open, succeeded }: ClientContext) => ({ open: open.size, done: succeeded }))
+
 type Timeout = TimerFired<'requestTimeout'>
 type Result = HandlerResult<ClientContext>
 
-const { send } = typedEffects<Put | Get, Timeout>()
 const calls = callsWithTimeout('requestTimeout')
 
 /** How long the client avoids a coordinator after a timeout. */
@@ -62,7 +65,7 @@ function resultOf(versions: Versions): Json {
   return versions.length > 1 ? versions.map(({ value }) => value) : (versions[0]?.value ?? null)
 }
 
-function sendRequest(context: ClientContext, { id, operation, now, elapsed }: Invoked): Result {
+function sendRequest(context: ClientContext, { id, operation, now, elapsed }: Invoked<StoreOperation>): Result {
   const { open, started, lastTimestamp, seen, settings } = context
   const key = keyOfOperation(operation)
   const coordinator = chooseCoordinator(context, key, elapsed)
@@ -107,7 +110,11 @@ function timeOut(context: ClientContext, { about: id, elapsed }: Timeout): Resul
   })
 }
 
-export const clientMachine = reducerMachine<ClientContext, Invoked | Received<ToClient> | Timeout, QuorumSettings>({
+export const clientMachine = reducerMachine<
+  ClientContext,
+  Invoked<StoreOperation> | Received<ToClient> | Timeout,
+  QuorumSettings
+>({
   id: 'client',
   start: ({ settings }) => ({
     ring: replicaIds(settings),

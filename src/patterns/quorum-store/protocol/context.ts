@@ -1,13 +1,13 @@
 // A replica's memory, and the operations on its storage that all its handlers share.
 
 import { mergeVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'
-import { type Effect, SYNC, type TimerFired, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { ownValue, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reduceEach } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Signal } from '../../../sim/node.ts'
 import type { SortedMap } from '../../../sim/sortedMap.ts'
 import type { QuorumSettings } from '../parameters.ts'
-import type { StoreMessage, VersionsByKey } from './messages.ts'
+import type { VersionsByKey } from './messages.ts'
 
 /** A request that this node coordinates. It stays open until every contacted replica has responded, or it times out. */
 export interface Request {
@@ -51,16 +51,6 @@ export interface ReplicaContext {
   readonly antiEntropyRounds: number
 }
 
-/** `patience` fires at half the request timeout. `repaired` fires once the node's own repair is on disk. */
-export type Timer =
-  | TimerFired<'patience'>
-  | TimerFired<'requestTimeout'>
-  | TimerFired<'repaired'>
-  | Signal<'antiEntropy'>
-  | Signal<'heartbeat'>
-
-export const { send, startTimer, cancelTimer } = typedEffects<StoreMessage, Timer>()
-
 export type Result = HandlerResult<ReplicaContext>
 
 /** Adds a disk sync to the result, followed by effects that must wait for it. */
@@ -89,7 +79,7 @@ export function storeKey(
   const merged = mergeVersions(local, versions, context.settings.conflict)
   if (merged === local) return {}
   if (standsFor !== null) return replaceHints(context, standsFor, { ...context.hints[standsFor], [key]: merged })
-  return { update: { store: { ...context.store, [key]: merged } }, effects: [write(key, merged)] }
+  return { update: { store: { ...context.store, [key]: merged } }, effects: [keyRecords.write(key, merged)] }
 }
 
 /** The name of the disk record that holds the hints for a replica. The store's own keys never contain a space. */
@@ -97,8 +87,12 @@ export const hintRecord = (replica: string) => `hints ${replica}`
 
 export const isHintRecord = (record: string) => record.includes(' ')
 
+/** A corrupted record reads as null. */
+export const keyRecords = diskRecords<Versions | null>((record) => !isHintRecord(record))
+export const hintRecords = diskRecords<VersionsByKey | null>(isHintRecord)
+
 export function replaceHints({ hints }: ReplicaContext, replica: string, data: VersionsByKey): Result {
   const others = withoutKey(hints, replica)
   const update = { hints: Object.keys(data).length === 0 ? others : { ...others, [replica]: data } }
-  return { update, effects: [write(hintRecord(replica), data)] }
+  return { update, effects: [hintRecords.write(hintRecord(replica), data)] }
 }

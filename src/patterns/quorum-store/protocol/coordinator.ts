@@ -9,21 +9,12 @@ import { inOrder, reduceEach } from '../../../pattern-parts/node/reducerMachine.
 import { timerEvent } from '../../../sim/node.ts'
 import { randomStream } from '../../../sim/random.ts'
 import { copyCount, quorumSize } from '../parameters.ts'
-import {
-  afterSync,
-  cancelTimer,
-  type ReplicaContext,
-  type Request,
-  type Result,
-  send,
-  startTimer,
-  storeKey,
-  versionsOf,
-} from './context.ts'
+import { afterSync, type ReplicaContext, type Request, type Result, storeKey, versionsOf } from './context.ts'
 import { downtimeMs } from './heartbeats.ts'
 import type { Incoming, Put } from './messages.ts'
 import { repairStaleReplicas } from './repair.ts'
 import { clockwise, preferenceList, rangeOf } from './ring.ts'
+import { cancelTimer, type Stored, send, startTimer } from './trace.ts'
 
 /**
  * A coordinator rejects a write that would leave it with more siblings of a key than this, like Riak's `max_siblings`.
@@ -95,7 +86,7 @@ function contact(context: ReplicaContext, id: number, node: string, standsFor: s
     return countResponse(context, node, { id, standsFor, versions: versionsOf(context, key, standsFor) })
   if (kind === 'read') return { effects: [send(node, { type: 'READ', id, key, standsFor })] }
   if (node !== context.id) return { effects: [send(node, { type: 'WRITE', id, key, versions, standsFor })] }
-  const event = timerEvent('stored', { id, standsFor })
+  const event: Stored = timerEvent('stored', { id, standsFor })
   const countAfterSync = { type: 'timer', id: `stored ${id} ${standsFor}`, delay: 0, event } as const
   return afterSync(storeKey(context, key, versions, standsFor), countAfterSync)
 }

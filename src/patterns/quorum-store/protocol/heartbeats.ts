@@ -2,9 +2,11 @@
 // Simplified: heartbeats go directly to the nodes that store the same keys, whereas Cassandra gossips them to all nodes.
 // A coordinator outside that group therefore never closes the hint window. The timeout is fixed, whereas Cassandra uses
 // a φ accrual detector.
+
 import { copyCount } from '../parameters.ts'
-import { type ReplicaContext, type Result, send, startTimer } from './context.ts'
+import type { ReplicaContext, Result } from './context.ts'
 import { peersOf } from './ring.ts'
+import { send, startTimer } from './trace.ts'
 
 /** Cassandra's gossip interval (Gossiper.intervalInMillis). */
 export const HEARTBEAT_MS = 1000

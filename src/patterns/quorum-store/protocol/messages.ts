@@ -4,7 +4,6 @@ import type { CausalContext } from '../../../pattern-parts/algorithms/causalCont
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { Received } from '../../../sim/node.ts'
-import type { Message, Operation } from '../../../sim/trace.ts'
 
 type Typed<Type extends string, Fields = unknown> = Readonly<{ type: Type } & Fields>
 
@@ -12,7 +11,7 @@ export type VersionsByKey = { readonly [key: string]: Versions }
 
 /** `at` is the client's clock, in µs. `seen` is what the client has seen of the key (Dynamo's context). */
 export type Put = Typed<'PUT', { id: number; key: string; value: Json; at: number; seen: CausalContext }>
-export type Get = Typed<'GET', { id: number; key: string }>
+type Get = Typed<'GET', { id: number; key: string }>
 
 /** Anti-entropy, step 1: a hash of each range that both nodes store. */
 type Tree = Typed<'TREE', { digests: { readonly [range: string]: number } }>
@@ -45,7 +44,16 @@ export type Incoming<Type extends ToReplica['type']> = Received<Extract<ToReplic
 
 export type StoreMessage = ToReplica | ToClient
 
-/** The message of a trace event. The trace is untyped, but this pattern's nodes send no other messages. */
-export const messageOf = (event: { readonly message: Message }) => event.message as StoreMessage
-
-export const keyOfOperation = ({ key }: Operation): string => String(key ?? 'x')
+/** The operation that a message serves. Hints, anti-entropy and heartbeats serve none. */
+export function operationIdOf(message: StoreMessage): number | undefined {
+  switch (message.type) {
+    case 'HINT':
+    case 'HINT_ACK':
+    case 'TREE':
+    case 'SYNC':
+    case 'HEARTBEAT':
+      return undefined
+    default:
+      return message.id
+  }
+}

@@ -10,14 +10,13 @@ import {
   type Request,
   type Result,
   replaceHints,
-  send,
-  startTimer,
   storeAll,
   storeKey,
 } from './context.ts'
 import { downtimeMs } from './heartbeats.ts'
 import type { Incoming, VersionsByKey } from './messages.ts'
 import { peersOf, rangeOf, sharedRanges } from './ring.ts'
+import { send, startTimer } from './trace.ts'
 
 /** The interval between attempts to deliver hints. */
 export const HANDOFF_MS = 500

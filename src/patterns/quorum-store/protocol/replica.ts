@@ -14,38 +14,37 @@ import type { QuorumSettings } from '../parameters.ts'
 import {
   afterSync,
   hintRecord,
-  isHintRecord,
+  hintRecords,
+  keyRecords,
   type ReplicaContext,
   type Result,
-  send,
-  startTimer,
   storeKey,
-  type Timer,
   versionsOf,
 } from './context.ts'
 import { coordinate, countRepair, countResponse, replaceUnresponsive, timeOut } from './coordinator.ts'
 import { sendHeartbeats } from './heartbeats.ts'
-import type { Incoming, ToReplica, VersionsByKey } from './messages.ts'
+import type { Incoming, ToReplica } from './messages.ts'
 import { compareDigests, deleteHints, HANDOFF_MS, mergeRanges, sendDigests, sendHints, storeHints } from './repair.ts'
 import { replicaIds } from './ring.ts'
+import { type Stored, send, startTimer, type Timer } from './trace.ts'
 
-/** Fires once the coordinator's own copy is on disk. */
-type Stored = Signal<'stored', { readonly id: number; readonly standsFor: string | null }>
 /** `repair` is the operator's action. */
 type ReplicaEvent = Received<ToReplica> | Timer | Stored | Signal<'repair'>
 
 function start({ id, settings, variant, disk, boot }: NodeInput<QuorumSettings>): ReplicaContext {
   const ring = replicaIds(settings)
-  // A corrupted record reads as null.
-  const records = Object.entries(disk).filter(([record, value]) => value !== null && !isHintRecord(record))
-  const hints = ring.map((node) => [node, (disk[hintRecord(node)] ?? {}) as VersionsByKey] as const)
+  const stored = Object.entries(disk).flatMap(([key, value]) => {
+    const versions = keyRecords.read(key, value)
+    return versions ? [[key, versions] as const] : []
+  })
+  const hints = ring.map((node) => [node, hintRecords.read(hintRecord(node), disk[hintRecord(node)]) ?? {}] as const)
   return {
     id,
     ring,
     settings,
     actor: boot === 0 ? id : `${id}.${boot}`,
     writeCounts: {},
-    store: Object.fromEntries(records) as VersionsByKey,
+    store: Object.fromEntries(stored),
     hints: Object.fromEntries(hints.filter(([, data]) => Object.keys(data).length > 0)),
     suspects: [],
     // Heartbeats serve only the hint window, which Dynamo does not have.
