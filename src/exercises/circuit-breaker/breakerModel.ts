@@ -1,12 +1,13 @@
 // The reference model of a breaker. It judges each decision and each change of state, and then follows the breaker even
 // into a wrong state, so that one mistake breaks only one rule.
 import type { BreakerSettings } from '../../patterns/circuit-breaker/parameters.ts'
+import type { BreakerTrace } from '../../patterns/circuit-breaker/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
 import { isAwaitingReply, type ProxiedCalls, proxiedCallsFold } from '../common/proxiedCalls.ts'
 import { TOLERANCE_US } from '../common/ruleMonitor.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import {
   addCall,
   addResult,
@@ -46,13 +47,15 @@ export interface BreakerModel {
 
 const STATES: readonly BreakerState[] = ['closed', 'open', 'halfOpen']
 
+const { sentBy } = sendingTests<BreakerTrace>()
+
 const isDecision = sentBy('breaker', 'request', 'probe', 'rejected')
 
 const isResult = sentBy('breaker', 'response', 'error')
 
 const callsFold = proxiedCallsFold('breaker')
 
-function shownBy(event: TraceEvent): BreakerState | undefined {
+function shownBy(event: TraceEvent<BreakerTrace>): BreakerState | undefined {
   if (event.type !== 'node.state' || event.node !== 'breaker') return undefined
   return STATES.find((state) => state === event.state)
 }
@@ -98,7 +101,7 @@ function afterChange(model: BreakerModel, { id, t }: EventRef, settings: Breaker
 /** A breaker that decides as if it had made the change that is due, without displaying it, is taken to have made it. */
 function withHiddenChange(
   model: BreakerModel,
-  { t, message }: MessageSent,
+  { t, message }: MessageSent<BreakerTrace>,
   id: number,
   settings: BreakerSettings,
 ): BreakerModel {
@@ -109,7 +112,12 @@ function withHiddenChange(
   return { ...record(model, `leaving ${phase.state}`, true, id), phase: due }
 }
 
-function afterDecision(before: BreakerModel, event: MessageSent, id: number, settings: BreakerSettings): BreakerModel {
+function afterDecision(
+  before: BreakerModel,
+  event: MessageSent<BreakerTrace>,
+  id: number,
+  settings: BreakerSettings,
+): BreakerModel {
   const { t, message } = event
   let model = judgeStaying(withHiddenChange(before, event, id, settings), t, id)
   const { phase, shown } = model
@@ -118,21 +126,26 @@ function afterDecision(before: BreakerModel, event: MessageSent, id: number, set
     model = record(model, `decisions while ${phase.state}`, isRight, id)
     if (isRight) model = record(model, 'display', shown === phase.state, id)
   }
-  return message.type === 'rejected' ? model : { ...model, phase: addCall(phase, Number(message.call)) }
+  return message.type === 'rejected' ? model : { ...model, phase: addCall(phase, message.call) }
 }
 
 /** A call ends when its reply arrives, or when the breaker answers the client without one. */
-function afterMessage(model: BreakerModel, event: TraceEvent, id: number, settings: BreakerSettings): BreakerModel {
-  if (isResult(event) && !model.calls.has(Number(event.message.call))) return { ...model, hasAnsweredTwice: true }
+function afterMessage(
+  model: BreakerModel,
+  event: TraceEvent<BreakerTrace>,
+  id: number,
+  settings: BreakerSettings,
+): BreakerModel {
+  if (isResult(event) && !model.calls.has(event.message.call)) return { ...model, hasAnsweredTwice: true }
   const calls = callsFold.next(model.calls, event, id)
   if (calls === model.calls || !('message' in event)) return model
-  const call = Number(event.message.call)
+  const { call } = event.message
   const before = model.calls.get(call)
   if (!before || !isAwaitingReply(before) || isDecision(event)) return { ...model, calls }
   return { ...model, calls, phase: addResult(model.phase, call, event.message.type === 'error', event.t, settings) }
 }
 
-export function breakerFold(settings: BreakerSettings): TraceFold<BreakerModel> {
+export function breakerFold(settings: BreakerSettings): TraceFold<BreakerModel, BreakerTrace> {
   return {
     start: {
       calls: callsFold.start,

@@ -5,7 +5,7 @@ import { proxyAssumptions, proxyClaims } from '../common/proxyClaims.ts'
 import type { ExerciseClaim } from '../exercise.ts'
 import { type BreakerModel, breakerFold, type Rule } from './breakerModel.ts'
 
-const BREAKER = { id: 'breaker', name: { en: 'The breaker', fr: 'Le disjoncteur' }, rejection: 'rejected' }
+const BREAKER = { id: 'breaker', name: { en: 'The breaker', fr: 'Le disjoncteur' }, rejection: 'rejected' } as const
 
 const ASSUMPTIONS = proxyAssumptions(BREAKER)
 

@@ -1,5 +1,6 @@
 // The rules of a breaker within one state: what it does with a request, and when its results call for the next state.
 import type { BreakerSettings } from '../../patterns/circuit-breaker/parameters.ts'
+import type { Message } from '../../patterns/circuit-breaker/protocol/messages.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { TOLERANCE_US } from '../common/ruleMonitor.ts'
 
@@ -36,7 +37,7 @@ export function phaseDueAt(phase: Phase, t: number, settings: BreakerSettings): 
 }
 
 /** The type of the message that a correct breaker sends for a new request. */
-export function expectedDecision({ state, callsSent }: Phase, settings: BreakerSettings): string {
+export function expectedDecision({ state, callsSent }: Phase, settings: BreakerSettings): Message['type'] {
   if (state === 'closed') return 'request'
   return state === 'halfOpen' && callsSent < settings.permittedNumberOfCallsInHalfOpenState ? 'probe' : 'rejected'
 }

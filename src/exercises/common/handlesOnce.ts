@@ -1,12 +1,13 @@
 import { exercisedBy, HELD, type Monitor, violatedBy, withDeadline } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
+import type { CallMessage, ProxyTrace } from './proxiedCalls.ts'
 import { backlogDeadlines } from './ruleMonitor.ts'
 import { REACTION_US } from './sendsPromptly.ts'
-import { sentBy } from './sentBy.ts'
+import { sendingTests } from './sentBy.ts'
 
 interface Calls {
   /** Oldest first. */
-  readonly waiting: readonly (EventRef & { readonly call: unknown })[]
+  readonly waiting: readonly (EventRef & { readonly call: number })[]
   /** The id of the first reaction to a call that was not waiting. */
   readonly unprompted: number | null
 }
@@ -17,12 +18,12 @@ interface Calls {
  */
 export function handlesOnce(
   node: string,
-  trigger: string,
-  reactions: readonly string[],
-  repeatable: readonly string[] = [],
+  trigger: CallMessage['type'],
+  reactions: readonly CallMessage['type'][],
+  repeatable: readonly CallMessage['type'][] = [],
 ): Monitor<unknown> {
-  const isReaction = sentBy(node, ...reactions)
-  const monitor: Monitor<Calls> = {
+  const isReaction = sendingTests<ProxyTrace>().sentBy(node, ...reactions)
+  const monitor: Monitor<Calls, ProxyTrace> = {
     start: { waiting: [], unprompted: null },
     next: (calls, event, id) => {
       if (event.type === 'message.delivered' && event.to === node && event.message.type === trigger)

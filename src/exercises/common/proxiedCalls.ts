@@ -1,7 +1,31 @@
 // The reference model of a proxy that forwards each of the client's requests once, and gives it a timeout.
+
+import type { BreakerTrace } from '../../patterns/circuit-breaker/protocol/trace.ts'
+import type { LoadBalancingTrace } from '../../patterns/load-balancing/protocol/trace.ts'
+import type { RateLimiterTrace } from '../../patterns/rate-limiter/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
+import type { TraceTypes } from '../../sim/trace.ts'
+
+/** What the patterns whose exercise is a proxy have in their traces. */
+export interface ProxyTrace extends TraceTypes {
+  readonly message: (BreakerTrace | LoadBalancingTrace | RateLimiterTrace)['message']
+}
+
+/** A client's request, or a reply to it, on either side of the proxy. */
+export type CallMessage = Extract<ProxyTrace['message'], { type: (typeof CALL_MESSAGES)[number] }>
+
+const CALL_MESSAGES = [
+  'request',
+  'probe',
+  'response',
+  'error',
+  'rejected',
+] as const satisfies ProxyTrace['message']['type'][]
+
+export const isCallMessage = (message: ProxyTrace['message']): message is CallMessage =>
+  CALL_MESSAGES.some((type) => type === message.type)
 
 export interface ProxiedCall {
   /** The latest step: the request's arrival, its forwarding, or the arrival of its reply. */
@@ -9,7 +33,7 @@ export interface ProxiedCall {
   /** Null until the request is forwarded. */
   readonly server: string | null
   /** The type of the server's reply, once it has arrived. */
-  readonly reply: string | null
+  readonly reply: CallMessage['type'] | null
 }
 
 /** The requests that the proxy has received and not answered yet, by call. */
@@ -18,14 +42,12 @@ export type ProxiedCalls = SortedMap<ProxiedCall>
 /** True if the request has been forwarded, and its reply has not arrived. */
 export const isAwaitingReply = ({ server, reply }: ProxiedCall) => server !== null && reply === null
 
-const CALL_MESSAGES = ['request', 'probe', 'response', 'error', 'rejected']
-
-export function proxiedCallsFold(proxy: string): TraceFold<ProxiedCalls> {
+export function proxiedCallsFold(proxy: string): TraceFold<ProxiedCalls, ProxyTrace> {
   return {
     start: SortedMap.EMPTY,
     next: (calls, event, id) => {
-      if (!('message' in event) || !CALL_MESSAGES.includes(event.message.type)) return calls
-      const key = Number(event.message.call)
+      if (!('message' in event) || !isCallMessage(event.message)) return calls
+      const key = event.message.call
       const since = { id, t: event.t }
       const call = calls.get(key)
       if (event.type === 'message.delivered' && event.to === proxy) {

@@ -1,23 +1,35 @@
 // The claims that every proxy with a timeout must satisfy.
+
+import type { ServiceError } from '../../patterns/circuit-breaker/protocol/messages.ts'
 import type { Settings } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { ExerciseClaim } from '../exercise.ts'
 import { handlesOnce } from './handlesOnce.ts'
-import { isAwaitingReply, type ProxiedCall, proxiedCallsFold } from './proxiedCalls.ts'
+import {
+  type CallMessage,
+  isAwaitingReply,
+  isCallMessage,
+  type ProxiedCall,
+  type ProxyTrace,
+  proxiedCallsFold,
+} from './proxiedCalls.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor, TOLERANCE_US } from './ruleMonitor.ts'
+import type { Sent } from './sentBy.ts'
 import { stopsNode } from './stopsNode.ts'
 import { CALL_FAULTS } from './toleratedFaults.ts'
 
 type ProxyClaim = ExerciseClaim<Settings & { readonly callTimeout: number }>
+
+type Answer = Sent<ProxyTrace, CallMessage['type']>
 
 interface ProxyNode {
   readonly id: string
   /** As the subject of a sentence, such as "The breaker". */
   readonly name: LocalizedText
   /** The type of the message with which it refuses a request. */
-  readonly rejection: string
+  readonly rejection: CallMessage['type']
 }
 
 /** The assumptions of every claim on the proxy. */
@@ -33,27 +45,30 @@ export function proxyAssumptions({ id, name }: ProxyNode): Pick<ExerciseClaim, '
   }
 }
 
+/** Only a breaker's errors give their cause. */
+const causeOf = ({ why }: CallMessage & Partial<Pick<ServiceError, 'why'>>) => why
+
 /** Leaves the errors for requests that are awaiting their reply to `isAccurateTimeout`. */
-function isFaithful({ message }: MessageSent, call: ProxiedCall, rejection: string): boolean | null {
+function isFaithful({ message }: Answer, call: ProxiedCall, rejection: CallMessage['type']): boolean | null {
   if (call.server === null) return message.type === rejection ? null : false
   if (call.reply === null) return message.type === 'error' ? null : false
-  return message.type === call.reply && message.why !== 'timeout'
+  return message.type === call.reply && causeOf(message) !== 'timeout'
 }
 
-function isAccurateTimeout({ message, t }: MessageSent, call: ProxiedCall, timeoutMs: number): boolean | null {
+function isAccurateTimeout({ message, t }: Answer, call: ProxiedCall, timeoutMs: number): boolean | null {
   if (message.type !== 'error' || !isAwaitingReply(call)) return null
-  return message.why !== 'error' && t - call.since.t >= timeoutMs * US_PER_MS - TOLERANCE_US
+  return causeOf(message) !== 'error' && t - call.since.t >= timeoutMs * US_PER_MS - TOLERANCE_US
 }
 
 function answeredBy(proxy: string) {
-  return (event: TraceEvent): event is MessageSent =>
-    event.type === 'message.sent' && event.from === proxy && event.to === 'client'
+  return (event: TraceEvent<ProxyTrace>): event is Answer =>
+    event.type === 'message.sent' && event.from === proxy && event.to === 'client' && isCallMessage(event.message)
 }
 
 /** Judges the answers to pending requests. */
-function answerRule(proxy: string, isAllowed: (answer: MessageSent, call: ProxiedCall) => boolean | null) {
+function answerRule(proxy: string, isAllowed: (answer: Answer, call: ProxiedCall) => boolean | null) {
   return ruleMonitor(proxiedCallsFold(proxy), answeredBy(proxy), (answer, calls) => {
-    const call = calls.get(Number(answer.message.call))
+    const call = calls.get(answer.message.call)
     return call ? isAllowed(answer, call) : null
   })
 }
@@ -170,8 +185,7 @@ function timeoutClaims(proxy: ProxyNode): readonly ProxyClaim[] {
         fr: `${name.fr} a répondu à une requête qui n’était plus en cours.`,
       },
       ...assumptions,
-      monitor: () =>
-        ruleMonitor(proxiedCallsFold(id), answeredBy(id), ({ message }, calls) => calls.has(Number(message.call))),
+      monitor: () => ruleMonitor(proxiedCallsFold(id), answeredBy(id), ({ message }, calls) => calls.has(message.call)),
     },
   ]
 }

@@ -5,7 +5,7 @@ import type { HeartbeatSettings } from '../../patterns/heartbeat/parameters.ts'
 import { CHECK_INTERVAL_MS } from '../../patterns/heartbeat/protocol/detector.ts'
 import { type Deadline, HELD, type Monitor, NOT_EXERCISED, violatedBy, withDeadline } from '../../sim/claim.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { dueAfter, TOLERANCE_US } from '../common/ruleMonitor.ts'
 import {
   declaredIn,
@@ -20,8 +20,8 @@ import {
 
 interface Rule {
   /** Both predicates receive the silences just before the event. */
-  isTestedBy(event: TraceEvent, before: Silences): boolean
-  isBrokenBy?(event: TraceEvent, before: Silences): boolean
+  isTestedBy(event: TraceEvent<TraceTypes>, before: Silences): boolean
+  isBrokenBy?(event: TraceEvent<TraceTypes>, before: Silences): boolean
   deadlinesOf?(silences: Silences): readonly Deadline[]
 }
 
@@ -41,7 +41,7 @@ const isLaterSilence: SilenceFilter = ({ followsHeartbeat }) => followsHeartbeat
 const isFirstSilence: SilenceFilter = ({ followsHeartbeat }) => !followsHeartbeat
 
 /** Returns the lengths (µs) of the selected silences whose server this event declares dead. */
-function reportedLengths(event: TraceEvent, before: Silences, isSelected: SilenceFilter): number[] {
+function reportedLengths(event: TraceEvent<TraceTypes>, before: Silences, isSelected: SilenceFilter): number[] {
   return newlyDeclaredIn(event, before)
     .map((server) => before.since[server] ?? { id: 0, t: event.t, followsHeartbeat: true, isReported: false })
     .filter(isSelected)

@@ -2,10 +2,11 @@
 import { mapValues, withKey } from '../../pattern-parts/node/records.ts'
 import { ids } from '../../pattern-parts/topologies.ts'
 import type { HeartbeatSettings } from '../../patterns/heartbeat/parameters.ts'
+import { detectorFields } from '../../patterns/heartbeat/protocol/detector.ts'
 import { MONITOR } from '../../patterns/heartbeat/protocol/messages.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import type { MessageDelivered, NodeContext, TraceEvent } from '../../sim/trace.ts'
+import type { MessageDelivered, NodeContext, TraceEvent, TraceTypes } from '../../sim/trace.ts'
 
 /** A silence begins with the server's last heartbeat, or else with the monitor's start. */
 export interface Silence extends EventRef {
@@ -24,18 +25,18 @@ export interface Silences {
 const NOT_RUNNING: Silences = { since: {}, dead: {} }
 
 /** True if the event changes the monitor's list of dead servers. */
-export function isVerdict(event: TraceEvent): event is NodeContext {
-  return event.type === 'node.context' && event.node === MONITOR && Array.isArray(event.changes.dead)
+export function isVerdict(event: TraceEvent<TraceTypes>): event is NodeContext {
+  return event.type === 'node.context' && event.node === MONITOR && detectorFields.changedBy(event).dead !== undefined
 }
 
-export const declaredIn = ({ changes }: NodeContext) => changes.dead as readonly string[]
+export const declaredIn = (event: NodeContext) => detectorFields.changedBy(event).dead ?? []
 
-export function isHeartbeat(event: TraceEvent): event is MessageDelivered {
+export function isHeartbeat(event: TraceEvent<TraceTypes>): event is MessageDelivered<TraceTypes> {
   return event.type === 'message.delivered' && event.to === MONITOR
 }
 
 /** Returns the servers that the verdict adds to the list, if the event is one. */
-export function newlyDeclaredIn(event: TraceEvent, { dead }: Silences): readonly string[] {
+export function newlyDeclaredIn(event: TraceEvent<TraceTypes>, { dead }: Silences): readonly string[] {
   return isVerdict(event) ? declaredIn(event).filter((server) => !(server in dead)) : []
 }
 

@@ -1,12 +1,15 @@
 // The reference model of a load balancer: its active requests and the health of its servers, next to what it displays.
 import { withKey } from '../../pattern-parts/node/records.ts'
+import type { FieldsOf } from '../../pattern-parts/node/shownFields.ts'
 import type { LoadBalancingSettings } from '../../patterns/load-balancing/parameters.ts'
 import { PRIMARY } from '../../patterns/load-balancing/protocol/failover.ts'
+import { balancerFields } from '../../patterns/load-balancing/protocol/routing.ts'
 import { serversOf } from '../../patterns/load-balancing/protocol/servers.ts'
+import type { LoadBalancingTrace } from '../../patterns/load-balancing/protocol/trace.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { type ProxiedCalls, proxiedCallsFold } from '../common/proxiedCalls.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import { afterCheck, afterReply, type Health, healthAt, INITIAL_HEALTH } from './health.ts'
 
 export interface Server {
@@ -30,15 +33,16 @@ const INITIAL_SERVER: Server = {
   wasEverRemoved: false,
 }
 
+export const { sentBy } = sendingTests<LoadBalancingTrace>()
+
 export const isCheck = sentBy(PRIMARY, 'check')
 
 export const activeRequests = (calls: ProxiedCalls, server: string) =>
   calls.values().filter((call) => call.server === server).length
 
-/** Returns the new value of a field that the load balancer displays, if the event changes it. */
-export function shownBy<Item>(event: TraceEvent, field: 'down' | 'open'): readonly Item[] | undefined {
-  if (event.type !== 'node.context' || event.node !== PRIMARY) return undefined
-  return event.changes[field] as readonly Item[] | undefined
+/** The new values of the fields that the load balancer displays, if the event changes them. */
+export function shownBy(event: TraceEvent<LoadBalancingTrace>): Partial<FieldsOf<typeof balancerFields>> {
+  return event.type === 'node.context' && event.node === PRIMARY ? balancerFields.changedBy(event) : {}
 }
 
 function noteAgreement(server: Server, t: number, settings: LoadBalancingSettings): Server {
@@ -49,7 +53,7 @@ function noteAgreement(server: Server, t: number, settings: LoadBalancingSetting
 
 function nextServers(
   servers: BalancerModel['servers'],
-  event: TraceEvent,
+  event: TraceEvent<LoadBalancingTrace>,
   id: number,
   settings: LoadBalancingSettings,
 ) {
@@ -58,12 +62,15 @@ function nextServers(
     return server ? withKey(all, name, noteAgreement({ ...server, ...update(server) }, event.t, settings)) : all
   }
   if (isCheck(event)) {
-    const call = Number(event.message.call)
+    const { call } = event.message
     return change(event.to, ({ health }) => ({ health: afterCheck(health, { id, t: event.t }, call, settings) }))
   }
-  if (event.type === 'message.delivered' && ['healthy', 'unhealthy'].includes(event.message.type))
-    return change(event.from, ({ health }) => ({ health: afterReply(health, event, settings) }))
-  const down = shownBy<string>(event, 'down')
+  if (event.type === 'message.delivered') {
+    const { message, from, t } = event
+    if (message.type !== 'healthy' && message.type !== 'unhealthy') return servers
+    return change(from, ({ health }) => ({ health: afterReply(health, message, t, settings) }))
+  }
+  const { down } = shownBy(event)
   if (!down) return servers
   return Object.keys(servers).reduce(
     (all, name) => change(name, () => ({ isShownInRotation: !down.includes(name) }), all),
@@ -71,7 +78,7 @@ function nextServers(
   )
 }
 
-export function balancerFold(settings: LoadBalancingSettings): TraceFold<BalancerModel> {
+export function balancerFold(settings: LoadBalancingSettings): TraceFold<BalancerModel, LoadBalancingTrace> {
   const callsFold = proxiedCallsFold(PRIMARY)
   return {
     start: {

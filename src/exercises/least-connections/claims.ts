@@ -6,7 +6,7 @@ import { proxyAssumptions, proxyClaims } from '../common/proxyClaims.ts'
 import type { ExerciseClaim } from '../exercise.ts'
 import * as rules from './rules.ts'
 
-const BALANCER = { id: PRIMARY, name: { en: 'The load balancer', fr: 'Le load balancer' }, rejection: 'error' }
+const BALANCER = { id: PRIMARY, name: { en: 'The load balancer', fr: 'Le load balancer' }, rejection: 'error' } as const
 
 const ASSUMPTIONS = proxyAssumptions(BALANCER)
 

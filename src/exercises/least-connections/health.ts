@@ -1,8 +1,8 @@
 // The reference model of one server's health, given the checks that the load balancer has sent it and their replies.
 import type { LoadBalancingSettings } from '../../patterns/load-balancing/parameters.ts'
+import type { CheckReply } from '../../patterns/load-balancing/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { MessageDelivered } from '../../sim/trace.ts'
 
 export interface Health {
   readonly isInRotation: boolean
@@ -40,7 +40,7 @@ export function afterCheck(health: Health, check: EventRef, call: number, settin
   return { ...healthAt(health, check.t, settings), lastCheck: check, unanswered: call, isAwaited: true }
 }
 
-export function afterReply(before: Health, { t, message }: MessageDelivered, settings: LoadBalancingSettings): Health {
+export function afterReply(before: Health, message: CheckReply, t: number, settings: LoadBalancingSettings): Health {
   if (message.call !== before.unanswered) return before
   const health = { ...healthAt(before, t, settings), unanswered: null }
   return health.isAwaited ? afterResult(health, message.type === 'healthy', settings) : health

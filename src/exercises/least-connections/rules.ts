@@ -4,14 +4,22 @@
 import { checkPeriodMs, type LoadBalancingSettings } from '../../patterns/load-balancing/parameters.ts'
 import { PRIMARY } from '../../patterns/load-balancing/protocol/failover.ts'
 import { serversOf } from '../../patterns/load-balancing/protocol/servers.ts'
+import type { LoadBalancingTrace } from '../../patterns/load-balancing/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { MessageSent } from '../../sim/trace.ts'
 import { type ProxiedCalls, proxiedCallsFold } from '../common/proxiedCalls.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor, TOLERANCE_US } from '../common/ruleMonitor.ts'
-import { sentBy } from '../common/sentBy.ts'
-import { activeRequests, type BalancerModel, balancerFold, isCheck, type Server, shownBy } from './balancerModel.ts'
+import type { Sent } from '../common/sentBy.ts'
+import {
+  activeRequests,
+  type BalancerModel,
+  balancerFold,
+  isCheck,
+  type Server,
+  sentBy,
+  shownBy,
+} from './balancerModel.ts'
 import { healthAt } from './health.ts'
 
 /** What a decision says about one server. */
@@ -27,12 +35,12 @@ interface Treatment extends Server {
 const START_OF_RUN = { id: 0, t: 0 }
 
 function listTreatments(
-  { to, t, message }: MessageSent,
+  { to, t, message }: Sent<LoadBalancingTrace, 'request' | 'error'>,
   { calls, servers }: BalancerModel,
   settings: LoadBalancingSettings,
 ): Treatment[] {
   const isRejection = message.type === 'error'
-  if (isRejection && calls.get(Number(message.call))?.server !== null) return []
+  if (isRejection && calls.get(message.call)?.server !== null) return []
   return Object.entries(servers).flatMap(([id, server]): Treatment[] => {
     const isChosen = id === to
     if (!isRejection && !isChosen && activeRequests(calls, id) >= activeRequests(calls, to)) return []
@@ -101,11 +109,11 @@ interface Counts {
 export function showsActiveRequests(settings: LoadBalancingSettings) {
   const servers = serversOf(settings)
   const callsFold = proxiedCallsFold(PRIMARY)
-  const fold: TraceFold<Counts> = {
+  const fold: TraceFold<Counts, LoadBalancingTrace> = {
     start: { calls: callsFold.start, shown: servers.map(() => 0), wrongSince: null },
     next: (before, event, id) => {
       const calls = callsFold.next(before.calls, event, id)
-      const shown = shownBy<number>(event, 'open') ?? before.shown
+      const shown = shownBy(event).open ?? before.shown
       if (calls === before.calls && shown === before.shown) return before
       const isRight = servers.every((server, index) => shown[index] === activeRequests(calls, server))
       return { calls, shown, wrongSince: isRight ? null : (before.wrongSince ?? { id, t: event.t }) }

@@ -1,19 +1,20 @@
 // The reference model of a retrying client: the state of each pending request, and of the retry budget.
 import { backoffMs } from '../../pattern-parts/algorithms/retryPolicy.ts'
 import type { RetrySettings } from '../../patterns/retry/parameters.ts'
+import { isPermanentError, type Message, type RetryTrace } from '../../patterns/retry/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { Message, MessageSent } from '../../sim/trace.ts'
+import type { MessageSent } from '../../sim/trace.ts'
 import { TOLERANCE_US } from '../common/ruleMonitor.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 
 export interface PendingRequest {
   /** The number of attempts sent so far. */
   readonly attempts: number
   /** The number that the latest attempt carried, right or wrong. */
-  readonly label: number
+  readonly label: number | undefined
   /** When the latest attempt ended, or else when it will time out. Before the first attempt, the invocation. */
   readonly end: EventRef
   /** How the latest attempt ends. `permanent` may also be the late error of an earlier attempt. */
@@ -40,7 +41,7 @@ export interface ClientModel {
 /** The cost of one retry, in the unit of `budget`. */
 export const RETRY_COST = 100
 
-export const isAttempt = sentBy('client', 'request')
+export const isAttempt = sendingTests<RetryTrace>().sentBy('client', 'request')
 
 /** For a request whose latest attempt has ended: true if that attempt or an earlier one timed out. */
 export const hasTimedOut = ({ hadTimeout, ending }: PendingRequest) => hadTimeout || ending === 'timeout'
@@ -54,15 +55,16 @@ export function fullBackoffMs({ backoffBase, backoffCap }: RetrySettings, { atte
 }
 
 /** Returns the request that an attempt retries, or undefined for a first attempt. */
-export function retriedBy({ message }: MessageSent, { pending }: ClientModel): PendingRequest | undefined {
-  const request = pending.get(Number(message.call))
+export function retriedBy({ message }: MessageSent<RetryTrace>, { pending }: ClientModel): PendingRequest | undefined {
+  const request = pending.get(message.call)
   return request && request.attempts > 0 ? request : undefined
 }
 
-function afterReply(request: PendingRequest, { type, attempt, permanent }: Message, now: EventRef): PendingRequest {
+function afterReply(request: PendingRequest, message: Message, now: EventRef): PendingRequest {
+  const { type, attempt } = message
   if (isSettled(request)) return request
   const isAwaited = request.ending === 'timeout' && now.t < request.end.t
-  if (permanent === true) {
+  if (isPermanentError(message)) {
     const hadTimeout = request.hadTimeout || (request.ending === 'timeout' && !isAwaited)
     return { ...request, hadTimeout, end: now, ending: 'permanent' }
   }
@@ -78,7 +80,11 @@ function afterTimer(model: ClientModel, t: number): ClientModel {
   return pending === model.pending ? model : { ...model, pending }
 }
 
-export function clientFold({ callTimeout, retryReserve, retryPercent }: RetrySettings): TraceFold<ClientModel> {
+export function clientFold({
+  callTimeout,
+  retryReserve,
+  retryPercent,
+}: RetrySettings): TraceFold<ClientModel, RetryTrace> {
   return {
     start: { pending: SortedMap.EMPTY, budget: retryReserve * RETRY_COST, forfeited: 0, retries: 0, mostAttempts: 0 },
     next: (model, event, id) => {
@@ -99,7 +105,7 @@ export function clientFold({ callTimeout, retryReserve, retryPercent }: RetrySet
       }
       if (event.type === 'timer.fired' && event.node === 'client') return afterTimer(model, event.t)
       if (!('message' in event)) return model
-      const call = Number(event.message.call)
+      const { call } = event.message
       const request = pending.get(call)
       if (request && event.type === 'message.delivered' && event.to === 'client')
         return { ...model, pending: pending.set(call, afterReply(request, event.message, now)) }
@@ -107,7 +113,7 @@ export function clientFold({ callTimeout, retryReserve, retryPercent }: RetrySet
       const attempted: PendingRequest = {
         ...request,
         attempts: request.attempts + 1,
-        label: Number(event.message.attempt),
+        label: event.message.attempt,
         end: { id, t: event.t + callTimeout * US_PER_MS },
         ending: 'timeout',
         hasTimerFired: false,

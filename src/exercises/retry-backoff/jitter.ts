@@ -1,6 +1,7 @@
 // Detects a client whose delays are not random, by comparing those that it draws from the same backoff.
 import { withKey } from '../../pattern-parts/node/records.ts'
 import type { RetrySettings } from '../../patterns/retry/parameters.ts'
+import type { RetryTrace } from '../../patterns/retry/protocol/trace.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
@@ -20,14 +21,14 @@ interface Delays {
 
 export function addsJitter(settings: RetrySettings) {
   const client = clientFold(settings)
-  const sample = (event: TraceEvent, { model, shares }: Delays) => {
+  const sample = (event: TraceEvent<RetryTrace>, { model, shares }: Delays) => {
     const request = isAttempt(event) && retriedBy(event, model)
     if (!request) return null
     const backoffMs = fullBackoffMs(settings, request)
     const share = (event.t - request.end.t) / US_PER_MS / backoffMs
     return { key: String(backoffMs), latest: [...(shares[backoffMs] ?? []), share].slice(-SAMPLES) }
   }
-  const fold: TraceFold<Delays> = {
+  const fold: TraceFold<Delays, RetryTrace> = {
     start: { model: client.start, shares: {} },
     next: (before, event, id) => {
       const model = client.next(before.model, event, id)

@@ -1,10 +1,10 @@
 // The rules of a retrying client, as monitors of its attempts and of the outcomes that it reports.
 import type { RetrySettings } from '../../patterns/retry/parameters.ts'
+import type { RetryTrace } from '../../patterns/retry/protocol/trace.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
-import type { Json } from '../../sim/json.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { OperationCompleted, TraceEvent } from '../../sim/trace.ts'
+import type { OperationCompleted, Outcome, TraceEvent } from '../../sim/trace.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor, TOLERANCE_US } from '../common/ruleMonitor.ts'
 import {
   type ClientModel,
@@ -20,7 +20,8 @@ import {
 /** A retry that comes within this many uncapped backoffs is reported as a wrong delay, rather than as a stuck request. */
 const STUCK_AFTER_BACKOFFS = 3
 
-const isCompletion = (event: TraceEvent): event is OperationCompleted => event.type === 'operation.completed'
+const isCompletion = (event: TraceEvent<RetryTrace>): event is OperationCompleted<RetryTrace> =>
+  event.type === 'operation.completed'
 
 const mayRetry = ({ maxAttempts }: RetrySettings, request: PendingRequest) =>
   request.attempts > 0 && request.attempts < maxAttempts && !isSettled(request)
@@ -30,16 +31,16 @@ const hasEnded = ({ end }: PendingRequest, t: number) => t >= end.t - TOLERANCE_
 /** What the client does next about a request that it has already sent. */
 interface Step {
   readonly t: number
-  readonly action: 'retry' | OperationCompleted['outcome']
+  readonly action: 'retry' | Outcome
   readonly request: PendingRequest
   readonly model: ClientModel
 }
 
 function stepRule(isAllowed: (step: Step, settings: RetrySettings) => boolean | null) {
-  const isStep = (event: TraceEvent) => isAttempt(event) || isCompletion(event)
+  const isStep = (event: TraceEvent<RetryTrace>) => isAttempt(event) || isCompletion(event)
   return (settings: RetrySettings) =>
     ruleMonitor(clientFold(settings), isStep, (event, model) => {
-      const request = model.pending.get(isCompletion(event) ? event.id : Number(event.message.call))
+      const request = model.pending.get(isCompletion(event) ? event.id : event.message.call)
       if (!request || request.attempts === 0) return null
       return isAllowed({ t: event.t, action: isCompletion(event) ? event.outcome : 'retry', request, model }, settings)
     })
@@ -71,7 +72,7 @@ export const stopsOnPermanentError = actsImmediately(
 
 /** A request that is completed without any attempt was not sent either. */
 export function sendsImmediately() {
-  const fold: TraceFold<readonly (EventRef & { readonly call: number })[]> = {
+  const fold: TraceFold<readonly (EventRef & { readonly call: number })[], RetryTrace> = {
     start: [],
     next: (unsent, event, id) => {
       if (event.type === 'operation.invoked') return [...unsent, { id, t: event.t, call: event.id }]
@@ -171,14 +172,14 @@ export const reportsOutcome = stepRule(({ action, request }) => {
 
 export const numbersAttempts = (settings: RetrySettings) =>
   ruleMonitor(clientFold(settings), isAttempt, ({ message: { call, attempt } }, { pending }) => {
-    const request = pending.get(Number(call))
+    const request = pending.get(call)
     if (!request || attempt !== request.attempts + 1) return false
     return request.attempts > 0 ? true : null
   })
 
 /** Keeps the first attempt of every request. */
 export function keepsKeys() {
-  const fold: TraceFold<readonly { readonly call?: Json; readonly key?: Json }[]> = {
+  const fold: TraceFold<readonly { readonly call: number; readonly key: string | undefined }[], RetryTrace> = {
     start: [],
     next: (firsts, event) =>
       isAttempt(event) && !firsts.some(({ call }) => call === event.message.call)

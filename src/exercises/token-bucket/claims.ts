@@ -1,15 +1,15 @@
 // Judges a limiter by its messages alone. The monitors keep the bucket that the limiter should have, given the requests
 // that it has forwarded so far.
 import type { RateLimiterSettings } from '../../patterns/rate-limiter/parameters.ts'
+import type { RateLimiterTrace } from '../../patterns/rate-limiter/protocol/trace.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
-import type { Message } from '../../sim/trace.ts'
 import { handlesOnce } from '../common/handlesOnce.ts'
 import { relaysOnly } from '../common/relaysOnly.ts'
 import { respondsWithin } from '../common/respondsWithin.ts'
 import { ruleMonitor } from '../common/ruleMonitor.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { type Sent, sendingTests } from '../common/sentBy.ts'
 import type { ExerciseClaim } from '../exercise.ts'
 
 /** In tokens. It allows for rounding, and for an answer that refills its bucket in small steps. */
@@ -23,21 +23,26 @@ interface Bucket {
   readonly at: number
 }
 
+const { sentBy } = sendingTests<RateLimiterTrace>()
+
 const isForwarded = sentBy('limiter', 'request')
 
 /**
  * Judges each message of the given type by the tokens that are available when the limiter sends it. `uncapped` also
  * counts those that overflowed since the last forwarded request.
  */
-function decisionMonitor(
+function decisionMonitor<Type extends 'request' | 'rejected'>(
   { rate, burst }: RateLimiterSettings,
-  type: string,
-  isAllowed: (level: { readonly tokens: number; readonly uncapped: number }, message: Message) => boolean | null,
+  type: Type,
+  isAllowed: (
+    level: { readonly tokens: number; readonly uncapped: number },
+    message: Sent<RateLimiterTrace, Type>['message'],
+  ) => boolean | null,
 ) {
   const capacity = Math.max(1, burst)
   const uncappedAt = ({ tokens, at }: Bucket, t: number) => tokens + ((t - at) * rate) / US_PER_S
   const tokensAt = (bucket: Bucket, t: number) => Math.min(capacity, uncappedAt(bucket, t))
-  const bucketFold: TraceFold<Bucket> = {
+  const bucketFold: TraceFold<Bucket, RateLimiterTrace> = {
     start: { tokens: capacity, at: 0 },
     next: (bucket, event) => (isForwarded(event) ? { tokens: tokensAt(bucket, event.t) - 1, at: event.t } : bucket),
   }
@@ -51,7 +56,7 @@ function accurateRetryAfter(settings: RateLimiterSettings) {
   const tokensPerMs = (settings.rate * US_PER_MS) / US_PER_S
   return decisionMonitor(settings, 'rejected', ({ tokens }, { retryAfter }) => {
     if (tokens >= 1) return null
-    const tokensAfterWait = tokens + Number(retryAfter) * tokensPerMs
+    const tokensAfterWait = tokens + retryAfter * tokensPerMs
     // The extra millisecond allows for a wait that is rounded.
     return Math.abs(tokensAfterWait - 1) <= TOLERANCE + tokensPerMs
   })
