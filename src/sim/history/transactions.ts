@@ -32,9 +32,19 @@ export function mergeNewest<V extends Version>(a: ByKey<V>, b: ByKey<V>): ByKey<
 /** The value with which a successful operation completes. Its reads come before its writes. */
 export type TransactionResult<V = Version> = { readonly reads: ByKey<V>; readonly writes: ByKey<V> }
 
-/** What the checks read in a trace. The result is null unless the operation succeeded. */
-export interface TransactionTrace<V extends Version = Version> extends TraceTypes {
-  readonly result: TransactionResult<V> | null
+/** What the checks read in a trace. An operation that does not succeed may give a reason as its result. */
+export interface TransactionTrace<V extends Version = Version, Reason extends string = string> extends TraceTypes {
+  readonly result: TransactionResult<V> | Reason | null
+}
+
+const NO_ACCESSES = { reads: {}, writes: {} }
+
+/** What an operation read and wrote. It is empty unless the operation has succeeded. */
+export function accessesOf<V extends Version>(
+  completed: { readonly value: TransactionTrace<V>['result'] } | undefined,
+): TransactionResult<V> {
+  const value = completed?.value
+  return value && typeof value === 'object' ? value : NO_ACCESSES
 }
 
 export const isReadOnly = ({ writes }: TransactionResult): boolean => Object.keys(writes).length === 0
@@ -96,8 +106,6 @@ export interface History {
   readonly isIncomplete: boolean
 }
 
-const NO_ACCESSES: TransactionResult = { reads: {}, writes: {} }
-
 export const NO_HISTORY: History = {
   recent: [],
   forgotten: toReadWriteSet(NO_ACCESSES, { t: 0, id: 0 }),
@@ -152,7 +160,7 @@ const indexOf = (recent: readonly Transaction[], op: number) =>
   recent.findLastIndex((transaction) => transaction.op === op)
 
 function withCompletion(history: History, event: OperationCompleted<TransactionTrace>, id: number): History {
-  const result = toReadWriteSet(event.value ?? NO_ACCESSES, { t: event.t, id })
+  const result = toReadWriteSet(accessesOf(event), { t: event.t, id })
   const recent = history.recent.slice()
   const ownIndex = indexOf(recent, event.id)
   const changed = new Set<number>()

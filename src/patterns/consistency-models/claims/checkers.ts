@@ -1,5 +1,6 @@
 // Checks each operation against the five consistency models, for the picture, the captions and the metrics. It uses the
 // same checks as the claims, but continues after the first violation.
+
 import {
   checkCausal,
   checkLinearizable,
@@ -13,14 +14,15 @@ import {
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { OperationCompleted, OperationInvoked } from '../../../sim/trace.ts'
 import type { ConsistencySettings } from '../parameters.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
 import { type Convergence, convergenceMonitor } from './convergence.ts'
 
 export const MODELS = ['linearizable', 'causal', 'eventual', 'snapshotIsolation', 'serializable'] as const
 export type ConsistencyModel = (typeof MODELS)[number]
 
 export interface CheckedOperation {
-  readonly invoked: OperationInvoked
-  readonly completed?: OperationCompleted
+  readonly invoked: OperationInvoked<ConsistencyTrace>
+  readonly completed?: OperationCompleted<ConsistencyTrace>
   /** Only for an operation that succeeded. */
   readonly findings?: Readonly<Record<ConsistencyModel, Finding>>
 }
@@ -34,7 +36,7 @@ export interface CheckedHistory {
 
 const OPERATIONS_KEPT = 30
 
-export function checkedHistoryFold(settings: ConsistencySettings): TraceFold<CheckedHistory> {
+export function checkedHistoryFold(settings: ConsistencySettings): TraceFold<CheckedHistory, ConsistencyTrace> {
   const { start, next } = convergenceMonitor(settings)
   return {
     start: { convergence: start, operations: [], violationCounts: {} },

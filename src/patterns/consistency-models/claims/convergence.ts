@@ -15,6 +15,7 @@ import {
 } from '../../../sim/interventions/disturbance.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { ConsistencySettings } from '../parameters.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
 
 export interface Convergence {
   readonly history: History
@@ -31,7 +32,7 @@ export interface Convergence {
 // Versions come from logical clocks, so the time of day does not matter.
 const nextDisturbance = createDisturbanceTracker({ harmless: ['skew'] })
 
-export function convergenceMonitor(settings: ConsistencySettings): Monitor<Convergence> {
+export function convergenceMonitor(settings: ConsistencySettings): Monitor<Convergence, ConsistencyTrace> {
   // Within one interval every replica sends its copy to all. The extra millisecond puts a read strictly after the arrival.
   const withinUs = (settings.syncInterval + 2 * maxLatencyMs(settings) + 1) * US_PER_MS
   const check = checkEventual(withinUs)

@@ -2,10 +2,13 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import { isReadOnly, type TransactionResult } from '../../../sim/history/transactions.ts'
+import { accessesOf, isReadOnly } from '../../../sim/history/transactions.ts'
+import type { OperationCompleted } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { type CheckedHistory, checkedHistoryFold, violationOf } from '../claims/checkers.ts'
+import { type CheckedHistory, type CheckedOperation, checkedHistoryFold, violationOf } from '../claims/checkers.ts'
 import type { ConsistencySettings } from '../parameters.ts'
+import { replicaFields } from '../protocol/replica.ts'
+import type { ConsistencyTrace, FailureReason } from '../protocol/trace.ts'
 import { ANOMALIES } from './anomalies.ts'
 
 const WRITES: LocalizedText = {
@@ -29,8 +32,7 @@ const WITNESSES: LocalizedText = {
   fr: 'ne voit le résultat que d’une partie des transactions en conflit',
 }
 
-/** By the value with which an operation fails. */
-const FAILURES: Readonly<Record<string, LocalizedText>> = {
+const FAILURES: Readonly<Record<FailureReason, LocalizedText>> = {
   conflict: {
     en: 'read a value that has changed since, so the transaction is aborted',
     fr: 'a lu une valeur qui a changé depuis : sa transaction est donc annulée',
@@ -49,21 +51,30 @@ function captionFor(node: string, { en, fr }: LocalizedText): Caption {
   return { node, once: `${node} ${en}`, says: { en: `@${node} ${en}.`, fr: `@${node} ${fr}.` } }
 }
 
-export function captions(settings: ConsistencySettings, variant: string): Captions<CheckedHistory> {
+export function captions(settings: ConsistencySettings, variant: string): Captions<CheckedHistory, ConsistencyTrace> {
   return captionsFromFold(checkedHistoryFold(settings), (event, _, { operations }) => {
-    if (event.type === 'node.context' && event.changes.held) return captionFor(event.node, HOLDS_BACK)
+    if (event.type === 'node.context' && replicaFields.changedBy(event).held) return captionFor(event.node, HOLDS_BACK)
     if (event.type !== 'operation.completed') return null
-    if (event.outcome === 'unknown' && event.value === 'timeout') return captionFor(event.client, IN_DOUBT)
-    const failure = typeof event.value === 'string' && FAILURES[event.value]
-    if (failure) return captionFor(event.client, failure)
     const operation = operations.find(({ invoked }) => invoked.id === event.id)
-    const violation = operation && violationOf(operation)
-    const isLocalWrite = operation?.invoked.operation.type === 'put' && variant !== 'strong'
-    if (!violation) return isLocalWrite ? { ...captionFor(event.client, WRITES), once: 'write' } : null
-    const { anomaly } = violation
-    const isReader = isReadOnly(event.value as TransactionResult)
-    const { name } = ANOMALIES[anomaly]
-    const does = isReader && (anomaly === 'lostUpdate' || anomaly === 'writeSkew') ? WITNESSES : ANOMALIES[anomaly].does
-    return captionFor(event.client, { en: `${does.en} (${name.en})`, fr: `${does.fr} (${name.fr})` })
+    return failureCaption(event) ?? (operation && (anomalyCaption(operation) ?? localWriteCaption(operation, variant)))
   })
+}
+
+function failureCaption({ client, outcome, value }: OperationCompleted<ConsistencyTrace>): Caption | null {
+  if (typeof value !== 'string') return null
+  return captionFor(client, outcome === 'unknown' && value === 'timeout' ? IN_DOUBT : FAILURES[value])
+}
+
+function anomalyCaption(operation: CheckedOperation): Caption | null {
+  const anomaly = violationOf(operation)?.anomaly
+  if (!anomaly) return null
+  const isWitness = isReadOnly(accessesOf(operation.completed)) && (anomaly === 'lostUpdate' || anomaly === 'writeSkew')
+  const { name } = ANOMALIES[anomaly]
+  const does = isWitness ? WITNESSES : ANOMALIES[anomaly].does
+  return captionFor(operation.invoked.client, { en: `${does.en} (${name.en})`, fr: `${does.fr} (${name.fr})` })
+}
+
+function localWriteCaption({ invoked }: CheckedOperation, variant: string): Caption | null {
+  if (invoked.operation.type !== 'put' || variant === 'strong') return null
+  return { ...captionFor(invoked.client, WRITES), once: 'write' }
 }

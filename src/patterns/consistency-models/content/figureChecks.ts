@@ -1,26 +1,30 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import type { TransactionResult } from '../../../sim/history/transactions.ts'
+import { accessesOf } from '../../../sim/history/transactions.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { Entry } from '../protocol/store.ts'
+import { replicaFields } from '../protocol/replica.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
+
+type Now = RunInstant<ConsistencyTrace>
 
 /** Returns the person's last operation that has ended: why it failed, or else the values that it read. */
-function lastResultOf({ trace }: RunInstant, person: string): { readonly result: string; readonly waitMs: number } {
+function lastResultOf({ trace }: Now, person: string): { readonly result: string; readonly waitMs: number } {
   const events = [...trace]
   const end = events.findLast((event) => event.type === 'operation.completed' && event.client === person)
   if (end?.type !== 'operation.completed') return { result: 'none', waitMs: 0 }
   const start = events.find((event) => event.type === 'operation.invoked' && event.id === end.id)
   const waitMs = (end.t - (start?.t ?? 0)) / US_PER_MS
   if (end.outcome !== 'ok') return { result: String(end.value), waitMs }
-  const reads = Object.entries((end.value as TransactionResult<Entry>).reads)
+  const reads = Object.entries(accessesOf(end).reads)
   return { result: reads.map(([key, { value }]) => `${key}=${value}`).join(' '), waitMs }
 }
 
-const gets = (now: RunInstant, person: string, result: string) => lastResultOf(now, person).result === result
-const totalOf = ({ nodes }: RunInstant) => Number(nodes.ann?.context.x) + Number(nodes.ann?.context.y)
+const gets = (now: Now, person: string, result: string) => lastResultOf(now, person).result === result
+const shownBy = ({ nodes }: Now, person: string) => replicaFields.of(nodes[person])
+const totalOf = (now: Now) => Number(shownBy(now, 'ann').x) + Number(shownBy(now, 'ann').y)
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<ConsistencyTrace> = [
   [
     {
       says: 'read the blue value when the background is already pink',
@@ -45,11 +49,11 @@ export const figureChecks: FigureChecks = [
     {
       says: 'holds the reply back until the question arrives',
       set: { variant: 'causal' },
-      holds: (end) => gets(end, 'dan', 'x=null y=null') && end.nodes.dan?.context.y === 'OK',
+      holds: (end) => gets(end, 'dan', 'x=null y=null') && shownBy(end, 'dan').y === 'OK',
     },
   ],
   [
-    { says: 'Cleo’s write erase Ben’s deposit', holds: ({ nodes }) => nodes.ann?.context.x === 70 },
+    { says: 'Cleo’s write erase Ben’s deposit', holds: (end) => shownBy(end, 'ann').x === 70 },
     {
       says: 'Cleo’s transaction is aborted',
       set: { isolation: 'snapshot' },

@@ -2,9 +2,10 @@
 
 import { takesNumber } from '../../../pattern-parts/takesNumber.ts'
 import type { Model, Workload } from '../../../sim/model.ts'
-import type { Operation } from '../../../sim/trace.ts'
+import { pick } from '../../../sim/random.ts'
 import { type ConsistencySettings, PEOPLE } from '../parameters.ts'
 import { KEYS } from '../protocol/store.ts'
+import type { StoreOperation } from '../protocol/trace.ts'
 
 export const operations: Model['operations'] = {
   put: { arguments: 'assignment', example: { x: 7 }, title: { en: 'Write', fr: 'Écrire' } },
@@ -25,13 +26,14 @@ export const operations: Model['operations'] = {
 }
 
 export function workload(settings: ConsistencySettings): Workload {
+  const types: readonly StoreOperation['type'][] =
+    settings.workload === 'transactions' ? ['get', 'deposit', 'withdraw'] : ['get', 'put']
   return {
     next: (random, count) => {
-      const pick = (among: readonly string[]) => among[random.int(0, among.length - 1)] as string
-      const type = pick(settings.workload === 'transactions' ? ['get', 'deposit', 'withdraw'] : ['get', 'put'])
-      const operation: Operation =
-        type === 'get' ? { type } : { type, key: pick(KEYS), value: type === 'put' ? count : 10 }
-      return { client: pick(PEOPLE), operation }
+      const type = pick(random, types)
+      const operation: StoreOperation =
+        type === 'get' ? { type } : { type, key: pick(random, KEYS), value: type === 'put' ? count : 10 }
+      return { client: pick(random, PEOPLE), operation }
     },
   }
 }

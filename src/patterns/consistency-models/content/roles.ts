@@ -1,14 +1,14 @@
 // The display text of the replica role. Its owner uses it directly, so it is both a client and a server.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Replica, replicaMachine } from '../protocol/replica.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { replicaFields, replicaMachine } from '../protocol/replica.ts'
 
-const replica: Role = {
+const replica = defineRole({
   title: { en: 'Replica', fr: 'Réplica' },
   kind: 'database',
   machine: replicaMachine,
   client: true,
   syncMs: 0,
-  show: ({ data, held }: Replica) => ({ x: data.x?.value ?? null, y: data.y?.value ?? null, held: held.length }),
+  show: replicaFields.show,
   states: {
     idle: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
     busy: { title: { en: 'busy', fr: 'occupé' }, tone: 'waiting' },
@@ -65,6 +65,6 @@ const replica: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 export const roles = { replica }

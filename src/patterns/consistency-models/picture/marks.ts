@@ -1,5 +1,6 @@
 // What lies on the lanes. Each write has a colour, and tints all the lanes from the instant at which it completes. A read
 // has the colour of the write that it returned, so a stale one does not match its background.
+
 import { EMPTY_COLOUR, toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type {
@@ -12,13 +13,14 @@ import type {
 } from '../../../drawing/parts/lanes/contents.ts'
 import { versionColour } from '../../../drawing/parts/values.ts'
 import type { Violation } from '../../../sim/history/consistencyModels.ts'
-import { isOlder, type TransactionResult } from '../../../sim/history/transactions.ts'
+import { accessesOf, isOlder } from '../../../sim/history/transactions.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { type CheckedOperation, violationOf } from '../claims/checkers.ts'
 import { ANOMALIES } from '../content/anomalies.ts'
 import { PRIMARY } from '../parameters.ts'
 import type { Data, Entry } from '../protocol/store.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
 import { matters, type News, newsIn, type Props } from './timeline.ts'
 import { describeOperation, formatValue, labelOf, TEXTS } from './wording.ts'
 
@@ -52,7 +54,7 @@ function chipOf(props: Props, id: string, { key, entry }: News): Token {
 const entriesOf = (data: Data): News[] => Object.entries(data).map(([key, entry]) => ({ key, entry }))
 
 function writesOf({ completed }: CheckedOperation): News[] {
-  return completed?.outcome === 'ok' ? entriesOf((completed.value as TransactionResult<Entry>).writes) : []
+  return entriesOf(accessesOf(completed).writes)
 }
 
 /** True if a newer write to its key had completed before the operation began. */
@@ -128,7 +130,7 @@ function regionsOf(props: Props): LaneRegion[] {
   }))
 }
 
-function messageLook(props: Props, flight: Flight): LaneMessage | null {
+function messageLook(props: Props, flight: Flight<ConsistencyTrace>): LaneMessage | null {
   if (!matters(props.folded, flight, props.variant)) return null
   const base = { key: `message ${flight.id}`, isDelayed: isDelayed(props, flight.sent, flight.due) }
   const news = newsIn(props.folded, flight)
@@ -192,6 +194,6 @@ export function contentsOf(props: Props, people: readonly string[]): LaneContent
     arrows,
     // Transactions overlap, and are not judged by the order in which they end.
     regions: settings.workload === 'registers' ? regionsOf(props) : [],
-    message: (flight) => messageLook(props, flight),
+    message: (flight: Flight<ConsistencyTrace>) => messageLook(props, flight),
   }
 }

@@ -5,8 +5,13 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { checkedHistoryFold, MODELS } from '../claims/checkers.ts'
 import type { ConsistencySettings } from '../parameters.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
 
-export function metrics(trace: Iterable<TraceEvent>, _untilUs: number, settings: ConsistencySettings): Metrics {
+export function metrics(
+  trace: Iterable<TraceEvent<ConsistencyTrace>>,
+  _untilUs: number,
+  settings: ConsistencySettings,
+): Metrics {
   const { violationCounts } = foldTrace(checkedHistoryFold(settings), trace)
   return Object.fromEntries(MODELS.map((model) => [`${model}Violations`, violationCounts[model] ?? 0]))
 }

@@ -1,5 +1,6 @@
 // A history, as the papers draw it: one lane for each person, with their reads and writes along it. Above the lanes,
 // each model has a tick until an operation violates it.
+
 import { boxAround, ORIGIN } from '../../../drawing/canvas/geometry.ts'
 import { drawToken } from '../../../drawing/canvas/token.ts'
 import { column, row } from '../../../drawing/layout/lines.ts'
@@ -11,6 +12,7 @@ import { label, note } from '../../../drawing/parts/text.ts'
 import type { Picture, Scene } from '../../../drawing/picture.ts'
 import { type ConsistencyModel, MODELS } from '../claims/checkers.ts'
 import { type ConsistencySettings, PEOPLE, PRIMARY } from '../parameters.ts'
+import type { ConsistencyTrace } from '../protocol/trace.ts'
 import { contentsOf, unitOf } from './marks.ts'
 import { type Props, type Timeline, timelineFold } from './timeline.ts'
 import { describeOperation, MODEL_NAMES, TEXTS } from './wording.ts'
@@ -79,4 +81,4 @@ function describe(props: Props): string {
   return `${[...latest.map((operation) => describeOperation(props, operation)), ...verdicts].join('. ')}.`
 }
 
-export const picture: Picture<Timeline, ConsistencySettings> = { fold: timelineFold, scene, describe }
+export const picture: Picture<Timeline, ConsistencySettings, ConsistencyTrace> = { fold: timelineFold, scene, describe }

@@ -1,13 +1,16 @@
 // The picture's fold: the recent operations with what they read and wrote, and the messages that mattered to them.
+
 import type { SceneProps } from '../../../drawing/moment.ts'
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import { isBehind } from '../../../sim/history/dependencies.ts'
-import type { TransactionResult } from '../../../sim/history/transactions.ts'
+import { accessesOf } from '../../../sim/history/transactions.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import { isSending, type Message, type MessageDelivered, type TraceEvent } from '../../../sim/trace.ts'
+import { isSending, type MessageDelivered, type TraceEvent } from '../../../sim/trace.ts'
 import { type CheckedHistory, checkedHistoryFold } from '../claims/checkers.ts'
 import type { ConsistencySettings } from '../parameters.ts'
-import { type Data, EMPTY, type Entry, KEYS, type Update } from '../protocol/store.ts'
+import { storeRecord } from '../protocol/replica.ts'
+import { type Data, EMPTY, type Entry, KEYS } from '../protocol/store.ts'
+import { type ConsistencyTrace, isReplication, timers } from '../protocol/trace.ts'
 import { keysRead } from '../protocol/transactions.ts'
 
 /** What an operation read, and when its client got it (µs). A transaction reads long before it completes. */
@@ -46,11 +49,11 @@ export interface Timeline {
   readonly departures: readonly { readonly id: number; readonly t: number }[]
 }
 
-export type Props = SceneProps<Timeline, ConsistencySettings>
+export type Props = SceneProps<Timeline, ConsistencySettings, ConsistencyTrace>
 
 const KEPT = { readings: 60, deliveries: 60, writers: 100, departures: 200 }
 
-export function timelineFold(settings: ConsistencySettings, variant: string): TraceFold<Timeline> {
+export function timelineFold(settings: ConsistencySettings, variant: string): TraceFold<Timeline, ConsistencyTrace> {
   const { start, next } = checkedHistoryFold(settings)
   return {
     start: { checked: start, stores: {}, readings: [], deliveries: [], writers: [], departures: [] },
@@ -61,7 +64,7 @@ export function timelineFold(settings: ConsistencySettings, variant: string): Tr
   }
 }
 
-function nextTimeline(timeline: Timeline, event: TraceEvent, variant: string): Timeline {
+function nextTimeline(timeline: Timeline, event: TraceEvent<ConsistencyTrace>, variant: string): Timeline {
   if (isSending(event))
     return { ...timeline, departures: [...timeline.departures, { id: event.id, t: event.t }].slice(-KEPT.departures) }
   switch (event.type) {
@@ -72,23 +75,23 @@ function nextTimeline(timeline: Timeline, event: TraceEvent, variant: string): T
     }
     case 'timer.set': {
       // A transaction's think time starts when its reads are done.
-      const open = timeline.checked.operations.find(({ invoked }) => event.timer === `commitDue ${invoked.id}`)
-      return open ? withReading(timeline, open.invoked.id, event.t, timeline.stores[event.node] ?? EMPTY) : timeline
+      const op = timers.about(event.timer, 'commitDue')
+      return op === undefined ? timeline : withReading(timeline, op, event.t, timeline.stores[event.node] ?? EMPTY)
     }
     case 'operation.completed': {
       if (event.outcome !== 'ok') return timeline
-      const { reads } = event.value as TransactionResult<Entry>
+      const { reads } = accessesOf(event)
       const t = timeline.readings.find(({ op }) => op === event.id)?.t ?? event.t
       const others = timeline.readings.filter(({ op }) => op !== event.id)
       return { ...timeline, readings: [...others, { op: event.id, t, reads }].slice(-KEPT.readings) }
     }
     case 'message.delivered': {
-      const { type, call, data } = event.message
+      const { message } = event
       const delivered = withDelivery(timeline, event, variant)
-      return type === 'snapshot' ? withReading(delivered, Number(call), event.t, data as Data) : delivered
+      return message.type === 'snapshot' ? withReading(delivered, message.call, event.t, message.data) : delivered
     }
     case 'disk.written':
-      return withStore(timeline, event.node, (event.value as { readonly data: Data }).data, event.t)
+      return withStore(timeline, event.node, storeRecord.writtenBy(event)?.data ?? EMPTY, event.t)
     case 'node.crashed':
       // The updates that it held back are forgotten.
       return release(timeline, event.node, event.t, () => true)
@@ -119,29 +122,25 @@ function release(timeline: Timeline, person: string, t: number, isReady: (depend
   return { ...timeline, deliveries }
 }
 
-function withDelivery(timeline: Timeline, event: MessageDelivered, variant: string): Timeline {
+function withDelivery(timeline: Timeline, event: MessageDelivered<ConsistencyTrace>, variant: string): Timeline {
   const { id, from, to, message, t } = event
   const sent = timeline.departures.find((departure) => departure.id === id)?.t
   if (sent === undefined || !matters(timeline, event, variant)) return timeline
-  const { dependencies } = message as Partial<Update>
+  const dependencies = isReplication(message) ? message.dependencies : undefined
   const mustWait = dependencies && isBehind(timeline.stores[to] ?? EMPTY, dependencies)
   const news = newsIn(timeline, event)
   const delivery: Delivery = { id, from, to, sent, arrived: t, news, ...(mustWait && { held: { dependencies } }) }
   return { ...timeline, deliveries: [...timeline.deliveries, delivery].slice(-KEPT.deliveries) }
 }
 
-interface Envelope {
-  readonly to: string
-  readonly message: Message
-}
+type Envelope = Pick<MessageDelivered<ConsistencyTrace>, 'to' | 'message'>
 
 /** Returns the write in an update, or one that anti-entropy brings to a replica that lacks it. */
 export function newsIn({ stores }: Timeline, { to, message }: Envelope): News | null {
-  if (message.type !== 'update' && message.type !== 'sync') return null
-  const writes = message.writes as Data
+  if (!isReplication(message)) return null
   const store = stores[to] ?? EMPTY
   for (const key of KEYS) {
-    const entry = writes[key]
+    const entry = message.writes[key]
     if (entry && (message.type === 'update' || isBehind(store, { [key]: entry }))) return { key, entry }
   }
   return null
@@ -149,6 +148,5 @@ export function newsIn({ stores }: Timeline, { to, message }: Envelope): News | 
 
 /** The strong store only ever reads the primary, so its replication is left out, like anti-entropy that repairs nothing. */
 export function matters(timeline: Timeline, envelope: Envelope, variant: string): boolean {
-  const { type } = envelope.message
-  return variant === 'strong' ? type !== 'update' && type !== 'sync' : newsIn(timeline, envelope) !== null
+  return variant === 'strong' ? !isReplication(envelope.message) : newsIn(timeline, envelope) !== null
 }

@@ -1,6 +1,6 @@
 // The picture's words: the text of a value, the label of an operation, and its full description.
 import { isViolation } from '../../../sim/history/consistencyModels.ts'
-import type { TransactionResult } from '../../../sim/history/transactions.ts'
+import { accessesOf } from '../../../sim/history/transactions.ts'
 import type { Json } from '../../../sim/json.ts'
 import { formatBareSeconds } from '../../../text/durations.ts'
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
@@ -8,7 +8,7 @@ import { formatEuros } from '../../../text/numbers.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
 import { type CheckedOperation, type ConsistencyModel, MODELS } from '../claims/checkers.ts'
 import { ANOMALIES } from '../content/anomalies.ts'
-import type { Data, Entry } from '../protocol/store.ts'
+import type { Data } from '../protocol/store.ts'
 import type { Props } from './timeline.ts'
 
 export const MODEL_NAMES: Readonly<Record<ConsistencyModel, LocalizedText>> = {
@@ -55,7 +55,7 @@ function outcomeOf({ invoked, completed }: CheckedOperation): LocalizedText | nu
   if (!completed) return null
   if (completed.outcome !== 'ok')
     return completed.value === 'conflict' ? TEXTS.aborted : completed.value === 'timeout' ? TEXTS.timeout : TEXTS.failed
-  const { writes } = completed.value as TransactionResult
+  const { writes } = accessesOf(completed)
   return invoked.operation.type === 'withdraw' && Object.keys(writes).length === 0 ? TEXTS.refused : null
 }
 
@@ -79,9 +79,8 @@ export function describeOperation({ folded, lang, nameOf }: Props, operation: Ch
   const { invoked, completed, findings } = operation
   const list = (verb: LocalizedText, data: Data = {}) =>
     Object.entries(data).map(([key, { value }]) => `${verb[lang]} ${key} = ${value ?? TEXTS.nothing[lang]}`)
-  const result = completed?.outcome === 'ok' ? (completed.value as TransactionResult<Entry>) : undefined
   const reading = folded.readings.find(({ op }) => op === invoked.id)
-  const steps = [...list(TEXTS.reads, reading?.reads), ...list(TEXTS.writes, result?.writes)]
+  const steps = [...list(TEXTS.reads, reading?.reads), ...list(TEXTS.writes, accessesOf(completed).writes)]
   const isTransaction = invoked.operation.type === 'deposit' || invoked.operation.type === 'withdraw'
   const request = isTransaction || steps.length === 0 ? [requestOf(operation, lang)] : []
   const violations = MODELS.flatMap((model) => {

@@ -1,4 +1,5 @@
 // Messages take exactly 100 ms, so times can be worked out by hand.
+
 import { expect, test } from 'vitest'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
 import {
@@ -21,6 +22,7 @@ import { SCRIPTED } from '../content/situations.ts'
 import type { ConsistencySettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
 import type { Entry } from './store.ts'
+import type { ConsistencyTrace } from './trace.ts'
 
 const scripted = (variant: string, ...interventions: string[]): RunSpec => ({
   variant,
@@ -162,7 +164,7 @@ test.each([
 ])('eventual consistency after a fault, with the reads %j: untested is %s', (reads, untested) => {
   const interventions = ['ask ann put x=1 at 500ms', 'cut ann--ben from 1s to 2s', ...reads]
   const spec = { variant: 'eventual', parameters: { requestRate: 0 }, interventions, untilMs: 10_000 }
-  const { trace, settings } = simulateSpec(pattern, spec)
+  const { trace, settings } = simulateSpec<ConsistencyTrace>(pattern, spec)
   const { start, next, judge } = convergenceMonitor(settings as ConsistencySettings)
   expect(judge(trace.reduce(next, start))).toEqual({ verdict: 'held', untested })
 })

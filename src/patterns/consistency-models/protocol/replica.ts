@@ -4,32 +4,39 @@
 // Simplified: nobody replaces a primary that is down, aborted transactions are not retried, and the disk takes no time. A
 // commit request that a later one of the same sender overtakes is dropped like a duplicate.
 
-import {
-  complete,
-  type Effect,
-  SYNC,
-  type TimerFired,
-  typedEffects,
-  write,
-} from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { mergeNewest } from '../../../sim/history/transactions.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Invoked, Received, Signal } from '../../../sim/node.ts'
+import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Operation } from '../../../sim/trace.ts'
 import { type ConsistencySettings, PEOPLE, PRIMARY } from '../parameters.ts'
 import { applyReady, type Commit, conflicts, type Data, EMPTY, type Update, versioned } from './store.ts'
+import {
+  type CommitRequest,
+  cancelTimer,
+  complete,
+  type Decision,
+  type Read,
+  type ReplicaMessage,
+  type Replication,
+  type StoreOperation,
+  send,
+  startTimer,
+  type Timer,
+} from './trace.ts'
 import { isValid, keysRead, valueWritten } from './transactions.ts'
 
 /** `commit` is there once the reads are done. */
 interface Call {
-  readonly operation: Operation
+  readonly operation: StoreOperation
   readonly commit?: Commit
 }
 
-export interface Replica extends OpenCalls<Call>, Pick<NodeInput<ConsistencySettings>, 'id' | 'settings' | 'variant'> {
+interface Replica extends OpenCalls<Call>, Pick<NodeInput<ConsistencySettings>, 'id' | 'settings' | 'variant'> {
   readonly data: Data
   readonly held: readonly Update[]
   /** The number of its next commit request. */
@@ -38,15 +45,14 @@ export interface Replica extends OpenCalls<Call>, Pick<NodeInput<ConsistencySett
   readonly served: Readonly<Record<string, number>>
 }
 
-type Read = { readonly type: 'read'; readonly call: number }
-type Snapshot = { readonly type: 'snapshot'; readonly call: number; readonly data: Data }
-type CommitRequest = { readonly type: 'commit'; readonly sequence: number } & Commit
-type Decision = { readonly type: 'committed' | 'aborted'; readonly call: number; readonly writes: Data | null }
-type Replication = { readonly type: 'update' | 'sync' } & Update
-type ReplicaMessage = Read | Snapshot | CommitRequest | Decision | Replication
-type Timer = Signal<'syncDue'> | TimerFired<'commitDue'> | TimerFired<'callTimeout'>
+export const replicaFields = shownFields(({ data, held }: Replica) => ({
+  x: data.x?.value ?? null,
+  y: data.y?.value ?? null,
+  held: held.length,
+}))
 
-const { send, startTimer, cancelTimer } = typedEffects<ReplicaMessage, Timer>()
+/** A corrupted record reads as null. */
+export const storeRecord = diskRecords<Pick<Replica, 'data' | 'served'> | null>()
 
 /** Beyond that, the oldest are dropped as if the network had lost them. */
 const MAX_HELD = 50
@@ -55,7 +61,7 @@ const SEQUENCES_PER_BOOT = 10_000_000
 
 const servesItself = ({ id, variant }: Replica) => variant !== 'strong' || id === PRIMARY
 const othersOf = ({ id }: Replica) => PEOPLE.filter((other) => other !== id)
-const persist = ({ data, served }: Replica): Effect[] => [write('store', { data, served }), SYNC]
+const persist = ({ data, served }: Replica): Effect[] => [storeRecord.write('store', { data, served }), SYNC]
 const nextSync = ({ settings }: Replica): Effect[] =>
   settings.antiEntropy ? [startTimer(settings.syncInterval, 'syncDue')] : []
 
@@ -64,7 +70,7 @@ function sendToPrimary({ settings }: Replica, message: Read | CommitRequest): Ef
 }
 
 /** The reads are done: the operation ends here, or goes on to its write. */
-function afterReads(replica: Replica, call: number, operation: Operation, snapshot: Data): HandlerResult<Replica> {
+function afterReads(replica: Replica, call: number, operation: StoreOperation, snapshot: Data): HandlerResult<Replica> {
   const keys = keysRead(operation)
   const reads = Object.fromEntries(Object.entries(snapshot).filter(([key]) => keys.includes(key)))
   const value = valueWritten(operation, reads)
@@ -108,10 +114,14 @@ function onUpdate(replica: Replica, { message }: Received<Replication>): Handler
   }
 }
 
-export const replicaMachine = reducerMachine<Replica, Received<ReplicaMessage> | Invoked | Timer, ConsistencySettings>({
+export const replicaMachine = reducerMachine<
+  Replica,
+  Received<ReplicaMessage> | Invoked<StoreOperation> | Timer,
+  ConsistencySettings
+>({
   id: 'replica',
   start: ({ id, settings, variant, disk, boot }) => {
-    const { data = EMPTY, served = {} } = (disk.store ?? {}) as Partial<Replica>
+    const { data = EMPTY, served = {} } = storeRecord.read('store', disk.store) ?? {}
     return {
       id,
       settings,

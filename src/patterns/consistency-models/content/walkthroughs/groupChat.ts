@@ -1,6 +1,8 @@
 // A story about a group chat, whose question and reply reach four phones in different orders.
+
 import { secondsSince, type Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { type ConsistencySettings, PEOPLE } from '../../parameters.ts'
+import { replicaFields } from '../../protocol/replica.ts'
 import { CHAT } from '../situations.ts'
 
 export const groupChat: Walkthrough<ConsistencySettings> = {
@@ -35,7 +37,7 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
         en: 'Each phone keeps a **replica** of the chat. @ann writes “Pizza?”, and @ben sees it.',
         fr: 'Chaque téléphone garde un **réplica** de la discussion. @ann écrit « Pizza ? », et @ben le voit.',
       },
-      holds: [({ nodes }) => nodes.ben?.context.x === 'Pizza?' && nodes.dan?.context.x === null],
+      holds: [({ nodes }) => replicaFields.of(nodes.ben).x === 'Pizza?' && replicaFields.of(nodes.dan).x === null],
     },
     {
       id: 'three-models',
@@ -173,7 +175,12 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
         en: 'In the end, everyone sees the same chat. Eventual consistency guarantees nothing more.',
         fr: 'À la fin, tout le monde voit la même discussion. La cohérence à terme ne garantit rien de plus.',
       },
-      holds: [({ nodes }) => Object.values(nodes).every(({ context }) => context.x === 'Pizza?' && context.y === 'OK')],
+      holds: [
+        ({ nodes }) =>
+          Object.values(nodes)
+            .map(replicaFields.of)
+            .every(({ x, y }) => x === 'Pizza?' && y === 'OK'),
+      ],
     },
     {
       id: 'causal-consistency',
@@ -193,7 +200,7 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
         en: 'With causal consistency, @dan’s phone holds the reply back until the question arrives.',
         fr: 'Avec la cohérence causale, le téléphone de @dan retient la réponse jusqu’à l’arrivée de la question.',
       },
-      holds: [({ nodes, metrics }) => nodes.dan?.context.held === 1 && metrics.causalViolations === 0],
+      holds: [({ nodes, metrics }) => replicaFields.of(nodes.dan).held === 1 && metrics.causalViolations === 0],
       question: {
         asks: {
           en: 'What would it take to make the chat linearizable, so that no read is ever stale?',

@@ -1,10 +1,12 @@
 // A story about a lost update and write skew, each followed by the isolation level that prevents it.
+
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ConsistencySettings } from '../../parameters.ts'
+import { replicaFields } from '../../protocol/replica.ts'
 import { bank, DEPOSITS, WITHDRAWALS } from '../situations.ts'
 
 function balances({ nodes }: Instant): { x: number; total: number } {
-  const { x, y } = nodes.ann?.context ?? {}
+  const { x, y } = replicaFields.of(nodes.ann)
   return { x: Number(x), total: Number(x) + Number(y) }
 }
 
