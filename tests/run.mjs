@@ -7,7 +7,7 @@
 //
 // When the output is not a terminal, a stage prints one line, and its own output only if it fails.
 // The last line of output totals the Vitest and Playwright tests. A stage that fails without a failing test counts as
-// one failure.
+// one failure. The lines before it name each browser that could not be tested, and say why.
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -60,8 +60,9 @@ function reportPath(stage) {
   return join(reportDir, `${stage}.json`)
 }
 
-function countVitest({ numPassedTests, numFailedTests, numPendingTests }) {
-  return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests }
+function countVitest({ numPassedTests, numFailedTests, numPendingTests, testResults }) {
+  const warnings = testResults.flatMap((file) => file.assertionResults).flatMap(({ meta }) => meta.warning ?? [])
+  return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests, warnings }
 }
 
 /** Vitest reports the tests that a filter leaves out as skipped, although another stage runs them. */
@@ -123,9 +124,16 @@ function exitWithError(message) {
   process.exit(2)
 }
 
+/** On GitHub, the warning also appears on the summary page of the run. */
+function printWarning(message) {
+  const prefix = process.env.GITHUB_ACTIONS ? '::warning title=Skipped tests::' : 'Warning: '
+  console.log(prefix + message.replaceAll('\n', ' '))
+}
+
 const stages = await selectStages(process.argv.slice(2))
 const total = { passed: 0, failed: 0, skipped: 0 }
 const times = []
+const warnings = new Set()
 for (const name of Object.keys(stages)) {
   if (isTerminal) console.log(`\n── ${name} ──`)
   const start = performance.now()
@@ -137,6 +145,7 @@ for (const name of Object.keys(stages)) {
   total.passed += counts?.passed ?? 0
   total.failed += failure ? Math.max(1, counts?.failed ?? 0) : 0
   total.skipped += counts?.skipped ?? 0
+  for (const warning of counts?.warnings ?? []) warnings.add(warning)
   if (failure) {
     console.log(`\nStopped at ${name}: ${failure}.${stages[name].help ?? ''}`)
     break
@@ -144,6 +153,7 @@ for (const name of Object.keys(stages)) {
 }
 rmSync(reportDir, { recursive: true, force: true })
 if (isTerminal) console.log(`\n${times.join(' · ')}`)
+for (const warning of warnings) printWarning(warning)
 const skipped = total.skipped > 0 ? `, ${total.skipped} skipped` : ''
 console.log(`Faultline: ${total.passed} passed, ${total.failed} failed${skipped}`)
 process.exitCode = total.failed > 0 ? 1 : 0

@@ -19,22 +19,34 @@ const NODE_BY_PATTERN = { 'leader-election': 'n1', 'partitioned-log': 'Broker 1'
 
 const exactly = (name: string) => new RegExp(`^${name}$`)
 
-export function testInBrowser(name: string, { isInstalled, start }: BrowserDriver): void {
+declare module 'vitest' {
+  interface TaskMeta {
+    /** Why the test was skipped. tests/run.mjs repeats it at the end of its output. */
+    warning?: string
+  }
+}
+
+export function testInBrowser(name: string, { packages, otherSystems, isInstalled, start }: BrowserDriver): void {
   const address = inject('address')
   let session: BrowserSession | null = null
-  let skipReason = 'it is not installed, and installing it failed'
   let page: Page
+  let warning = `${name} was not tested, because it is not installed. On Debian, run \`sudo apt-get install ${packages.join(' ')}\`. ${otherSystems}`
 
   beforeAll(async () => {
-    if (!isInstalled()) return
-    session = await start().catch((error: Error) => {
-      skipReason = error.message
-      return null
-    })
+    if (isInstalled()) {
+      session = await start().catch((error: Error) => {
+        warning = `${name} was not tested, because it failed to start: ${error.message}`
+        return null
+      })
+    }
     if (session) page = createPage(session)
-    else console.warn(`${name} is skipped: ${skipReason}.`)
+    else console.warn(warning)
   })
-  beforeEach(({ skip }) => skip(session === null, skipReason))
+  beforeEach(({ task, skip }) => {
+    if (session) return
+    task.meta.warning = warning
+    skip(warning)
+  })
   afterEach(() => expect(session?.errors() ?? [], 'errors or warnings in the page').toEqual([]))
   afterAll(() => session?.close())
 

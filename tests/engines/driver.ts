@@ -19,6 +19,8 @@ export interface BrowserSession {
 export interface BrowserDriver {
   /** The Debian packages that provide the browser. */
   readonly packages: readonly string[]
+  /** A sentence that says how to get the browser without Debian. */
+  readonly otherSystems: string
   isInstalled(): boolean
   start(): Promise<BrowserSession>
 }
@@ -44,7 +46,7 @@ export async function waitForStartup<T>(poll: () => Promise<T | null> | T | null
     const value = await poll()
     if (value !== null) return value
   }
-  throw new Error(`it did not start within ${START_TIMEOUT_MS / 1000} seconds`)
+  throw new Error(`it did not respond within ${START_TIMEOUT_MS / 1000} seconds`)
 }
 
 /** WebDriver's script timeout, in ms. It is generous so that a busy machine does not fail a test. */

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createConnection, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, resolve } from 'node:path'
 import {
   type BrowserDriver,
   type BrowserSession,
@@ -48,10 +48,13 @@ const preferences = {
   'toolkit.telemetry.server': 'data:,',
 }
 
+const executable = process.env.FAULTLINE_FIREFOX ?? 'firefox-esr'
+
 export const firefox: BrowserDriver = {
   packages: ['firefox-esr'],
+  otherSystems: 'On another Linux, set FAULTLINE_FIREFOX to the path of a Firefox that is not a snap.',
   isInstalled: () =>
-    (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, 'firefox-esr'))),
+    (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(resolve(folder, executable))),
   start,
 }
 
@@ -60,7 +63,7 @@ async function start(): Promise<BrowserSession> {
   const lines = Object.entries(preferences).map(([name, value]) => `user_pref("${name}", ${JSON.stringify(value)});\n`)
   writeFileSync(join(profile, 'user.js'), lines.join(''))
   const args = ['--headless', '--marionette', '--no-remote', '--profile', profile]
-  const child = startChild('firefox-esr', args, ['ignore', 'pipe', 'ignore'])
+  const child = startChild(executable, args, ['ignore', 'pipe', 'ignore'])
   let output = ''
   child.stdout?.on('data', (data) => {
     output += data
@@ -124,8 +127,8 @@ function createMarionetteClient(socket: Socket): Call {
     const id = lastId
     // The first element is the message kind: 0 for a command, 1 for a response.
     const text = JSON.stringify([0, id, name, body])
-    const [, , error, result] = await new Promise<MarionetteResponse>((resolve) => {
-      pending.set(id, resolve)
+    const [, , error, result] = await new Promise<MarionetteResponse>((resolveCall) => {
+      pending.set(id, resolveCall)
       socket.write(`${Buffer.byteLength(text)}:${text}`)
     })
     pending.delete(id)

@@ -16,6 +16,7 @@ import {
 
 export const webkit: BrowserDriver = {
   packages: ['webkit2gtk-driver', 'xvfb'],
+  otherSystems: 'Ubuntu 24.04 has the same packages.',
   isInstalled: () => ['/usr/bin/WebKitWebDriver', '/usr/bin/Xvfb'].every(existsSync) && findMiniBrowser() !== undefined,
   start,
 }
