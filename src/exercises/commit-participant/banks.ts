@@ -1,4 +1,5 @@
 // A fold that tracks the banks' disks, and the messages that they have received.
+
 import { type Disks, disksFold } from '../../patterns/two-phase-commit/claims/disks.ts'
 import { OPENING_BALANCE } from '../../patterns/two-phase-commit/protocol/accounts.ts'
 import { isLogKey } from '../../patterns/two-phase-commit/protocol/log.ts'
@@ -8,9 +9,12 @@ import {
   type Decision,
   type Prepare,
 } from '../../patterns/two-phase-commit/protocol/messages.ts'
+import { type ParticipantRecord, participantRecords } from '../../patterns/two-phase-commit/protocol/participant.ts'
+import type { TwoPhaseTrace } from '../../patterns/two-phase-commit/protocol/trace.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import { sharedFold } from '../../sim/replay/traceFold.ts'
-import type { DiskWritten, MessageDelivered, TraceEvent } from '../../sim/trace.ts'
+import type { DiskWritten, MessageDelivered, TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import { sendingTests } from '../common/sentBy.ts'
 
 /** What one bank has received about one transaction. */
 export interface Inbox {
@@ -25,13 +29,20 @@ export interface Banks {
   readonly inboxes: PersistentMap<Inbox>
 }
 
+export const { sending } = sendingTests<TwoPhaseTrace>()
+
+export type Delivery = MessageDelivered<TwoPhaseTrace> & { readonly message: Prepare | Decision }
+
 export const isBank = (node: string) => node !== COORDINATOR && node !== 'client'
 
-export const isDeliveryToBank = (event: TraceEvent): event is MessageDelivered =>
+export const isDeliveryToBank = (event: TraceEvent<TwoPhaseTrace>): event is Delivery =>
   event.type === 'message.delivered' && isBank(event.to) && event.from === COORDINATOR
 
-export const isLogWrite = (event: TraceEvent): event is DiskWritten =>
+export const isLogWrite = (event: TraceEvent<TraceTypes>): event is DiskWritten =>
   event.type === 'disk.written' && isBank(event.node) && isLogKey(event.key)
+
+/** The contract guarantees the format of whatever `isLogWrite` selects. */
+export const recordIn = (write: DiskWritten) => participantRecords.writtenBy(write) as ParticipantRecord
 
 export const inboxOf = ({ inboxes }: Banks, bank: string, tx: number): Inbox => lookUp(inboxes, `${bank} ${tx}`) ?? {}
 
@@ -58,11 +69,11 @@ function receive(inbox: Inbox, message: Prepare | Decision, id: number): Inbox {
   return { ...inbox, decision: message.type === 'GLOBAL_COMMIT' ? 'committed' : 'aborted' }
 }
 
-export const banksFold = sharedFold<Banks>({
+export const banksFold = sharedFold<Banks, TwoPhaseTrace>({
   start: { disks: disksFold.start, inboxes: EMPTY },
   next: (before, event, id) => {
     if (isDeliveryToBank(event)) {
-      const message = event.message as Prepare | Decision
+      const { message } = event
       const inbox = receive(inboxOf(before, event.to, message.tx), message, id)
       return { ...before, inboxes: put(before.inboxes, `${event.to} ${message.tx}`, inbox) }
     }

@@ -9,7 +9,7 @@ import { COORDINATOR } from '../../patterns/two-phase-commit/protocol/messages.t
 import {
   inDoubt,
   type ParticipantRecord,
-  showParticipant,
+  participantFields,
 } from '../../patterns/two-phase-commit/protocol/participant.ts'
 import type { Contract, Display, Field, StepSummary } from '../contract.ts'
 import { helpers } from './helpers.ts'
@@ -27,7 +27,7 @@ function display({ input, event, previous, disk }: StepSummary): Display {
   const latest = recordOf(log, Number(event.tx ?? event.about))?.record
   return {
     state: inDoubt(log).length > 0 ? 'prepared' : (latest ?? previous?.state ?? 'working'),
-    fields: showParticipant({ balances, log, queue: [], refuses: false }),
+    fields: participantFields.show({ balances, log, queue: [], refuses: false }),
   }
 }
 

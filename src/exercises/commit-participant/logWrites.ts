@@ -1,11 +1,14 @@
 // The monitors of a bank's log. Each record must follow from what the bank has received.
+
 import type { Change } from '../../patterns/two-phase-commit/protocol/messages.ts'
 import type { ParticipantRecord } from '../../patterns/two-phase-commit/protocol/participant.ts'
-import type { DiskWritten, MessageDelivered, TraceEvent } from '../../sim/trace.ts'
+import type { TwoPhaseTrace } from '../../patterns/two-phase-commit/protocol/trace.ts'
+import type { DiskWritten, TraceEvent } from '../../sim/trace.ts'
 import { ruleMonitor } from '../common/ruleMonitor.ts'
 import {
   type Banks,
   banksFold,
+  type Delivery,
   type Inbox,
   inboxOf,
   isDeliveryToBank,
@@ -13,6 +16,7 @@ import {
   isLogWrite,
   lacksFunds,
   loggedAt,
+  recordIn,
 } from './banks.ts'
 
 interface LogWrite {
@@ -25,8 +29,9 @@ interface LogWrite {
   readonly isSecondVote: boolean
 }
 
-function readLogWrite({ node, value, cause = -1 }: DiskWritten, banks: Banks): LogWrite {
-  const { tx, record, work = [] } = value as ParticipantRecord
+function readLogWrite(event: DiskWritten, banks: Banks): LogWrite {
+  const { node, cause = -1 } = event
+  const { tx, record, work = [] } = recordIn(event)
   const inbox = inboxOf(banks, node, tx)
   const previous = loggedAt(banks, node, tx).now?.record
   const isSecondVote = previous !== undefined && inbox.prepareIds?.includes(cause) === true
@@ -77,13 +82,13 @@ export function followsDecision() {
   })
 }
 
-const isPrepareOrLogWrite = (event: TraceEvent): event is MessageDelivered | DiskWritten =>
+const isPrepareOrLogWrite = (event: TraceEvent<TwoPhaseTrace>): event is Delivery | DiskWritten =>
   isLogWrite(event) || (isDeliveryToBank(event) && event.message.type === 'PREPARE')
 
 /** A `PREPARE` for a logged transaction tests the rule, since a correct bank then writes nothing. */
 export function keepsRecord() {
   return ruleMonitor(banksFold, isPrepareOrLogWrite, (event, banks) => {
-    if (event.type === 'message.delivered') return loggedAt(banks, event.to, Number(event.message.tx)).now ? true : null
+    if (event.type === 'message.delivered') return loggedAt(banks, event.to, event.message.tx).now ? true : null
     const { record, previous, isSecondVote } = readLogWrite(event, banks)
     return isSecondVote ? record === previous : null
   })

@@ -1,15 +1,17 @@
 // Accounts a and d are at p1, b and e at p2, and c and f at p3. Each starts with €1,000.
+
 import type { TwoPhaseSettings } from '../../patterns/two-phase-commit/parameters.ts'
+import type { TwoPhaseTrace } from '../../patterns/two-phase-commit/protocol/trace.ts'
 import { delayCopy } from '../common/delayCopy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import type { Aim, AimedFault, Exercise } from '../exercise.ts'
 import { transfer } from './transfer.ts'
 
-function afterYesVote(lines: (after: Aim['after']) => readonly string[]): AimedFault {
+const isYesVote = sendingTests<TwoPhaseTrace>().sentBy('p1', 'VOTE_COMMIT')
+
+function afterYesVote(lines: (after: Aim['after']) => readonly string[]): AimedFault<TwoPhaseTrace> {
   return {
-    linesFor: (event, { after }) =>
-      event.type === 'message.sent' && event.from === 'p1' && event.message.type === 'VOTE_COMMIT'
-        ? lines(after)
-        : undefined,
+    linesFor: (event, { after }) => (isYesVote(event) ? lines(after) : undefined),
     ifMissed: { en: '@p1 never voted yes.', fr: '@p1 n’a jamais voté oui.' },
   }
 }
@@ -103,7 +105,7 @@ export const scenes: Exercise<TwoPhaseSettings>['scenes'] = [
       'reorder on coordinator->p1 from 0s to 150ms',
       transfer('a', 'b', 100, 100),
     ],
-    aimedFaults: [delayCopy('PREPARE', 600)],
+    aimedFaults: [delayCopy<TwoPhaseTrace>('PREPARE', 600)],
   },
   {
     id: 'several-in-doubt',

@@ -3,10 +3,10 @@
 import { finalStates, type RunResult, scriptRunner } from '../../pattern-parts/testing/simulate.ts'
 import type { Settings } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { TWO_BANKS } from './content/situations.ts'
 import pattern from './pattern.ts'
-import { isLogKey } from './protocol/log.ts'
+import { isLogKey, logRecords } from './protocol/log.ts'
 
 export const VARIANTS = ['presumed-nothing', 'presumed-abort'] as const
 
@@ -24,7 +24,7 @@ export function summarize<Result extends RunResult>(result: Result) {
 }
 
 /** Counts the forced log writes of each node. */
-export function forced(trace: readonly TraceEvent[]): Record<string, number> {
+export function forced(trace: readonly TraceEvent<TraceTypes>[]): Record<string, number> {
   const counts: Record<string, number> = {}
   for (const event of trace) {
     if (event.type === 'disk.synced' && event.keys.some(isLogKey)) counts[event.node] = (counts[event.node] ?? 0) + 1
@@ -33,20 +33,20 @@ export function forced(trace: readonly TraceEvent[]): Record<string, number> {
 }
 
 /** Log records in the order they were written: `p1 prepared`, with `!` where a forced write immediately followed. */
-export function records(trace: readonly TraceEvent[]): string[] {
+export function records(trace: readonly TraceEvent<TraceTypes>[]): string[] {
   return trace.flatMap((event, at) => {
-    if (event.type !== 'disk.written' || !isLogKey(event.key)) return []
-    const { record } = event.value as { readonly record: string }
+    const written = logRecords.writtenBy(event)
+    if (event.type !== 'disk.written' || !written) return []
     const later = trace.slice(at + 1).find((other) => 'node' in other && other.node === event.node && isDisk(other))
     const next = later?.type === 'disk.written' && !isLogKey(later.key) ? 'disk.synced' : later?.type
-    return [`${event.node} ${record}${next === 'disk.synced' ? '!' : ''}`]
+    return [`${event.node} ${written.record}${next === 'disk.synced' ? '!' : ''}`]
   })
 }
 
-const isDisk = ({ type }: TraceEvent) => type === 'disk.written' || type === 'disk.synced'
+const isDisk = ({ type }: TraceEvent<TraceTypes>) => type === 'disk.written' || type === 'disk.synced'
 
 /** `ok`, `fail funds`, `unknown` for each completed transfer, with its time in ms. */
-function outcomes(trace: readonly TraceEvent[]): string[] {
+function outcomes(trace: readonly TraceEvent<TraceTypes>[]): string[] {
   return trace.flatMap((event) => {
     if (event.type !== 'operation.completed') return []
     const value = event.value === null ? '' : ` ${event.value}`

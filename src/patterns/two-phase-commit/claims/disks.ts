@@ -5,11 +5,10 @@ import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { sharedFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { isAccount } from '../protocol/accounts.ts'
-import { isLogKey } from '../protocol/log.ts'
 import { type Change, COORDINATOR } from '../protocol/messages.ts'
-import type { ParticipantRecord } from '../protocol/participant.ts'
+import { type ParticipantRecord, participantRecords } from '../protocol/participant.ts'
 
 interface Entry extends Pick<ParticipantRecord, 'tx' | 'record'> {
   readonly work: readonly Change[]
@@ -65,15 +64,16 @@ export const disksFold = sharedFold<Disks>({
 })
 
 /** Returns null if the event does not affect the disk. */
-function nextDisk(disk: Disk, event: TraceEvent, id: number): Disk | null {
+function nextDisk(disk: Disk, event: TraceEvent<TraceTypes>, id: number): Disk | null {
   const { now, damaged } = disk
   switch (event.type) {
     case 'disk.written': {
       const { key, value } = event
       if (isAccount(key) && typeof value === 'number')
         return { ...disk, now: { ...now, balances: withKey(now.balances, key, value) } }
-      if (!isLogKey(key)) return null
-      const { tx, record, work = [] } = value as ParticipantRecord
+      const written = participantRecords.writtenBy(event)
+      if (!written) return null
+      const { tx, record, work = [] } = written
       return { ...disk, now: withEntry(now, { tx, record, work, key, id }) }
     }
     case 'disk.synced':

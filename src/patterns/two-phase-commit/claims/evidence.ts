@@ -1,8 +1,10 @@
 // What the disk records mean, for the evidence of a violation.
 
-import { fieldsOf, type RecordDescriber } from '../../../pattern-api/evidence.ts'
+import type { RecordDescriber } from '../../../pattern-api/evidence.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { isLogKey } from '../protocol/log.ts'
+import type { CoordinatorRecord } from '../protocol/coordinator.ts'
+import { logRecords } from '../protocol/log.ts'
+import type { ParticipantRecord } from '../protocol/participant.ts'
 
 const COMMITTED = { en: 'committed', fr: 'validé' }
 const ABORTED = { en: 'aborted', fr: 'annulé' }
@@ -15,11 +17,14 @@ const STATUSES: Readonly<Record<string, LocalizedText>> = {
   commit: COMMITTED,
   abort: ABORTED,
   end: { en: 'finished', fr: 'terminé' },
-}
+} satisfies Record<(ParticipantRecord | CoordinatorRecord)['record'], LocalizedText>
 
 export const describeRecord: RecordDescriber = (key, value) => {
-  const { tx, record } = fieldsOf(value)
-  const status = isLogKey(key) && STATUSES[String(record)]
+  const logged = logRecords.read(key, value)
+  const status = logged && STATUSES[logged.record]
   if (!status) return null
-  return { en: `logs transfer t${tx} as ${status.en}`, fr: `journalise le virement t${tx} comme ${status.fr}` }
+  return {
+    en: `logs transfer t${logged.tx} as ${status.en}`,
+    fr: `journalise le virement t${logged.tx} comme ${status.fr}`,
+  }
 }

@@ -1,11 +1,11 @@
 // The monitors of atomicity and of the total balance.
+
 import { exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
 import { OPENING_BALANCE } from '../protocol/accounts.ts'
-import { isLogKey } from '../protocol/log.ts'
 import type { Response } from '../protocol/messages.ts'
-import type { ParticipantRecord } from '../protocol/participant.ts'
+import { participantRecords } from '../protocol/participant.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { type Disks, disksFold, entriesOf } from './disks.ts'
 
 interface Outcomes {
@@ -20,21 +20,16 @@ interface Outcomes {
 
 type Report = (...evidence: readonly number[]) => void
 
-const recordIn = (event: TraceEvent) =>
-  event.type === 'disk.written' && isLogKey(event.key)
-    ? { node: event.node, ...(event.value as ParticipantRecord) }
-    : null
-
 /**
  * No two nodes decide differently, and none reverses its decision (Bernstein et al. 1987, §7.3: AC1, AC2). An unforced decision
  * that a crash erases does not count, because presumed abort does not force aborts. In addition, no request is carried out
  * twice, or carried out although its client saw it fail.
  */
-export const atomic = safetyMonitor<Outcomes>(
+export const atomic = safetyMonitor<Outcomes, TwoPhaseTrace>(
   { disks: disksFold.start, committed: SortedMap.EMPTY, announced: SortedMap.EMPTY, failed: SortedMap.EMPTY },
   (before, event, id, report) => {
     if (event.type === 'message.sent' && event.message.type === 'response')
-      return afterResponse(before, event.message as Response, id, report)
+      return afterResponse(before, event.message, id, report)
     if (event.type === 'operation.completed' && event.outcome === 'fail') {
       const commit = before.committed.get(event.id)
       if (commit) report(commit.id, id)
@@ -43,9 +38,9 @@ export const atomic = safetyMonitor<Outcomes>(
     const disks = disksFold.next(before.disks, event, id)
     if (disks === before.disks) return before
     const after = { ...before, disks }
-    const written = recordIn(event)
-    if (written) {
-      const previous = before.disks.banks[written.node]?.now.records.get(written.tx)
+    const written = participantRecords.writtenBy(event)
+    if (event.type === 'disk.written' && written) {
+      const previous = before.disks.banks[event.node]?.now.records.get(written.tx)
       const isDecided = previous && previous.record !== 'prepared' && !previous.isLost
       if (isDecided && previous.record !== written.record) report(previous.id, id)
       checkAgreement(after, written.tx, report)
@@ -58,7 +53,7 @@ export const atomic = safetyMonitor<Outcomes>(
 
 /** The claim is tested once two participants have decided the same transaction. */
 export const atomicOnceTested = exercisedBy((event, { state }) => {
-  const written = recordIn(event)
+  const written = participantRecords.writtenBy(event)
   return !!written && entriesOf(state.disks, written.tx).filter(({ record }) => record !== 'prepared').length > 1
 }, atomic)
 

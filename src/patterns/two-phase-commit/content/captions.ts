@@ -1,18 +1,52 @@
 // Narrates the first transfer that takes each path through the protocol, and the participants that are left in doubt.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
-import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionLabel } from '../../../text/mentions.ts'
 import { type Disks, disksFold } from '../claims/disks.ts'
 import { queueLength } from '../protocol/lockQueue.ts'
-import { type AbortReason, COORDINATOR, isProtocolMessage } from '../protocol/messages.ts'
+import { type AbortReason, COORDINATOR, type Decision, isDecision } from '../protocol/messages.ts'
+import { participantFields } from '../protocol/participant.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 
-interface Narration {
+export function captions(): Captions {
+  return combineCaptions(reversedDecisions, votingCaptions, lockCaptions, decisionCaptions, doubtCaptions)
+}
+
+const votingCaptions = eventCaptions<TwoPhaseTrace>((event) => {
+  if (event.type !== 'message.sent') return null
+  const { from: node, message } = event
+  switch (message.type) {
+    case 'PREPARE':
+      if (message.tx === 2) return { node, once: 'second transfer', says: SECOND_TRANSFER }
+      return { node, once: message.type, says: describePrepare(message.participants) }
+    case 'VOTE_COMMIT':
+      return { node, once: message.type, says: describeYes(node) }
+    case 'VOTE_ABORT':
+      return { node, once: `no: ${message.why}`, says: describeNo(node, message.why) }
+    default:
+      return null
+  }
+})
+
+const lockCaptions = eventCaptions((event) => {
+  if (event.type !== 'node.context' || queueLength(participantFields.changedBy(event).waiting) === 0) return null
+  return {
+    node: event.node,
+    once: 'locked',
+    says: {
+      en: `The account at @${event.node} is locked by another transfer, so this one has to wait.`,
+      fr: `Ce virement doit attendre, car un autre a verrouillé le compte à @${event.node}.`,
+    },
+  }
+})
+
+/** What it takes to explain a decision. */
+interface Background {
   readonly disks: Disks
   /** The number of times that the coordinator has restarted. */
   readonly restarts: number
@@ -22,7 +56,7 @@ interface Narration {
   readonly vetoer: string | null
 }
 
-const narrationFold: TraceFold<Narration> = {
+const backgroundFold: TraceFold<Background, TwoPhaseTrace> = {
   start: { disks: disksFold.start, restarts: 0, lastOldTx: 0, vetoer: null },
   next: (before, event, id) => {
     const disks = disksFold.next(before.disks, event, id)
@@ -30,18 +64,37 @@ const narrationFold: TraceFold<Narration> = {
     if (event.type === 'node.restarted' && event.node === COORDINATOR)
       return { ...before, restarts: before.restarts + 1, lastOldTx: Number.POSITIVE_INFINITY }
     if (event.type !== 'message.sent') return before
-    const { type } = event.message
-    if (type === 'VOTE_ABORT') return { ...before, vetoer: event.from }
-    if (type === 'PREPARE') return { ...before, lastOldTx: Math.min(before.lastOldTx, Number(event.message.tx) - 1) }
-    return type.startsWith('GLOBAL') ? { ...before, vetoer: null } : before
+    const { from, message } = event
+    if (message.type === 'VOTE_ABORT') return { ...before, vetoer: from }
+    if (message.type === 'PREPARE') return { ...before, lastOldTx: Math.min(before.lastOldTx, message.tx - 1) }
+    return isDecision(message) ? { ...before, vetoer: null } : before
   },
 }
 
+const decisionCaptions = captionsFromFold(backgroundFold, (event, background) => {
+  if (event.type !== 'message.sent' || event.from !== COORDINATOR || !isDecision(event.message)) return null
+  const captionOf = event.message.tx <= background.lastOldTx ? recoveredDecisionCaption : newDecisionCaption
+  return captionOf(event.message, background)
+})
+
+function newDecisionCaption({ type }: Decision, { vetoer }: Background): Caption {
+  if (type === 'GLOBAL_COMMIT') return { node: COORDINATOR, once: type, says: UNANIMOUS }
+  if (vetoer === null) return { node: COORDINATOR, once: 'missing vote', says: MISSING_VOTE }
+  return { node: COORDINATOR, once: type, says: describeVeto(vetoer) }
+}
+
+function recoveredDecisionCaption({ type, tx }: Decision, { disks, restarts }: Background): Caption | null {
+  // After a restart, the coordinator may also repeat a decision that every bank has already applied.
+  if (!disks.doubts.some((doubt) => doubt.tx === tx)) return null
+  const describe = type === 'GLOBAL_COMMIT' ? describeRecoveredCommit : describeRecoveredAbort
+  return { node: COORDINATOR, once: `${type} ${restarts}`, says: describe(tx) }
+}
+
 /** The coordinator goes back on a decision. Its state is the transactions for which it has announced a commit. */
-const reversedDecisions: Captions<PersistentMap<boolean>> = {
+const reversedDecisions: Captions<PersistentMap<boolean>, TwoPhaseTrace> = {
   start: EMPTY,
   next(committed, event, emit) {
-    if (event.type !== 'message.sent' || event.from !== COORDINATOR) return committed
+    if (event.type !== 'message.sent' || event.from !== COORDINATOR || !isDecision(event.message)) return committed
     const { from: node, to, message } = event
     const tx = `t${message.tx}`
     if (message.type === 'GLOBAL_ABORT' && lookUp(committed, tx)) {
@@ -55,91 +108,51 @@ const reversedDecisions: Captions<PersistentMap<boolean>> = {
   },
 }
 
-export function captions(): Captions {
-  return combineCaptions(
-    reversedDecisions,
-    captionsFromFold(narrationFold, (event, before) =>
-      event.type === 'message.sent' ? messageCaption(event, before) : nodeCaption(event, before),
-    ),
-  )
-}
+const doubtCaptions = captionsFromFold<Disks, TwoPhaseTrace>(disksFold, (event, { doubts }) => {
+  if (event.type === 'node.crashed' && event.node === COORDINATOR && doubts.length > 0)
+    return { node: COORDINATOR, says: describeCrash(doubts.map(({ node }) => node)) }
+  if (event.type !== 'message.sent' || event.message.type !== 'DECISION_REQUEST') return null
+  const { t, from: node, message } = event
+  const since = doubts.find((doubt) => doubt.node === node && doubt.tx === message.tx)?.t ?? t
+  return { node, once: `${message.type} ${node}`, says: describeDoubt(node, t - since) }
+})
 
-function nodeCaption(event: TraceEvent, { disks: { doubts } }: Narration): Caption | null {
-  if (event.type === 'node.crashed' && event.node === COORDINATOR && doubts.length > 0) {
-    const banks = [...new Set(doubts.map(({ node }) => mentionLabel(node)))].sort().join(', ')
-    return {
-      node: event.node,
-      says: {
-        en: `The coordinator crashes. Every bank that voted yes (${banks}) is in doubt and must keep its locks.`,
-        fr: `Le coordinateur plante. Toute banque qui a voté oui (${banks}) reste dans l’incertitude et doit garder ses verrous.`,
-      },
-    }
-  }
-  if (event.type !== 'node.context' || queueLength(event.changes.waiting) === 0) return null
+function describePrepare(participants: readonly string[]): LocalizedText {
+  const banks = participants.map(mentionLabel).join(', ')
   return {
-    node: event.node,
-    once: 'locked',
-    says: {
-      en: `The account at @${event.node} is locked by another transfer, so this one has to wait.`,
-      fr: `Ce virement doit attendre, car un autre a verrouillé le compte à @${event.node}.`,
-    },
+    en: `Phase 1: the coordinator asks each bank in the transfer (${banks}) to prepare.`,
+    fr: `Phase 1 : le coordinateur demande à chaque banque concernée (${banks}) de préparer le virement.`,
   }
 }
 
-function messageCaption(
-  { from: node, message, t }: MessageSent,
-  { disks, restarts, lastOldTx, vetoer }: Narration,
-): Caption | null {
-  if (!isProtocolMessage(message) || (message.type.startsWith('GLOBAL') && node !== COORDINATOR)) return null
-  const banks = message.type === 'PREPARE' ? message.participants.map(mentionLabel).join(', ') : ''
-  const caption = (says: LocalizedText, once: string = message.type) => ({ node, once, says })
-  if (message.type.startsWith('GLOBAL') && message.tx <= lastOldTx) {
-    // After a restart, the coordinator may also repeat a decision that every bank has already applied.
-    if (!disks.doubts.some(({ tx }) => tx === message.tx)) return null
-    const describe = message.type === 'GLOBAL_COMMIT' ? describeRecoveredCommit : describeRecoveredAbort
-    return caption(describe(message.tx), `${message.type} ${restarts}`)
+const describeYes = (node: string): LocalizedText => ({
+  en: `@${node} votes yes. Its account stays locked until it receives the decision.`,
+  fr: `@${node} vote oui. Son compte reste verrouillé jusqu’à la décision.`,
+})
+
+function describeNo(node: string, why: AbortReason): LocalizedText {
+  const { en, fr } = REASONS[why]
+  return { en: `@${node} votes no, because ${en}.`, fr: `@${node} vote non, car ${fr}.` }
+}
+
+const describeVeto = (vetoer: string): LocalizedText => ({
+  en: `@${vetoer} voted no, so the coordinator tells the other banks to abort.`,
+  fr: `@${vetoer} a voté non : le coordinateur demande aux autres banques d’annuler.`,
+})
+
+function describeCrash(banksInDoubt: readonly string[]): LocalizedText {
+  const banks = [...new Set(banksInDoubt.map(mentionLabel))].sort().join(', ')
+  return {
+    en: `The coordinator crashes. Every bank that voted yes (${banks}) is in doubt and must keep its locks.`,
+    fr: `Le coordinateur plante. Toute banque qui a voté oui (${banks}) reste dans l’incertitude et doit garder ses verrous.`,
   }
-  switch (message.type) {
-    case 'PREPARE':
-      if (message.tx === 2) return caption(SECOND_TRANSFER, 'second transfer')
-      return caption({
-        en: `Phase 1: the coordinator asks each bank in the transfer (${banks}) to prepare.`,
-        fr: `Phase 1 : le coordinateur demande à chaque banque concernée (${banks}) de préparer le virement.`,
-      })
-    case 'VOTE_COMMIT':
-      return caption({
-        en: `@${node} votes yes. Its account stays locked until it receives the decision.`,
-        fr: `@${node} vote oui. Son compte reste verrouillé jusqu’à la décision.`,
-      })
-    case 'VOTE_ABORT': {
-      const { en, fr } = REASONS[message.why]
-      return caption(
-        { en: `@${node} votes no, because ${en}.`, fr: `@${node} vote non, car ${fr}.` },
-        `no: ${message.why}`,
-      )
-    }
-    case 'GLOBAL_COMMIT':
-      return caption({
-        en: 'Phase 2: every bank voted yes, so the coordinator decides to commit.',
-        fr: 'Phase 2 : toutes les banques ont voté oui, donc le coordinateur décide de valider (commit).',
-      })
-    case 'GLOBAL_ABORT':
-      if (vetoer === null) return caption(MISSING_VOTE, 'missing vote')
-      return caption({
-        en: `@${vetoer} voted no, so the coordinator tells the other banks to abort.`,
-        fr: `@${vetoer} a voté non : le coordinateur demande aux autres banques d’annuler.`,
-      })
-    case 'DECISION_REQUEST': {
-      const since = disks.doubts.find((doubt) => doubt.node === node && doubt.tx === message.tx)?.t ?? t
-      const { en, fr } = formatDuration(t - since)
-      const says = {
-        en: `@${node} has been in doubt for ${en}, so it asks for the decision.`,
-        fr: `@${node} est dans l’incertitude depuis ${fr} et réclame donc la décision.`,
-      }
-      return caption(says, `${message.type} ${node}`)
-    }
-    default:
-      return null
+}
+
+function describeDoubt(node: string, durationUs: number): LocalizedText {
+  const { en, fr } = formatDuration(durationUs)
+  return {
+    en: `@${node} has been in doubt for ${en}, so it asks for the decision.`,
+    fr: `@${node} est dans l’incertitude depuis ${fr} et réclame donc la décision.`,
   }
 }
 
@@ -152,6 +165,10 @@ const describeRecoveredAbort = (tx: number): LocalizedText => ({
   fr: `Faute de COMMIT pour t${tx} dans son journal, le coordinateur annule, même si toutes les banques ont voté oui.`,
 })
 const SECOND_TRANSFER = { en: 'A second transfer begins.', fr: 'Un deuxième virement commence.' }
+const UNANIMOUS = {
+  en: 'Phase 2: every bank voted yes, so the coordinator decides to commit.',
+  fr: 'Phase 2 : toutes les banques ont voté oui, donc le coordinateur décide de valider (commit).',
+}
 const MISSING_VOTE = {
   en: 'A vote did not arrive before the timeout, so the coordinator decides to abort.',
   fr: 'Il manque un vote à l’expiration du timeout : le coordinateur décide d’annuler.',

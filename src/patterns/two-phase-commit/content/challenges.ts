@@ -1,7 +1,11 @@
 // The challenges of two-phase commit.
+
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { allOf, DELAY, enters, LOSS, once, sends, violates } from '../../../pattern-parts/goals.ts'
+import { allOf, DELAY, enters, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<TwoPhaseTrace>()
 
 const SLOW_TRANSFER = {
   variant: 'presumed-nothing',

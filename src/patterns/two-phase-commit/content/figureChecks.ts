@@ -1,6 +1,8 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { balanceOf, bothBanksAre, lockOn, stateOf } from './walkthroughs/measurements.ts'
 
 const hasBalances = (now: RunInstant, a: number, b: number) => balanceOf(now, 'a') === a && balanceOf(now, 'b') === b
@@ -8,10 +10,10 @@ const hasBalances = (now: RunInstant, a: number, b: number) => balanceOf(now, 'a
 const countLockedBy = (now: RunInstant, transfer: string) =>
   [...'abc'].filter((account) => lockOn(now, account) === transfer).length
 
-const countAcks = ({ trace }: RunInstant) =>
+const countAcks = ({ trace }: RunInstant<TwoPhaseTrace>) =>
   [...trace].filter((event) => event.type === 'message.sent' && event.message.type === 'ACK').length
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<TwoPhaseTrace> = [
   [
     {
       says: 'the money moves only in the second',

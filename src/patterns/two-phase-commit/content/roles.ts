@@ -1,29 +1,30 @@
 // The three roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { accountsOf } from '../protocol/accounts.ts'
-import { type ClientContext, clientMachine } from '../protocol/client.ts'
-import { coordinatorMachine, showCoordinator } from '../protocol/coordinator.ts'
+import { clientFields, clientMachine } from '../protocol/client.ts'
+import { coordinatorFields, coordinatorMachine } from '../protocol/coordinator.ts'
 import { SYNC_MS } from '../protocol/log.ts'
-import { participantMachine, showParticipant } from '../protocol/participant.ts'
+import { participantFields, participantMachine } from '../protocol/participant.ts'
+import { lockFieldOf } from '../protocol/shownAccounts.ts'
 
 const MAX_PARTICIPANTS = 5
 
 function accountFields(): Record<string, LocalizedText> {
   const titles = accountsOf(MAX_PARTICIPANTS).flatMap((account): [string, LocalizedText][] => [
     [account, { en: `Account ${account}`, fr: `Compte ${account}` }],
-    [`lock ${account}`, { en: `Lock on ${account}`, fr: `Verrou sur ${account}` }],
+    [lockFieldOf(account), { en: `Lock on ${account}`, fr: `Verrou sur ${account}` }],
   ])
   return Object.fromEntries(titles)
 }
 
 export const roles: Readonly<Record<string, Role>> = {
-  client: {
+  client: defineRole({
     title: { en: 'Client', fr: 'Client' },
     machine: clientMachine,
     client: true,
-    show: ({ open }: ClientContext) => ({ open: open.size }),
+    show: clientFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'au repos' }, tone: 'neutral' },
       waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -39,13 +40,13 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'request',
       },
     },
-  },
-  coordinator: {
+  }),
+  coordinator: defineRole({
     title: { en: 'Coordinator', fr: 'Coordinateur' },
     kind: 'coordinator',
     machine: coordinatorMachine,
     syncMs: SYNC_MS,
-    show: showCoordinator,
+    show: coordinatorFields.show,
     states: {
       init: { title: { en: 'idle', fr: 'au repos' }, tone: 'neutral' },
       waiting: { title: { en: 'collecting votes', fr: 'attend les votes' }, tone: 'trying' },
@@ -91,15 +92,15 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'error',
       },
     },
-  },
-  participant: {
+  }),
+  participant: defineRole({
     title: { en: 'Participant', fr: 'Participant' },
     kind: 'database',
     machine: participantMachine,
     syncMs: SYNC_MS,
     answersErrors: true,
     actions: { voteAbort: { en: 'Vote no on the next transfer', fr: 'Voter non au prochain virement' } },
-    show: showParticipant,
+    show: participantFields.show,
     states: {
       working: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
       prepared: { title: { en: 'prepared', fr: 'préparé' }, tone: 'waiting' },
@@ -143,5 +144,5 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'probe',
       },
     },
-  },
+  }),
 }

@@ -1,4 +1,5 @@
 // A bank. A transfer arrives with its PREPARE and shuts the padlock of an account, or queues until that padlock opens.
+
 import { boxAround, ORIGIN } from '../../../drawing/canvas/geometry.ts'
 import { textWidthOf } from '../../../drawing/canvas/primitives.ts'
 import { SPACE } from '../../../drawing/canvas/style.ts'
@@ -16,7 +17,7 @@ import { formatEuros } from '../../../text/numbers.ts'
 import { accountsAt, balanceOnDisk, OPENING_BALANCE, participantsOf } from '../protocol/accounts.ts'
 import { namesInQueue, queueLength } from '../protocol/lockQueue.ts'
 import { recordOf } from '../protocol/log.ts'
-import { inDoubt, lockHolder } from '../protocol/participant.ts'
+import { inDoubt, lockHolder, participantFields } from '../protocol/participant.ts'
 import { lockedSince, logOf, type Props, txOf } from './records.ts'
 import { transferToken } from './tokens.ts'
 import type { Transfer } from './transfers.ts'
@@ -112,9 +113,10 @@ function accounts(props: Props & Form, id: string): Part {
 /** The transfers that wait for a lock. Only the first ones are named, and the others are 0. */
 export function queuedAt({ snapshot }: Props, id: string): number[] {
   const bank = snapshot.nodes[id]
-  const names = namesInQueue(bank?.context.waiting)
+  const { waiting } = participantFields.of(bank)
+  const names = namesInQueue(waiting)
   const log = logOf(bank)
-  const queued = Array.from({ length: queueLength(bank?.context.waiting) }, (_, place) => txOf(names[place] ?? ''))
+  const queued = Array.from({ length: queueLength(waiting) }, (_, place) => txOf(names[place] ?? ''))
   // The bank still lists a transfer while it is forcing that transfer's record to the disk.
   return queued.filter((tx) => !recordOf(log, tx))
 }

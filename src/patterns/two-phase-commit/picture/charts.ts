@@ -3,12 +3,16 @@
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { countChart, latencyChart, outcomeOf } from '../../../pattern-api/defaultCharts.ts'
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { disksFold } from '../claims/disks.ts'
-import { heldLocks, queueLength } from '../protocol/lockQueue.ts'
+import { queueLength } from '../protocol/lockQueue.ts'
+import { participantFields } from '../protocol/participant.ts'
+import { heldLocks, lockFieldsIn } from '../protocol/shownAccounts.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { costsFold } from './costs.ts'
 
 const outcomes = countChart({
@@ -22,9 +26,10 @@ const outcomes = countChart({
     { id: 'refused', title: { en: 'other aborts', fr: 'autres annulations' }, tone: 'error' },
     { id: 'unknown', title: { en: 'unknown outcome', fr: 'résultat indéterminé' }, tone: 'neutral' },
   ],
-  seriesOf: (event) => {
+  seriesOf: (event: TraceEvent<TwoPhaseTrace>) => {
     if (event.type !== 'operation.completed' || event.outcome !== 'fail') return outcomeOf(event)
-    return ['funds', 'locked', 'timeout'].find((reason) => reason === event.value) ?? 'refused'
+    const { value: reason } = event
+    return reason === 'funds' || reason === 'locked' || reason === 'timeout' ? reason : 'refused'
   },
 })
 
@@ -41,13 +46,14 @@ const doubt = chartFromFold(disksFold, {
 })
 
 /** The shown fields of each running bank, as of the last change to its locks or its lock queue. */
-const locksFold: TraceFold<Readonly<Record<string, Readonly<Record<string, Json>>>>> = {
+const locksFold: TraceFold<Readonly<Record<string, Partial<FieldsOf<typeof participantFields>>>>> = {
   start: {},
   next: (banks, event) => {
     if (event.type === 'node.crashed') return withoutKey(banks, event.node)
     if (event.type !== 'node.context') return banks
-    const affectsLocks = Object.keys(event.changes).some((field) => field === 'waiting' || field.startsWith('lock '))
-    return affectsLocks ? withKey(banks, event.node, { ...banks[event.node], ...event.changes }) : banks
+    const changes = participantFields.changedBy(event)
+    const affectsLocks = changes.waiting !== undefined || lockFieldsIn(changes).length > 0
+    return affectsLocks ? withKey(banks, event.node, { ...banks[event.node], ...changes }) : banks
   },
 }
 

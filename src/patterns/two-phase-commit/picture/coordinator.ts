@@ -1,4 +1,5 @@
 // The coordinator. The votes fill slots inside it, which a crash empties. Its log is outside it, and survives.
+
 import { boxAround, moveBox, ORIGIN } from '../../../drawing/canvas/geometry.ts'
 import { NODE_ICONS } from '../../../drawing/canvas/nodeLook.ts'
 import { circlePath, drawBox, drawIcon, drawText, textWidthOf } from '../../../drawing/canvas/primitives.ts'
@@ -12,6 +13,7 @@ import { node } from '../../../drawing/parts/node.ts'
 import type { Remark } from '../../../drawing/picture.ts'
 import { participantsOf } from '../protocol/accounts.ts'
 import { COORDINATOR } from '../protocol/messages.ts'
+import { runningTimeout } from '../protocol/timers.ts'
 import { loggedDecision, type Props } from './records.ts'
 import { formatDecision, VOTES, voteToken } from './tokens.ts'
 import type { Transfer } from './transfers.ts'
@@ -53,7 +55,7 @@ function ballot(props: Props, transfer: Transfer | undefined): Part {
     const { tx, votes } = transfer
     const vote = votes[bank]
     const token = vote && { ...voteToken(tx, bank, vote), detail: `t${tx}, ${nameOf(bank)}, ${VOTES[vote][lang]}` }
-    return slot(token, snapshot.nodes[COORDINATOR]?.timers[`voteTimeout t${tx}`])
+    return slot(token, runningTimeout(snapshot.nodes[COORDINATOR], 'voteTimeout', tx))
   })
   return named('votes', inRoomOf(row(banks.map(() => slot(undefined))), row(slots)))
 }

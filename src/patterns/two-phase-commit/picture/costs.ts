@@ -3,8 +3,9 @@
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import { isLogKey, type LogRecord } from '../protocol/log.ts'
+import { isLogKey, logRecords } from '../protocol/log.ts'
 import { isProtocolMessage } from '../protocol/messages.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 
 export const NO_COST = { message: 0, forced: 0 }
 
@@ -19,13 +20,14 @@ function charge(costs: Costs, tx: number, kind: keyof typeof NO_COST): Costs {
   return { ...costs, byTx: costs.byTx.set(tx, { ...cost, [kind]: cost[kind] + 1 }) }
 }
 
-export const costsFold: TraceFold<Costs> = {
+export const costsFold: TraceFold<Costs, TwoPhaseTrace> = {
   start: { lastLogged: {}, byTx: SortedMap.EMPTY },
   next: (costs, event) => {
     if (event.type === 'message.sent' && isProtocolMessage(event.message))
       return charge(costs, event.message.tx, 'message')
-    if (event.type === 'disk.written' && isLogKey(event.key))
-      return { ...costs, lastLogged: withKey(costs.lastLogged, event.node, (event.value as LogRecord).tx) }
+    const written = logRecords.writtenBy(event)
+    if (event.type === 'disk.written' && written)
+      return { ...costs, lastLogged: withKey(costs.lastLogged, event.node, written.tx) }
     const tx = event.type === 'disk.synced' && event.keys.some(isLogKey) ? costs.lastLogged[event.node] : undefined
     return tx === undefined ? costs : charge(costs, tx, 'forced')
   },

@@ -3,10 +3,10 @@
 
 import { OUTLINE, toneColour, washColour } from '../../../drawing/canvas/style.ts'
 import type { GlyphProps, Glyphs } from '../../../pattern-api/drawing.ts'
-import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { CoordinatorRecord } from '../protocol/coordinator.ts'
 import { keyOf } from '../protocol/log.ts'
-import type { ParticipantRecord } from '../protocol/participant.ts'
+import { type ParticipantRecord, participantFields } from '../protocol/participant.ts'
+import { accountsIn } from '../protocol/shownAccounts.ts'
 import { Note } from './Note.tsx'
 import { logOf, oldestTransaction } from './records.ts'
 
@@ -55,41 +55,35 @@ function Card({ snapshot, lang, width }: GlyphProps & { width: number }) {
   )
 }
 
-const accountsIn = ({ context }: NodeSnapshot) => Object.keys(context).filter((field) => `lock ${field}` in context)
-
 function Bank(props: GlyphProps) {
-  const { context } = props.snapshot
   const right = BANK_WIDTH / 2 - PADDING
   return (
     <g>
       <Card {...props} width={BANK_WIDTH} />
-      {accountsIn(props.snapshot).map((account, line) => {
-        const holder = context[`lock ${account}`]
-        return (
-          <g key={account}>
-            <Note x={-right} y={lineY(line)} anchor="start">
-              {account}
+      {accountsIn(participantFields.of(props.snapshot)).map(({ name, balance, holder }, line) => (
+        <g key={name}>
+          <Note x={-right} y={lineY(line)} anchor="start">
+            {name}
+          </Note>
+          {holder && (
+            <path
+              d={PADLOCK_PATH}
+              transform={`translate(${20 - right} ${lineY(line)})`}
+              fill="none"
+              stroke={toneColour('waiting')}
+              strokeWidth={OUTLINE.normal}
+            />
+          )}
+          {holder && (
+            <Note x={28 - right} y={lineY(line)} anchor="start" hue="waiting">
+              {holder}
             </Note>
-            {holder && (
-              <path
-                d={PADLOCK_PATH}
-                transform={`translate(${20 - right} ${lineY(line)})`}
-                fill="none"
-                stroke={toneColour('waiting')}
-                strokeWidth={OUTLINE.normal}
-              />
-            )}
-            {holder && (
-              <Note x={28 - right} y={lineY(line)} anchor="start" hue="waiting">
-                {String(holder)}
-              </Note>
-            )}
-            <Note x={right} y={lineY(line)} anchor="end">
-              {String(context[account])}
-            </Note>
-          </g>
-        )
-      })}
+          )}
+          <Note x={right} y={lineY(line)} anchor="end">
+            {String(balance)}
+          </Note>
+        </g>
+      ))}
     </g>
   )
 }

@@ -1,5 +1,6 @@
 // The two rounds of a transfer. PREPARE fans out and shuts a padlock in each bank, the votes come back and fill the
 // coordinator's slots, and its decision fans out and opens the padlocks. Until then, other transfers queue behind them.
+
 import { column, fan, flow, row } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { named, shownIf, withRoomForArcs } from '../../../drawing/layout/wrappers.ts'
@@ -12,6 +13,7 @@ import { formatEuros } from '../../../text/numbers.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { participantsOf } from '../protocol/accounts.ts'
 import { COORDINATOR } from '../protocol/messages.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { accountsShown, bank, blockedFor, formatWaiting, queuedAt, statusOf } from './bank.ts'
 import { coordinator, LOG, remembers } from './coordinator.ts'
 import { discrepancyOf, featuredTransfer, loggedDecision, type Props } from './records.ts'
@@ -61,7 +63,7 @@ function links({ topology, settings, isTall }: Props & Form): Link[] {
   })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<TwoPhaseTrace> {
   const { snapshot, folded, topology, settings } = props
   const transfer = featuredTransfer(snapshot, folded)
   const banks = fan(participantsOf(topology.nodes).map((id) => bank(props, id, transfer)))
@@ -99,4 +101,8 @@ function describe(props: Props): string {
   return sentences.map((clauses) => `${clauses.filter(Boolean).join(', ')}.`).join(' ')
 }
 
-export const picture: Picture<Transfers, TwoPhaseSettings> = { fold: () => transfersFold, scene, describe }
+export const picture: Picture<Transfers, TwoPhaseSettings, TwoPhaseTrace> = {
+  fold: () => transfersFold,
+  scene,
+  describe,
+}

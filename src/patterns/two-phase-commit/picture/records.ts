@@ -4,31 +4,32 @@
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
+import type { TraceTypes } from '../../../sim/trace.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
-import type { CoordinatorRecord } from '../protocol/coordinator.ts'
-import { heldLocks } from '../protocol/lockQueue.ts'
+import { type CoordinatorRecord, coordinatorFields } from '../protocol/coordinator.ts'
 import { keyOf, type Log, type LogRecord, readLog, recordOf } from '../protocol/log.ts'
-import { inDoubt, type ParticipantRecord } from '../protocol/participant.ts'
+import { inDoubt, type ParticipantRecord, participantFields } from '../protocol/participant.ts'
+import { heldLocks } from '../protocol/shownAccounts.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import type { Transfer, Transfers } from './transfers.ts'
 
-export type Props = SceneProps<Transfers, TwoPhaseSettings>
+export type Props = SceneProps<Transfers, TwoPhaseSettings, TwoPhaseTrace>
 
 export function logOf<R extends LogRecord = ParticipantRecord>(node: NodeSnapshot | undefined): Log<R> {
   return readLog<R>(Object.fromEntries(Object.entries(node?.disk ?? {}).map(([key, { value }]) => [key, value])))
 }
 
-type ShownTransaction = { readonly tx: string; readonly state: string } & Readonly<
-  Record<'participants' | 'votes' | 'unacknowledged', readonly string[]>
->
-
 export const oldestTransaction = (coordinator: NodeSnapshot | undefined) =>
-  (coordinator?.context.transactions as readonly ShownTransaction[] | undefined)?.[0]
+  coordinatorFields.of(coordinator).transactions?.[0]
 
 /** Returns the number in a transfer's name, such as `t7`. */
 export const txOf = (name: string) => Number(name.slice(1))
 
 /** The oldest transfer that holds a lock, or else the coordinator's oldest unfinished one, or else the last active one. */
-export function featuredTransfer({ nodes }: RunSnapshot, { byTx, latestTx }: Transfers): Transfer | undefined {
+export function featuredTransfer(
+  { nodes }: RunSnapshot<TraceTypes>,
+  { byTx, latestTx }: Transfers,
+): Transfer | undefined {
   const prepared = Object.values(nodes).flatMap((node) => inDoubt(logOf(node)).map(({ tx }) => tx))
   if (prepared.length > 0) return byTx.get(Math.min(...prepared))
   const open = oldestTransaction(nodes.coordinator)
@@ -36,13 +37,16 @@ export function featuredTransfer({ nodes }: RunSnapshot, { byTx, latestTx }: Tra
 }
 
 /** A decision counts only once it is on the disk. For a commit, that is the commit point. A presumed abort is not forced. */
-export function loggedDecision({ nodes: { coordinator } }: RunSnapshot, tx: number): 'commit' | 'abort' | undefined {
+export function loggedDecision(
+  { nodes: { coordinator } }: RunSnapshot<TraceTypes>,
+  tx: number,
+): 'commit' | 'abort' | undefined {
   const entry = recordOf(logOf<CoordinatorRecord>(coordinator), tx)
   return entry && (entry.record === 'end' || coordinator?.disk[keyOf(entry.slot)]?.synced) ? entry.decided : undefined
 }
 
 /** The money created (or lost, if negative) by the logged transfers that some banks have committed and others aborted. */
-export function discrepancyOf({ nodes }: RunSnapshot, { byTx }: Transfers): number {
+export function discrepancyOf({ nodes }: RunSnapshot<TraceTypes>, { byTx }: Transfers): number {
   const records = Object.values(nodes).flatMap((node) =>
     logOf(node).map(({ tx, record }) => ({ bank: node.id, tx, record })),
   )
@@ -54,7 +58,8 @@ export function discrepancyOf({ nodes }: RunSnapshot, { byTx }: Transfers): numb
 }
 
 /** The time at which the node took the oldest lock that it still holds (µs). */
-export function lockedSince({ context, changedAt }: NodeSnapshot): number | null {
-  const held = heldLocks(context)
+export function lockedSince(node: NodeSnapshot): number | null {
+  const held = heldLocks(participantFields.of(node))
+  const changedAt = participantFields.changedAt(node)
   return held.length === 0 ? null : Math.min(...held.map((field) => changedAt[field] ?? 0))
 }

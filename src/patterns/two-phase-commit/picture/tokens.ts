@@ -1,11 +1,13 @@
 // How transfers and their messages look. A token keeps its key from the link to the place where it lands.
+
 import { messageColour, seriesColour, toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { MessageLook } from '../../../drawing/picture.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { recordOf } from '../protocol/log.ts'
-import { isProtocolMessage, type Request } from '../protocol/messages.ts'
+import type { Request } from '../protocol/messages.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 import { logOf, type Props } from './records.ts'
 import type { Vote } from './transfers.ts'
 
@@ -27,9 +29,9 @@ export function voteToken(tx: number, bank: string, vote: Vote): Token {
 
 const debitOf = ({ amount, to }: Request) => amount * to.split(',').length
 
-export function messageLook({ snapshot, lang }: Props, { message, from, to }: Flight): MessageLook {
-  if (message.type === 'request') return { label: formatEuros(debitOf(message as Request), lang) }
-  if (!isProtocolMessage(message)) return message.outcome === 'committed' ? {} : { shape: 'error' }
+export function messageLook({ snapshot, lang }: Props, { message, from, to }: Flight<TwoPhaseTrace>): MessageLook {
+  if (message.type === 'request') return { label: formatEuros(debitOf(message), lang) }
+  if (message.type === 'response') return message.outcome === 'committed' ? {} : { shape: 'error' }
   switch (message.type) {
     case 'PREPARE':
       return { ...transferToken(message.tx, to), label: message.type }

@@ -4,6 +4,7 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { type Change, COORDINATOR, isProtocolMessage } from '../protocol/messages.ts'
+import type { TwoPhaseTrace } from '../protocol/trace.ts'
 
 export type Vote = 'yes' | 'no'
 
@@ -26,7 +27,7 @@ export interface Transfers {
   readonly crashes: number
 }
 
-export const transfersFold: TraceFold<Transfers> = {
+export const transfersFold: TraceFold<Transfers, TwoPhaseTrace> = {
   start: { byTx: SortedMap.EMPTY, latestTx: 0, crashes: 0 },
   next: (before, event) => {
     const { byTx, crashes } = before

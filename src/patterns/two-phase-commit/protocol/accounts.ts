@@ -3,8 +3,8 @@
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { NodeSpec } from '../../../sim/model.ts'
-import type { Operation } from '../../../sim/trace.ts'
 import type { Change } from './messages.ts'
+import type { TransferOperation } from './trace.ts'
 
 export const OPENING_BALANCE = 1000
 const ACCOUNTS_PER_BANK = 2
@@ -42,7 +42,7 @@ export interface Transfer {
 }
 
 /** Returns null if the operation is invalid. The default transfer is 100 from a to b. */
-export function transferOf(operation: Operation, participants: readonly string[]): Transfer | null {
+export function transferOf(operation: TransferOperation, participants: readonly string[]): Transfer | null {
   const { from = 'a', to = 'b', amount = 100 } = operation
   if (typeof from !== 'string' || typeof to !== 'string' || typeof amount !== 'number') return null
   const accounts = [from, ...to.split(',')]

@@ -2,7 +2,7 @@
 // Simplified: it resends only if the coordinator reports a restart. That is safe, because an undecided transaction from the
 // previous session aborts, and a decided one is answered from the log (or ignored, if its record has been overwritten).
 
-import { complete, type Effect, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import {
   callsWithTimeout,
   finishCall,
@@ -10,22 +10,26 @@ import {
   type OpenCalls,
 } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { participantsOf, type Transfer, transferOf } from './accounts.ts'
-import { COORDINATOR, type Response, send } from './messages.ts'
+import { COORDINATOR, type Response } from './messages.ts'
+import { type ClientTimeout, complete, send, type TransferOperation } from './trace.ts'
 
 /** `session` is the coordinator session in which the transfer was last sent. */
 interface OpenTransfer extends Transfer {
   readonly session: number
 }
 
-export interface ClientContext extends OpenCalls<OpenTransfer> {
+interface ClientContext extends OpenCalls<OpenTransfer> {
   readonly participants: readonly string[]
   readonly timeoutMs: number
   readonly session: number
 }
+
+export const clientFields = shownFields(({ open }: ClientContext) => ({ open: open.size }))
 
 const calls = callsWithTimeout('clientTimeout')
 
@@ -33,7 +37,10 @@ function request(op: number, { from, to, amount }: Transfer, session: number): E
   return send(COORDINATOR, { type: 'request', op, session, from, to, amount })
 }
 
-function onInvoke({ open, ...context }: ClientContext, { id, operation }: Invoked): HandlerResult<ClientContext> {
+function onInvoke(
+  { open, ...context }: ClientContext,
+  { id, operation }: Invoked<TransferOperation>,
+): HandlerResult<ClientContext> {
   const transfer = transferOf(operation, context.participants)
   if (!transfer) return { effects: [complete(id, 'fail', 'nonsense')] }
   return {
@@ -59,7 +66,7 @@ function onResponse(context: ClientContext, { message }: Received<Response>): Ha
 
 export const clientMachine = reducerMachine<
   ClientContext,
-  Invoked | Received<Response> | TimerFired<'clientTimeout'>,
+  Invoked<TransferOperation> | Received<Response> | ClientTimeout,
   TwoPhaseSettings
 >({
   id: 'client',

@@ -8,22 +8,15 @@ import { setup } from 'xstate'
 import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { type HandlerResult, inOrder } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received } from '../../../sim/node.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { changesByParticipant, participantsOf } from './accounts.ts'
 import { append, highestOverwrittenOp, type Log, type LogRecord, readLog } from './log.ts'
-import {
-  type AbortReason,
-  type Ack,
-  type DecisionRequest,
-  type Request,
-  send,
-  type VoteAbort,
-  type VoteCommit,
-} from './messages.ts'
+import type { AbortReason, Ack, DecisionRequest, Request, VoteAbort, VoteCommit } from './messages.ts'
 import { cancelTimeout, startTimeout, type Timeout } from './timers.ts'
+import { send } from './trace.ts'
 
 /** An `end` record means that every participant has acknowledged the decision. */
 export type CoordinatorRecord = LogRecord & {
@@ -378,11 +371,11 @@ export const coordinatorMachine = coordinatorSetup.createMachine({
 
 const MAX_SHOWN_TRANSACTIONS = 6
 
-export function showCoordinator({ open, committed, aborted, session }: CoordinatorContext): Record<string, Json> {
+export const coordinatorFields = shownFields(({ open, committed, aborted, session }: CoordinatorContext) => {
   const transactions = open
     .slice(0, MAX_SHOWN_TRANSACTIONS)
     .map(({ tx, op, state, participants, votes, unacknowledged }) => {
       return { tx: `t${tx}`, op, state, participants, votes, unacknowledged }
     })
   return { open: open.length, transactions, committed, aborted, session }
-}
+})

@@ -3,7 +3,8 @@
 // Simplified: a record replaces the previous one of its transaction (prepared, then committed), as if the log were compacted
 // immediately. Real logs are append-only, and are truncated at checkpoints.
 
-import { type Effect, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import type { Json } from '../../../sim/json.ts'
 import { merge } from '../../../sim/merge.ts'
 
@@ -29,11 +30,13 @@ export const keyOf = (slot: number) => `log ${slot}`
 
 export const isLogKey = (key: string) => key.startsWith('log ')
 
+export const logRecords = diskRecords<LogRecord>(isLogKey)
+
 /** Reads the log from a disk, skipping corrupted records. */
 export function readLog<R extends LogRecord>(disk: Readonly<Record<string, Json>>): Log<R> {
   return Object.keys(disk).flatMap((key) => {
-    const value = disk[key] as Partial<R> | null
-    const isRecord = isLogKey(key) && typeof value?.tx === 'number' && typeof value.past === 'number'
+    const value = logRecords.read(key, disk[key])
+    const isRecord = typeof value?.tx === 'number' && typeof value.past === 'number'
     return isRecord ? [{ ...(value as R), slot: Number(key.slice(4)) }] : []
   })
 }
@@ -58,5 +61,5 @@ export function append<R extends LogRecord>(
   const pastOp = previous ? (previous.pastOp ?? 0) : Math.max(highestOverwrittenOp(log), oldest?.op ?? 0)
   const record = merge(fields, pastOp > 0 ? { past, pastOp } : { past }) as R
   const others = log.filter((entry) => entry.slot !== slot)
-  return { update: { log: [...others, merge(record, { slot })] }, effects: [write(keyOf(slot), record)] }
+  return { update: { log: [...others, merge(record, { slot })] }, effects: [logRecords.write(keyOf(slot), record)] }
 }

@@ -1,5 +1,4 @@
 // The protocol's messages. `tx` is the transaction id, which the coordinator never reuses.
-import { typedEffects } from '../../../pattern-parts/node/effects.ts'
 
 export const COORDINATOR = 'coordinator'
 
@@ -43,11 +42,13 @@ export type Decision =
 export type Ack = { readonly type: 'ACK'; readonly tx: number }
 export type DecisionRequest = { readonly type: 'DECISION_REQUEST'; readonly tx: number }
 
-export type ProtocolMessage = Prepare | VoteCommit | VoteAbort | Decision | Ack | DecisionRequest
+type ProtocolMessage = Prepare | VoteCommit | VoteAbort | Decision | Ack | DecisionRequest
+export type Message = Request | Response | ProtocolMessage
 
 /** True for every message except those between the client and the coordinator. */
-export function isProtocolMessage(message: { readonly type: string }): message is ProtocolMessage {
+export function isProtocolMessage(message: Message): message is ProtocolMessage {
   return message.type !== 'request' && message.type !== 'response'
 }
 
-export const { send } = typedEffects<Request | Response | ProtocolMessage, never>()
+export const isDecision = (message: Message): message is Decision =>
+  message.type === 'GLOBAL_COMMIT' || message.type === 'GLOBAL_ABORT'

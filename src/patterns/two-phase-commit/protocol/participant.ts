@@ -5,16 +5,17 @@
 // first access. There are no read-only participants, and no heuristic decisions by operators.
 
 import { setup } from 'xstate'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { type HandlerResult, inOrder, reduceEach } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../sim/node.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { accountsAt, balanceOnDisk, participantsOf } from './accounts.ts'
 import { showQueue } from './lockQueue.ts'
-import { append, highestOverwrittenTx, type Log, type LogRecord, readLog, recordOf } from './log.ts'
+import { append, highestOverwrittenTx, isLogKey, type Log, type LogRecord, readLog, recordOf } from './log.ts'
 import {
   type AbortReason,
   type Change,
@@ -22,9 +23,10 @@ import {
   type Decision,
   type DecisionRequest,
   type Prepare,
-  send,
 } from './messages.ts'
+import { showAccounts } from './shownAccounts.ts'
 import { cancelTimeout, startTimeout, type Timeout } from './timers.ts'
+import { send } from './trace.ts'
 
 /** Only a prepared record has `work` and `participants`. */
 export type ParticipantRecord = LogRecord & {
@@ -32,6 +34,8 @@ export type ParticipantRecord = LogRecord & {
   readonly work?: readonly Change[]
   readonly participants?: readonly string[]
 }
+
+export const participantRecords = diskRecords<ParticipantRecord>(isLogKey)
 
 export interface ParticipantContext {
   readonly id: string
@@ -305,12 +309,11 @@ export const participantMachine = participantSetup.createMachine({
 
 type ShownContext = Pick<ParticipantContext, 'balances' | 'log' | 'queue' | 'refuses'>
 
-export function showParticipant({ balances, log, queue, refuses }: ShownContext): Record<string, Json> {
-  const shown: Record<string, Json> = {}
-  for (const [account, balance] of Object.entries(balances)) {
-    const holder = lockHolder(log, account)
-    shown[account] = balance
-    shown[`lock ${account}`] = holder ? `t${holder.tx}` : null
-  }
-  return Object.assign(shown, { inDoubt: inDoubt(log).map(({ tx }) => `t${tx}`), waiting: showQueue(queue), refuses })
-}
+export const participantFields = shownFields(({ balances, log, queue, refuses }: ShownContext) => {
+  const accounts = showAccounts(balances, (account) => lockHolder(log, account)?.tx)
+  return Object.assign(accounts, {
+    inDoubt: inDoubt(log).map(({ tx }) => `t${tx}`),
+    waiting: showQueue(queue),
+    refuses,
+  })
+})

@@ -1,6 +1,8 @@
 // The first story: both phases of a commit, an abort, and a coordinator that crashes after the commit point.
+
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { TwoPhaseSettings } from '../../parameters.ts'
+import type { TwoPhaseTrace } from '../../protocol/trace.ts'
 import { balanceOf, bothBanksAre, isVotingAgain, lockOn, stateOf } from './measurements.ts'
 
 /** No transfer waits for a lock in this story. */
@@ -10,7 +12,7 @@ const QUEUES_AND_LOG = [...QUEUES, 'decision-log']
 /** A message takes about a second and a half to cross a link. */
 const SLOWLY = 0.014
 
-export const atomicTransfer: Walkthrough<TwoPhaseSettings> = {
+export const atomicTransfer: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
   id: 'all-or-nothing',
   title: { en: 'One transfer, two banks', fr: 'Un virement, deux banques' },
   minutes: 3,

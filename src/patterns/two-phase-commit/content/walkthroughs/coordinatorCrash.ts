@@ -3,6 +3,7 @@
 
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { TwoPhaseSettings } from '../../parameters.ts'
+import type { TwoPhaseTrace } from '../../protocol/trace.ts'
 import { TRANSFER } from '../situations.ts'
 import { balanceOf, bothBanksAre, isVotingAgain, lockOn, stateOf } from './measurements.ts'
 
@@ -23,7 +24,7 @@ const WITHOUT_LOG = {
 const areLocked = (accounts: string) => (now: Instant) =>
   [...'abcd'].filter((account) => lockOn(now, account) !== null).join('') === accounts
 
-export const coordinatorCrash: Walkthrough<TwoPhaseSettings> = {
+export const coordinatorCrash: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
   id: 'nobody-knows',
   title: { en: 'When the coordinator crashes', fr: 'Quand le coordinateur plante' },
   minutes: 4,
