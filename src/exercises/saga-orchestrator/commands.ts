@@ -1,8 +1,24 @@
 // A fold that tracks what the orchestrator has sent and received for each saga.
-import { ORCHESTRATOR } from '../../patterns/saga/protocol/messages.ts'
+
+import {
+  type Accepted,
+  type Command,
+  ORCHESTRATOR,
+  type Reply,
+  type Request,
+  type Result,
+} from '../../patterns/saga/protocol/messages.ts'
+import type { SagaTrace } from '../../patterns/saga/protocol/trace.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import { sharedFold } from '../../sim/replay/traceFold.ts'
-import type { Message, MessageDelivered, MessageSent } from '../../sim/trace.ts'
+import type { MessageDelivered, MessageSent } from '../../sim/trace.ts'
+
+type Message = Request | Accepted | Result | Command | Reply
+
+/** The monitors read only the messages that the orchestrator sends or receives, which all concern a saga. */
+export interface OrchestratorTrace extends SagaTrace {
+  readonly message: Message
+}
 
 /** The attempts at one step. */
 export interface Attempts {
@@ -57,7 +73,7 @@ const NEW_SAGA: Omit<SagaCommands, 'earlierCrashes'> = {
 
 const NO_ATTEMPTS: Attempts = { firstAt: 0, count: 0, errors: 0 }
 
-type AboutSaga = Pick<Message, string>
+type AboutSaga = Pick<Message, 'saga'>
 
 export const sagaOf = ({ sagas, crashes }: Commands, { saga }: AboutSaga): SagaCommands =>
   lookUp(sagas, String(saga)) ?? { ...NEW_SAGA, earlierCrashes: crashes }
@@ -92,7 +108,7 @@ function updateAttempts(
   return updateRecent(updated, service, message, change(recentStep(commands, service, message)))
 }
 
-function recordSent(commands: Commands, { t, to, message }: MessageSent): Commands {
+function recordSent(commands: Commands, { t, to, message }: MessageSent<OrchestratorTrace>): Commands {
   if (message.type === 'result') return update(commands, message, { hasEnded: true })
   if (message.type === 'compensate') return update(commands, message, { isCompensating: true })
   if (message.type !== 'execute') return commands
@@ -104,7 +120,7 @@ function recordSent(commands: Commands, { t, to, message }: MessageSent): Comman
   }))
 }
 
-function recordReceived(commands: Commands, { from, message }: MessageDelivered): Commands {
+function recordReceived(commands: Commands, { from, message }: MessageDelivered<OrchestratorTrace>): Commands {
   const { requests, done, undone, compensationErrors } = sagaOf(commands, message)
   switch (message.type) {
     case 'request':
@@ -118,14 +134,16 @@ function recordReceived(commands: Commands, { from, message }: MessageDelivered)
       return update(commands, message, { isRefused: true, undone: [...undone, from] })
     case 'compensated':
       return update(commands, message, { undone: [...undone, from] })
-    default:
+    case 'error':
       return message.of === 'compensate'
         ? update(commands, message, { compensationErrors: compensationErrors + 1 })
         : updateAttempts(commands, from, message, (before) => ({ ...before, errors: before.errors + 1 }))
+    default:
+      return commands
   }
 }
 
-export const commandsFold = sharedFold<Commands>({
+export const commandsFold = sharedFold<Commands, OrchestratorTrace>({
   start: { sagas: EMPTY, recent: EMPTY, crashes: 0 },
   next: (commands, event) => {
     if (event.type === 'message.sent' && event.from === ORCHESTRATOR) return recordSent(commands, event)

@@ -9,7 +9,7 @@ const saga: Field = { type: 'integer', help: { en: 'The id of the saga.', fr: 'L
 /** The orchestrator's state and its lists of sagas come from its progress log. */
 function display({ disk }: StepSummary): Display {
   const sagasIn = (phase: string) =>
-    Object.keys(disk).flatMap((key) => (parseProgress(disk[key])?.phase === phase ? (sagaOfKey(key) ?? []) : []))
+    Object.keys(disk).flatMap((key) => (parseProgress(key, disk[key])?.phase === phase ? (sagaOfKey(key) ?? []) : []))
   const underWay = sagasIn('executing')
   const rollingBack = sagasIn('compensating')
   const state = rollingBack.length > 0 ? 'compensating' : underWay.length > 0 ? 'executing' : 'idle'

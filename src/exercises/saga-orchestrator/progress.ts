@@ -7,7 +7,7 @@ import { sharedFold } from '../../sim/replay/traceFold.ts'
 import type { MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
 import { REPLY_MS } from '../common/answersRequests.ts'
 import { deadlineMonitor, dueAfter } from '../common/ruleMonitor.ts'
-import { type Commands, commandsFold, crashesDuring, sagaOf } from './commands.ts'
+import { type Commands, commandsFold, crashesDuring, type OrchestratorTrace, sagaOf } from './commands.ts'
 
 /**
  * - `nextStep`, `nextCompensation`: a reply has let the saga move on.
@@ -22,13 +22,16 @@ type Reason =
   | 'stepRecovery'
   | 'compensationRecovery'
 
+type MessageType = OrchestratorTrace['message']['type']
+type ByType<Value> = { readonly [Type in MessageType]?: Value }
+
 interface Wait {
   readonly saga: number
   /** Null while the orchestrator is down. */
   readonly reason: Reason | null
   readonly since: EventRef
   /** The latest command since the orchestrator started. */
-  readonly command?: { readonly type: string; readonly service: string }
+  readonly command?: { readonly type: MessageType; readonly service: string }
 }
 
 export interface Progress {
@@ -37,27 +40,26 @@ export interface Progress {
 }
 
 /** For each command, what its replies call for. The retry delay may start again at an error. */
-const REASON_AFTER_REPLY: Readonly<Record<string, Readonly<Record<string, Reason>>>> = {
+const REASON_AFTER_REPLY: ByType<ByType<Reason>> = {
   execute: { done: 'nextStep', refused: 'nextCompensation', error: 'stepRetry' },
   compensate: { compensated: 'nextCompensation', error: 'compensationRetry' },
 }
 
 const isMovingOn = (reason: Reason | null) => reason === 'nextStep' || reason === 'nextCompensation'
 
-const waitOf = ({ waits }: Progress, saga: unknown) => waits.find((wait) => wait.saga === saga)
+const waitOf = ({ waits }: Progress, saga: number) => waits.find((wait) => wait.saga === saga)
 
 /** True if the orchestrator has restarted, and has sent no command for this saga since. */
-export const isRecovering = (progress: Progress, saga: unknown) =>
+export const isRecovering = (progress: Progress, saga: number) =>
   waitOf(progress, saga)?.reason?.endsWith('Recovery') === true
 
 function afterSending(
-  { to, message }: MessageSent,
+  { to, message }: MessageSent<OrchestratorTrace>,
   wait: Wait | undefined,
   commands: Commands,
   since: EventRef,
 ): Wait | undefined {
-  const { type } = message
-  const saga = Number(message.saga)
+  const { type, saga } = message
   if (type === 'result' || sagaOf(commands, message).hasEnded) return undefined
   if (type === 'accepted')
     return wait ?? { saga, since, reason: crashesDuring(commands, message) > 0 ? 'stepRecovery' : 'nextStep' }
@@ -70,13 +72,17 @@ function afterSending(
   return { saga, since, reason: type === 'execute' ? 'stepRetry' : 'compensationRetry', command: { type, service: to } }
 }
 
-function afterReply({ from, message }: MessageDelivered, wait: Wait | undefined, since: EventRef): Wait | undefined {
+function afterReply(
+  { from, message }: MessageDelivered<OrchestratorTrace>,
+  wait: Wait | undefined,
+  since: EventRef,
+): Wait | undefined {
   if (wait?.command?.service !== from || isMovingOn(wait.reason)) return wait
   const reason = REASON_AFTER_REPLY[wait.command.type]?.[message.type]
   return reason ? { ...wait, reason, since } : wait
 }
 
-function nextWaits(progress: Progress, event: TraceEvent, id: number): readonly Wait[] {
+function nextWaits(progress: Progress, event: TraceEvent<OrchestratorTrace>, id: number): readonly Wait[] {
   const { commands, waits } = progress
   const since = { id, t: event.t }
   const isSent = event.type === 'message.sent' && event.from === ORCHESTRATOR
@@ -95,7 +101,7 @@ function nextWaits(progress: Progress, event: TraceEvent, id: number): readonly 
   })
 }
 
-export const progressFold = sharedFold<Progress>({
+export const progressFold = sharedFold<Progress, OrchestratorTrace>({
   start: { commands: commandsFold.start, waits: [] },
   next: (before, event, id) => {
     const commands = commandsFold.next(before.commands, event, id)

@@ -3,16 +3,18 @@
 import type { SagaSettings } from '../../patterns/saga/parameters.ts'
 import { ORCHESTRATOR } from '../../patterns/saga/protocol/messages.ts'
 import { servicesOf } from '../../patterns/saga/protocol/steps.ts'
+import type { SagaTrace } from '../../patterns/saga/protocol/trace.ts'
 import { pick, type Random } from '../../sim/random.ts'
 import { randomTimes } from '../common/randomTimes.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import type { AimedFault, RandomCheck } from '../exercise.ts'
 
 const FAULTS_UNTIL_MS = 1500
 
 /** Crashes the orchestrator just after one of its messages. */
-function drawCrash(random: Random): AimedFault {
-  const isTarget = sentBy(ORCHESTRATOR, pick(random, ['execute', 'compensate', 'result']))
+function drawCrash(random: Random): AimedFault<SagaTrace> {
+  const type = pick(random, ['execute', 'compensate', 'result'] as const)
+  const isTarget = sendingTests<SagaTrace>().sentBy(ORCHESTRATOR, type)
   const count = random.int(1, 3)
   const outageMs = random.int(10, 300)
   return {

@@ -2,19 +2,20 @@
 
 import type { SagaSettings } from '../../patterns/saga/parameters.ts'
 import { keyOf } from '../../patterns/saga/protocol/ledger.ts'
-import { ORCHESTRATOR } from '../../patterns/saga/protocol/messages.ts'
+import { type Command, ORCHESTRATOR, type Outcome } from '../../patterns/saga/protocol/messages.ts'
 import { servicesOf } from '../../patterns/saga/protocol/steps.ts'
 import { disksFold, durableRecord } from '../../sim/replay/diskSnapshot.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
 import { answersRequests, REPLY_MS } from '../common/answersRequests.ts'
 import { ruleMonitor } from '../common/ruleMonitor.ts'
-import { sending } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import {
   type Attempts,
   type Commands,
   commandsFold,
   crashesDuring,
+  type OrchestratorTrace,
   recentStep,
   type SagaCommands,
   sagaOf,
@@ -24,18 +25,24 @@ import { isRecovering, progressFold } from './progress.ts'
 /** The share of the retry delay that an attempt must be given. It allows for timers that start before a disk sync. */
 const TOLERANCE = 0.9
 
+const { sending } = sendingTests<OrchestratorTrace>()
+
 /** Selects a command, and the result that takes its place after the last service. */
 const sendingOrEnding =
-  (command: string, outcome: string) =>
-  (event: TraceEvent): event is MessageSent =>
-    event.type === 'message.sent' && (event.message.type === command || event.message.outcome === outcome)
+  (command: Command['type'], outcome: Outcome) =>
+  (event: TraceEvent<OrchestratorTrace>): event is MessageSent<OrchestratorTrace> =>
+    event.type === 'message.sent' &&
+    (event.message.type === command || (event.message.type === 'result' && event.message.outcome === outcome))
 
 const isGoingForward = sendingOrEnding('execute', 'completed')
 
 const isGoingBack = sendingOrEnding('compensate', 'compensated')
 
 /** Requires a reply of one of these types to each request for a saga that `isSubject` selects. */
-export function answersWith(types: readonly string[], isSubject: (saga: SagaCommands) => boolean) {
+export function answersWith(
+  types: readonly OrchestratorTrace['message']['type'][],
+  isSubject: (saga: SagaCommands) => boolean,
+) {
   return answersRequests({
     isServer: (node) => node === ORCHESTRATOR,
     withinMs: REPLY_MS,
@@ -50,7 +57,7 @@ export function savesBeforeStarting() {
   return ruleMonitor(
     disksFold,
     sending('accepted', 'execute'),
-    ({ message }, disks) => durableRecord(disks, ORCHESTRATOR, keyOf(Number(message.saga))) !== undefined,
+    ({ message }, disks) => durableRecord(disks, ORCHESTRATOR, keyOf(message.saga)) !== undefined,
   )
 }
 
@@ -85,7 +92,11 @@ export function waitsBeforeRetry(settings: SagaSettings) {
 }
 
 /** An orchestrator that saves its count of attempts may lose one attempt in each crash. */
-function mayGiveUp({ t, message }: MessageSent, commands: Commands, settings: SagaSettings): boolean {
+function mayGiveUp(
+  { t, message }: MessageSent<OrchestratorTrace>,
+  commands: Commands,
+  settings: SagaSettings,
+): boolean {
   const { isRefused, latest, attempts, requests } = sagaOf(commands, message)
   if (isRefused) return true
   const step = latest && !latest.isNeedless && attempts[latest.service]

@@ -1,8 +1,12 @@
 // Most scenes last long enough after its last fault for the pattern's termination claim to reach its deadline.
+
 import type { SagaSettings } from '../../patterns/saga/parameters.ts'
+import type { Command } from '../../patterns/saga/protocol/messages.ts'
+import type { SagaTrace } from '../../patterns/saga/protocol/trace.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import { crashAfter } from '../common/crashAfter.ts'
 import { delayCopy } from '../common/delayCopy.ts'
-import { sentBy } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import type { Exercise } from '../exercise.ts'
 
 const requests = (example: SagaSettings['example'], ...timesMs: readonly number[]) =>
@@ -13,8 +17,10 @@ const unorderedCopiesFrom = (service: string) => [
   `reorder on ${service}->orchestrator from 0s to 1s`,
 ]
 
-const crashAfterSending = (type: string, service: string) =>
-  crashAfter(
+const { sentBy } = sendingTests<SagaTrace>()
+
+const crashAfterSending = (type: Command['type'], service: string) =>
+  crashAfter<SagaTrace>(
     'orchestrator',
     (event) => event.type === 'message.sent' && event.message.type === type && event.to === service,
     {
@@ -89,7 +95,7 @@ export const scenes: Exercise<SagaSettings>['scenes'] = [
     interventions: ['do metadata refuseNext at 10ms', ...requests('product', 100)],
     aimedFaults: [
       {
-        linesFor: (event, { after }) =>
+        linesFor: (event: TraceEvent<SagaTrace>, { after }) =>
           sentBy('price', 'done')(event) ? [`fail 100% at price from ${after(1)} to ${after(1500)}`] : undefined,
       },
     ],
@@ -123,7 +129,7 @@ export const scenes: Exercise<SagaSettings>['scenes'] = [
     parameters: { example: 'product' },
     untilMs: 2000,
     interventions: ['do price refuseNext at 10ms', ...requests('product', 100), ...unorderedCopiesFrom('price')],
-    aimedFaults: [delayCopy('refused', 800)],
+    aimedFaults: [delayCopy<SagaTrace>('refused', 800)],
   },
   {
     id: 'stale-error',
@@ -135,7 +141,7 @@ export const scenes: Exercise<SagaSettings>['scenes'] = [
       ...unorderedCopiesFrom('product'),
       'cut price->orchestrator from 0s to 2s',
     ],
-    aimedFaults: [delayCopy('error', 900)],
+    aimedFaults: [delayCopy<SagaTrace>('error', 900)],
   },
   {
     id: 'silent-after-crash',

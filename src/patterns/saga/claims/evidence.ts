@@ -15,7 +15,7 @@ const CANCELS = { en: 'cancels', fr: 'annule' }
 
 export const describeRecord: RecordDescriber = (key, value) => {
   const saga = sagaOfKey(key)
-  const entry = parseEntry(value)
+  const entry = parseEntry(key, value)
   if (saga === null || !entry) return null
   const times = { done: entry.applied, undone: entry.undone, refused: 1 }[entry.state]
   const { en, fr } = entry.state === 'undone' && times === 0 ? CANCELS : ACTIONS[entry.state]

@@ -7,8 +7,11 @@ import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentM
 import { sharedFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import { busFields } from '../protocol/bus.ts'
 import { type Entry, netEffect, parseEntry, sagaOfKey } from '../protocol/ledger.ts'
-import type { Accepted, Outcome, Result } from '../protocol/messages.ts'
+import { type Accepted, BUS, type Outcome, type Result } from '../protocol/messages.ts'
+import { orchestratorFields } from '../protocol/orchestrator.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 
 /** A ledger entry, and the id of the trace event that wrote it. */
 export interface WrittenEntry {
@@ -88,12 +91,12 @@ function touch(history: History, saga: number, changes: Partial<SagaHistory>): H
   }
 }
 
-function next(history: History, event: TraceEvent, id: number): History {
+function next(history: History, event: TraceEvent<SagaTrace>, id: number): History {
   const { buffered, down, wiped } = history
   switch (event.type) {
     case 'disk.written': {
       const saga = sagaOfKey(event.key)
-      const entry = parseEntry(event.value)
+      const entry = parseEntry(event.key, event.value)
       if (saga === null || !entry) return history
       const entries = [...(buffered[event.node] ?? []), [saga, { entry, id }] as const]
       return update(history, { buffered: withKey(buffered, event.node, entries) })
@@ -122,7 +125,7 @@ function next(history: History, event: TraceEvent, id: number): History {
   }
 }
 
-export const historyFold = sharedFold<History>({
+export const historyFold = sharedFold<History, SagaTrace>({
   start: {
     sagas: EMPTY,
     open: { sagas: 0, steps: 0 },
@@ -162,7 +165,9 @@ function afterSync(history: History, node: string): History {
 }
 
 /** True if the event tells the client that a saga has started or ended. */
-export function isStatusMessage(event: TraceEvent): event is MessageSent & { readonly message: Accepted | Result } {
+export function isStatusMessage(
+  event: TraceEvent<SagaTrace>,
+): event is MessageSent<SagaTrace> & { readonly message: Accepted | Result } {
   return event.type === 'message.sent' && (event.message.type === 'accepted' || event.message.type === 'result')
 }
 
@@ -181,9 +186,10 @@ export function totalEffects({ records, erased }: SagaHistory, node: string): Ef
   return { applied: (now?.applied ?? 0) + (lost?.applied ?? 0), undone: (now?.undone ?? 0) + (lost?.undone ?? 0) }
 }
 
-export function trackStuckSagas(stuck: StuckSagas, event: TraceEvent): StuckSagas {
-  if (event.type !== 'node.context' || !('needsHuman' in event.changes)) return stuck
-  return { ...stuck, [event.node]: event.changes.needsHuman as readonly number[] }
+export function trackStuckSagas(stuck: StuckSagas, event: TraceEvent<SagaTrace>): StuckSagas {
+  if (event.type !== 'node.context') return stuck
+  const { needsHuman } = (event.node === BUS ? busFields : orchestratorFields).changedBy(event)
+  return needsHuman ? { ...stuck, [event.node]: needsHuman } : stuck
 }
 
 /** The sagas that are stuck in `after` but not in `before`. */

@@ -8,11 +8,12 @@ import type { SagaSettings } from '../parameters.ts'
 import { netEffect } from '../protocol/ledger.ts'
 import { BUS, isCommandOrEvent, ORCHESTRATOR } from '../protocol/messages.ts'
 import { servicesOf } from '../protocol/steps.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { type Commit, type History, historyFold, sagaIn, totalEffects } from './history.ts'
 
 /** Checks the history after each change. `findViolations` returns the evidence of each violation. */
 function historyMonitor(findViolations: (history: History) => readonly (readonly number[])[]) {
-  return safetyMonitor(historyFold.start, (before, event, id, reportViolation) => {
+  return safetyMonitor<History, SagaTrace>(historyFold.start, (before, event, id, reportViolation) => {
     const after = historyFold.next(before, event, id)
     const [evidence] = after === before ? [] : findViolations(after)
     if (evidence) reportViolation(...evidence)
@@ -59,8 +60,11 @@ export function compensationsInReverse(settings: SagaSettings): Monitor<unknown>
   )
 }
 
-const startsTransaction = ({ to, message: { type } }: MessageDelivered) =>
-  to !== BUS && to !== ORCHESTRATOR && (type === 'request' || isCommandOrEvent(type))
+/** Identifies a message that makes a service start a transaction. Returns null for any other. */
+function transactionKeyOf({ to, message }: MessageDelivered<SagaTrace>): string | null {
+  if (to === BUS || to === ORCHESTRATOR) return null
+  return message.type === 'request' || isCommandOrEvent(message) ? `${to} ${message.type} ${message.saga}` : null
+}
 
 /** No step or compensation takes effect twice. Tested once a service receives a command or an event again. */
 export function noDoubleEffect(): Monitor<unknown> {
@@ -72,13 +76,13 @@ export function noDoubleEffect(): Monitor<unknown> {
   )
   /** `received` holds the messages that the services have received, until one arrives twice. */
   type State = typeof start & { readonly received: PersistentMap<true> | 'repeated' }
-  return exercisedBy<State>((_, { received }) => received === 'repeated', {
+  return exercisedBy<State, SagaTrace>((_, { received }) => received === 'repeated', {
     start: merge(start, { received: EMPTY }),
     next: (state, event, id) => {
       const { received } = state
-      if (received !== 'repeated' && event.type === 'message.delivered' && startsTransaction(event)) {
-        const key = `${event.to} ${event.message.type} ${event.message.saga}`
-        return { ...state, received: lookUp(received, key) ? 'repeated' : put(received, key, true) }
+      if (received !== 'repeated' && event.type === 'message.delivered') {
+        const key = transactionKeyOf(event)
+        if (key) return { ...state, received: lookUp(received, key) ? 'repeated' : put(received, key, true) }
       }
       const after = next(state, event, id)
       return after === state ? state : merge(after, { received })

@@ -8,6 +8,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { stepsOf } from '../protocol/steps.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { isStatusMessage, newlyStuck, type StuckSagas, trackStuckSagas } from './history.ts'
 
 interface State {
@@ -42,7 +43,7 @@ export function sagaEnds(settings: SagaSettings, variant: string): Monitor<unkno
   })
 }
 
-function next(state: State, event: TraceEvent, id: number): State {
+function next(state: State, event: TraceEvent<SagaTrace>, id: number): State {
   if (isStatusMessage(event)) {
     const { type, saga } = event.message
     if (type === 'result') return stopWaiting(state, saga, 'ended')

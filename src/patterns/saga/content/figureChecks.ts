@@ -1,7 +1,9 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { entryAt } from '../picture/progress.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { attempts, firstCommandAfterRestart } from './walkthroughs/measurements.ts'
 
 const hasTurnedAfter = ({ metrics }: RunInstant, steps: number) =>
@@ -9,7 +11,7 @@ const hasTurnedAfter = ({ metrics }: RunInstant, steps: number) =>
 
 const countCharges = (now: RunInstant) => entryAt(now, 'payment', 1)?.applied
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<SagaTrace> = [
   [
     {
       says: 'leave a committed step at each',

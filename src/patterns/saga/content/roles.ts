@@ -1,13 +1,20 @@
 // The roles, with the titles of their states, fields and messages. In a choreography every service has its own role,
 // because each one subscribes to different events.
-import type { MessageStyle, MessageTone, Role, StateStyle } from '../../../pattern-api/role.ts'
-import { busMachine, showBus } from '../protocol/bus.ts'
-import { createChoreographedMachine, showChoreographedService } from '../protocol/choreographedService.ts'
-import { clientMachine, showClient } from '../protocol/client.ts'
-import { showService } from '../protocol/localTransactions.ts'
+
+import {
+  defineRole,
+  type MessageStyle,
+  type MessageTone,
+  type Role,
+  type StateStyle,
+} from '../../../pattern-api/role.ts'
+import { busFields, busMachine } from '../protocol/bus.ts'
+import { choreographedFields, createChoreographedMachine } from '../protocol/choreographedService.ts'
+import { clientFields, clientMachine } from '../protocol/client.ts'
+import { serviceFields } from '../protocol/localTransactions.ts'
 import { orchestratedServiceMachine } from '../protocol/orchestratedService.ts'
-import { orchestratorMachine, phasesIn, showOrchestrator } from '../protocol/orchestrator.ts'
-import { readerMachine, showReader } from '../protocol/reader.ts'
+import { orchestratorFields, orchestratorMachine, phasesIn } from '../protocol/orchestrator.ts'
+import { readerFields, readerMachine } from '../protocol/reader.ts'
 import { sagaMachine } from '../protocol/sagaMachine.ts'
 import { EXAMPLES } from '../protocol/steps.ts'
 import { SAGA_STYLES } from './labels.ts'
@@ -58,22 +65,22 @@ const service = {
 const choreographedServices = Object.values(EXAMPLES).flatMap((steps) =>
   steps.map((step): [string, Role] => [
     choreographedRole(step.id),
-    {
+    defineRole({
       ...service,
       machine: createChoreographedMachine(steps, step),
-      show: showChoreographedService,
+      show: choreographedFields.show,
       fields: { ...service.fields, unsent: { en: 'Events to publish', fr: 'Événements à publier' } },
       messages: eventStyles(labelStep(step)),
-    },
+    }),
   ]),
 )
 
 export const roles: Readonly<Record<string, Role>> = {
-  client: {
+  client: defineRole({
     title: { en: 'Client', fr: 'Client' },
     machine: clientMachine,
     client: true,
-    show: showClient,
+    show: clientFields.show,
     states: {
       idle: { ...idle, tone: 'neutral' },
       waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -86,12 +93,12 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'request',
       },
     },
-  },
-  reader: {
+  }),
+  reader: defineRole({
     title: { en: 'Reader', fr: 'Lecteur' },
     machine: readerMachine,
     client: true,
-    show: showReader,
+    show: readerFields.show,
     states: {
       idle: { ...idle, tone: 'neutral' },
       waiting: { title: { en: 'reading', fr: 'lecture' }, tone: 'trying' },
@@ -111,14 +118,14 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'request',
       },
     },
-  },
-  orchestrator: {
+  }),
+  orchestrator: defineRole({
     title: { en: 'Orchestrator', fr: 'Orchestrateur' },
     kind: 'coordinator',
     machine: orchestratorMachine,
     instances: { title: { en: 'Saga', fr: 'Saga' }, machine: sagaMachine, states: SAGA_STYLES, statesIn: phasesIn },
     actions: { resolve },
-    show: showOrchestrator,
+    show: orchestratorFields.show,
     states: { idle, executing, compensating, waitingForHuman },
     fields: {
       underWay: { en: 'Running sagas', fr: 'Sagas en cours d’exécution' },
@@ -156,13 +163,13 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'vote',
       },
     },
-  },
-  bus: {
+  }),
+  bus: defineRole({
     title: { en: 'Event bus', fr: 'Bus d’événements' },
     kind: 'broker',
     machine: busMachine,
     actions: { resolve },
-    show: showBus,
+    show: busFields.show,
     states: { idle, delivering: { title: { en: 'delivering', fr: 'distribution' }, tone: 'trying' }, waitingForHuman },
     fields: { undelivered: { en: 'Unacknowledged events', fr: 'Événements non acquittés' }, needsHuman },
     messages: {
@@ -175,11 +182,11 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'answer',
       },
     },
-  },
-  service: {
+  }),
+  service: defineRole({
     ...service,
     machine: orchestratedServiceMachine,
-    show: showService,
+    show: serviceFields.show,
     messages: {
       done: {
         name: { en: 'a confirmation', fr: 'une confirmation' },
@@ -235,6 +242,6 @@ export const roles: Readonly<Record<string, Role>> = {
         tone: 'answer',
       },
     },
-  },
+  }),
   ...Object.fromEntries(choreographedServices),
 }

@@ -1,7 +1,10 @@
 // The picture's fold: the commands that each saga has sent, and when each open local transaction began.
+
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { serviceFields } from '../protocol/localTransactions.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { type Retries, retriesFold } from './featuredSaga.ts'
 
 const WORK = ['executing', 'compensating'] as const
@@ -16,17 +19,17 @@ export interface Activity {
   readonly startTimes: StartTimes
 }
 
-function nextStartTimes(before: StartTimes, event: TraceEvent): StartTimes {
+function nextStartTimes(before: StartTimes, event: TraceEvent<TraceTypes>): StartTimes {
   if (event.type !== 'node.context') return before
   return WORK.reduce((times, work) => {
-    const sagas = event.changes[work]
-    if (!Array.isArray(sagas)) return times
+    const sagas = serviceFields.changedBy(event)[work]
+    if (!sagas) return times
     const key = `${event.node} ${work}`
     return withKey(times, key, Object.fromEntries(sagas.map((saga) => [saga, times[key]?.[saga] ?? event.t])))
   }, before)
 }
 
-export const activityFold: TraceFold<Activity> = {
+export const activityFold: TraceFold<Activity, SagaTrace> = {
   start: { retries: retriesFold.start, startTimes: {} },
   next: (before, event, id) => {
     const retries = retriesFold.next(before.retries, event, id)

@@ -1,12 +1,14 @@
 // The charts: how sagas end, how many are unfinished, what readers see, how long sagas take and what they send.
+
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { historyFold, newlyEnded, newlyStuck } from '../claims/history.ts'
 import type { SagaSettings } from '../parameters.ts'
-import { isCommandOrEvent } from '../protocol/messages.ts'
-import { asReadResult } from '../protocol/reader.ts'
+import { isCommandOrEvent, type Message } from '../protocol/messages.ts'
+import { asReadResult, type SagaTrace } from '../protocol/trace.ts'
 
-const STATELESS = { start: null, next: () => null }
+const STATELESS: TraceFold<null, SagaTrace> = { start: null, next: () => null }
 
 const outcomes = chartFromFold(historyFold, {
   id: 'outcomes',
@@ -64,7 +66,7 @@ const duration = chartFromFold(historyFold, {
   },
 })
 
-const REPLY_TYPES = ['done', 'refused', 'compensated', 'error', 'published', 'ack', 'nack']
+const REPLY_TYPES: readonly Message['type'][] = ['done', 'refused', 'compensated', 'error', 'published', 'ack', 'nack']
 
 const traffic = (variant: string) =>
   chartFromFold(STATELESS, {
@@ -79,7 +81,7 @@ const traffic = (variant: string) =>
     ],
     measure: (event, record) => {
       if (event.type !== 'message.sent') return
-      if (isCommandOrEvent(event.message.type)) record('main')
+      if (isCommandOrEvent(event.message)) record('main')
       else if (REPLY_TYPES.includes(event.message.type)) record('answer')
     },
   })

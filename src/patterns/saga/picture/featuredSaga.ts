@@ -1,10 +1,11 @@
 // Chooses the saga that the picture shows, and finds its evidence: a read of it, and its retries.
+
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { SagaSettings } from '../parameters.ts'
-import { BUS, isCommandOrEvent } from '../protocol/messages.ts'
-import { asReadResult, type ReadResult } from '../protocol/reader.ts'
+import { BUS, type Command, isCommandOrEvent, type StepEvent } from '../protocol/messages.ts'
+import { asReadResult, type ReadResult, type SagaTrace } from '../protocol/trace.ts'
 import { latestSagas, type Row, type SagaStatus } from './progress.ts'
 
 const CANDIDATES = 6
@@ -16,7 +17,11 @@ export interface FeaturedSaga extends Row {
 }
 
 /** The latest saga that is in trouble, or else the oldest one that is running, or else the latest. */
-export function featuredSaga(snapshot: RunSnapshot, settings: SagaSettings, variant: string): FeaturedSaga | null {
+export function featuredSaga(
+  snapshot: RunSnapshot<SagaTrace>,
+  settings: SagaSettings,
+  variant: string,
+): FeaturedSaga | null {
   const rows = latestSagas(snapshot, settings, variant, CANDIDATES)
   const row =
     rows.findLast(({ state }) => NOTABLE.includes(state)) ??
@@ -34,17 +39,17 @@ export function featuredSaga(snapshot: RunSnapshot, settings: SagaSettings, vari
 
 interface Attempts {
   readonly to: string
-  readonly type: string
+  readonly type: (Command | StepEvent)['type']
   readonly count: number
 }
 
 /** By saga: the last command or event sent to a service, and the last one that was sent more than once. */
 export type Retries = PersistentMap<{ readonly last: Attempts; readonly retried: Attempts | undefined }>
 
-export const retriesFold: TraceFold<Retries> = {
+export const retriesFold: TraceFold<Retries, SagaTrace> = {
   start: EMPTY,
   next: (retries, event) => {
-    if (event.type !== 'message.sent' || event.to === BUS || !isCommandOrEvent(event.message.type)) return retries
+    if (event.type !== 'message.sent' || event.to === BUS || !isCommandOrEvent(event.message)) return retries
     const { to } = event
     const { type, saga } = event.message
     const before = lookUp(retries, String(saga))

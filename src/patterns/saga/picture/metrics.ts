@@ -3,9 +3,10 @@
 import { type Metrics, percentile } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { historyFold, newlyEnded, newlyStuck, sagaIn, totalEffects } from '../claims/history.ts'
-import { asReadResult } from '../protocol/reader.ts'
+import { isAboutSaga } from '../protocol/messages.ts'
+import { asReadResult, type SagaTrace } from '../protocol/trace.ts'
 
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<SagaTrace>>): Metrics {
   const outcomes = { completed: 0, compensated: 0 }
   const counts = { humanCalls: 0, stepsDone: 0, stepsRefused: 0, stepsUndone: 0, doubleEffects: 0, technicalErrors: 0 }
   const durationsMs: number[] = []
@@ -17,8 +18,7 @@ export function metrics(trace: Iterable<TraceEvent>): Metrics {
   for (const event of trace) {
     if (event.type === 'message.sent') {
       const { type } = event.message
-      // Reads are not part of a saga.
-      if (type !== 'read' && type !== 'records') messages += 1
+      if (isAboutSaga(event.message)) messages += 1
       if (type === 'error' || type === 'nack') counts.technicalErrors += 1
     }
     const read = event.type === 'operation.completed' ? asReadResult(event.value) : null

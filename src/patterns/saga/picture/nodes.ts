@@ -1,4 +1,5 @@
 // The nodes of the picture. A bus holds no plan: it is only a channel that runs past every service.
+
 import { boxAround, ORIGIN } from '../../../drawing/canvas/geometry.ts'
 import { SPACE, toneColour } from '../../../drawing/canvas/style.ts'
 import { drawToken, type Token } from '../../../drawing/canvas/token.ts'
@@ -14,6 +15,7 @@ import { keyOf } from '../protocol/ledger.ts'
 import { BUS, ORCHESTRATOR } from '../protocol/messages.ts'
 import { servicesOf } from '../protocol/steps.ts'
 import { lastCommandOf } from './featuredSaga.ts'
+import { flightsOf } from './progress.ts'
 import { keptCopy, sagaToken, seenToken, storedEventsOf, tokenAt } from './sagaToken.ts'
 import { isCompensationTrigger, type Props, stepStatusAt } from './stops.ts'
 
@@ -69,7 +71,7 @@ export function orchestrator(props: Props): Part {
 /** True if the service is working on the saga, or is exchanging a message about it. */
 function isHandling(props: Props, id: string): boolean {
   const { snapshot, saga } = props
-  const flights = [...snapshot.flights.values()].filter(({ message }) => message.saga === saga?.saga)
+  const flights = saga ? flightsOf(snapshot, saga.saga) : []
   return tokenAt(props, id) !== undefined || flights.some(({ from, to }) => from === id || to === id)
 }
 

@@ -1,10 +1,12 @@
 // The board above the network: one row for each of the latest sagas, with the state of each of its steps.
+
 import type { ReactNode } from 'react'
 import type { BoardProps, StageOverlay } from '../../../pattern-api/drawing.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { STATUS_STYLES, STEP_LABELS } from '../content/labels.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { stepsOf } from '../protocol/steps.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import styles from './board.module.css'
 import { latestSagas, type Row, type StepStatus } from './progress.ts'
 
@@ -37,7 +39,7 @@ const TITLE: LocalizedText = { en: 'Sagas, step by step', fr: 'Les sagas, étape
 const SAGA: LocalizedText = { en: 'saga', fr: 'saga' }
 const NONE: LocalizedText = { en: 'No saga yet.', fr: 'Pas encore de saga.' }
 
-function Board({ snapshot, settings, variant, lang, nameOf, width, height }: BoardProps<SagaSettings>) {
+function Board({ snapshot, settings, variant, lang, nameOf, width, height }: BoardProps<SagaSettings, SagaTrace>) {
   const steps = stepsOf(settings)
   const rows = latestSagas(snapshot, settings, variant, Math.max(1, Math.floor((height - HEADER_HEIGHT) / ROW_HEIGHT)))
   const showsStatus = width >= MIN_WIDTH_FOR_STATUS
@@ -112,6 +114,6 @@ function boardHeight(stage: number): number {
   )
 }
 
-export const overlay: StageOverlay<SagaSettings> = {
+export const overlay: StageOverlay<SagaSettings, SagaTrace> = {
   board: { title: TITLE, height: (_width, _topology, _settings, stage) => boardHeight(stage), Draw: Board },
 }

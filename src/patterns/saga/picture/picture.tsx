@@ -1,5 +1,6 @@
 // The picture follows one saga, as a token that visits the services from left to right. An orchestrator sends it to each
 // one in turn, whereas in a choreography the services pass it on over a bus. Its track runs under them, and makes a U-turn.
+
 import { addPoints, enclose, moveBox, type Side, sizeOf } from '../../../drawing/canvas/geometry.ts'
 import { SPACE } from '../../../drawing/canvas/style.ts'
 import { column, row } from '../../../drawing/layout/lines.ts'
@@ -12,6 +13,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { STATUS_STYLES, STEP_LABELS } from '../content/labels.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { BUS, CLIENT } from '../protocol/messages.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { type Activity, activityFold } from './activity.ts'
 import { featuredSaga } from './featuredSaga.ts'
 import { attemptOf, bus, DIRTY_READ, orchestrator, reader, service } from './nodes.ts'
@@ -91,7 +93,7 @@ function links({ topology, variant, isTall }: Props & Form): Link[] {
   })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<SagaTrace> {
   return {
     content: (context) => content(props, context)(context),
     flowsDown: true,
@@ -116,12 +118,12 @@ function describe(props: Props): string {
   return `${sentences.filter(Boolean).join('. ')}.`
 }
 
-const withSaga = <P extends SceneProps<Activity, SagaSettings>>(props: P) => ({
+const withSaga = <P extends SceneProps<Activity, SagaSettings, SagaTrace>>(props: P) => ({
   ...props,
   saga: featuredSaga(props.snapshot, props.settings, props.variant),
 })
 
-export const picture: Picture<Activity, SagaSettings> = {
+export const picture: Picture<Activity, SagaSettings, SagaTrace> = {
   fold: () => activityFold,
   scene: (props) => scene(withSaga(props)),
   describe: (props) => describe(withSaga(props)),

@@ -1,12 +1,18 @@
 // The progress of the latest sagas, read from a snapshot. It relies on the disks where it can, so that the work of a
 // crashed service stays visible.
+
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { SagaSettings } from '../parameters.ts'
-import { isStoredEvent } from '../protocol/bus.ts'
+import { busFields, storedEventsIn } from '../protocol/bus.ts'
+import { choreographedFields } from '../protocol/choreographedService.ts'
 import { keyOf, netEffect, parseEntry } from '../protocol/ledger.ts'
+import { serviceFields } from '../protocol/localTransactions.ts'
+import { isAboutSaga } from '../protocol/messages.ts'
+import { orchestratorFields } from '../protocol/orchestrator.ts'
 import { type Phase, parseProgress } from '../protocol/sagaMachine.ts'
 import { servicesOf } from '../protocol/steps.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 
 /** `stuck`: the step's compensation waits for an operator. `duplicated`: the step or its compensation ran too often. */
 export type StepStatus = 'none' | 'executing' | 'done' | 'refused' | 'compensating' | 'undone' | 'stuck' | 'duplicated'
@@ -20,13 +26,14 @@ export interface Row {
   readonly cells: readonly { readonly step: string; readonly state: StepStatus }[]
 }
 
+type Snapshot = RunSnapshot<SagaTrace>
 type Cells = Row['cells']
 
 const ENDED: readonly SagaStatus[] = ['completed', 'compensated', 'inconsistent']
 const IN_EFFECT: readonly StepStatus[] = ['done', 'compensating', 'stuck', 'duplicated']
 
 /** Returns up to `count` of the latest sagas, oldest first. Unfinished sagas take priority over finished ones. */
-export function latestSagas(snapshot: RunSnapshot, settings: SagaSettings, variant: string, count: number): Row[] {
+export function latestSagas(snapshot: Snapshot, settings: SagaSettings, variant: string, count: number): Row[] {
   const requested = snapshot.operations.filter(({ operation }) => operation.type === settings.example)
   const sagas = new Set([...stuckSagas(snapshot), ...requested.map(({ id }) => id)])
   const rows = [...sagas].map((saga) => rowOf(snapshot, settings, variant, saga))
@@ -35,22 +42,30 @@ export function latestSagas(snapshot: RunSnapshot, settings: SagaSettings, varia
   return [...open, ...ended.slice(Math.max(0, ended.length - (count - open.length)))].sort((a, b) => a.saga - b.saga)
 }
 
-export const entryAt = ({ nodes }: Pick<RunSnapshot, 'nodes'>, service: string, saga: number) =>
-  parseEntry(nodes[service]?.disk[keyOf(saga)]?.value)
+export const entryAt = ({ nodes }: Pick<Snapshot, 'nodes'>, service: string, saga: number) =>
+  parseEntry(keyOf(saga), nodes[service]?.disk[keyOf(saga)]?.value)
 
 const hasTurnedBack = (cells: Cells) =>
   cells.some(({ state }) => state === 'refused' || state === 'compensating' || state === 'undone')
 
-export function listField<Item = number>(node: NodeSnapshot | undefined, field: string): readonly Item[] {
-  const value = node?.context[field]
-  return Array.isArray(value) ? (value as readonly Item[]) : []
+/** The saga's event that the service holds in memory, until the bus confirms it. */
+export function unsentEventOf(service: NodeSnapshot | undefined, saga: number): string | undefined {
+  const { unsent = [] } = choreographedFields.of(service)
+  return unsent.find((name) => name.endsWith(` ${saga}`))?.split(' ')[0]
 }
 
-function stuckSagas({ nodes }: RunSnapshot): readonly number[] {
-  return [...listField(nodes.orchestrator, 'needsHuman'), ...listField(nodes.bus, 'needsHuman')]
+export function flightsOf({ flights }: Snapshot, saga: number) {
+  return [...flights.values()].filter(({ message }) => isAboutSaga(message) && message.saga === saga)
 }
 
-function rowOf(snapshot: RunSnapshot, settings: SagaSettings, variant: string, saga: number): Row {
+function stuckSagas({ nodes }: Snapshot): readonly number[] {
+  return [
+    ...(orchestratorFields.of(nodes.orchestrator).needsHuman ?? []),
+    ...(busFields.of(nodes.bus).needsHuman ?? []),
+  ]
+}
+
+function rowOf(snapshot: Snapshot, settings: SagaSettings, variant: string, saga: number): Row {
   const plain = servicesOf(settings).map((step) => ({ step, state: stepStatus(snapshot, step, saga) }))
   // Compensations run in reverse order, so the one that fails belongs to the last step in effect.
   const stuckAt = stuckSagas(snapshot).includes(saga) ? plain.findLastIndex(({ state }) => state === 'done') : -1
@@ -62,31 +77,32 @@ function rowOf(snapshot: RunSnapshot, settings: SagaSettings, variant: string, s
   return { saga, cells, state: isInconsistent ? 'inconsistent' : state }
 }
 
-function stepStatus(snapshot: RunSnapshot, step: string, saga: number): StepStatus {
-  if (listField(snapshot.nodes[step], 'compensating').includes(saga)) return 'compensating'
-  if (listField(snapshot.nodes[step], 'executing').includes(saga)) return 'executing'
+function stepStatus(snapshot: Snapshot, step: string, saga: number): StepStatus {
+  const { compensating, executing } = serviceFields.of(snapshot.nodes[step])
+  if (compensating?.includes(saga)) return 'compensating'
+  if (executing?.includes(saga)) return 'executing'
   const entry = entryAt(snapshot, step, saga)
   if (!entry) return 'none'
   return netEffect(entry) > 1 || (entry.state === 'undone' && netEffect(entry) !== 0) ? 'duplicated' : entry.state
 }
 
-function orchestratedStatus(snapshot: RunSnapshot, saga: number, cells: Cells): SagaStatus {
+function orchestratedStatus(snapshot: Snapshot, saga: number, cells: Cells): SagaStatus {
   const { orchestrator } = snapshot.nodes
-  const logged = parseProgress(orchestrator?.disk[keyOf(saga)]?.value)?.phase
-  const isIn = (field: string) => listField(orchestrator, field).includes(saga)
+  const logged = parseProgress(keyOf(saga), orchestrator?.disk[keyOf(saga)]?.value)?.phase
+  const { needsHuman, rollingBack, underWay } = orchestratorFields.of(orchestrator)
   if (logged === 'completed' || logged === 'compensated') return logged
   const outcome = snapshot.operations.find(({ id }) => id === saga)?.completed?.value
   if (outcome === 'completed' || outcome === 'compensated') return outcome
-  if (logged === 'stuck' || isIn('needsHuman')) return 'stuck'
-  if (logged === 'compensating' || isIn('rollingBack')) return 'compensating'
-  if (logged === 'executing' || isIn('underWay')) return 'executing'
+  if (logged === 'stuck' || needsHuman?.includes(saga)) return 'stuck'
+  if (logged === 'compensating' || rollingBack?.includes(saga)) return 'compensating'
+  if (logged === 'executing' || underWay?.includes(saga)) return 'executing'
   if (cells.every(({ state }) => state === 'none')) return 'requested'
-  if (orchestrator?.status === 'up' && !hasMessageInFlight(snapshot, saga)) return 'abandoned'
+  if (orchestrator?.status === 'up' && flightsOf(snapshot, saga).length === 0) return 'abandoned'
   return hasTurnedBack(cells) ? 'compensating' : 'executing'
 }
 
 /** No node of a choreography knows the state of a saga, so it is inferred from all of them. */
-function choreographedStatus(snapshot: RunSnapshot, saga: number, cells: Cells): SagaStatus {
+function choreographedStatus(snapshot: Snapshot, saga: number, cells: Cells): SagaStatus {
   const [first] = cells
   const entry = entryAt(snapshot, first?.step ?? '', saga)
   if (entry?.completed) return 'completed'
@@ -97,19 +113,15 @@ function choreographedStatus(snapshot: RunSnapshot, saga: number, cells: Cells):
   return hasTurnedBack(cells) ? 'compensating' : 'executing'
 }
 
-function hasMessageInFlight({ flights }: RunSnapshot, saga: number): boolean {
-  return [...flights.values()].some(({ message }) => message.saga === saga)
-}
-
 /** True if a node is working on the saga, holds one of its events, or is down and might hold one. */
-function canProgress(snapshot: RunSnapshot, saga: number, cells: Cells): boolean {
+function canProgress(snapshot: Snapshot, saga: number, cells: Cells): boolean {
   const { nodes } = snapshot
   const services = cells.map(({ step }) => nodes[step])
   return (
     [...services, nodes.bus].some((node) => node?.status !== 'up') ||
     cells.some(({ state }) => state === 'executing' || state === 'compensating') ||
-    services.some((node) => listField<string>(node, 'unsent').some((name) => name.endsWith(` ${saga}`))) ||
-    Object.values(nodes.bus?.disk ?? {}).some(({ value }) => isStoredEvent(value) && value.saga === saga) ||
-    hasMessageInFlight(snapshot, saga)
+    services.some((node) => unsentEventOf(node, saga)) ||
+    storedEventsIn(nodes.bus).some((stored) => stored.saga === saga) ||
+    flightsOf(snapshot, saga).length > 0
   )
 }

@@ -1,19 +1,19 @@
 // The featured saga as one token, which rides on its commands, replies and events, and rests where it is being worked on.
 // The messages of other sagas, and mere receipts, stay in the background.
+
 import { toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { MessageLook } from '../../../drawing/picture.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { STEP_LABELS } from '../content/labels.ts'
 import { labelledStepsOf } from '../content/stepTexts.ts'
-import { isStoredEvent } from '../protocol/bus.ts'
-import { BUS, type Records } from '../protocol/messages.ts'
-import { entryAt, listField } from './progress.ts'
+import { storedEventsIn } from '../protocol/bus.ts'
+import { BUS } from '../protocol/messages.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
+import { entryAt, flightsOf, unsentEventOf } from './progress.ts'
 import { type Props, stepStatusAt } from './stops.ts'
 
 const ERROR = { en: 'error', fr: 'erreur' }
-
-const RECEIPTS = ['accepted', 'published', 'ack']
 
 export function sagaToken(saga: number, isGoingBack: boolean): Token {
   const token = { key: `saga ${saga}`, shape: 'cell' } as const
@@ -35,9 +35,7 @@ export const seenToken = (service: string): Token => ({
 })
 
 export function storedEventsOf({ snapshot, saga }: Props) {
-  return Object.values(snapshot.nodes[BUS]?.disk ?? {}).flatMap(({ value }) =>
-    isStoredEvent(value) && value.saga === saga?.saga ? [value] : [],
-  )
+  return storedEventsIn(snapshot.nodes[BUS]).filter((stored) => stored.saga === saga?.saga)
 }
 
 /** The saga is at a service during a transaction, and until the service has published the event that follows. */
@@ -47,25 +45,27 @@ export function tokenAt(props: Props, service: string): Token | undefined {
   const status = stepStatusAt(props, service)
   if (status === 'executing' || status === 'compensating') return sagaToken(saga.saga, status === 'compensating')
   const entry = entryAt(snapshot, service, saga.saga)
-  const inMemory = listField<string>(snapshot.nodes[service], 'unsent').find((name) => name.endsWith(` ${saga.saga}`))
-  const unsent = entry?.unsent ?? inMemory?.split(' ')[0]
+  const unsent = entry?.unsent ?? unsentEventOf(snapshot.nodes[service], saga.saga)
   if (!unsent) return undefined
   const token = sagaToken(saga.saga, entry?.state !== 'done')
   const hasLeft =
-    [...snapshot.flights.values()].some(({ message }) => message.saga === saga.saga && message.type === unsent) ||
+    flightsOf(snapshot, saga.saga).some(({ message }) => message.type === unsent) ||
     storedEventsOf(props).some(({ event }) => event === unsent)
   return hasLeft ? keptCopy(token, service) : token
 }
 
-export function messageLook({ saga, settings, lang, nameOf }: Props, { message, from, to }: Flight): MessageLook {
+export function messageLook(
+  { saga, settings, lang, nameOf }: Props,
+  { message, from, to }: Flight<SagaTrace>,
+): MessageLook {
   const { type } = message
   if (type === 'read') return { shape: 'probe' }
   if (type === 'records') {
-    const isSeen = (message as Records).records.some((record) => record.saga === saga?.saga && record.state === 'done')
+    const isSeen = message.records.some((record) => record.saga === saga?.saga && record.state === 'done')
     return isSeen ? seenToken(from) : { shape: 'probe', isMinor: true }
   }
   if (!saga || message.saga !== saga.saga) return { isMinor: true }
-  if (RECEIPTS.includes(type)) return { isMinor: true, isFaded: true }
+  if (type === 'accepted' || type === 'published' || type === 'ack') return { isMinor: true, isFaded: true }
   if (type === 'error' || type === 'nack')
     return { key: sagaToken(saga.saga, false).key, shape: 'error', label: ERROR[lang] }
   const forwards = sagaToken(saga.saga, false)
@@ -78,5 +78,5 @@ export function messageLook({ saga, settings, lang, nameOf }: Props, { message, 
     if (type === events.undone) return { ...backwards, label: announce(results.undone[lang]) }
     if (type === events.failed || type === 'refused') return { ...backwards, label: STEP_LABELS.refused[lang] }
   }
-  return type === 'compensated' || message.outcome === 'compensated' ? backwards : forwards
+  return type === 'compensated' || (type === 'result' && message.outcome === 'compensated') ? backwards : forwards
 }

@@ -1,17 +1,20 @@
 // Works out how far the featured saga has come along its track, from what the services have committed or are running.
+
 import type { SceneProps } from '../../../drawing/moment.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { STEP_LABELS } from '../content/labels.ts'
 import { labelledStepsOf } from '../content/stepTexts.ts'
 import type { SagaSettings } from '../parameters.ts'
+import type { Message } from '../protocol/messages.ts'
 import { stepsOf, subscriptionsOf } from '../protocol/steps.ts'
+import type { SagaTrace } from '../protocol/trace.ts'
 import { type Activity, startTimeOf, type Work } from './activity.ts'
 import { type FeaturedSaga, lastCommandOf } from './featuredSaga.ts'
 import { entryAt } from './progress.ts'
 import type { Station, Stop } from './track.ts'
 
 /** The picture's props, with the saga that it follows. */
-export interface Props extends SceneProps<Activity, SagaSettings> {
+export interface Props extends SceneProps<Activity, SagaSettings, SagaTrace> {
   readonly saga: FeaturedSaga | null
 }
 
@@ -29,7 +32,7 @@ function progressOf(props: Props, service: string, work: Work): number {
 }
 
 /** True if a command or an event of this type makes its receiver compensate. */
-export function isCompensationTrigger(settings: SagaSettings, type: string): boolean {
+export function isCompensationTrigger(settings: SagaSettings, type: Message['type']): boolean {
   const steps = stepsOf(settings)
   return (
     type === 'compensate' || steps.some((step) => subscriptionsOf(steps, step).compensate.some((it) => it === type))

@@ -2,7 +2,8 @@
 // An event that fails too often goes to the dead-letter queue, where it waits for an operator.
 // Simplified: deliveries are unordered, and dead letters never expire.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import {
   type HandlerResult,
@@ -10,13 +11,15 @@ import {
   reducerMachine,
   sameHandlerFor,
 } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from '../../../sim/persistentMap.ts'
+import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { SagaSettings } from '../parameters.ts'
 import type { Receipt, StepEvent } from './messages.ts'
 import { EXAMPLES, stepsOf, subscribersOf } from './steps.ts'
+import { cancelTimer, type Redeliver, send, startTimer } from './trace.ts'
 
 /** An event, with the subscribers that have yet to process it (`to`) and those that have failed to (`dead`). */
 type StoredEvent = {
@@ -37,17 +40,16 @@ interface Context {
   readonly errors: Readonly<Record<string, number>>
 }
 
-type Redeliver = Signal<'redeliver', { readonly about: string }>
-
-const { send, startTimer, cancelTimer } = typedEffects<StepEvent | Receipt, Redeliver>()
-
 const keyOf = ({ event, saga }: { readonly event: string; readonly saga: number }) => `${event} ${saga}`
 
-export const isStoredEvent = (value: Json): value is StoredEvent =>
-  typeof value === 'object' && value !== null && 'to' in value
+/** A record is null once its event has been processed, or if it is corrupted. */
+const eventRecords = diskRecords<StoredEvent | null>()
+
+export const storedEventsIn = (bus: NodeSnapshot | undefined) =>
+  Object.entries(bus?.disk ?? {}).flatMap(([key, { value }]) => eventRecords.read(key, value) ?? [])
 
 function start({ settings, disk }: NodeInput<SagaSettings>): Context {
-  const stored = Object.values(disk).filter(isStoredEvent)
+  const stored = Object.entries(disk).flatMap(([key, value]) => eventRecords.read(key, value) ?? [])
   return {
     settings,
     subscribers: subscribersOf(stepsOf(settings)),
@@ -71,7 +73,12 @@ function store({ events, size, deadLetters }: Context, stored: StoredEvent, next
         ...(stored.dead.length > 0 ? [stored] : []),
       ],
     },
-    effects: [...(isDone ? [write(key, null), cancelTimer('redeliver', key)] : [write(key, stored)]), SYNC, ...next],
+    effects: [
+      eventRecords.write(key, isDone ? null : stored),
+      ...(isDone ? [cancelTimer('redeliver', key)] : []),
+      SYNC,
+      ...next,
+    ],
   }
 }
 
@@ -128,6 +135,7 @@ export const busMachine = reducerMachine<Context, Signal<string>, SagaSettings>(
   },
 })
 
-export function showBus({ size, deadLetters }: Context) {
-  return { undelivered: size, needsHuman: [...new Set(deadLetters.map(({ saga }) => saga))].sort((a, b) => a - b) }
-}
+export const busFields = shownFields(({ size, deadLetters }: Context) => ({
+  undelivered: size,
+  needsHuman: [...new Set(deadLetters.map(({ saga }) => saga))].sort((a, b) => a - b),
+}))

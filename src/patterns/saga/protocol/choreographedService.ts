@@ -3,26 +3,27 @@
 // client. With a transactional outbox (§3.3.7), each event is committed together with its change.
 // Simplified: the relay does not poll the outbox, and only the latest event of each saga can be waiting in it.
 
-import { cancelTimer, type Effect, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { type Entry, entryOf, type UnsentEvent, unsentEvents } from './ledger.ts'
 import {
   beginTransaction,
   commit,
-  type Finished,
   finishTransaction,
   type ServiceContext,
+  serviceFields,
   serviceStates,
   sharedHandlers,
-  showService,
   startService,
   type Task,
 } from './localTransactions.ts'
-import { type Accepted, BUS, CLIENT, type Receipt, type Request, type Result, type StepEvent } from './messages.ts'
+import { BUS, CLIENT, type Receipt, type Request, type StepEvent } from './messages.ts'
 import { shownList } from './shownList.ts'
 import { type Step, subscriptionsOf } from './steps.ts'
+import { type Finished, type Publish, type SagaTrace, send, work } from './trace.ts'
 
 interface Context extends ServiceContext {
   readonly isFirst: boolean
@@ -31,14 +32,12 @@ interface Context extends ServiceContext {
   readonly unsent: readonly UnsentEvent[]
 }
 
-type Publish = Signal<'publish', UnsentEvent>
-
-const { send, work } = typedEffects<StepEvent | Receipt | Accepted | Result, Publish>()
-
 /** The time between a commit and the publication of its event (ms). Without an outbox, a crash then loses the event. */
 const PUBLISH_MS = 20
 
 const publishSoon = (unsent: UnsentEvent) => work(PUBLISH_MS, 'publish', unsent)
+
+const publishTimerOf = (event: string, saga: number): SagaTrace['timer'] => `publish ${event} ${saga}`
 
 const respondToBus = (type: 'ack' | 'nack', { trigger, saga }: Omit<Task, 'kind'>) =>
   trigger === null ? [] : [send(BUS, { type, of: trigger, saga })]
@@ -50,7 +49,7 @@ function reportStatus(saga: number, { state, completed }: Entry): Effect {
 }
 
 const handleTask = (kind: Task['kind']) => (context: Context, event: Received<Request | StepEvent>) => {
-  const task = { kind, saga: event.message.saga, trigger: event.type === 'request' ? null : event.type }
+  const task = { kind, saga: event.message.saga, trigger: event.message.type === 'request' ? null : event.message.type }
   return beginTransaction(context, task, event, {
     duplicate: (entry) => (task.trigger === null ? [reportStatus(task.saga, entry)] : respondToBus('ack', task)),
     // The client gets no error, and retries on its own.
@@ -80,13 +79,13 @@ function commitAndPublish(context: Context, finishedEvent: Finished): HandlerRes
 function publish({ settings, unsent }: Context, { saga, event }: Publish): HandlerResult<Context> {
   if (!unsent.some((other) => other.saga === saga && other.event === event)) return {}
   const again = { type: 'publish', saga, event }
-  const timer: Effect = { type: 'timer', id: `publish ${event} ${saga}`, delay: settings.retryDelay, event: again }
+  const timer: Effect = { type: 'timer', id: publishTimerOf(event, saga), delay: settings.retryDelay, event: again }
   return { effects: [send(BUS, { type: event, saga }), timer] }
 }
 
 function removeFromOutbox(context: Context, { message: { of, saga } }: Received<Receipt>): HandlerResult<Context> {
   const unsent = context.unsent.filter((other) => other.saga !== saga || other.event !== of)
-  const stopPublishing = cancelTimer('publish', `${of} ${saga}`)
+  const stopPublishing: Effect = { type: 'cancel', id: publishTimerOf(of, saga) }
   const entry = entryOf(context.ledger, saga)
   if (entry?.unsent !== of) return { update: { unsent }, effects: [stopPublishing] }
   // If the service crashes before this commit, the event is published twice.
@@ -128,6 +127,7 @@ export function createChoreographedMachine(steps: readonly Step[], step: Step) {
   })
 }
 
-export function showChoreographedService(context: Context) {
-  return { ...showService(context), unsent: shownList(context.unsent, ({ saga, event }) => `${event} ${saga}`) }
-}
+export const choreographedFields = shownFields((context: Context) => ({
+  ...serviceFields.show(context),
+  unsent: shownList(context.unsent, ({ saga, event }) => `${event} ${saga}`),
+}))

@@ -1,13 +1,15 @@
 // The client. It repeats its request until the saga is accepted, and then waits for the outcome.
 // Simplified: it stops waiting after a fixed time, and the saga continues without it.
 
-import { complete, type Effect, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { SagaSettings } from '../parameters.ts'
-import { type Accepted, ORCHESTRATOR, type Request, type Result } from './messages.ts'
+import { type Accepted, ORCHESTRATOR, type Result } from './messages.ts'
+import { cancelTimer, complete, type SagaClientTimer, type SagaOperation, send, startTimer } from './trace.ts'
 
 const TIMEOUT_MS = 20_000
 
@@ -18,11 +20,6 @@ interface Context extends OpenCalls<boolean> {
   readonly entryPoint: string
 }
 
-/** `askAgain` is the retry timer, and `patience` is the timeout. Both names are part of the trace. */
-type Timer = TimerFired<'askAgain'> | TimerFired<'patience'>
-
-const { send, startTimer, cancelTimer } = typedEffects<Request, Timer>()
-
 const request = ({ entryPoint, settings }: Context, saga: number) => [
   send(entryPoint, { type: 'request', saga }),
   startTimer(settings.retryDelay, 'askAgain', saga),
@@ -31,7 +28,9 @@ const request = ({ entryPoint, settings }: Context, saga: number) => [
 const finish = (context: Context, saga: number, completion: Effect) =>
   finishCall(context, saga, [cancelTimer('askAgain', saga), cancelTimer('patience', saga), completion])
 
-export const clientMachine = reducerMachine<Context, Invoked | Received<Accepted | Result> | Timer, SagaSettings>({
+type ClientEvent = Invoked<SagaOperation> | Received<Accepted | Result> | SagaClientTimer
+
+export const clientMachine = reducerMachine<Context, ClientEvent, SagaSettings>({
   id: 'client',
   // Each example is named after its first service.
   start: ({ settings, variant }) => ({
@@ -62,8 +61,8 @@ export const clientMachine = reducerMachine<Context, Invoked | Received<Accepted
 /** Listing every open saga would make each event cost more as the backlog grows. */
 const MAX_SHOWN = 20
 
-export function showClient({ open }: Context) {
+export const clientFields = shownFields(({ open }: Context) => {
   const oldest: number[] = []
   for (const [saga] of open) if (oldest.push(saga) === MAX_SHOWN) break
   return { open: oldest }
-}
+})

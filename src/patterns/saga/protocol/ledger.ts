@@ -1,5 +1,7 @@
 // A service's database: one entry per saga, which stands for all the rows that the saga's step touched.
 // Simplified: entries are kept forever, whereas a real table of processed messages is pruned by age.
+
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, entriesIn, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { EntryState, StepEvent } from './messages.ts'
@@ -31,7 +33,9 @@ const BLANK: Entry = { state: 'refused', applied: 0, undone: 0, unsent: null, co
 /** The disk key of a saga, in a ledger and in the progress log. */
 export const keyOf = (saga: number) => `${KEY_PREFIX}${saga}`
 
-export const sagaOfKey = (key: string) => (key.startsWith(KEY_PREFIX) ? Number(key.slice(KEY_PREFIX.length)) : null)
+export const isSagaKey = (key: string) => key.startsWith(KEY_PREFIX)
+
+export const sagaOfKey = (key: string) => (isSagaKey(key) ? Number(key.slice(KEY_PREFIX.length)) : null)
 
 export const entryOf = ({ entries }: Ledger, saga: number) => lookUp(entries, String(saga))
 
@@ -40,16 +44,21 @@ export function withEntry({ entries, latest }: Ledger, saga: number, entry: Entr
   return { entries: put(entries, String(saga), entry), latest: sagas }
 }
 
-/** Returns null if the value is not an entry, for example because the disk is corrupted. */
-export function parseEntry(value: Json | undefined): Entry | null {
-  return typeof value === 'object' && value !== null && 'applied' in value ? (value as Entry) : null
+const entryRecords = diskRecords<Entry>(isSagaKey)
+
+export const writeEntry = (saga: number, entry: Entry) => entryRecords.write(keyOf(saga), entry)
+
+/** Returns null if the record is corrupted, or belongs to the progress log, which uses the same keys. */
+export function parseEntry(key: string, value: Json | undefined): Entry | null {
+  const entry = entryRecords.read(key, value)
+  return entry?.applied === undefined ? null : entry
 }
 
 export function readLedger(disk: Readonly<Record<string, Json>>): Ledger {
   let ledger: Ledger = { entries: EMPTY, latest: [] }
   for (const [key, value] of Object.entries(disk)) {
     const saga = sagaOfKey(key)
-    const entry = parseEntry(value)
+    const entry = parseEntry(key, value)
     if (saga !== null && entry) ledger = withEntry(ledger, saga, entry)
   }
   return ledger

@@ -3,31 +3,33 @@
 // idempotent (Richardson, Microservices Patterns §3.3.6).
 // Simplified: all transactions take the same time, and any number of them can run concurrently.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { SagaSettings } from '../parameters.ts'
 import {
   afterCompensation,
   afterStep,
   type Entry,
   entryOf,
-  keyOf,
   type Ledger,
   latestRecords,
   readLedger,
   withEntry,
+  writeEntry,
 } from './ledger.ts'
-import type { Command, Read, Records } from './messages.ts'
+import type { Command, Read, StepEvent } from './messages.ts'
 import { shownList } from './shownList.ts'
+import { type Finished, send, work } from './trace.ts'
 
 /** What a command or an event asks the service to do. */
 export interface Task {
   readonly kind: Command['type']
   readonly saga: number
   /** In a choreography, the event to acknowledge afterwards. */
-  readonly trigger: string | null
+  readonly trigger: StepEvent['type'] | null
 }
 
 /** An open local transaction. A crash rolls it back. */
@@ -44,10 +46,6 @@ export interface ServiceContext {
   /** True if an operator has asked the service to reject its next step. */
   readonly rejectsNext: boolean
 }
-
-export type Finished = Signal<'finished', { readonly job: number }>
-
-const { send, work } = typedEffects<Records, Finished>()
 
 export function startService({ settings, disk }: NodeInput<SagaSettings>): ServiceContext {
   return { settings, ledger: readLedger(disk), transactions: [], nextId: 1, rejectsNext: false }
@@ -101,7 +99,7 @@ export function finishTransaction({ settings, ledger, transactions }: ServiceCon
 
 /** Returns the ledger with the entry, and the effects that make the entry durable. */
 export function commit({ ledger }: ServiceContext, saga: number, entry: Entry) {
-  return { ledger: withEntry(ledger, saga, entry), effects: [write(keyOf(saga), entry), SYNC] }
+  return { ledger: withEntry(ledger, saga, entry), effects: [writeEntry(saga, entry), SYNC] }
 }
 
 export const sharedHandlers = {
@@ -124,11 +122,11 @@ export const serviceStates = {
   },
 }
 
-export function showService({ transactions }: ServiceContext) {
+export const serviceFields = shownFields(({ transactions }: ServiceContext) => {
   const sagasOf = (wanted: Task['kind']) =>
     shownList(
       transactions.filter(({ kind }) => kind === wanted),
       ({ saga }) => saga,
     )
   return { executing: sagasOf('execute'), compensating: sagasOf('compensate') }
-}
+})

@@ -26,11 +26,6 @@ export type StepEvent = SagaMessage<`${string}-successfully` | `${string}-failed
 /** The bus has stored the event `of` (`published`), or a subscriber has processed it (`ack`) or failed to (`nack`). */
 export type Receipt = SagaMessage<'published' | 'ack' | 'nack'> & { readonly of: string }
 
-const isStepEvent = (type: string) => type.endsWith('-successfully') || type.endsWith('-failed')
-
-/** True for the messages that make a service run a local transaction, apart from the client's request. */
-export const isCommandOrEvent = (type: string) => type === 'execute' || type === 'compensate' || isStepEvent(type)
-
 export type EntryState = 'done' | 'refused' | 'undone'
 
 /** `read` is the id of the reader's operation. */
@@ -41,3 +36,15 @@ export type Records = {
   readonly read: number
   readonly records: readonly { readonly saga: number; readonly state: EntryState }[]
 }
+
+export type Message = Request | Accepted | Result | Command | Reply | StepEvent | Receipt | Read | Records
+
+const isStepEvent = (type: string) => type.endsWith('-successfully') || type.endsWith('-failed')
+
+/** True for the messages that make a service run a local transaction, apart from the client's request. */
+export const isCommandOrEvent = (message: Message): message is Command | StepEvent =>
+  message.type === 'execute' || message.type === 'compensate' || isStepEvent(message.type)
+
+/** Reads are not part of a saga. */
+export const isAboutSaga = (message: Message): message is Exclude<Message, Read | Records> =>
+  message.type !== 'read' && message.type !== 'records'

@@ -1,24 +1,21 @@
 // A service in an orchestrated saga. It runs its step or its compensation on command, and replies after the commit.
 
-import { typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { SagaSettings } from '../parameters.ts'
 import {
   beginTransaction,
   commit,
-  type Finished,
   finishTransaction,
   type ServiceContext,
   serviceStates,
   sharedHandlers,
   startService,
 } from './localTransactions.ts'
-import { type Command, ORCHESTRATOR, type Read, type Reply } from './messages.ts'
+import { type Command, ORCHESTRATOR, type Read } from './messages.ts'
+import { type Finished, send } from './trace.ts'
 
 type Event = Received<Command | Read> | Finished | Signal<'refuseNext'>
-
-const { send } = typedEffects<Reply, never>()
 
 const REPLIES = { done: 'done', refused: 'refused', undone: 'compensated' } as const
 

@@ -2,18 +2,20 @@
 // statechart's actions. After a crash it restores the sagas from its progress log (Garcia-Molina & Salem 1987 §4).
 // Simplified: there is only one orchestrator, and the delay between retries is constant.
 
-import { type Effect, SYNC, type TimerFired, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { keyOf, sagaOfKey } from './ledger.ts'
-import { type Accepted, CLIENT, type Command, type Outcome, type Reply, type Request, type Result } from './messages.ts'
+import { CLIENT, type Outcome, type Reply, type Request } from './messages.ts'
 import {
   type Phase,
   parseProgress,
+  progressRecords,
   type Saga,
   type SagaAction,
   type SagaEvent,
@@ -21,6 +23,7 @@ import {
   stepSaga,
 } from './sagaMachine.ts'
 import { servicesOf } from './steps.ts'
+import { cancelTimer, type SagaTrace, type StepRetry, send, startTimer } from './trace.ts'
 
 type OpenPhase = Exclude<Phase, Outcome>
 
@@ -32,8 +35,6 @@ interface Context {
   readonly byPhase: Readonly<Record<OpenPhase, readonly number[]>>
   readonly outcomes: SortedMap<Outcome>
 }
-
-const { send, startTimer, cancelTimer } = typedEffects<Command | Accepted | Result, TimerFired<'retry'>>()
 
 const isOutcome = (phase: Phase): phase is Outcome => phase === 'completed' || phase === 'compensated'
 
@@ -53,7 +54,10 @@ function perform({ settings, services }: Context, id: number, saga: Saga, action
   const { step } = saga.context
   switch (action) {
     case 'logProgress':
-      return [cancelTimer('retry', id), ...(settings.progressLog ? [write(keyOf(id), { phase, step }), SYNC] : [])]
+      return [
+        cancelTimer('retry', id),
+        ...(settings.progressLog ? [progressRecords.write(keyOf(id), { phase, step }), SYNC] : []),
+      ]
     case 'sendCommand':
       return [
         send(services[step] as string, { type: phase === 'executing' ? 'execute' : 'compensate', saga: id }),
@@ -95,14 +99,14 @@ function recover({ settings, disk }: NodeInput<SagaSettings>): Context {
   let context: Context = { settings, services, open: SortedMap.EMPTY, byPhase, outcomes: SortedMap.EMPTY }
   for (const [key, value] of Object.entries(disk)) {
     const id = sagaOfKey(key)
-    const progress = parseProgress(value)
+    const progress = parseProgress(key, value)
     if (id === null || !progress) continue
     context = { ...context, ...store(context, id, sagaAt(progress, services.length, settings.attempts)) }
   }
   return context
 }
 
-type Event = Received<Request | Reply> | TimerFired<'retry'> | Signal<'resolve'>
+type Event = Received<Request | Reply> | StepRetry | Signal<'resolve'>
 
 /** The node's own state summarizes its sagas: it is the most serious phase that any of them is in. */
 export const orchestratorMachine = reducerMachine<Context, Event, SagaSettings>({
@@ -134,20 +138,18 @@ export const orchestratorMachine = reducerMachine<Context, Event, SagaSettings>(
   },
 })
 
-export function showOrchestrator({ byPhase }: Context) {
-  return { underWay: byPhase.executing, rollingBack: byPhase.compensating, needsHuman: byPhase.stuck }
-}
-
-const PHASE_FIELDS = { executing: 'underWay', compensating: 'rollingBack', stuck: 'needsHuman' } as const
+export const orchestratorFields = shownFields(({ byPhase }: Context) => ({
+  underWay: byPhase.executing,
+  rollingBack: byPhase.compensating,
+  needsHuman: byPhase.stuck,
+}))
 
 /** Returns the sagas that one of the orchestrator's trace events mentions, each with its phase. */
-export function phasesIn(event: TraceEvent): readonly (readonly [saga: number, phase: string])[] {
-  if (event.type === 'message.sent' && event.message.type === 'result') {
-    const { saga, outcome } = event.message as Result
-    return [[saga, outcome]]
-  }
+export function phasesIn(event: TraceEvent<SagaTrace>): readonly (readonly [saga: number, phase: string])[] {
+  if (event.type === 'message.sent' && event.message.type === 'result')
+    return [[event.message.saga, event.message.outcome]]
   if (event.type !== 'node.context') return []
-  return Object.entries(PHASE_FIELDS).flatMap(([phase, field]) =>
-    ((event.changes[field] ?? []) as readonly number[]).map((saga) => [saga, phase] as const),
-  )
+  const { underWay = [], rollingBack = [], needsHuman = [] } = orchestratorFields.changedBy(event)
+  const byPhase: Context['byPhase'] = { executing: underWay, compensating: rollingBack, stuck: needsHuman }
+  return Object.entries(byPhase).flatMap(([phase, sagas]) => sagas.map((saga) => [saga, phase] as const))
 }

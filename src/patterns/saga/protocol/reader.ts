@@ -2,15 +2,23 @@
 // Salem 1987 §2; Richardson §4.3), so it can see some steps of a saga without the others.
 // Simplified: it queries all services in parallel, reports on the newest saga, and fails if any service is silent.
 
-import { complete, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { SagaSettings } from '../parameters.ts'
-import type { EntryState, Read, Records } from './messages.ts'
+import type { Records } from './messages.ts'
 import { servicesOf } from './steps.ts'
+import {
+  cancelTimer,
+  complete,
+  type ReadResult,
+  type ReadTimeout,
+  type SagaOperation,
+  send,
+  startTimer,
+} from './trace.ts'
 
 const TIMEOUT_MS = 2000
 
@@ -22,20 +30,10 @@ interface Context extends OpenCalls<Responses> {
   readonly dirtyReads: number
 }
 
-/** The state of each step of the newest saga. `halfDone` marks a dirty read: only some of the steps are in effect. */
-export type ReadResult = {
-  readonly saga: number | null
-  readonly halfDone: boolean
-  readonly steps: Readonly<Record<string, EntryState | 'none'>>
-}
-
-/** Returns null if an operation's value is not the result of a read. */
-export const asReadResult = (value: Json | undefined) =>
-  typeof value === 'object' && value !== null && 'halfDone' in value ? (value as ReadResult) : null
-
-type Timer = TimerFired<'readTimeout'>
-
-const { send, startTimer, cancelTimer } = typedEffects<Read, Timer>()
+export const readerFields = shownFields(({ open, dirtyReads }: Context) => ({
+  reading: open.size,
+  halfDone: dirtyReads === 0 ? null : dirtyReads,
+}))
 
 function mergeResponses(services: readonly string[], responses: Responses): ReadResult {
   const sagas = services.flatMap((id) => (responses[id] ?? []).map(({ saga }) => saga))
@@ -57,7 +55,11 @@ function collect(context: Context, { from, message: { read, records } }: Receive
   return finishCall(context, read, effects, { dirtyReads: dirtyReads + (result.halfDone ? 1 : 0) })
 }
 
-export const readerMachine = reducerMachine<Context, Invoked | Received<Records> | Timer, SagaSettings>({
+export const readerMachine = reducerMachine<
+  Context,
+  Invoked<SagaOperation> | Received<Records> | ReadTimeout,
+  SagaSettings
+>({
   id: 'reader',
   start: ({ settings }) => ({ services: servicesOf(settings), open: SortedMap.EMPTY, dirtyReads: 0 }),
   on: {
@@ -73,7 +75,3 @@ export const readerMachine = reducerMachine<Context, Invoked | Received<Records>
   },
   ...idleOrBusyStates('waiting'),
 })
-
-export function showReader({ open, dirtyReads }: Context) {
-  return { reading: open.size, halfDone: dirtyReads === 0 ? null : dirtyReads }
-}

@@ -1,10 +1,12 @@
 // Tests the saga against its references: Garcia-Molina & Salem 1987 (all of T1 … Tn, or T1 … Tj and then Cj … C1), Richardson's
 // Microservices Patterns, chapters 3 and 4 (idempotent participants, transactional outbox, progress on disk).
+
 import { describe, expect, test } from 'vitest'
 import type { RunResult, RunSpec } from '../../../pattern-parts/testing/simulate.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { SCRIPTED } from '../parameters.ts'
 import { commitsOf, firstSagaOf, simulate } from '../testing.ts'
+import type { SagaTrace } from './trace.ts'
 
 const ORDER = ['order', 'stock', 'payment', 'delivery']
 const variants = ['orchestration', 'choreography']
@@ -15,14 +17,14 @@ function singleOrder(variant: string, ...interventions: string[]): RunSpec {
   return { variant, parameters, untilMs: 8000, interventions: ['ask client order at 20ms', ...interventions] }
 }
 
-function outcomeOf({ trace }: RunResult): string | undefined {
+function outcomeOf({ trace }: RunResult<SagaTrace>): string | undefined {
   return firstSagaOf(trace).ended?.outcome
 }
 
 const done = (...steps: string[]) => steps.map((id) => `${id} 1 done`)
 const undone = (...steps: string[]) => steps.map((id) => `${id} 1 undone`)
 
-function expectAllClaimsHeld(result: RunResult): void {
+function expectAllClaimsHeld(result: RunResult<SagaTrace>): void {
   expect(result.verdicts).toEqual({
     'all-or-compensated': 'held',
     'compensations-in-reverse': 'held',
@@ -169,7 +171,9 @@ describe('orchestration', () => {
     const errors = trace.filter(
       (event) => event.type === 'message.delivered' && event.message.type === 'error' && event.from === 'payment',
     )
-    const of = errors.map((event) => ('message' in event ? [event.t, event.message.of] : []))
+    const of = errors.map((event) =>
+      'message' in event && event.message.type === 'error' ? [event.t, event.message.of] : [],
+    )
     expect(of).toEqual([
       [1_665_000, 'execute'],
       [2_266_000, 'compensate'],

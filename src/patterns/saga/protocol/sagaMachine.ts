@@ -2,9 +2,12 @@
 // Patterns §4.2.2). It implements backward recovery: the transactions T1 … Tj are followed by the compensations
 // Cj … C1 (Garcia-Molina & Salem 1987 §5).
 // Simplified: there is no pivot (Richardson §4.3.2), so any step can be rejected and any step can be compensated.
+
 import { assign, type SnapshotFrom, setup } from 'xstate'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import type { Json } from '../../../sim/json.ts'
 import { stepMachine } from '../../../sim/machine/adapter.ts'
+import { isSagaKey } from './ledger.ts'
 import type { Command } from './messages.ts'
 
 interface SagaContext {
@@ -99,11 +102,12 @@ export type Phase = Saga['value']
 /** A record of the progress log. */
 export type Progress = { readonly phase: Phase; readonly step: number }
 
+export const progressRecords = diskRecords<Progress>(isSagaKey)
+
 /** Returns null if the value is not a progress record, for example because the disk is corrupted. */
-export function parseProgress(value: Json | undefined): Progress | null {
-  if (typeof value !== 'object' || value === null || !('phase' in value)) return null
-  const { phase, step } = value as Progress
-  return phase in sagaMachine.states && typeof step === 'number' ? { phase, step } : null
+export function parseProgress(key: string, value: Json | undefined): Progress | null {
+  const progress = progressRecords.read(key, value)
+  return progress && progress.phase in sagaMachine.states && typeof progress.step === 'number' ? progress : null
 }
 
 /** Returns a saga that has just sent its first command for the given step. It runs no entry action. */

@@ -3,6 +3,7 @@
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import { type SagaSettings, SCRIPTED } from '../../parameters.ts'
+import type { SagaTrace } from '../../protocol/trace.ts'
 import { attempts, secondOrderAt } from './measurements.ts'
 
 const hasOutcome = ({ nodes }: Instant) => nodes.client?.state === 'idle'
@@ -16,7 +17,7 @@ const STOCK_CRASH = {
   ],
 }
 
-export const compensation: Walkthrough<SagaSettings> = {
+export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
   id: 'last-step-first',
   title: { en: 'How does a saga undo a failed order?', fr: 'Comment une saga annule-t-elle une commande ?' },
   minutes: 3,

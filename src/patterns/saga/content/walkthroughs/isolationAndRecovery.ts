@@ -1,15 +1,18 @@
 // A story about the limits of a saga: a dirty read, a compensation that keeps failing, and an orchestrator crash.
+
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { type SagaSettings, SCRIPTED } from '../../parameters.ts'
+import { readerFields } from '../../protocol/reader.ts'
+import type { SagaTrace } from '../../protocol/trace.ts'
 import { firstCommandAfterRestart } from './measurements.ts'
 
-const reader = ({ nodes }: Instant) => nodes.reader?.context
+const reader = ({ nodes }: Instant) => readerFields.of(nodes.reader)
 const isStuck = ({ nodes }: Instant) => nodes.orchestrator?.state === 'waitingForHuman'
 const errors = ({ metrics }: Instant) => ({ errors: Number(metrics.technicalErrors) })
 
 const READER = ['reader']
 
-export const isolationAndRecovery: Walkthrough<SagaSettings> = {
+export const isolationAndRecovery: Walkthrough<SagaSettings, SagaTrace> = {
   id: 'half-done',
   title: { en: 'Can others see a half-finished saga?', fr: 'Peut-on voir une saga inachevée ?' },
   minutes: 4,
@@ -61,7 +64,7 @@ export const isolationAndRecovery: Walkthrough<SagaSettings> = {
               en: 'A database only hides changes that have not committed. These two steps have committed, so they are visible.',
               fr: 'Une base ne masque que les modifications non validées. Ces deux étapes sont validées, donc visibles.',
             },
-            right: (now) => reader(now)?.reading === 0 && reader(now)?.halfDone === null,
+            right: (now) => reader(now).reading === 0 && reader(now).halfDone === null,
           },
           {
             says: { en: 'No reply until the saga ends', fr: 'Pas de réponse avant la fin de la saga' },
@@ -69,7 +72,7 @@ export const isolationAndRecovery: Walkthrough<SagaSettings> = {
               en: 'The read would only wait if the data were locked, and a saga holds no locks between its steps.',
               fr: 'La lecture n’attendrait que si les données étaient verrouillées. Or une saga ne garde aucun verrou entre ses étapes.',
             },
-            right: (now) => reader(now)?.reading === 1,
+            right: (now) => reader(now).reading === 1,
           },
           {
             says: { en: 'The order and the reservation', fr: 'La commande et la réservation' },
@@ -77,14 +80,14 @@ export const isolationAndRecovery: Walkthrough<SagaSettings> = {
               en: 'Each service returns what it has committed, without waiting for the other services.',
               fr: 'Chaque service renvoie ce qu’il a validé, sans attendre les autres.',
             },
-            right: (now) => reader(now)?.halfDone === 1,
+            right: (now) => reader(now).halfDone === 1,
           },
         ],
       },
     },
     {
       id: 'dirty-read',
-      until: (now) => reader(now)?.halfDone === 1,
+      until: (now) => reader(now).halfDone === 1,
       speed: 0.012,
       leadIn: {
         en: 'The reader queries the four services. Watch what comes back.',
