@@ -9,6 +9,7 @@ import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { BATCH_SIZE, cursorOf, type OutboxSettings } from '../parameters.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 import { type Orders, ordersFold, storedOrder } from './orders.ts'
 
 const DEADLINE_MS = 5000
@@ -27,11 +28,11 @@ function relayKeepsUp(settings: OutboxSettings, variant: string, interventions: 
 /** A safety monitor over the orders. `evidenceOf` returns the earlier events that prove a violation, if there is one. */
 function ordersMonitor(
   isTested: (orders: Orders) => boolean,
-  evidenceOf: (event: TraceEvent, orders: Orders) => readonly number[] | undefined,
+  evidenceOf: (event: TraceEvent<OutboxTrace>, orders: Orders) => readonly number[] | undefined,
 ) {
   return exercisedBy(
     (_, { state }) => isTested(state),
-    safetyMonitor(ordersFold.start, (before, event, id, reportViolation) => {
+    safetyMonitor<Orders, OutboxTrace>(ordersFold.start, (before, event, id, reportViolation) => {
       const orders = ordersFold.next(before, event, id)
       const evidence = evidenceOf(event, orders)
       if (evidence) reportViolation(...evidence.filter((other) => other !== id), id)

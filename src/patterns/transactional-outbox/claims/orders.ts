@@ -1,12 +1,15 @@
 // Follows each order from the database to the consumer, using only disks and messages. The claims, captions, charts and
 // picture all read this fold.
+
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { parseKey, type StoredRecord } from '../protocol/records.ts'
+import type { Message } from '../protocol/messages.ts'
+import { offsetRecord, parseKey, type StoredRecord } from '../protocol/records.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 
 export interface Order {
   readonly id: string
@@ -56,11 +59,15 @@ export interface Orders {
 const MAX_RECENT = 6
 
 /** The records that the event makes durable. */
-const recordsOf = (event: TraceEvent) =>
+const recordsOf = (event: TraceEvent<OutboxTrace>) =>
   event.type === 'disk.synced' ? event.keys.flatMap((key) => parseKey(key) ?? []) : []
 
 /** The order for which the event makes a record of `table` durable, as it is in `orders`. */
-export function storedOrder(event: TraceEvent, table: StoredRecord['table'], orders: Orders): Order | undefined {
+export function storedOrder(
+  event: TraceEvent<OutboxTrace>,
+  table: StoredRecord['table'],
+  orders: Orders,
+): Order | undefined {
   const record = recordsOf(event).find((candidate) => candidate.table === table)
   return record && lookUp(orders.byId, record.id)
 }
@@ -113,25 +120,36 @@ function addPublished(before: Orders, order: PublishedOrder): Orders {
   return updateOrder({ ...orders, lastAnomaly: order.id }, order.id, () => ({ swappedWith: last }))
 }
 
-function next(orders: Orders, event: TraceEvent, eventId: number): Orders {
+function afterSending(orders: Orders, message: Message, eventId: number): Orders {
+  switch (message.type) {
+    case 'Publish':
+      return updateOrder(orders, message.id, () => ({ wasSent: true }))
+    case 'TransactionResult':
+      return message.committed ? orders : updateOrder(orders, message.id, () => ({ rollback: eventId }))
+    case 'DeliverAck':
+      return message.ignored ? updateOrder(orders, message.id, () => ({ wasIgnored: true })) : orders
+    default:
+      return orders
+  }
+}
+
+function next(orders: Orders, event: TraceEvent<OutboxTrace>, eventId: number): Orders {
   if (event.type === 'disk.synced')
     return recordsOf(event).reduce((latest, record) => addRecord(latest, record, { t: event.t, id: eventId }), orders)
-  if (event.type === 'disk.written' && event.key === 'offset') return { ...orders, offset: Number(event.value) }
+  if (event.type === 'disk.written') {
+    const offset = offsetRecord.writtenBy(event)
+    return offset === undefined ? orders : { ...orders, offset: offset ?? 0 }
+  }
   if (event.type === 'node.crashed' && event.node === 'db')
     return { ...orders, databaseCrashes: orders.databaseCrashes + 1 }
   if (event.type === 'message.dropped' && event.message.type === 'Publish')
-    return updateOrder(orders, String(event.message.id), () => ({ loss: eventId }))
-  if (event.type !== 'message.sent' && event.type !== 'message.delivered') return orders
-  const { type, id, committed, ignored } = event.message
-  const update = (change: Partial<Order>) => updateOrder(orders, String(id), () => change)
-  if (event.type === 'message.delivered')
-    return type === 'Transaction' ? update({ receivedAfterCrashes: orders.databaseCrashes }) : orders
-  if (type === 'Publish') return update({ wasSent: true })
-  if (committed === false && type === 'TransactionResult') return update({ rollback: eventId })
-  return ignored === true ? update({ wasIgnored: true }) : orders
+    return updateOrder(orders, event.message.id, () => ({ loss: eventId }))
+  if (event.type === 'message.delivered' && event.message.type === 'Transaction')
+    return updateOrder(orders, event.message.id, () => ({ receivedAfterCrashes: orders.databaseCrashes }))
+  return event.type === 'message.sent' ? afterSending(orders, event.message, eventId) : orders
 }
 
-export const ordersFold: TraceFold<Orders> = {
+export const ordersFold: TraceFold<Orders, OutboxTrace> = {
   start: {
     byId: EMPTY,
     recent: [],

@@ -3,17 +3,65 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { failureCaptions } from '../../../pattern-parts/views/failureCaptions.ts'
-import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { OperationInvoked, TraceEvent } from '../../../sim/trace.ts'
 import { isKnownToDatabase, type Order, type Orders, ordersFold, storedOrder } from '../claims/orders.ts'
 import { type Cursor, cursorOf, type OutboxSettings } from '../parameters.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 
 export function captions(settings: OutboxSettings, variant: string): Captions {
-  return combineCaptions(orderCaptions(settings, variant), failureCaptions(onFailure))
+  return combineCaptions(orderCaptions(settings, variant), messageCaptions(settings), failureCaptions(onFailure))
 }
 
-function onFailure({ operation }: OperationInvoked): Caption {
-  if (operation.rollback === true)
+function orderCaptions(settings: OutboxSettings, variant: string): Captions {
+  const cursor = cursorOf(settings, variant)
+  return captionsFromFold(ordersFold, (event, before, orders) => {
+    switch (event.type) {
+      case 'disk.synced':
+        return onSync(event, orders, cursor)
+      case 'node.crashed':
+        return onCrash(event.node, orders, variant)
+      case 'node.restarted':
+        return event.node === 'broker' && BROKER_RESTART
+      case 'message.delivered': {
+        const { message } = event
+        return message.type === 'Transaction' && isKnownToDatabase(before, message.id) && repeatedOrder(message.id)
+      }
+      default:
+        return null
+    }
+  })
+}
+
+function messageCaptions({ awaitAck }: OutboxSettings): Captions {
+  return eventCaptions<OutboxTrace>((event) => {
+    if (event.type === 'message.dropped' && event.message.type === 'Publish')
+      return awaitAck ? willResend(event.message.id) : willNotResend(event.message.id)
+    if (event.type !== 'message.sent') return null
+    const { message } = event
+    if (message.type === 'TransactionResult' && !message.committed) return rolledBack(message.id)
+    return message.type === 'DeliverAck' && message.ignored && ignoredDuplicate(message.id)
+  })
+}
+
+function onSync(event: TraceEvent<OutboxTrace>, orders: Orders, cursor: Cursor): Caption | null {
+  const committed = storedOrder(event, 'order', orders)
+  if (committed) return outOfOrder(committed) ?? onCommit(committed, orders, cursor)
+  const published = storedOrder(event, 'event', orders)
+  if (published) return onPublication(published)
+  const applied = storedOrder(event, 'applied', orders)
+  return applied && applied.applications.length > 1 ? shippedTwice(applied.id) : null
+}
+
+function onCrash(node: string, { unpublished }: Orders, variant: string): Caption | null {
+  if (node === 'broker') return BROKER_CRASH
+  const waiting = unpublished.last()?.value.order
+  if (node !== 'service' || waiting === undefined) return null
+  return variant === 'dualWrite' ? crashInDualWrite(waiting) : crashWithOutbox(waiting)
+}
+
+function onFailure({ operation }: OperationInvoked<OutboxTrace>): Caption {
+  if (operation.rollback)
     return {
       says: {
         en: 'The order fails, because the request asked for a rollback.',
@@ -27,28 +75,6 @@ function onFailure({ operation }: OperationInvoked): Caption {
       fr: 'La commande échoue, car une erreur de la base a annulé sa transaction.',
     },
   }
-}
-
-function orderCaptions(settings: OutboxSettings, variant: string): Captions {
-  const cursor = cursorOf(settings, variant)
-  return captionsFromFold(ordersFold, (event, before, orders) => {
-    const committed = storedOrder(event, 'order', orders)
-    if (committed) return outOfOrder(committed) ?? onCommit(committed, orders, cursor)
-    const published = storedOrder(event, 'event', orders)
-    if (published) return onPublication(published)
-    const applied = storedOrder(event, 'applied', orders)
-    if (applied) return applied.applications.length > 1 && shippedTwice(applied.id)
-    if (event.type === 'node.crashed' && event.node === 'broker') return BROKER_CRASH
-    if (event.type === 'node.restarted' && event.node === 'broker') return BROKER_RESTART
-    const waiting = orders.unpublished.last()?.value.order
-    if (event.type === 'node.crashed' && event.node === 'service' && waiting !== undefined)
-      return variant === 'dualWrite' ? crashInDualWrite(waiting) : crashWithOutbox(waiting)
-    if (event.type === 'message.delivered' && event.message.type === 'Transaction') {
-      const id = String(event.message.id)
-      return isKnownToDatabase(before, id) && repeatedOrder(id)
-    }
-    return onMessage(event, settings)
-  })
 }
 
 function onCommit({ id, sequence }: Order, { offset }: Orders, cursor: Cursor): Caption {
@@ -179,32 +205,23 @@ const BROKER_RESTART: Caption = {
   },
 }
 
-function onMessage(event: TraceEvent, { awaitAck }: OutboxSettings): Caption | null {
-  if (event.type !== 'message.sent' && event.type !== 'message.dropped') return null
-  const { type, id, ignored, committed } = event.message
-  if (event.type === 'message.dropped') {
-    if (type !== 'Publish') return null
-    return awaitAck ? willResend(String(id)) : willNotResend(String(id))
-  }
-  if (type === 'TransactionResult' && committed === false)
-    return {
-      node: 'db',
-      once: 'rollback',
-      says: {
-        en: `The transaction for order ${id} is rolled back, so the database saves nothing.`,
-        fr: `La transaction de la commande ${id} est annulée : la base n’enregistre rien.`,
-      },
-    }
-  if (ignored !== true) return null
-  return {
-    node: 'consumer',
-    once: `ignored ${id}`,
-    says: {
-      en: `The warehouse has already shipped order ${id}, so it ignores the duplicate.`,
-      fr: `L’entrepôt a déjà expédié la commande ${id} : il ignore le doublon.`,
-    },
-  }
-}
+const rolledBack = (id: string): Caption => ({
+  node: 'db',
+  once: 'rollback',
+  says: {
+    en: `The transaction for order ${id} is rolled back, so the database saves nothing.`,
+    fr: `La transaction de la commande ${id} est annulée : la base n’enregistre rien.`,
+  },
+})
+
+const ignoredDuplicate = (id: string): Caption => ({
+  node: 'consumer',
+  once: `ignored ${id}`,
+  says: {
+    en: `The warehouse has already shipped order ${id}, so it ignores the duplicate.`,
+    fr: `L’entrepôt a déjà expédié la commande ${id} : il ignore le doublon.`,
+  },
+})
 
 const willResend = (id: string): Caption => ({
   once: 'resend',

@@ -1,24 +1,27 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import { type Broker, brokerMachine } from '../protocol/broker.ts'
-import { type Consumer, consumerMachine } from '../protocol/consumer.ts'
-import { databaseMachine, showDatabase } from '../protocol/database.ts'
-import { latestIds, MAX_SHOWN } from '../protocol/records.ts'
-import { pollingMachine, type Relay, tailingMachine, unusedRelayMachine } from '../protocol/relay.ts'
-import { type Service, serviceMachine } from '../protocol/service.ts'
+import type { OutboxSettings } from '../parameters.ts'
+import { brokerFields, brokerMachine } from '../protocol/broker.ts'
+import { consumerFields, consumerMachine } from '../protocol/consumer.ts'
+import { databaseFields, databaseMachine } from '../protocol/database.ts'
+import { pollingMachine, relayFields, tailingMachine, unusedRelayMachine } from '../protocol/relay.ts'
+import { serviceFields, serviceMachine } from '../protocol/service.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 
 const CLIENT_TIMEOUT_MS = 2000
 
 /** The client places orders, and never retries. */
-const client = createClientRole({
+const client = createClientRole<OutboxSettings, OutboxTrace>({
   buildRequest: ({ id, hold = 0, rollback = false }, _node, call) => ({
     to: 'service',
     message: { type: 'CreateOrder', id: String(id ?? `M${call}`), hold, rollback },
   }),
   outcomes: { Result: 'ok' },
-  completionOf: (reply) => ({ outcome: !reply ? 'unknown' : reply.committed ? 'ok' : 'fail' }),
+  completionOf: (reply) => ({
+    outcome: !reply ? 'unknown' : reply.type === 'Result' && reply.committed ? 'ok' : 'fail',
+  }),
   timeoutMs: () => CLIENT_TIMEOUT_MS,
   messages: {
     CreateOrder: {
@@ -29,10 +32,10 @@ const client = createClientRole({
   },
 })
 
-const service: Role = {
+const service = defineRole({
   title: { en: 'Order service', fr: 'Service de commandes' },
   machine: serviceMachine,
-  show: ({ queue }: Service) => ({ unacknowledged: queue.valuesAbove(-1, MAX_SHOWN) }),
+  show: serviceFields.show,
   states: {
     ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
     publishing: { title: { en: 'publishing', fr: 'publication' }, tone: 'trying' },
@@ -61,14 +64,14 @@ const service: Role = {
       tone: 'news',
     },
   },
-}
+})
 
-const database: Role = {
+const database = defineRole({
   title: { en: 'Database', fr: 'Base de données' },
   kind: 'database',
   machine: databaseMachine,
   answersErrors: true,
-  show: showDatabase,
+  show: databaseFields.show,
   states: {
     ready: { title: { en: 'ready', fr: 'prête' }, tone: 'calm' },
     inTransaction: { title: { en: 'in a transaction', fr: 'en transaction' }, tone: 'trying' },
@@ -96,20 +99,20 @@ const database: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 const PUBLISHING = { title: { en: 'publishing', fr: 'publication' }, tone: 'trying' } as const
 
 const RELAY_DISPLAY = {
   title: { en: 'Message relay', fr: 'Relais de messages' },
-  show: ({ batch, cursor, offset }: Relay) => ({ batch: batch.map(({ id }) => id), ...(cursor && { offset }) }),
+  show: relayFields.show,
   fields: {
     batch: { en: 'Events being published', fr: 'Événements en cours de publication' },
     offset: { en: 'Offset (last event published)', fr: 'Offset (dernier événement publié)' },
   },
 }
 
-const pollingRelay: Role = {
+const pollingRelay = defineRole({
   ...RELAY_DISPLAY,
   machine: pollingMachine,
   states: { polling: { title: { en: 'polling', fr: 'polling' }, tone: 'calm' }, publishing: PUBLISHING },
@@ -126,9 +129,9 @@ const pollingRelay: Role = {
     },
   },
   kind: 'worker',
-}
+})
 
-const tailingRelay: Role = {
+const tailingRelay = defineRole({
   ...RELAY_DISPLAY,
   machine: tailingMachine,
   states: {
@@ -146,9 +149,9 @@ const tailingRelay: Role = {
     },
   },
   kind: 'worker',
-}
+})
 
-const unusedRelay: Role = {
+const unusedRelay = defineRole({
   title: RELAY_DISPLAY.title,
   machine: unusedRelayMachine,
   show: () => ({}),
@@ -156,13 +159,13 @@ const unusedRelay: Role = {
   fields: {},
   messages: {},
   kind: 'worker',
-}
+})
 
-const broker: Role = {
+const broker = defineRole({
   title: { en: 'Message broker', fr: 'Broker de messages' },
   kind: 'broker',
   machine: brokerMachine,
-  show: ({ log }: Broker) => ({ log: latestIds(log) }),
+  show: brokerFields.show,
   states: {
     ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
     delivering: { title: { en: 'delivering', fr: 'livraison' }, tone: 'trying' },
@@ -183,12 +186,12 @@ const broker: Role = {
       tone: 'news',
     },
   },
-}
+})
 
-const consumer: Role = {
+const consumer = defineRole({
   title: { en: 'Consumer', fr: 'Consommateur' },
   machine: consumerMachine,
-  show: ({ applied }: Consumer) => ({ applied: latestIds(applied) }),
+  show: consumerFields.show,
   states: { ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' } },
   fields: { applied: { en: 'Latest orders shipped', fr: 'Dernières commandes expédiées' } },
   messages: {
@@ -201,6 +204,6 @@ const consumer: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { client, service, database, pollingRelay, tailingRelay, unusedRelay, broker, consumer }

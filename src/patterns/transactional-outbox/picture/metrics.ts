@@ -5,8 +5,9 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { entriesIn } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { delayMsOf, type Order, ordersFold } from '../claims/orders.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<OutboxTrace>>): Metrics {
   const orders = entriesIn(foldTrace(ordersFold, trace).byId).map(([, order]) => order)
   const count = (matches: (order: Order) => unknown) => orders.filter(matches).length
   const delaysMs = orders.flatMap(delayMsOf).sort((a, b) => a - b)

@@ -1,5 +1,6 @@
 // An order is a coloured cell. It lands in the database, tied to its event if there is an outbox, and the event travels
 // on to the broker and the warehouse. In a dual write, the event waits in the service's memory instead.
+
 import { column, fan, flow } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { node } from '../../../drawing/parts/node.ts'
@@ -8,7 +9,7 @@ import type { MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { OutboxSettings } from '../parameters.ts'
-import type { Rows } from '../protocol/messages.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 import { eventsInMemory, type Folded, type Props, pictureFold } from './serviceMemory.ts'
 import { latestStatuses } from './statuses.ts'
 import { COLUMN_COUNT, orderToken, stores } from './stores.ts'
@@ -27,23 +28,21 @@ function service(props: Props): Part {
   return node('service', { labelsAt: 'below', tone: 'calm', holds })
 }
 
-function messageLook({ folded: { orders } }: Props, { message }: Flight): MessageLook {
-  const [firstRow] = message.type === 'Rows' ? (message as Rows).rows : []
-  const id = firstRow?.id ?? String(message.id)
-  const { copies = 0, applications = [] } = lookUp(orders.byId, id) ?? {}
+function messageLook({ folded: { orders } }: Props, { message }: Flight<OutboxTrace>): MessageLook {
+  const nextEvent = (id: string) => orderToken('event', id, (lookUp(orders.byId, id)?.copies ?? 0) + 1)
   switch (message.type) {
     case 'CreateOrder':
     case 'Transaction':
-      return orderToken('order', id)
+      return orderToken('order', message.id)
     case 'Rows':
-      return firstRow ? orderToken('event', id, copies + 1) : { isMinor: true }
+      return message.rows[0] ? nextEvent(message.rows[0].id) : { isMinor: true }
     case 'Publish':
-      return orderToken('event', id, copies + 1)
+      return nextEvent(message.id)
     case 'Deliver':
-      return orderToken('parcel', id, applications.length + 1)
+      return orderToken('parcel', message.id, (lookUp(orders.byId, message.id)?.applications.length ?? 0) + 1)
     case 'PublishAck':
     case 'MarkSent':
-      return { key: `acknowledgement ${id}`, shape: 'tick' }
+      return { key: `acknowledgement ${message.id}`, shape: 'tick' }
     case 'TransactionResult':
     case 'Result':
       return { key: `result ${message.call}`, shape: message.committed ? 'tick' : 'error' }
@@ -52,7 +51,7 @@ function messageLook({ folded: { orders } }: Props, { message }: Flight): Messag
   }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<OutboxTrace> {
   const { variant, isTall } = props
   const hasRelay = variant !== 'dualWrite'
   const rows = stores(props)
@@ -84,4 +83,4 @@ function describe(props: Props): string {
   return sentences.join(' ') || NO_ORDERS[props.lang]
 }
 
-export const picture: Picture<Folded, OutboxSettings> = { fold: () => pictureFold, scene, describe }
+export const picture: Picture<Folded, OutboxSettings, OutboxTrace> = { fold: () => pictureFold, scene, describe }

@@ -1,9 +1,12 @@
 // The picture's fold. To the orders, it adds the requests that the service is still handling, which a crash erases.
+
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Orders, ordersFold } from '../claims/orders.ts'
 import type { OutboxSettings } from '../parameters.ts'
+import { serviceFields } from '../protocol/service.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 
 export interface Folded {
   readonly orders: Orders
@@ -11,21 +14,21 @@ export interface Folded {
   readonly awaited: readonly string[]
 }
 
-export type Props = SceneProps<Folded, OutboxSettings>
+export type Props = SceneProps<Folded, OutboxSettings, OutboxTrace>
 
 /** A result that is lost is awaited forever, so the list needs a limit. */
 const MAX_AWAITED = 20
 
-function nextAwaited(awaited: readonly string[], event: TraceEvent): readonly string[] {
+function nextAwaited(awaited: readonly string[], event: TraceEvent<OutboxTrace>): readonly string[] {
   if (event.type === 'node.crashed' && event.node === 'service') return []
   if (event.type !== 'message.delivered' || event.to !== 'service') return awaited
-  const { type, id } = event.message
-  const others = awaited.filter((other) => other !== id)
-  if (type === 'CreateOrder') return [...others, String(id)].slice(-MAX_AWAITED)
-  return type === 'TransactionResult' ? others : awaited
+  const { message } = event
+  if (message.type !== 'CreateOrder' && message.type !== 'TransactionResult') return awaited
+  const others = awaited.filter((other) => other !== message.id)
+  return message.type === 'CreateOrder' ? [...others, message.id].slice(-MAX_AWAITED) : others
 }
 
-export const pictureFold: TraceFold<Folded> = {
+export const pictureFold: TraceFold<Folded, OutboxTrace> = {
   start: { orders: ordersFold.start, awaited: [] },
   next: ({ orders, awaited }, event, id) => ({
     orders: ordersFold.next(orders, event, id),
@@ -36,6 +39,6 @@ export const pictureFold: TraceFold<Folded> = {
 /** In a dual write, the orders whose event exists only in the service's memory, or is still being retried from there. */
 export function eventsInMemory({ folded, settings, snapshot: { nodes } }: Props): readonly string[] {
   if (nodes.service?.status === 'crashed') return []
-  const unacknowledged = (nodes.service?.context.unacknowledged ?? []) as readonly string[]
+  const { unacknowledged = [] } = serviceFields.of(nodes.service)
   return settings.publishAfterCommit ? [...unacknowledged, ...folded.awaited] : unacknowledged
 }

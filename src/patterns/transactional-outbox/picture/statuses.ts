@@ -5,6 +5,10 @@ import { lookUp } from '../../../sim/persistentMap.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { Order } from '../claims/orders.ts'
 import { cursorOf } from '../parameters.ts'
+import { brokerFields } from '../protocol/broker.ts'
+import { databaseFields } from '../protocol/database.ts'
+import { serviceFields } from '../protocol/service.ts'
+import type { OutboxTrace } from '../protocol/trace.ts'
 import type { Props } from './serviceMemory.ts'
 
 export interface OrderStatus {
@@ -71,8 +75,7 @@ function foldAfter(order: Order, shown: readonly Order[], { folded: { orders } }
 }
 
 function statusOf(order: Order, props: Props): Omit<OrderStatus, 'fold'> {
-  const { context } = props.snapshot.nodes.db ?? {}
-  const openSequence = ownValue(context?.open as Readonly<Record<string, number>> | undefined, order.id)
+  const openSequence = ownValue(databaseFields.of(props.snapshot.nodes.db).open, order.id)
   // A crash of the database rolls back the transactions that it had received.
   const hasCrashedSince = (order.receivedAfterCrashes ?? Number.POSITIVE_INFINITY) < props.folded.orders.databaseCrashes
   const cursor = cursorOf(props.settings, props.variant)
@@ -94,7 +97,11 @@ function outboxStatusOf(order: Order, { settings, variant, folded }: Props): Ord
   return order.wasSent ? 'sent' : 'skipped'
 }
 
-function problemOf(order: Order, outbox: OrderStatus['outbox'], snapshot: RunSnapshot): OrderStatus['problem'] {
+function problemOf(
+  order: Order,
+  outbox: OrderStatus['outbox'],
+  snapshot: RunSnapshot<OutboxTrace>,
+): OrderStatus['problem'] {
   if (!order.commit) return order.publication ? 'phantom' : null
   if (order.publication) return order.swappedWith ? 'outOfOrder' : null
   return outbox === 'unsent' || mayStillArrive(order.id, outbox === null, snapshot) ? null : 'lost'
@@ -104,12 +111,13 @@ function problemOf(order: Order, outbox: OrderStatus['outbox'], snapshot: RunSna
 function mayStillArrive(
   id: string,
   isDualWrite: boolean,
-  { nodes: { service, broker }, flights }: RunSnapshot,
+  { nodes: { service, broker }, flights }: RunSnapshot<OutboxTrace>,
 ): boolean {
-  const lists = (field: unknown) => Array.isArray(field) && field.includes(id)
-  const isInFlight = (type: string) =>
+  const { log = [] } = brokerFields.of(broker)
+  const { unacknowledged = [] } = serviceFields.of(service)
+  const isInFlight = (type: 'Publish' | 'TransactionResult') =>
     [...flights.values()].some(({ message }) => message.type === type && message.id === id)
-  if (isInFlight('Publish') || broker?.status === 'paused' || lists(broker?.context.log)) return true
+  if (isInFlight('Publish') || broker?.status === 'paused' || log.includes(id)) return true
   if (!isDualWrite || service?.status === 'crashed') return false
-  return isInFlight('TransactionResult') || service?.status === 'paused' || lists(service?.context.unacknowledged)
+  return isInFlight('TransactionResult') || service?.status === 'paused' || unacknowledged.includes(id)
 }

@@ -1,21 +1,23 @@
 // The broker forces every event to disk before acknowledging it, and delivers events in order, at least once.
 // Simplified: there is one queue and one consumer, and the broker does not detect duplicates.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { OutboxSettings } from '../parameters.ts'
-import type { Deliver, DeliverAck, Publish, PublishAck } from './messages.ts'
-import { type IdTable, insert, lastNumber, readTable } from './records.ts'
+import type { DeliverAck, Publish } from './messages.ts'
+import { deliveredRecord, type IdTable, insert, lastNumber, latestIds, readTable } from './records.ts'
+import { cancelTimer, type Retry, send, startTimer } from './trace.ts'
 
-export interface Broker {
+interface Broker {
   readonly settings: OutboxSettings
   readonly log: IdTable
   /** The position of the last event that the consumer has acknowledged. */
   readonly delivered: number
 }
 
-const { send, startTimer, cancelTimer } = typedEffects<PublishAck | Deliver, Signal<'retry'>>()
+export const brokerFields = shownFields(({ log }: Broker) => ({ log: latestIds(log) }))
 
 /** The position of the next event to deliver, if there is one. A corrupted record leaves a gap in the log. */
 function nextPosition({ log, delivered }: Broker): number | undefined {
@@ -32,9 +34,13 @@ function deliverNext(broker: Broker): Effect[] {
 
 const isIdle = (broker: Broker) => nextPosition(broker) === undefined
 
-export const brokerMachine = reducerMachine<Broker, Received<Publish | DeliverAck> | Signal<'retry'>, OutboxSettings>({
+export const brokerMachine = reducerMachine<Broker, Received<Publish | DeliverAck> | Retry, OutboxSettings>({
   id: 'broker',
-  start: ({ settings, disk }) => ({ settings, log: readTable(disk, 'event'), delivered: Number(disk.delivered ?? 0) }),
+  start: ({ settings, disk }) => ({
+    settings,
+    log: readTable(disk, 'event'),
+    delivered: deliveredRecord.read('delivered', disk.delivered) ?? 0,
+  }),
   onStart: deliverNext,
   on: {
     Publish: (broker, { from, message: { id } }) => {
@@ -47,7 +53,7 @@ export const brokerMachine = reducerMachine<Broker, Received<Publish | DeliverAc
       delivered === nextPosition(broker)
         ? {
             update: { delivered },
-            effects: [write('delivered', delivered), SYNC, ...deliverNext({ ...broker, delivered })],
+            effects: [deliveredRecord.write('delivered', delivered), SYNC, ...deliverNext({ ...broker, delivered })],
           }
         : {},
     retry: (broker) => ({ effects: deliverNext(broker) }),

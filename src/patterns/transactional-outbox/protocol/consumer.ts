@@ -2,21 +2,23 @@
 // (Richardson, Microservices Patterns, §3.3.6).
 // Simplified: ids are kept forever.
 
-import { SYNC, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import { lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { OutboxSettings } from '../parameters.ts'
-import type { Deliver, DeliverAck } from './messages.ts'
-import { type IdTable, idSetOf, insert, lastNumber, readTable } from './records.ts'
+import type { Deliver } from './messages.ts'
+import { type IdTable, idSetOf, insert, lastNumber, latestIds, readTable } from './records.ts'
+import { send } from './trace.ts'
 
-export interface Consumer {
+interface Consumer {
   readonly deduplicates: boolean
   readonly appliedIds: PersistentMap<true>
   readonly applied: IdTable
 }
 
-const { send } = typedEffects<DeliverAck, never>()
+export const consumerFields = shownFields(({ applied }: Consumer) => ({ applied: latestIds(applied) }))
 
 export const consumerMachine = reducerMachine<Consumer, Received<Deliver>, OutboxSettings>({
   id: 'consumer',

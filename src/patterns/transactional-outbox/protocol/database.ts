@@ -4,15 +4,17 @@
 // Simplified: a transaction inserts its row as soon as it starts. The outbox and the log are never cleaned up, and the
 // log holds only committed outbox rows.
 
-import { SYNC, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, inOrder, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import { lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { BATCH_SIZE, type OutboxSettings } from '../parameters.ts'
-import type { MarkSent, Poll, ReadLog, Row, Rows, Transaction, TransactionResult } from './messages.ts'
+import type { MarkSent, Poll, ReadLog, Row, Transaction } from './messages.ts'
 import { type IdTable, idSetOf, insert, lastNumber, latestIds, MAX_SHOWN, readTable } from './records.ts'
+import { send, startTimer, type TransactionEnd } from './trace.ts'
 
 interface Database {
   readonly variant: string
@@ -32,11 +34,8 @@ interface Database {
   readonly isRelayWaiting: boolean
 }
 
-type Timer = TimerFired<'endTransaction'>
-type DatabaseEvent = Received<Transaction | Poll | MarkSent | ReadLog> | Timer
+type DatabaseEvent = Received<Transaction | Poll | MarkSent | ReadLog> | TransactionEnd
 type Result = HandlerResult<Database>
-
-const { send, startTimer } = typedEffects<TransactionResult | Rows, Timer>()
 
 const addRow = ({ unmarked, log }: Pick<Database, 'unmarked' | 'log'>, row: Row) => ({
   unmarked: unmarked.set(row.sequence, row),
@@ -121,10 +120,8 @@ export const databaseMachine = reducerMachine<Database, DatabaseEvent, OutboxSet
   },
 })
 
-export function showDatabase(db: Database) {
-  return {
-    orders: latestIds(db.orders),
-    outbox: unsentRows(db).map(({ id }) => id),
-    open: Object.fromEntries([...db.open].map(([sequence, { id }]) => [id, sequence])),
-  }
-}
+export const databaseFields = shownFields((db: Database) => ({
+  orders: latestIds(db.orders),
+  outbox: unsentRows(db).map(({ id }) => id),
+  open: Object.fromEntries([...db.open].map(([sequence, { id }]) => [id, sequence])),
+}))

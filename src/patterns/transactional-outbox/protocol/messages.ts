@@ -14,7 +14,7 @@ export type TransactionResult = {
   readonly id: string
   readonly committed: boolean
 }
-export type Result = { readonly type: 'Result'; readonly call: number; readonly committed: boolean }
+type Result = { readonly type: 'Result'; readonly call: number; readonly committed: boolean }
 
 /** Asks for the unmarked rows. With `after`, it only asks for those above that sequence number. */
 export type Poll = { readonly type: 'Poll'; readonly after: number | null }
@@ -31,3 +31,17 @@ export type DeliverAck = {
   readonly position: number
   readonly ignored: boolean
 }
+
+export type Message =
+  | CreateOrder
+  | Transaction
+  | TransactionResult
+  | Result
+  | Poll
+  | ReadLog
+  | Rows
+  | MarkSent
+  | Publish
+  | PublishAck
+  | Deliver
+  | DeliverAck

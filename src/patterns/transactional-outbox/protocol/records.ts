@@ -1,5 +1,6 @@
 // The records on the nodes' disks. A key such as `order 3 A` holds the table, a number and the id of an order.
 
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type Effect, write } from '../../../pattern-parts/node/effects.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, type PersistentMap, put } from '../../../sim/persistentMap.ts'
@@ -16,6 +17,10 @@ export interface StoredRecord {
 }
 
 export const insert = (table: Table, number: number, id: string): Effect => write(`${table} ${number} ${id}`, true)
+
+/** How far the relay has published, and how far the broker has delivered. A corrupted record reads as null. */
+export const offsetRecord = diskRecords<number | null>((key) => key === 'offset')
+export const deliveredRecord = diskRecords<number | null>((key) => key === 'delivered')
 
 export function parseKey(key: string): StoredRecord | null {
   const [, table, number, id = ''] = /^(\w+) (\d+) (.*)$/.exec(key) ?? []

@@ -2,16 +2,20 @@
 // §3.3.7). Both publish one row at a time, and record their progress only after the broker's acknowledgement.
 // The polling publisher marks the rows that it has published, whereas the book's deletes them.
 // Simplified: there is one relay, so rows need no locks.
+
 import { setup } from 'xstate'
-import { SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { type HandlerResult, inOrder, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Received } from '../../../sim/node.ts'
 import { type Cursor, cursorOf, type OutboxSettings } from '../parameters.ts'
-import type { MarkSent, Poll, Publish, PublishAck, ReadLog, Row, Rows } from './messages.ts'
+import type { PublishAck, Row, Rows } from './messages.ts'
+import { offsetRecord } from './records.ts'
+import { type PollTimer, send, startTimer } from './trace.ts'
 
-export interface Relay {
+interface Relay {
   readonly settings: OutboxSettings
   readonly cursor: Cursor
   /** The `cursor` field of the last published row. It stays 0 if the relay marks rows instead. */
@@ -20,14 +24,17 @@ export interface Relay {
   readonly batch: readonly Row[]
 }
 
-type PollTimer = Signal<'pollTimer'>
+export const relayFields = shownFields(({ batch, cursor, offset }: Relay) => ({
+  batch: batch.map(({ id }) => id),
+  ...(cursor && { offset }),
+}))
+
 type RelayEvent = Received<Rows | PublishAck> | PollTimer
 type Result = HandlerResult<Relay>
 
-const { send, startTimer } = typedEffects<Poll | ReadLog | MarkSent | Publish, PollTimer>()
-
 function recover({ settings, variant, disk }: NodeInput<OutboxSettings>): Relay {
-  return { settings, cursor: cursorOf(settings, variant), offset: Number(disk.offset ?? 0), batch: [] }
+  const offset = offsetRecord.read('offset', disk.offset) ?? 0
+  return { settings, cursor: cursorOf(settings, variant), offset, batch: [] }
 }
 
 /** A late or duplicated response can contain rows that the offset has already passed. */
@@ -39,7 +46,7 @@ const publish = ({ id }: Row): Result => ({ effects: [send('broker', { type: 'Pu
 
 function recordProgress({ cursor }: Relay, row: Row): Result {
   if (cursor === null) return { effects: [send('db', { type: 'MarkSent', id: row.id, sequence: row.sequence })] }
-  return { update: { offset: row[cursor] }, effects: [write('offset', row[cursor]), SYNC] }
+  return { update: { offset: row[cursor] }, effects: [offsetRecord.write('offset', row[cursor]), SYNC] }
 }
 
 const acknowledgesFirst = ({ batch }: Relay, event: RelayEvent) =>

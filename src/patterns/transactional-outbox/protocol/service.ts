@@ -1,14 +1,17 @@
 // The order service runs one transaction per request. With an outbox, that is all it does. In a dual write, it also
 // publishes the event itself, from memory (Richardson, Microservices Patterns, §3.3.7).
 
-import { type Effect, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, inOrder, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { OutboxSettings } from '../parameters.ts'
-import type { CreateOrder, Publish, PublishAck, Result, Transaction, TransactionResult } from './messages.ts'
+import type { CreateOrder, PublishAck, TransactionResult } from './messages.ts'
+import { MAX_SHOWN } from './records.ts'
+import { cancelTimer, type Retry, send, startTimer } from './trace.ts'
 
-export interface Service {
+interface Service {
   readonly settings: OutboxSettings
   readonly publishes: 'never' | 'beforeCommit' | 'afterCommit'
   /** The order id of each transaction that has no result yet, by call. */
@@ -17,9 +20,9 @@ export interface Service {
   readonly queue: SortedMap<string>
 }
 
-type ServiceEvent = Received<CreateOrder | TransactionResult | PublishAck> | Signal<'retry'>
+export const serviceFields = shownFields(({ queue }: Service) => ({ unacknowledged: queue.valuesAbove(-1, MAX_SHOWN) }))
 
-const { send, startTimer, cancelTimer } = typedEffects<Transaction | Result | Publish, Signal<'retry'>>()
+type ServiceEvent = Received<CreateOrder | TransactionResult | PublishAck> | Retry
 
 function publishFirst({ settings }: Service, queue: Service['queue']): Effect[] {
   const id = queue.first()?.value
