@@ -1,15 +1,17 @@
 // The claims: acknowledged writes survive a crash, corruption is detected, and replay applies each write once.
+
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { WalSettings } from '../parameters.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 import { historyFold } from './history.ts'
-import type { Recovery } from './historyState.ts'
+import type { LogHistory, Recovery } from './historyState.ts'
 
 /** Judges each recovery. `findEvidence` returns the trace events that prove a violation, or null. */
 const atRecovery =
   (isTest: (recovery: Recovery) => boolean, findEvidence: (recovery: Recovery) => readonly number[] | null) => () =>
     exercisedBy(
       (_, { state: { restart } }) => restart !== null && isTest(restart),
-      safetyMonitor(historyFold.start, (before, event, id, broken) => {
+      safetyMonitor<LogHistory, WalTrace>(historyFold.start, (before, event, id, broken) => {
         const history = historyFold.next(before, event, id)
         const found = history.restart !== before.restart && history.restart && findEvidence(history.restart)
         if (found) broken(...found)

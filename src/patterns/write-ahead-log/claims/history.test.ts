@@ -1,12 +1,14 @@
 // The status that the history gives to each record.
+
 import { expect, test } from 'vitest'
 import { simulateSituation } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 import { historyFold } from './history.ts'
 
 /** The records with their status, and the number at risk, at this time (ms) in a situation. */
 function at(ms: number, situation: string) {
-  const trace = simulateSituation(pattern, situation).trace.filter(({ t }) => t <= ms * 1000)
+  const trace = simulateSituation<WalTrace>(pattern, situation).trace.filter(({ t }) => t <= ms * 1000)
   const { entries, atRisk } = trace.reduce(historyFold.next, historyFold.start)
   const records = entries.values().map(({ change, status }) => (status === 'kept' ? change : `${change} ${status}`))
   return { records, atRisk: atRisk.size }

@@ -1,5 +1,6 @@
 // A fold that tracks each log record: whether it was acknowledged, synced, torn or lost. The claims, captions, charts
 // and picture all derive from it.
+
 import { EMPTY, lookUp, put, without } from '../../../sim/persistentMap.ts'
 import { sharedFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
@@ -7,6 +8,7 @@ import type { DiskWritten } from '../../../sim/trace.ts'
 import { decode } from '../protocol/changes.ts'
 import { BLOCK, pieceOf } from '../protocol/files.ts'
 import { bytesOf, readLog } from '../protocol/frames.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 import type { Entry, LogHistory, Snapshot } from './historyState.ts'
 import { afterRecovery, tableAt } from './recovery.ts'
 
@@ -15,7 +17,7 @@ const KEPT_ENTRIES = 12
 
 const NO_SNAPSHOT: Snapshot = { last: 0, table: {} }
 
-export const historyFold = sharedFold<LogHistory>({
+export const historyFold = sharedFold<LogHistory, WalTrace>({
   start: {
     entries: SortedMap.EMPTY,
     log: EMPTY,
@@ -33,7 +35,7 @@ export const historyFold = sharedFold<LogHistory>({
   },
   next: (history, event, id) => {
     if (event.type === 'message.sent')
-      return event.message.type === 'saved' ? afterAcknowledgement(history, Number(event.message.record), id) : history
+      return event.message.type === 'saved' ? afterAcknowledgement(history, event.message.record, id) : history
     if (!('node' in event) || event.node !== 'store') return history
     switch (event.type) {
       case 'disk.written':

@@ -1,8 +1,10 @@
 // Compares the table that the store has after a restart with the records that were written to its disk.
+
 import { lookUp } from '../../../sim/persistentMap.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { NodeContext } from '../../../sim/trace.ts'
 import { applyChange, type Table } from '../protocol/changes.ts'
+import { storeFields } from '../protocol/store.ts'
 import type { Entry, LogHistory, Recovery } from './historyState.ts'
 
 const applyAll = (table: Table, entries: readonly Entry[]) =>
@@ -14,12 +16,13 @@ export function tableAt({ entries, base }: LogHistory, last: number): Table {
   return applyAll(base.table, entries.values().filter(isIncluded))
 }
 
-export function afterRecovery(now: LogHistory, { changes }: NodeContext, id: number): LogHistory {
+export function afterRecovery(now: LogHistory, event: NodeContext, id: number): LogHistory {
   const history = now.unrepaired ?? now
   const { isDamaged, badKeys } = now
   const { base, checkpoint, acknowledged } = history
-  const last = Number(changes.records)
-  const table = (changes.table as readonly string[]).reduce(applyChange, {})
+  // A node shows all its fields when it starts.
+  const { records: last = 0, table: rows = [] } = storeFields.changedBy(event)
+  const table = rows.reduce(applyChange, {})
   const inLog = [...history.entries]
     .filter(
       ([index, { key, number, status }]) => status === 'kept' && number <= last && lookUp(history.log, key) === index,

@@ -1,7 +1,7 @@
 // Captions for fsync calls, crashes, recoveries and checkpoints.
 
 import type { Captions } from '../../../pattern-api/caption.ts'
-import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -9,29 +9,32 @@ import { pluralize } from '../../../text/pluralize.ts'
 import { historyFold } from '../claims/history.ts'
 import type { LogHistory, Recovery } from '../claims/historyState.ts'
 import type { WalSettings } from '../parameters.ts'
+import { storeFields } from '../protocol/store.ts'
 
-export function captions({ flushInterval }: WalSettings, variant: string): Captions {
-  return captionsFromFold(historyFold, (event, before, history) => {
-    if (!('node' in event) || event.node !== 'store') return null
-    const caption = (says: LocalizedText, once?: string) => ({
-      node: 'store',
-      says,
-      ...(once !== undefined && { once }),
-    })
-    if (event.type === 'disk.synced') {
-      const count = event.keys.length
-      if (variant === 'background') return caption(periodicFsync(flushInterval, count), 'forced')
-      if (variant === 'everyWrite') return caption(SYNCED, 'forced')
-      return count > 1 && caption(groupCommit(count), 'forced')
-    }
-    if (event.type === 'node.crashed') return caption(event.reason === undefined ? afterCrash(history) : DISK_FULL)
-    if (event.type !== 'node.context') return null
-    const { mark, replayed } = event.changes
-    if (history.restart !== before.restart && history.restart)
-      return caption(afterRecovery(history.restart, Number(replayed)))
-    return mark ? caption(afterCheckpoint(Number(mark)), 'checkpoint') : null
+export function captions(settings: WalSettings, variant: string): Captions {
+  return combineCaptions(fsyncCaptions(settings, variant), storeCaptions)
+}
+
+function fsyncCaptions({ flushInterval }: WalSettings, variant: string): Captions {
+  return eventCaptions((event) => {
+    if (event.type !== 'disk.synced' || event.node !== 'store') return null
+    const caption = { node: 'store', once: 'forced' }
+    const count = event.keys.length
+    if (variant === 'background') return { ...caption, says: periodicFsync(flushInterval, count) }
+    if (variant === 'everyWrite') return { ...caption, says: SYNCED }
+    return count > 1 && { ...caption, says: groupCommit(count) }
   })
 }
+
+const storeCaptions = captionsFromFold(historyFold, (event, before, history) => {
+  if (!('node' in event) || event.node !== 'store') return null
+  const { node } = event
+  if (event.type === 'node.crashed') return { node, says: event.reason === undefined ? afterCrash(history) : DISK_FULL }
+  const { mark, replayed = 0 } = storeFields.changedBy(event)
+  if (history.restart && history.restart !== before.restart)
+    return { node, says: afterRecovery(history.restart, replayed) }
+  return mark ? { node, once: 'checkpoint', says: afterCheckpoint(mark) } : null
+})
 
 const SYNCED: LocalizedText = {
   en: 'The fsync has finished, so the write is on disk and the database acknowledges it.',

@@ -1,15 +1,18 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { writesFold } from '../picture/writes.ts'
+import { storeFields } from '../protocol/store.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 import { saved, valueIn } from './walkthroughs/measurements.ts'
 
-const recoveryOf = ({ trace }: RunInstant) => foldTrace(writesFold, trace).history.restart
-const queued = ({ trace }: RunInstant) => foldTrace(writesFold, trace).waiting.size
-const replayed = ({ nodes }: RunInstant) => nodes.store?.context.replayed
+const recoveryOf = ({ trace }: RunInstant<WalTrace>) => foldTrace(writesFold, trace).history.restart
+const queued = ({ trace }: RunInstant<WalTrace>) => foldTrace(writesFold, trace).waiting.size
+const replayed = ({ nodes }: RunInstant) => storeFields.of(nodes.store).replayed
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<WalTrace> = [
   [{ says: 'fill up again from the log', holds: (end) => replayed(end) === 4 && valueIn(end, 'a') === '6' }],
   [
     { says: 'Watch the queue grow', holds: (end) => queued(end) >= 20 },

@@ -1,10 +1,9 @@
 // The roles (client and database): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import { changesOf } from '../protocol/changes.ts'
 import { clientOptions } from '../protocol/client.ts'
-import { type StoreContext, storeMachine } from '../protocol/store.ts'
+import { storeFields, storeMachine } from '../protocol/store.ts'
 
 const client = createClientRole({
   ...clientOptions,
@@ -22,19 +21,13 @@ const client = createClientRole({
   },
 })
 
-const store: Role = {
+const store = defineRole({
   title: { en: 'Database', fr: 'Base de données' },
   kind: 'database',
   machine: storeMachine,
   // About one rotation of a hard disk, which takes 8 ms.
   syncMs: 10,
-  show: ({ table, last, files, replayed, waiting }: StoreContext) => ({
-    table: changesOf(table),
-    records: last,
-    mark: files.mark,
-    replayed,
-    waiting: waiting.size,
-  }),
+  show: storeFields.show,
   states: {
     recovering: { title: { en: 'recovering', fr: 'en reprise' }, tone: 'waiting' },
     open: { title: { en: 'open', fr: 'ouverte' }, tone: 'good' },
@@ -78,6 +71,6 @@ const store: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, store }

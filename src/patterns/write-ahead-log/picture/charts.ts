@@ -1,7 +1,9 @@
 // Charts of the acknowledged writes that are not on disk yet, and of the fsync calls.
+
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import { historyFold } from '../claims/history.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 import { isAcknowledgement, isFsync } from './metrics.ts'
 
 const atRisk = chartFromFold(historyFold, {
@@ -14,7 +16,7 @@ const atRisk = chartFromFold(historyFold, {
   },
 })
 
-const fsyncs: Chart<null> = {
+const fsyncs: Chart<null, WalTrace> = {
   id: 'forced',
   title: { en: 'Acknowledged writes and fsync calls', fr: 'Écritures acquittées et appels à fsync' },
   kind: 'count',

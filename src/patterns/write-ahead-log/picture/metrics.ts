@@ -3,13 +3,15 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { historyFold } from '../claims/history.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 
-export const isFsync = (event: TraceEvent) => event.type === 'disk.synced' && event.node === 'store'
+export const isFsync = (event: TraceEvent<WalTrace>) => event.type === 'disk.synced' && event.node === 'store'
 
-export const isAcknowledgement = (event: TraceEvent) => event.type === 'message.sent' && event.message.type === 'saved'
+export const isAcknowledgement = (event: TraceEvent<WalTrace>) =>
+  event.type === 'message.sent' && event.message.type === 'saved'
 
 /** `saved` counts the acknowledged writes, and `lost` those of them that recovery did not find. */
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<WalTrace>>): Metrics {
   let history = historyFold.start
   // A set, because a database that refuses to open misses the same writes at every restart.
   const lost = new Set<number>()

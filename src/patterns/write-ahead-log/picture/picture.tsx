@@ -1,5 +1,6 @@
 // A write lands in the log, where it stays hollow until an fsync, and goes on to the table in memory. A crash empties
 // the table, and recovery refills it from the log. An acknowledged write that was not on disk leaves a hole.
+
 import { toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import { column, flow, row } from '../../../drawing/layout/lines.ts'
@@ -19,9 +20,11 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { Entry } from '../claims/historyState.ts'
 import type { WalSettings } from '../parameters.ts'
 import { applyChange, changesOf } from '../protocol/changes.ts'
+import { storeFields } from '../protocol/store.ts'
+import { timers, type WalTrace } from '../protocol/trace.ts'
 import { changeToken, keyOf, type Writes, writesFold } from './writes.ts'
 
-type Props = SceneProps<Writes, WalSettings>
+type Props = SceneProps<Writes, WalSettings, WalTrace>
 
 const TEXTS = {
   acknowledged: { en: 'Acknowledged', fr: 'Acquittée' },
@@ -70,7 +73,7 @@ function stateOf({ snapshot, folded: { history } }: Props, entry: Entry): keyof 
  * flight leaves a trail. Returns those that have not returned yet.
  */
 function awaitingReplay({ snapshot, folded: { history } }: Props, moment: Moment): readonly Entry[] {
-  const { replayed: since } = snapshot.nodes.store?.changedAt ?? {}
+  const { replayed: since } = storeFields.changedAt(snapshot.nodes.store)
   if (!moment.isPlaying || moment.reducesMotion || since === undefined || history.last > history.base.last) return []
   const done = Math.floor(moment.pace.seconds(since, moment.t) / REPLAY.seconds)
   const records = history.entries.values().filter((entry) => isReplayed(history, entry))
@@ -81,11 +84,11 @@ const isReplayed = ({ restart, checkpoint }: Writes['history'], { status, number
   restart !== null && status !== 'lost' && isOnDisk && number > checkpoint.last && (ackId ?? 0) < restart.id
 
 function tableOf({ snapshot, folded: { history } }: Props, pending: readonly Entry[]): Token[] {
-  const { table = [], records = 0 } = snapshot.nodes.store?.context ?? {}
-  const last = pending[0] ? pending[0].number - 1 : Number(records)
+  const { table = [], records = 0 } = storeFields.of(snapshot.nodes.store)
+  const last = pending[0] ? pending[0].number - 1 : records
   const applied = history.entries.values().filter(({ status, number }) => status !== 'lost' && number <= last)
   const replayed = applied.filter((entry) => isReplayed(history, entry)).map(({ change }) => change)
-  const changes = pending[0] ? changesOf(replayed.reduce(applyChange, history.checkpoint.table)) : (table as string[])
+  const changes = pending[0] ? changesOf(replayed.reduce(applyChange, history.checkpoint.table)) : table
   return changes.map((change) => {
     const token = changeToken(change)
     const source = applied.findLast((entry) => keyOf(entry.change) === keyOf(change))
@@ -154,11 +157,11 @@ function records(props: Props & Form, pending: readonly Entry[], largeSize: numb
 }
 
 function fsyncTimer({ snapshot, lang, isTall }: Props & Form): Part {
-  const ring = timedSlot({ token: undefined, countdown: snapshot.nodes.store?.timers.flush, size: 32 })
+  const ring = timedSlot({ token: undefined, countdown: timers.running(snapshot.nodes.store, 'flush'), size: 32 })
   return named('fsync', column([ring, note(isTall ? 'fsync' : TEXTS.fsync[lang])], { gap: 'text' }))
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<WalTrace> {
   const { variant, settings, isTall } = props
   return {
     content: (context) => {
@@ -169,10 +172,10 @@ function scene(props: Props & Form): Scene {
       return column([top, records(props, pending, size)], { align: 'start', gap: 'group' })(context)
     },
     neverTurns: true,
-    message: ({ message: { type, change } }) => {
-      if (type === 'read') return { shape: 'request' }
-      return type === 'write' && settings.requestRate < BUSY_RATE
-        ? { ...changeToken(String(change)), isLarge: true }
+    message: ({ message }) => {
+      if (message.type === 'read') return { shape: 'request' }
+      return message.type === 'write' && settings.requestRate < BUSY_RATE
+        ? { ...changeToken(message.change), isLarge: true }
         : {}
     },
   }
@@ -189,4 +192,4 @@ function describe(props: Props): string {
   return `${TEXTS.log[lang]}, ${entries.join(', ') || '–'}. Table ${TEXTS.inMemory[lang]}, ${table.join(', ') || '–'}.`
 }
 
-export const picture: Picture<Writes, WalSettings> = { fold: () => writesFold, scene, describe }
+export const picture: Picture<Writes, WalSettings, WalTrace> = { fold: () => writesFold, scene, describe }

@@ -1,4 +1,5 @@
 // Follows each write: it waits until the database is free, is appended to the log, and is applied to the table.
+
 import { seriesColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -6,6 +7,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { historyFold } from '../claims/history.ts'
 import type { LogHistory } from '../claims/historyState.ts'
+import type { WalTrace } from '../protocol/trace.ts'
 
 export interface Writes {
   readonly history: LogHistory
@@ -13,7 +15,7 @@ export interface Writes {
   readonly waiting: SortedMap<string>
 }
 
-export const writesFold: TraceFold<Writes> = {
+export const writesFold: TraceFold<Writes, WalTrace> = {
   start: { history: historyFold.start, waiting: SortedMap.EMPTY },
   next: (before, event, id) => {
     const history = historyFold.next(before.history, event, id)
@@ -22,9 +24,8 @@ export const writesFold: TraceFold<Writes> = {
   },
 }
 
-function nextWaiting(waiting: Writes['waiting'], event: TraceEvent, id: number): Writes['waiting'] {
-  if (event.type === 'message.delivered' && event.message.type === 'write')
-    return waiting.set(id, String(event.message.change))
+function nextWaiting(waiting: Writes['waiting'], event: TraceEvent<WalTrace>, id: number): Writes['waiting'] {
+  if (event.type === 'message.delivered' && event.message.type === 'write') return waiting.set(id, event.message.change)
   if (event.type === 'node.crashed' && event.node === 'store') return SortedMap.EMPTY
   return event.cause !== undefined && waiting.has(event.cause) ? waiting.delete(event.cause) : waiting
 }

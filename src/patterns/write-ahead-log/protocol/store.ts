@@ -2,27 +2,24 @@
 // is LevelDB's). It starts in `recovering`, then is `open`, or `damaged` if the log is corrupt. With group commit it is
 // `gathering` while writes wait for their shared fsync.
 // Simplified: a single thread, which blocks during an fsync. A checkpoint rewrites the whole table.
+
 import { setup } from 'xstate'
-import { erase, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { erase, SYNC, write } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { WalSettings } from '../parameters.ts'
-import { applyChange, type Table } from './changes.ts'
+import { applyChange, changesOf, type Table } from './changes.ts'
 import { appendRecord, type Recovered, recover, takeCheckpoint } from './files.ts'
+import { type ReadRequest, type StoreTimer, send, startTimer, type WriteRequest } from './trace.ts'
 
-type Write = Received<{ readonly type: 'write'; readonly call: number; readonly change: string }>
-type Read = Received<{ readonly type: 'read'; readonly call: number; readonly key: string }>
-type Timer = Signal<'flush'> | Signal<'checkpoint'>
+type Write = Received<WriteRequest>
+type Read = Received<ReadRequest>
 
-type Response =
-  | { readonly type: 'saved'; readonly call: number; readonly record: number }
-  | { readonly type: 'value'; readonly call: number; readonly value: string | number | null }
-  | { readonly type: 'error'; readonly call: number }
-
-export interface StoreContext extends Recovered {
+interface StoreContext extends Recovered {
   readonly settings: WalSettings
   readonly variant: string
   /** Writes that are logged but not committed, because they are waiting for an fsync. */
@@ -31,9 +28,15 @@ export interface StoreContext extends Recovered {
   readonly pendingTable: Table
 }
 
-type Result = HandlerResult<StoreContext>
+export const storeFields = shownFields(({ table, last, files, replayed, waiting }: StoreContext) => ({
+  table: changesOf(table),
+  records: last,
+  mark: files.mark,
+  replayed,
+  waiting: waiting.size,
+}))
 
-const { send, startTimer } = typedEffects<Response, Timer>()
+type Result = HandlerResult<StoreContext>
 
 const acknowledge = ({ from, message: { call } }: Write, record: number) => send(from, { type: 'saved', call, record })
 
@@ -83,7 +86,7 @@ const actions = {
   })),
   writeCheckpoint: toAction(writeCheckpoint),
   read: toAction<Read>(({ table }, { from, message: { call, key } }) => ({
-    effects: [send(from, { type: 'value', call, value: table[key] ?? null })],
+    effects: [send(from, { type: 'value', call, value: table[String(key)] ?? null })],
   })),
   reject: toAction<Write | Read>((_, { from, message: { call } }) => ({
     effects: [send(from, { type: 'error', call })],
@@ -93,7 +96,7 @@ const actions = {
 export const storeMachine = setup({
   types: {} as {
     context: StoreContext
-    events: Write | Read | Timer | Signal<'repair'>
+    events: Write | Read | StoreTimer | Signal<'repair'>
     input: NodeInput<WalSettings>
   },
   actions: { ...effects, ...actions },

@@ -3,12 +3,14 @@
 
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { WalSettings } from '../../parameters.ts'
+import { storeFields } from '../../protocol/store.ts'
+import type { WalTrace } from '../../protocol/trace.ts'
 import { CRASH_AND_RESTART, EXACT, FOUR_WRITES, QUIET } from '../situations.ts'
 import { atRisk, forcedWrites, lastSaved, saved, unanswered, valueIn } from './measurements.ts'
 
 const SYNCHRONOUS = { variant: 'everyWrite' }
 
-export const survivingACrash: Walkthrough<WalSettings> = {
+export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
   id: 'it-said-saved',
   title: { en: 'Surviving a crash', fr: 'Survivre à un crash' },
   minutes: 5,
@@ -53,7 +55,7 @@ export const survivingACrash: Walkthrough<WalSettings> = {
         en: 'After a crash, the database replays its log and recovers every acknowledged write.',
         fr: 'Après un crash, la base rejoue son journal et retrouve toutes les écritures acquittées.',
       },
-      numbers: (now) => ({ replayed: Number(now.nodes.store?.context.replayed) }),
+      numbers: (now) => ({ replayed: Number(storeFields.of(now.nodes.store).replayed) }),
       holds: [(now) => now.metrics.lost === 0],
       advice: {
         en: 'Many students believe that writing to a file puts the data on disk. Explain that the operating system keeps the data in memory for a while, unless the program calls fsync.',
