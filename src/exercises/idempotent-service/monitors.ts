@@ -1,12 +1,14 @@
 // Judges a service by its replies and by the balance on its disk. How it stores its keys is its own business.
+
 import type { IdempotenceSettings } from '../../patterns/idempotence/parameters.ts'
-import type { StoredValue } from '../../patterns/idempotence/protocol/service.ts'
+import { valueRecords } from '../../patterns/idempotence/protocol/service.ts'
+import type { IdempotenceTrace } from '../../patterns/idempotence/protocol/trace.ts'
 import { lookUp } from '../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { DiskWritten, MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
 import { answersRequests } from '../common/answersRequests.ts'
 import { ruleMonitor } from '../common/ruleMonitor.ts'
-import { sending } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 import { type Deposit, depositOf, type Requests, requestsFold } from './requests.ts'
 
 export type ServiceSettings = IdempotenceSettings & { readonly serviceTime: number; readonly workers: number }
@@ -22,24 +24,26 @@ const latestEnd = (t: number, { serviceTime }: ServiceSettings) => t + (serviceT
 
 const arrivalsSinceStart = ({ arrivals }: Deposit, { startedAt }: Requests) => arrivals.filter((t) => t >= startedAt)
 
-const attemptOf = ({ message }: MessageSent | MessageDelivered) => `${message.call} ${message.attempt}`
+const attemptOf = ({ message }: MessageSent<IdempotenceTrace> | MessageDelivered<IdempotenceTrace>) =>
+  `${message.call} ${message.attempt}`
 
-const isBalanceWrite = (event: TraceEvent): event is DiskWritten =>
+const isBalanceWrite = (event: TraceEvent<IdempotenceTrace>): event is DiskWritten =>
   event.type === 'disk.written' && event.key === 'balance'
 
+const { sending } = sendingTests<IdempotenceTrace>()
 const isReply = sending('response', 'conflict')
 
-type DepositEvent = MessageSent | MessageDelivered | DiskWritten
+type DepositEvent = MessageSent<IdempotenceTrace> | MessageDelivered<IdempotenceTrace> | DiskWritten
 
-const isDepositEvent = (event: TraceEvent): event is DepositEvent =>
+const isDepositEvent = (event: TraceEvent<IdempotenceTrace>): event is DepositEvent =>
   isReply(event) || isBalanceWrite(event) || (event.type === 'message.delivered' && event.message.type === 'add')
 
 function depositIn(event: DepositEvent, requests: Requests): Deposit | undefined {
-  return depositOf(requests, event.type === 'disk.written' ? (event.value as StoredValue).call : event.message.call)
+  return depositOf(requests, event.type === 'disk.written' ? valueRecords.writtenBy(event)?.call : event.message.call)
 }
 
 export function repliesInTime({ serviceTime }: ServiceSettings) {
-  return answersRequests({
+  return answersRequests<undefined, IdempotenceTrace>({
     isServer: (node) => node === 'service',
     withinMs: serviceTime + SLACK_MS,
     requestKey: attemptOf,
@@ -81,7 +85,7 @@ export function repeatsValue() {
 export function addsAmount() {
   return ruleMonitor(requestsFold, isBalanceWrite, (event, requests) => {
     const expected = Number(requests.ledger.account.balance) + (depositIn(event, requests)?.amount ?? 0)
-    return Math.abs(Number((event.value as StoredValue).value) - expected) < TOLERANCE
+    return Math.abs(Number(valueRecords.writtenBy(event)?.value) - expected) < TOLERANCE
   })
 }
 

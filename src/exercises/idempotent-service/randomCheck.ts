@@ -1,6 +1,7 @@
 // A few deposits, some of them submitted twice, while the service crashes and messages are lost or duplicated.
+
 import { pick, type Random } from '../../sim/random.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { randomTimes } from '../common/randomTimes.ts'
 import type { AimedFault, RandomCheck } from '../exercise.ts'
 import type { ServiceSettings } from './monitors.ts'
@@ -16,7 +17,7 @@ function drawRequest(random: Random, atMs: number): string {
 /** Crashes the service during one of its disk syncs, or just after it. */
 function drawCrash(random: Random): AimedFault {
   const type = pick(random, ['disk.written', 'disk.synced'])
-  const isTarget = (event: TraceEvent) => event.type === type
+  const isTarget = (event: TraceEvent<TraceTypes>) => event.type === type
   const count = random.int(1, 4)
   const outageMs = random.int(20, 300)
   return {

@@ -1,9 +1,11 @@
 // A fold that tracks the requests that have reached the service, and the deposits that are on its disk.
+
 import { type Ledger, ledgerFold } from '../../patterns/idempotence/claims/ledger.ts'
+import { type IdempotenceTrace, isRequest, type Request } from '../../patterns/idempotence/protocol/trace.ts'
 import type { Json } from '../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import { sharedFold } from '../../sim/replay/traceFold.ts'
-import type { Message, TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 
 /** Everything that has happened to one idempotency key. Times are in µs. */
 export interface Deposit {
@@ -20,16 +22,16 @@ export interface Requests {
   readonly ledger: Ledger
   /** When the service last started, in µs. */
   readonly startedAt: number
-  readonly byCall: PersistentMap<Message>
+  readonly byCall: PersistentMap<Request>
   /** By key. */
   readonly deposits: PersistentMap<Deposit>
 }
 
 /** A request without a key is only ever a repetition of its own call. */
-const keyOf = ({ key, call }: Message) => (key === undefined ? `call ${call}` : `key ${key}`)
+const keyOf = ({ key, call }: Request) => (key === undefined ? `call ${call}` : `key ${key}`)
 
 /** Returns undefined unless the service has received an `add` with this call number. */
-export function depositOf({ byCall, deposits }: Requests, call: Json | undefined): Deposit | undefined {
+export function depositOf({ byCall, deposits }: Requests, call: number | undefined): Deposit | undefined {
   const request = lookUp(byCall, String(call))
   return request?.type === 'add' ? lookUp(deposits, keyOf(request)) : undefined
 }
@@ -38,7 +40,7 @@ function withDeposit(requests: Requests, deposit: Deposit): Requests {
   return { ...requests, deposits: put(requests.deposits, deposit.key, deposit) }
 }
 
-function recordRequest(before: Requests, message: Message, t: number): Requests {
+function recordRequest(before: Requests, message: Request, t: number): Requests {
   const after = { ...before, byCall: put(before.byCall, String(message.call), message) }
   if (message.type !== 'add') return after
   const key = keyOf(message)
@@ -47,9 +49,10 @@ function recordRequest(before: Requests, message: Message, t: number): Requests 
   return withDeposit(after, { key, amount, arrivals: [...arrivals, t], applications, hasResponse })
 }
 
-function recordEvent(before: Requests, event: TraceEvent): Requests {
+function recordEvent(before: Requests, event: TraceEvent<IdempotenceTrace>): Requests {
   if (event.type === 'node.restarted' && event.node === 'service') return { ...before, startedAt: event.t }
-  if (event.type === 'message.delivered' && event.to === 'service') return recordRequest(before, event.message, event.t)
+  if (event.type === 'message.delivered' && isRequest(event.message))
+    return recordRequest(before, event.message, event.t)
   if (event.type === 'message.sent' && event.message.type === 'response') {
     const deposit = depositOf(before, event.message.call)
     return deposit ? withDeposit(before, { ...deposit, hasResponse: true }) : before
@@ -62,7 +65,7 @@ function recordEvent(before: Requests, event: TraceEvent): Requests {
   return withDeposit(before, { ...deposit, applications })
 }
 
-export const requestsFold = sharedFold<Requests>({
+export const requestsFold = sharedFold<Requests, IdempotenceTrace>({
   start: { ledger: ledgerFold.start, startedAt: 0, byCall: EMPTY, deposits: EMPTY },
   next: (before, event, id) => {
     const after = recordEvent(before, event)

@@ -1,11 +1,11 @@
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { crashAfter } from '../common/crashAfter.ts'
 import type { Exercise } from '../exercise.ts'
 import type { ServiceSettings } from './monitors.ts'
 
 const deposit = (amount: number, key: string, atMs: number) => `ask client add amount=${amount} key=${key} at ${atMs}ms`
 
-const crashService = (isTarget: (event: TraceEvent) => boolean) =>
+const crashService = (isTarget: (event: TraceEvent<TraceTypes>) => boolean) =>
   crashAfter('service', isTarget, {
     en: 'The service never saved the new balance.',
     fr: 'Le service n’a jamais enregistré le nouveau solde.',

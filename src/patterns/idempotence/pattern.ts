@@ -3,7 +3,6 @@
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { CLIENT_NAME, linkFactory } from '../../pattern-parts/topologies.ts'
 import { COMMON_LABELS } from '../../sim/interventions/wording/argumentLabels.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { appliedOnce } from './claims/claims.ts'
 import { describeRecord } from './claims/evidence.ts'
@@ -15,9 +14,10 @@ import { situations } from './content/situations.ts'
 import { retryingADeposit } from './content/walkthroughs/retryingADeposit.ts'
 import { parameters, warnings } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
+import type { IdempotenceTrace } from './protocol/trace.ts'
 
 /** The workload alternates between address changes and deposits. */
-function nthOperation(count: number): Operation {
+function nthOperation(count: number): IdempotenceTrace['operation'] {
   return count % 2 === 0 ? { type: 'set', email: `${'bcd'[(count / 2) % 3]}@x.fr` } : { type: 'add', amount: 50 }
 }
 

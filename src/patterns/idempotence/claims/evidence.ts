@@ -1,10 +1,11 @@
 // What the disk records mean, for the evidence of a violation.
 
-import { fieldsOf, type RecordDescriber } from '../../../pattern-api/evidence.ts'
+import type { RecordDescriber } from '../../../pattern-api/evidence.ts'
 import { formatEuros } from '../../../text/numbers.ts'
+import { valueRecords } from '../protocol/service.ts'
 
 export const describeRecord: RecordDescriber = (key, value) => {
-  const balance = fieldsOf(value).value
+  const balance = valueRecords.read(key, value)?.value
   if (key !== 'balance' || typeof balance !== 'number') return null
   return {
     en: `updates the balance to ${formatEuros(balance, 'en')}`,

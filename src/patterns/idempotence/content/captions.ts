@@ -1,25 +1,31 @@
 // Captions that explain what the client sends, why it retries, and what the service does with a key.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
-import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { Message } from '../../../sim/trace.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { ledgerFold } from '../claims/ledger.ts'
 import { formatValue } from '../picture/format.ts'
+import { type IdempotenceTrace, isRequest, type Reply, type Request } from '../protocol/trace.ts'
 
-export const captions: Captions = captionsFromFold(ledgerFold, (event, before, after) => {
-  if (event.type === 'disk.synced' && after.addedAgain > before.addedAgain)
-    return describeDuplicate(after.account.balance)
+const duplicateCaptions = captionsFromFold(
+  ledgerFold,
+  (_, before, after) => after.addedAgain > before.addedAgain && describeDuplicate(after.account.balance),
+)
+
+const messageCaptions = eventCaptions<IdempotenceTrace>((event) => {
   if (event.type === 'message.dropped' && event.message.type === 'response') return LOST_RESPONSE
   if (event.type !== 'message.sent') return null
-  if (event.from === 'service') return describeResponse(event.message)
-  return Number(event.message.attempt) > 1 ? RETRY : describeRequest(event.message)
+  const { message } = event
+  if (!isRequest(message)) return describeReply(message)
+  return (message.attempt ?? 1) > 1 ? RETRY : describeRequest(message)
 })
 
-function describeRequest({ type, key }: Message): Caption {
+export const captions: Captions = combineCaptions(duplicateCaptions, messageCaptions)
+
+function describeRequest({ type, key }: Request): Caption {
   const { en, fr } = type === 'set' ? { en: 'an address', fr: 'une adresse' } : { en: 'a deposit', fr: 'un dépôt' }
   const says =
-    typeof key === 'string'
+    key !== undefined
       ? { en: `The client sends ${en}, with the key ${key}.`, fr: `Le client envoie ${fr}, avec la clé ${key}.` }
       : { en: `The client sends ${en}, without a key.`, fr: `Le client envoie ${fr}, sans clé.` }
   return { node: 'client', once: 'request', says }
@@ -51,17 +57,17 @@ function describeDuplicate(value: number | string): Caption {
   return { node: 'service', says }
 }
 
-function describeResponse({ status, value, replayed, about }: Message): Caption | null {
-  if (replayed === true) {
-    const stored = formatValue(value)
+function describeReply(reply: Reply): Caption | null {
+  if (reply.type === 'response' && reply.replayed) {
+    const stored = formatValue(reply.value)
     const says = {
       en: `The service recognizes the key, and only returns its stored response: ${stored.en}.`,
       fr: `Le service reconnaît la clé, et renvoie seulement la réponse enregistrée : ${stored.fr}.`,
     }
     return { node: 'service', says }
   }
-  const says = about === 'amount' ? INVALID_AMOUNT : REJECTIONS[Number(status)]
-  return says ? { node: 'service', says, once: String(status) } : null
+  const says = reply.type === 'error' && reply.about === 'amount' ? INVALID_AMOUNT : REJECTIONS[reply.status]
+  return says ? { node: 'service', says, once: String(reply.status) } : null
 }
 
 const INVALID_AMOUNT: LocalizedText = {
@@ -69,7 +75,7 @@ const INVALID_AMOUNT: LocalizedText = {
   fr: 'Le montant n’est pas un nombre positif : le service répond 400 Bad Request.',
 }
 
-const REJECTIONS: Readonly<Record<number, LocalizedText>> = {
+const REJECTIONS: { readonly [Status in Reply['status']]?: LocalizedText } = {
   400: {
     en: 'This deposit has no idempotency key, so the service returns 400 Bad Request.',
     fr: 'Ce dépôt n’a pas de clé d’idempotence : le service répond 400 Bad Request.',

@@ -1,7 +1,11 @@
 // The challenges of the idempotence pattern, from easiest to hardest.
+
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { LOSS, sends, times, violates } from '../../../pattern-parts/goals.ts'
+import { LOSS, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
+import type { IdempotenceTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<IdempotenceTrace>()
 
 export const challenges: readonly Challenge<IdempotenceSettings>[] = [
   {

@@ -1,23 +1,31 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { type IdempotenceTrace, isReplayed, isRequest } from '../protocol/trace.ts'
 import { hasNewAddress, hasSucceeded, isDepositedOnce, isDepositedTwice } from './walkthroughs/measurements.ts'
 
-const hasSent = ({ trace }: RunInstant, field: string, value: unknown) =>
-  [...trace].some((event) => event.type === 'message.sent' && event.message[field] === value)
+type End = RunInstant<IdempotenceTrace>
 
-export const figureChecks: FigureChecks = [
+const sentMessages = ({ trace }: End) =>
+  [...trace].flatMap((event) => (event.type === 'message.sent' ? event.message : []))
+
+const hasRetried = (end: End) => sentMessages(end).some(({ attempt }) => attempt === 2)
+const hasReplayed = (end: End) => sentMessages(end).some((message) => !isRequest(message) && isReplayed(message))
+const hasConflict = (end: End) => sentMessages(end).some(({ type }) => type === 'conflict')
+
+export const figureChecks: FigureChecks<IdempotenceTrace> = [
   [{ says: 'its retry land in the account too', holds: (end) => isDepositedTwice(end) && hasSucceeded(end) }],
   [
     {
       says: 'the retry replace the address with itself',
-      holds: (end) => hasSent(end, 'attempt', 2) && hasNewAddress(end),
+      holds: (end) => hasRetried(end) && hasNewAddress(end),
     },
   ],
   [
     {
       says: 'the retry stop at its stored key',
-      holds: (end) => hasSent(end, 'replayed', true) && isDepositedOnce(end),
+      holds: (end) => hasReplayed(end) && isDepositedOnce(end),
     },
     { says: 'the deposit is made twice', set: { oneKey: false }, holds: isDepositedTwice },
   ],
@@ -26,7 +34,7 @@ export const figureChecks: FigureChecks = [
     {
       says: 'the second is turned away',
       set: { variant: 'together' },
-      holds: (end) => hasSent(end, 'status', 409) && isDepositedOnce(end),
+      holds: (end) => hasConflict(end) && isDepositedOnce(end),
     },
   ],
 ]

@@ -1,13 +1,11 @@
 // The roles (client and service): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { serverParameters } from '../../../pattern-parts/parameters.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
-import { merge } from '../../../sim/merge.ts'
-import { lookUp } from '../../../sim/persistentMap.ts'
+import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { clientOptions } from '../protocol/client.ts'
-import { type Account, serviceOptions } from '../protocol/service.ts'
+import { serviceFields, serviceOptions } from '../protocol/service.ts'
 
 const client = createClientRole({
   ...clientOptions,
@@ -54,17 +52,10 @@ const server = createServerRole({
   },
 })
 
-const service: Role = {
+const service = defineRole({
   ...server,
   syncMs: 10,
-  show: (context: ServerContext<Account>) => {
-    const { email, balance, keys, latest } = context.data
-    return merge(server.show(context), {
-      email,
-      balance,
-      keys: latest.map((key) => `${key} → ${lookUp(keys, key)?.answer ?? '…'}`),
-    })
-  },
+  show: serviceFields.show,
   fields: {
     ...server.fields,
     email: { en: 'Email address', fr: 'Adresse e-mail' },
@@ -72,6 +63,6 @@ const service: Role = {
     keys: { en: 'Latest keys and their stored responses', fr: 'Dernières clés et réponses associées' },
   },
   labels: [{ field: 'balance', title: { en: 'balance', fr: 'solde' } }],
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, service }

@@ -1,15 +1,17 @@
 // The picture's fold. It follows each attempt from the service's workers to its effect on the account, and remembers
 // the latest reply at both ends.
+
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, Outcome, TraceEvent } from '../../../sim/trace.ts'
+import type { Outcome, TraceEvent } from '../../../sim/trace.ts'
 import { type Ledger, ledgerFold } from '../claims/ledger.ts'
+import { type IdempotenceTrace, isRequest, type Reply, type Request } from '../protocol/trace.ts'
 
 const MAX_DEPOSITS = 3
 
-export interface Attempt {
+interface Attempt {
   /** The id of the request's message, which tells a request from the network's copy of it. */
   readonly id: number
-  readonly request: Message
+  readonly request: Request
 }
 
 interface Deposit extends Attempt {
@@ -25,12 +27,12 @@ export interface Attempts {
   /** The attempt that last set the email address. */
   readonly email: Attempt | null
   /** The service's reply to the latest attempt that it has received, if it has replied without doing any work. */
-  readonly verdict: { readonly request: Message; readonly reply: Message } | null
+  readonly verdict: { readonly request: Request; readonly reply: Reply } | null
   /** The client's latest request, and its outcome once the client has one. */
-  readonly latest: { readonly request: Message; readonly outcome?: Outcome } | null
+  readonly latest: { readonly request: Request; readonly outcome?: Outcome } | null
 }
 
-export const attemptsFold: TraceFold<Attempts> = {
+export const attemptsFold: TraceFold<Attempts, IdempotenceTrace> = {
   start: { ledger: ledgerFold.start, processing: [], deposits: [], email: null, verdict: null, latest: null },
   next(before, event, id) {
     const ledger = ledgerFold.next(before.ledger, event, id)
@@ -40,15 +42,15 @@ export const attemptsFold: TraceFold<Attempts> = {
   },
 }
 
-function recordEvent(attempts: Attempts, event: TraceEvent): Attempts {
+function recordEvent(attempts: Attempts, event: TraceEvent<IdempotenceTrace>): Attempts {
   const { processing, latest } = attempts
   switch (event.type) {
     case 'message.sent':
-      return event.from === 'client'
+      return isRequest(event.message)
         ? { ...attempts, latest: { request: event.message } }
         : recordReply(attempts, event.message)
     case 'message.delivered':
-      if (event.from !== 'client') return attempts
+      if (!isRequest(event.message)) return attempts
       return { ...attempts, processing: [...processing, { id: event.id, request: event.message }], verdict: null }
     case 'operation.completed':
       return latest?.request.call === event.id
@@ -62,8 +64,8 @@ function recordEvent(attempts: Attempts, event: TraceEvent): Attempts {
 }
 
 /** A new result belongs to an attempt that has already been applied. Of two copies, any other reply is for the later. */
-function recordReply(attempts: Attempts, reply: Message): Attempts {
-  if (reply.status === 200 && reply.replayed !== true) return attempts
+function recordReply(attempts: Attempts, reply: Reply): Attempts {
+  if (reply.type === 'response' && !reply.replayed) return attempts
   const answered = attempts.processing.findLast(
     ({ request }) => request.call === reply.call && request.attempt === reply.attempt,
   )

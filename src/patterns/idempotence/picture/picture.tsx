@@ -1,5 +1,6 @@
 // A request is a tile that shows its amount and its key. It passes the service's stored keys, is processed, and lands
 // in the account. A retry either stops at its key, or lands beside the first deposit.
+
 import { truncateText } from '../../../drawing/canvas/primitives.ts'
 import { messageColour, seriesColour, toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
@@ -13,15 +14,17 @@ import { node } from '../../../drawing/parts/node.ts'
 import { note } from '../../../drawing/parts/text.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { MessageLook, Picture, Remark, Scene } from '../../../drawing/picture.ts'
-import { fieldsOf } from '../../../pattern-api/evidence.ts'
+import type { ClientTimer } from '../../../pattern-parts/roles/client.ts'
+import type { Body } from '../../../pattern-parts/roles/messages.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
-import { KEY_PREFIX, SHOWN_KEYS } from '../protocol/service.ts'
-import { type Attempt, type Attempts, attemptsFold } from './attempts.ts'
+import { KEY_PREFIX, keyRecords, SHOWN_KEYS, serviceFields } from '../protocol/service.ts'
+import { type IdempotenceTrace, isReplayed, isRequest, type Reply, type Request, timers } from '../protocol/trace.ts'
+import { type Attempts, attemptsFold } from './attempts.ts'
 
-type Props = SceneProps<Attempts, IdempotenceSettings>
+type Props = SceneProps<Attempts, IdempotenceSettings, IdempotenceTrace>
 
 const TEXTS = {
   balance: { en: 'balance', fr: 'solde' },
@@ -37,7 +40,7 @@ const TEXTS = {
   unknown: { en: 'unconfirmed', fr: 'non confirmé' },
 }
 
-const REJECTIONS: Readonly<Record<number, LocalizedText>> = {
+const REJECTIONS: { readonly [Status in Reply['status']]?: LocalizedText } = {
   400: { en: 'invalid', fr: 'invalide' },
   409: { en: 'key in progress', fr: 'clé en cours' },
   422: { en: 'key reused', fr: 'clé réutilisée' },
@@ -59,10 +62,14 @@ function tiles(form: Form, tokens: readonly Token[], capacity: number, perRow = 
 /** Users may type any address, amount or key. */
 const shorten = (form: Form, text: string) => truncateText(text, 'note', tileSize(form) - 2)
 
-function requestToken(props: Props & Form, { id, request: { type, amount, email, key } }: Attempt): Token {
-  const content = shorten(props, type === 'set' ? String(email) : `+${formatEuros(amount, props.lang)}`)
+/** Only a faulty program records a `set` as a deposit. */
+const amountOf = (request: Request) => (request.type === 'add' ? request.amount : undefined)
+
+function requestToken(props: Props & Form, id: number, request: Body<Request>): Token {
+  const { type, key } = request
+  const content = shorten(props, type === 'set' ? String(request.email) : `+${formatEuros(request.amount, props.lang)}`)
   const tile = { key: `message ${id}`, shape: 'cell' } as const
-  if (typeof key !== 'string') return { ...tile, text: content }
+  if (key === undefined) return { ...tile, text: content }
   return { ...tile, text: shorten(props, key), icon: KEY_ICON, subtext: content }
 }
 
@@ -70,12 +77,13 @@ function requestToken(props: Props & Form, { id, request: { type, amount, email,
 function client(props: Props & Form): Part {
   const { folded, snapshot, lang, isTall } = props
   const { request, outcome } = folded.latest ?? {}
-  const timers = snapshot.nodes.client?.timers ?? {}
-  const copy = request && { ...requestToken(props, { id: 0, request }), key: `copy ${request.call}`, isHollow: true }
+  const timerOf = (type: ClientTimer['type']) =>
+    request && timers.running(snapshot.nodes.client, `${type} ${request.call}`)
+  const copy = request && { ...requestToken(props, 0, request), key: `copy ${request.call}`, isHollow: true }
   const token = outcome ? { key: 'outcome', shape: RESULTS[outcome].shape } : copy
-  const status = outcome ?? (timers[`wait ${request?.call}`] && 'unknown')
+  const status = outcome ?? (timerOf('wait') && 'unknown')
   return node('client', {
-    holds: timedSlot({ token, countdown: timers[`patience ${request?.call}`], size: tileSize(props) / 0.6 }),
+    holds: timedSlot({ token, countdown: timerOf('patience'), size: tileSize(props) / 0.6 }),
     note: status && { text: TEXTS[status][lang], tone: RESULTS[status].tone },
     isFlat: isTall,
   })
@@ -83,19 +91,22 @@ function client(props: Props & Form): Part {
 
 /** The latest keys. One is in progress until its response is on the disk, which is all that a crash leaves. */
 function storedKeys({ snapshot }: Props) {
-  const { context, disk = {} } = snapshot.nodes.service ?? {}
-  const names = Array.isArray(context?.keys)
-    ? context.keys.map((entry) => String(entry).split(' → ')[0] ?? '')
+  const { disk = {} } = snapshot.nodes.service ?? {}
+  const { keys } = serviceFields.of(snapshot.nodes.service)
+  const names = keys
+    ? keys.map((entry) => entry.split(' → ')[0] ?? '')
     : Object.keys(disk).flatMap((name) => (name.startsWith(KEY_PREFIX) ? name.slice(KEY_PREFIX.length) : []))
   return names.slice(-SHOWN_KEYS).map((name) => {
-    const record = disk[KEY_PREFIX + name]?.durable
-    return { name, isInProgress: record === undefined || fieldsOf(record).answer === null }
+    const key = KEY_PREFIX + name
+    const record = keyRecords.read(key, disk[key]?.durable)
+    return { name, isInProgress: record === undefined || record?.answer === null }
   })
 }
 
 function verdictOf({ folded: { verdict }, lang }: Props): Remark | undefined {
-  if (verdict?.reply.replayed === true) return { text: TEXTS.knownKey[lang], tone: 'good' }
-  const status = Number(verdict?.reply.status)
+  if (!verdict) return undefined
+  if (isReplayed(verdict.reply)) return { text: TEXTS.knownKey[lang], tone: 'good' }
+  const { status } = verdict.reply
   return REJECTIONS[status] && { text: REJECTIONS[status][lang], short: `${status}`, tone: 'warning' }
 }
 
@@ -116,7 +127,7 @@ function keyStore(props: Props & Form): Part {
 }
 
 function service(props: Props & Form): Part {
-  const tokens = props.folded.processing.map((attempt) => requestToken(props, attempt))
+  const tokens = props.folded.processing.map(({ id, request }) => requestToken(props, id, request))
   return node('service', {
     holds: tiles(props, tokens, 2),
     inlet: props.settings.key && keyStore(props),
@@ -131,11 +142,11 @@ function deposits(props: Props & Form): Part {
   const total = Number(folded.ledger.account.balance)
   const capacity = isCompact || isTall ? 3 : 4
   const shown = folded.deposits.slice(1 - capacity)
-  const earlier = Math.round(100 * shown.reduce((rest, { request }) => rest - Number(request.amount), total)) / 100
+  const earlier = Math.round(100 * shown.reduce((rest, { request }) => rest - Number(amountOf(request)), total)) / 100
   const tokens: Token[] = [
     { key: 'earlier', shape: 'cell', colour: seriesColour(0), text: shorten(props, formatEuros(earlier, lang)) },
-    ...shown.map(({ id, request: { type, amount = 0 }, isDuplicate }) => ({
-      ...requestToken(props, { id, request: { type, amount } }),
+    ...shown.map(({ id, request, isDuplicate }) => ({
+      ...requestToken(props, id, { type: 'add', amount: amountOf(request) ?? 0 }),
       ...(isDuplicate && { colour: toneColour('bad'), subtext: TEXTS.again[lang], detail: TEXTS.duplicate[lang] }),
     })),
   ]
@@ -154,8 +165,7 @@ function balance({ folded: { ledger }, lang }: Props): Part {
 /** There is one place for the address, so a repeated change lands on top of the first. */
 function email(props: Props & Form): Part {
   const { folded, lang, hidden } = props
-  const request = { type: 'set', email: folded.ledger.account.email }
-  const token = requestToken(props, { id: folded.email?.id ?? -1, request })
+  const token = requestToken(props, folded.email?.id ?? -1, { type: 'set', email: folded.ledger.account.email })
   const tile = tiles(props, [folded.email ? token : { ...token, colour: seriesColour(0) }], 1)
   const isUsed = folded.email !== null || hidden.includes('account')
   return named('email', shownIf(isUsed, column([tile, note(TEXTS.email[lang])], { anchor: 0 })))
@@ -169,19 +179,18 @@ function records(props: Props & Form): Part[] {
   return [deposits(props), fan([balance(props), email(props)], { anchor: 0 })]
 }
 
-function lookOf(props: Props & Form, { id, from, message }: Flight): MessageLook {
-  const { status, value, attempt } = message
-  if (from !== 'client')
+function lookOf(props: Props & Form, { id, message }: Flight<IdempotenceTrace>): MessageLook {
+  if (!isRequest(message))
     return {
-      label: status === 200 ? formatEuros(value, props.lang) : `${status}`,
+      label: message.type === 'response' ? formatEuros(message.value, props.lang) : `${message.status}`,
       isLarge: true,
       largeSize: tileSize(props) / 3,
     }
-  const label = Number(attempt) > 1 ? TEXTS.retry[props.lang] : undefined
-  return { ...requestToken(props, { id, request: message }), isLarge: true, largeSize: tileSize(props), label }
+  const label = (message.attempt ?? 1) > 1 ? TEXTS.retry[props.lang] : undefined
+  return { ...requestToken(props, id, message), isLarge: true, largeSize: tileSize(props), label }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<IdempotenceTrace> {
   const ends = stretched({ x: 1.8, y: 1.8 }, flow([client(props), service(props)]))
   return {
     content: flow([ends, ...records(props)], { gap: 'box' }),
@@ -197,7 +206,7 @@ function describe(props: Props): string {
   )
   const amounts = deposits.map(
     ({ request, isDuplicate }) =>
-      `+${formatEuros(request.amount, lang)}${isDuplicate ? ` ${TEXTS.duplicate[lang]}` : ''}`,
+      `+${formatEuros(amountOf(request), lang)}${isDuplicate ? ` ${TEXTS.duplicate[lang]}` : ''}`,
   )
   const facts = [
     [`${TEXTS.balance[lang]} ${formatEuros(ledger.account.balance, lang)}`, ...amounts].join(', '),
@@ -209,4 +218,8 @@ function describe(props: Props): string {
   return `${facts.filter(Boolean).join('. ')}.`
 }
 
-export const picture: Picture<Attempts, IdempotenceSettings> = { fold: () => attemptsFold, scene, describe }
+export const picture: Picture<Attempts, IdempotenceSettings, IdempotenceTrace> = {
+  fold: () => attemptsFold,
+  scene,
+  describe,
+}

@@ -2,21 +2,30 @@
 // decides when a key is stored: in the same transaction as the effect, before it, or after it.
 // Simplified: a failed request changes nothing and leaves its key unused, as in Stripe's API v2 (v1 stores errors too).
 
-import { SYNC, send, write } from '../../../pattern-parts/node/effects.ts'
-import type { ExtraHandlers, ServerContext, ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import {
+  type ExtraHandlers,
+  type ServerContext,
+  type ServerLogic,
+  type ServerOptions,
+  serverFields,
+} from '../../../pattern-parts/roles/server.ts'
+import { merge } from '../../../sim/merge.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
 import { fingerprintOf, type KeyRecord, respondToKnownKey, validate } from './keys.ts'
+import { type IdempotenceTrace, type Request, send } from './trace.ts'
 
 export const INITIAL_ACCOUNT = { email: 'a@x.fr', balance: 100 } as const
 
 /** The amount of an `add` that does not give one, in euros. */
 export const DEFAULT_AMOUNT = 50
 
-export interface Account {
+interface Account {
   readonly variant: string
   readonly email: string
   readonly balance: number
@@ -33,23 +42,38 @@ export type StoredValue = {
 
 export const KEY_PREFIX = 'key '
 
+export type ValueName = keyof typeof INITIAL_ACCOUNT
+export const isValueName = (name: string): name is ValueName => name === 'email' || name === 'balance'
+
+// A corrupted record reads as null.
+export const valueRecords = diskRecords<StoredValue | null>(isValueName)
+export const keyRecords = diskRecords<KeyRecord | null>((name) => name.startsWith(KEY_PREFIX))
+
 function loadAccount({ disk, variant }: NodeInput): Account {
-  // A corrupted record reads as null.
-  const read = <Value>(name: string, initial: Value) => (disk[name] as { value: Value } | null)?.value ?? initial
-  const saved = Object.entries(disk).filter(([name, record]) => name.startsWith(KEY_PREFIX) && record !== null)
+  const read = (name: ValueName) => valueRecords.read(name, disk[name])?.value ?? INITIAL_ACCOUNT[name]
+  const saved = Object.entries(disk).flatMap(([name, value]) => {
+    const record = keyRecords.read(name, value)
+    return record ? [{ key: name.slice(KEY_PREFIX.length), record }] : []
+  })
   return {
     variant,
-    email: read<string>('email', INITIAL_ACCOUNT.email),
-    balance: read<number>('balance', INITIAL_ACCOUNT.balance),
-    keys: saved.reduce<Account['keys']>(
-      (keys, [name, record]) => put(keys, name.slice(KEY_PREFIX.length), record as KeyRecord),
-      EMPTY,
-    ),
-    latest: saved.slice(-SHOWN_KEYS).map(([name]) => name.slice(KEY_PREFIX.length)),
+    email: String(read('email')),
+    balance: Number(read('balance')),
+    keys: saved.reduce<Account['keys']>((keys, { key, record }) => put(keys, key, record), EMPTY),
+    latest: saved.slice(-SHOWN_KEYS).map(({ key }) => key),
   }
 }
 
 export const SHOWN_KEYS = 2
+
+export const serviceFields = shownFields((context: ServerContext<Account>) => {
+  const { email, balance, keys, latest } = context.data
+  return merge(serverFields.show(context), {
+    email,
+    balance,
+    keys: latest.map((key) => `${key} → ${lookUp(keys, key)?.answer ?? '…'}`),
+  })
+})
 
 const withKey = (account: Account, key: string, record: KeyRecord): Account => ({
   ...account,
@@ -57,20 +81,17 @@ const withKey = (account: Account, key: string, record: KeyRecord): Account => (
   latest: [...account.latest.filter((other) => other !== key), key].slice(-SHOWN_KEYS),
 })
 
-const writeKey = (key: string, record: KeyRecord) => write(KEY_PREFIX + key, record)
+const writeKey = (key: string, record: KeyRecord) => keyRecords.write(KEY_PREFIX + key, record)
 
 /** Deduplicates requests before they reach a worker. */
 const deduplicate: ExtraHandlers<Account, IdempotenceSettings> = (accept) => {
-  const checkKey = (
-    context: ServerContext<Account, IdempotenceSettings>,
-    received: Received<Message & { call: number; attempt?: number }>,
-  ) => {
+  const checkKey = (context: ServerContext<Account, IdempotenceSettings>, received: Received<Request>) => {
     const { from, message, fail } = received
     const { call, attempt = 1, key } = message
     const account = context.data
     const error = validate(message, context.settings.key)
     if (error) return { effects: [send(from, { ...error, call, attempt })] }
-    if (typeof key !== 'string') return accept(context, received)
+    if (key === undefined) return accept(context, received)
     const record = lookUp(account.keys, key)
     if (record) return { effects: [send(from, { ...respondToKnownKey(message, record), call, attempt })] }
     const accepted = accept(context, received)
@@ -85,19 +106,19 @@ const deduplicate: ExtraHandlers<Account, IdempotenceSettings> = (accept) => {
   return { set: checkKey, add: checkKey }
 }
 
-const logic: ServerLogic<Account> = {
+const logic: ServerLogic<Account, IdempotenceSettings, IdempotenceTrace> = {
   start: loadAccount,
-  process(account, request) {
-    const { type, call, key, email, amount } = request
+  process(account, request: Request) {
+    const { type, call, key } = request
     const after =
       type === 'set'
-        ? { ...account, email: String(email) }
-        : { ...account, balance: Math.round(100 * (account.balance + Number(amount))) / 100 }
+        ? { ...account, email: String(request.email) }
+        : { ...account, balance: Math.round(100 * (account.balance + Number(request.amount))) / 100 }
     const name = type === 'set' ? 'email' : 'balance'
     const value = after[name]
-    const writeValue = write(name, { value, call: Number(call) } satisfies StoredValue)
+    const writeValue = valueRecords.write(name, { value, call })
     const fields = { value }
-    if (typeof key !== 'string') return { data: after, fields, effects: [writeValue, SYNC] }
+    if (key === undefined) return { data: after, fields, effects: [writeValue, SYNC] }
     const record = { print: fingerprintOf(request), answer: value }
     const syncBetween = account.variant === 'together' ? [] : [SYNC]
     return {
@@ -108,10 +129,10 @@ const logic: ServerLogic<Account> = {
   },
 }
 
-const DONE = { type: 'response', status: 200 }
-const FAILED = { type: 'error', status: 503 }
+const DONE = { type: 'response', status: 200 } as const
+const FAILED = { type: 'error', status: 503 } as const
 
-export const serviceOptions: ServerOptions<Account, IdempotenceSettings> = {
+export const serviceOptions: ServerOptions<Account, IdempotenceSettings, IdempotenceTrace> = {
   extraHandlers: deduplicate,
   logic,
   responses: { set: DONE, add: DONE },
