@@ -1,13 +1,15 @@
-// The public API of the `faultline` package: the list of patterns, a function that simulates a run, and one that finds
-// the weak points of a design. Times are in milliseconds in descriptions and reports, and in microseconds in the trace.
+// The public API of the `faultline` package: the list of patterns, and functions that simulate a run, explain its violations
+// and find the weak points of a design. Times are in milliseconds in descriptions and reports, and in microseconds in the trace.
 // biome-ignore-all lint/performance/noBarrelFile: this file is the package's single entry point.
 
 export type { Card, Pattern } from '../pattern-api/definePattern.ts'
 export { loadPattern } from '../patterns/loadPattern.ts'
 export type { ClaimReport, Report } from '../runs/report.ts'
+export type { ViolationReport, Why } from '../runs/why/whyReport.ts'
 export type { WeakPoints } from '../search/weakPoints/weakPoints.ts'
 export type { TraceEvent } from '../sim/trace.ts'
 export type { LocalizedText as Text } from '../text/localizedText.ts'
 export { patterns } from './patterns.ts'
 export { type DesignRunDescription, type RunDescription, type Simulated, simulate } from './simulate.ts'
 export { type WeakPointsOptions, weakPoints } from './weakPoints.ts'
+export { why } from './why.ts'

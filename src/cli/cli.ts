@@ -9,6 +9,7 @@ import { grade } from './commands/grade.ts'
 import { list } from './commands/list.ts'
 import { run } from './commands/run.ts'
 import { verify } from './commands/verify.ts'
+import { why } from './commands/why.ts'
 import { formatHelp } from './help.ts'
 import { type Io, printToStderr, UsageError } from './io.ts'
 
@@ -20,6 +21,7 @@ const weakPoints: Command = async (args, io) => (await import('./commands/weakPo
 const COMMANDS: Readonly<Record<string, Command>> = {
   list,
   run,
+  why,
   check,
   explore,
   'weak-points': weakPoints,

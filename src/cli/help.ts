@@ -44,6 +44,10 @@ run <pattern | design.json | run.json | link>
     --trace FILE               Write the trace to a file, or to standard output with "-"
     --expect ID=violated|held  Fail unless the claim has this verdict (repeatable)
 
+why <pattern | design.json | run.json | link>
+  Explain each violation in a run: what went wrong, which faults were needed, and what prevents it.
+  Accepts --variant, --set, --seed, --until, --do, --script and --program, as for run.
+
 check [pattern…]
   Test every claim in runs with random faults.
     --runs N                   Minimum number of runs per claim (default: ${DEFAULT_RUNS})
@@ -110,6 +114,10 @@ run <pattern | design.json | run.json | lien>
     --program FICHIER          Exécuter votre code, sur « blank-page » ou dans un exercice
     --trace FICHIER            Écrire la trace dans un fichier, ou sur la sortie standard avec "-"
     --expect ID=violated|held  Échouer si la propriété n’a pas ce verdict (répétable)
+
+why <pattern | design.json | run.json | lien>
+  Explique chaque violation d’une exécution : ce qui s’est passé, les pannes nécessaires et les remèdes.
+  Accepte --variant, --set, --seed, --until, --do, --script et --program, comme run.
 
 check [pattern…]
   Teste chaque propriété sur des exécutions soumises à des pannes aléatoires.

@@ -14,6 +14,7 @@ import type { LimitReached, TraceEvent, Untested } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { type RunFile, toRunFile } from './files/runFile.ts'
 import { createTraceSummarizer, type FinalNode, type MessageCount, type TraceSummary } from './traceSummary.ts'
+import { accountIn } from './why/account.ts'
 
 export interface ClaimReport {
   readonly id: string
@@ -23,6 +24,8 @@ export interface ClaimReport {
   readonly verdict: 'held' | 'violated' | 'pending'
   /** The time of the violation (ms). */
   readonly at?: number
+  /** For a violation: what went wrong, in one sentence. */
+  readonly what?: LocalizedText
   /** If the verdict is `held` only because the run never tested the claim, this gives the reason. */
   readonly untested?: Exclude<Untested, 'suspended'>
   /** With `notExercised`: what keeps the claim from being tested, if the run has such an obstacle. */
@@ -97,6 +100,7 @@ export function createReport(
   const summary = summarizer.summary()
   const { limit } = summary
   const warnings = (pattern.warnings?.(settings, run.variant) ?? []).map(({ onScreen: _, ...warning }) => warning)
+  const isViolated = ({ id }: Claim) => summary.verdicts.claims[id]?.verdict === 'violated'
   const report: Report = {
     run: toRunFile({
       ...run,
@@ -117,6 +121,7 @@ export function createReport(
         kind: claim.kind,
         promised: assumptionsHold(run, claim, settings),
         ...verdictOf(summary, claim),
+        ...(isViolated(claim) && { what: accountIn(run, pattern, trace, claim).what }),
       })),
     // A limit ends the run early, which the first pass could not know.
     metrics: limit ? measure(trace, limit.t) : metrics,

@@ -3,6 +3,7 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { describeStop } from '../runs/grading/describeStop.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
+import { accountIn } from '../runs/why/account.ts'
 import type { Coverage } from '../sim/coverage.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
@@ -13,7 +14,6 @@ import { createSimulation, type Simulation } from '../sim/simulation.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import type { ClaimViolated, TraceEvent } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { explainViolation } from './explainViolation.ts'
 import type { Rule } from './tactic.ts'
 import { type LoadedTarget, loadTarget, type SearchTarget } from './target.ts'
 import { targetedFault } from './targetedFault.ts'
@@ -94,7 +94,7 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
   // An overflow of the host's stack leaves a sandbox unusable.
   if (trace.at(-1)?.type === 'limit') latestProgram = undefined
   const failure = violation
-    ? { at: violation.t, why: explainViolation(claim, violation, trace, captions) }
+    ? { at: violation.t, why: accountIn(run, pattern, trace, claim).what }
     : findProgramFailure(run, simulation)
   return {
     run: { ...run, interventions: adversary.schedule() },

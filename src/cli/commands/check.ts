@@ -142,7 +142,7 @@ function summarizeClaims(
     .filter((claim) => claimAppliesTo(claim, variant))
     .map((claim) => {
       const checksClaim = ({ claims }: Trial) => claims.includes(claim.id)
-      const findings = findingsOf(claim.id, trials, outcomes)
+      const findings = findingsOf(pattern, claim, trials, outcomes)
       return {
         pattern: pattern.card.id,
         variant,

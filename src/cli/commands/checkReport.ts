@@ -1,6 +1,9 @@
 // Formats the result of `check` for one claim in one variant, as text or JSON. Each failure comes with a command that
 // reproduces it.
 
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { fullTrace } from '../../runs/fullTrace.ts'
+import { accountIn } from '../../runs/why/account.ts'
 import type { Finding, TrialOutcome } from '../../sim/check/runTrial.ts'
 import type { Trial } from '../../sim/check/trials.ts'
 import type { Claim } from '../../sim/claim.ts'
@@ -11,7 +14,8 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { formatRunCommand } from '../formatRunCommand.ts'
 
-type FindingWithRun = Finding & { readonly run: Run }
+/** `what` is set for a violation. */
+type FindingWithRun = Finding & { readonly run: Run; readonly what?: LocalizedText }
 
 export interface ClaimResult {
   readonly pattern: string
@@ -34,13 +38,18 @@ const MAX_FINDINGS_SHOWN = 3
 
 /** Collects the findings about one claim, each with its run. */
 export function findingsOf(
-  claim: string,
+  pattern: Pattern,
+  claim: Claim,
   trials: readonly Trial[],
   outcomes: readonly TrialOutcome[],
 ): FindingWithRun[] {
   return trials.flatMap(({ run }, index) => {
-    const findings = outcomes[index]?.findings.filter((finding) => finding.claim === claim) ?? []
-    return findings.map((finding) => ({ ...finding, run: { ...run, until: finding.until } }))
+    const findings = outcomes[index]?.findings.filter((finding) => finding.claim === claim.id) ?? []
+    return findings.map((finding) => {
+      const found = { ...finding, run: { ...run, until: finding.until } }
+      if (finding.why !== 'violated') return found
+      return { ...found, what: accountIn(run, pattern, fullTrace(found.run, pattern), claim).what }
+    })
   })
 }
 
@@ -53,7 +62,12 @@ export function claimResultToJson({ pattern, variant, claim, runs, failures, inc
     kind: claim.kind,
     runs,
     judged: runs - inconclusive.length,
-    failures: failures.map(({ run, why, at }) => ({ why, at: at / US_PER_MS, command: formatRunCommand(run) })),
+    failures: failures.map(({ run, why, at, what }) => ({
+      why,
+      at: at / US_PER_MS,
+      what,
+      command: formatRunCommand(run),
+    })),
     overloaded: withReason('overloaded').map(({ run }) => formatRunCommand(run)),
     disturbed: withReason('disturbed').map(({ run, by }) => ({ by, command: formatRunCommand(run) })),
     notExercised: withReason('notExercised').map(({ run }) => formatRunCommand(run)),
@@ -82,7 +96,10 @@ export function formatClaimResult(result: ClaimResult, language: keyof Localized
   ]
   return [
     `${mark} ${name}${colon} ${countText[language]}`,
-    ...listed.map((finding) => `    ${describeFinding(finding)[language]}${colon} ${formatRunCommand(finding.run)}`),
+    ...listed.flatMap((finding) => [
+      `    ${describeFinding(finding)[language]}${colon} ${formatRunCommand(finding.run)}`,
+      ...(finding.what ? [`        ${finding.what[language]}`] : []),
+    ]),
     '',
   ].join('\n')
 }

@@ -8,6 +8,7 @@ import { type RunFile, toRunFile } from '../../runs/files/runFile.ts'
 import { writeLink } from '../../runs/links/link.ts'
 import { parseTime } from '../../runs/parseTime.ts'
 import { stopAtFirstTimeLimit, TimeLimitError } from '../../runs/timeLimit.ts'
+import { reportViolation, type ViolationReport } from '../../runs/why/whyReport.ts'
 import type { Attempt } from '../../search/attempt.ts'
 import {
   blockingSafeguards,
@@ -42,6 +43,7 @@ import { type OptionKinds, parseInteger, parseOptions, parseShard } from '../opt
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
 import { createThreadPool } from '../threads/pool.ts'
 import { createProgramPool } from '../threads/programPool.ts'
+import { formatViolation } from './whyReport.ts'
 
 const OPTIONS: OptionKinds = {
   claim: 'value',
@@ -216,6 +218,8 @@ interface CounterexampleSummary {
   readonly at: number
   readonly promised: boolean
   readonly why: string
+  /** Null for a learner's program, which only `why` simulates again, because it has a time limit. */
+  readonly explanation: ViolationReport | null
   readonly shrunkFrom: number
   readonly run: RunFile
   readonly command: string
@@ -234,6 +238,7 @@ async function summarizeCounterexample(
     at: counterexample.at / US_PER_MS,
     promised: assumptionsHoldIn(run, pattern, claim),
     why,
+    explanation: run.program === undefined ? await reportViolation(run, pattern, claim, counterexample.at) : null,
     shrunkFrom: counterexample.shrunkFrom,
     run: toRunFile(run),
     // No option can express an exercise, a program or a design, so such a run is replayed from its link.
@@ -259,7 +264,9 @@ function formatSearch(
     counterexample && summary
       ? [
           ...counterexample.run.interventions.map((intervention) => `    ${printIntervention(intervention)}`),
-          `${printTime(counterexample.at)}  ${summary.why}`,
+          ...(summary.explanation
+            ? formatViolation(summary.explanation, pattern, language)
+            : [`${printTime(counterexample.at)}  ${summary.why}`]),
           describeViolationCause(counterexample, pattern, claim)[language],
           ...coverage,
           ...timeNote,

@@ -12,6 +12,7 @@ import { claimAppliesTo } from '../../sim/assumptions.ts'
 import { quote } from '../../sim/interventions/syntax/errorTexts.ts'
 import { printTime } from '../../sim/interventions/syntax/print.ts'
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
+import type { Run } from '../../sim/run.ts'
 import type { LimitReached, TraceEvent } from '../../sim/trace.ts'
 import { traceLine } from '../../sim/traceText.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -19,6 +20,7 @@ import { writeText } from '../files.ts'
 import { type Io, printToStderr, UsageError } from '../io.ts'
 import { type OptionKinds, parseOptions } from '../options.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
+import type { InputOf, JobName, OutputOf } from '../threads/jobs.ts'
 import { createProgramPool } from '../threads/programPool.ts'
 import type { ReportJob } from '../threads/reportRun.ts'
 import { formatPrimer, primerToJson } from './primer.ts'
@@ -66,22 +68,23 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
 
   const code = exitCodeForClaims(report, expectations, io)
   if (!limit) return code
-  const { variant, parameters, seed, program } = requestedRun
-  const topology = pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed)
-  printToStderr(io, program === undefined ? describeLimit(limit) : describeStop(limit, topology))
+  printToStderr(io, describeLimitOf(limit, requestedRun, pattern))
   // A run that hit a limit exits with 2, unless a violation or an unmet expectation already gives exit code 1.
   return code === 0 ? 2 : code
 }
 
 async function simulate(job: ReportJob, pattern: Pattern): Promise<ReportAndLimit & { trace: Iterable<TraceEvent> }> {
-  const result = job.run.program === undefined ? null : await reportWithinTimeLimit(job)
+  const result = job.run.program === undefined ? null : await runWithinTimeLimit('reportRun', job)
   // A program is deterministic, so once it has finished on a thread, it is safe to replay it here for its trace.
   const trace = fullTrace(job.run, (await loadRunnablePattern(job.run)) ?? pattern)
   return { ...(result ?? createReport(job.run, pattern, trace, job.link, job.sourceEngine)), trace }
 }
 
-async function reportWithinTimeLimit(job: ReportJob): Promise<ReportAndLimit> {
-  const thread = createProgramPool('reportRun', 1)
+export async function runWithinTimeLimit<Name extends JobName>(
+  name: Name,
+  job: InputOf<Name>,
+): Promise<OutputOf<Name>> {
+  const thread = createProgramPool(name, 1)
   try {
     return await thread.run(job)
   } catch (error) {
@@ -151,6 +154,11 @@ function exitCodeForClaims({ claims }: Report, expectations: readonly Expectatio
 
 function findClaim(claims: readonly ClaimReport[], id: string): ClaimReport | undefined {
   return claims.find((claim) => claim.id === id)
+}
+
+export function describeLimitOf(limit: LimitReached, { variant, parameters, seed, program }: Run, pattern: Pattern) {
+  if (program === undefined) return describeLimit(limit)
+  return describeStop(limit, pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed))
 }
 
 function describeLimit({ t, limit, node = '', detail = '' }: LimitReached): LocalizedText {

@@ -13,6 +13,7 @@ import { US_PER_MS } from '../../sim/time.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { formatDoOption } from '../formatRunCommand.ts'
 import { formatTable } from '../formatTable.ts'
+import { toSafeLine } from '../io.ts'
 import { reportTexts } from './runReportTexts.ts'
 
 const VERDICT_SYMBOLS: Readonly<Record<ClaimReport['verdict'], string>> = { held: '✓', violated: '✗', pending: '…' }
@@ -41,17 +42,7 @@ export function formatReport(report: Report, run: Run, pattern: Pattern, languag
       ]),
     ],
     [texts.requests, [`    ${formatRequests(report, pattern, topology, language)}`]],
-    [
-      texts.claims,
-      formatTable(
-        report.claims.map((claim) => [
-          symbolOf(claim),
-          claim.id,
-          pattern.claims.find(({ id }) => id === claim.id)?.title[language] ?? '',
-          formatVerdict(claim, language),
-        ]),
-      ),
-    ],
+    [texts.claims, formatClaims(report, pattern, language)],
     [
       texts.metrics,
       formatTable(
@@ -69,6 +60,20 @@ export function formatReport(report: Report, run: Run, pattern: Pattern, languag
     `${texts.trace(report.events, report.traceHash)}\n${texts.link(report.link)}`,
   ]
   return `${paragraphs.join('\n\n')}\n`
+}
+
+/** One line per claim. What went wrong is under a violated one. */
+function formatClaims({ claims }: Report, pattern: Pattern, language: Language): string[] {
+  const rows = claims.map((claim) => [
+    symbolOf(claim),
+    claim.id,
+    pattern.claims.find(({ id }) => id === claim.id)?.title[language] ?? '',
+    formatVerdict(claim, language),
+  ])
+  return formatTable(rows).flatMap((line, index) => {
+    const what = claims[index]?.what
+    return what ? [line, `       ${toSafeLine(what[language])}`] : [line]
+  })
 }
 
 /** Lists each node's id, its display name if it has one, its state and its fields. */

@@ -6,12 +6,20 @@ import { grade } from '../../runs/grading/grade.ts'
 import { loadAndRunTrial } from '../../runs/judging/subject.ts'
 import { runAttempt } from '../../search/attempt.ts'
 import type { DesignJob } from '../../search/weakPoints/judgeDesign.ts'
-import { reportRun } from './reportRun.ts'
+import { explainRun, reportRun } from './reportRun.ts'
 
 /** Loads the designer on demand, so that the other commands do not wait for it. */
 const judgeDesign = async (job: DesignJob) => (await import('../../search/weakPoints/judgeDesign.ts')).judgeDesign(job)
 
-const JOBS = { attempt: runAttempt, tryTrial: loadAndRunTrial, verifyLink, grade, reportRun, judgeDesign }
+const JOBS = {
+  attempt: runAttempt,
+  tryTrial: loadAndRunTrial,
+  verifyLink,
+  grade,
+  reportRun,
+  why: explainRun,
+  judgeDesign,
+}
 
 export type JobName = keyof typeof JOBS
 export type InputOf<Name extends JobName> = Parameters<(typeof JOBS)[Name]>[0]

@@ -1,7 +1,10 @@
-// The job that simulates a run with a learner's program for the `run` command.
+// The jobs that simulate a run with a learner's program, for the `run` and `why` commands.
+
+import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { fullTrace } from '../../runs/fullTrace.ts'
 import { createReport, type ReportAndLimit } from '../../runs/report.ts'
 import { loadRunnablePattern } from '../../runs/runnablePattern.ts'
+import { createWhyReport, type Why } from '../../runs/why/whyReport.ts'
 import type { Run } from '../../sim/run.ts'
 
 export interface ReportJob {
@@ -11,7 +14,16 @@ export interface ReportJob {
 }
 
 export async function reportRun({ run, link, sourceEngine }: ReportJob): Promise<ReportAndLimit> {
+  const pattern = await load(run)
+  return createReport(run, pattern, fullTrace(run, pattern), link, sourceEngine)
+}
+
+export async function explainRun(run: Run): Promise<Why> {
+  return createWhyReport(run, await load(run))
+}
+
+async function load(run: Run): Promise<Pattern> {
   const pattern = await loadRunnablePattern(run)
   if (!pattern) throw new Error(`There is no pattern ${run.pattern}.`)
-  return createReport(run, pattern, fullTrace(run, pattern), link, sourceEngine)
+  return pattern
 }

@@ -10,6 +10,7 @@ import { type Intervention, type InterventionKind, startTime } from '../../sim/i
 import type { Run } from '../../sim/run.ts'
 import type { ClaimViolated, TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { accountIn } from '../why/account.ts'
 import { addedInterventions, findBrokenRule } from './challengeRules.ts'
 import { type ClaimWatch, describeClaimMargin, watchClaim } from './claimWatch.ts'
 import { isMet, type PartProgress } from './goalProgress.ts'
@@ -25,7 +26,7 @@ export interface AttemptReview {
   readonly summary: LocalizedText
   /** One item for each part of the goal. */
   readonly checklist: readonly { readonly text: LocalizedText; readonly isMet: boolean }[]
-  /** What caused the success, or how close the attempt came. Display it with `formatCaption`. */
+  /** What went wrong in a solution, or how close the attempt came. Display it with `formatCaption`. */
   readonly explanation: LocalizedText | null
   /** For a solution: the id of the claim that it was meant to violate, if any, and the events that prove the success. */
   readonly claim: string | null
@@ -62,6 +63,8 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
   const claim = pattern.claims.find(({ id }) => id === claimId)
   const captions = pattern.captions(resolveSettings(pattern, run.variant, run.parameters), run.variant)
   let captionState = captions.start
+  /** The trace so far, if the goal is to violate a claim. */
+  const events: TraceEvent[] = []
   const seen: Observations = {
     lastEventUs: 0,
     hasLostMessage: false,
@@ -82,6 +85,7 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
     if (event.type === 'message.dropped' && event.t >= from) seen.hasLostMessage = true
     if (event.type === 'claim.violated') seen.violations.push(event)
     if (!seen.watch) return
+    events.push(event)
     seen.watch = watchClaim(seen.watch, event, from)
     captionState = captions.next(captionState, event, (caption) => seen.captions.push({ ...caption, t: event.t }), id)
   }
@@ -106,7 +110,7 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
         at: verdict.at,
         summary: texts.goalReached(verdict.at),
         checklist,
-        explanation: claim ? explainSuccess(claim, seen) : null,
+        explanation: claim ? accountIn(run, pattern, events, claim).what : null,
         claim: claim?.id ?? null,
         evidence: seen.evidence.flat(),
       }
@@ -122,7 +126,7 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
   }
 
   function describeHeldClaim(heldClaim: Claim): LocalizedText {
-    const cause = findCause(heldClaim, seen)
+    const cause = seen.captions.findLast(({ explains }) => explains?.includes(heldClaim.id))
     if (cause && cause.t >= from) return texts.nearMiss(cause.t, cause.says)
     const violation = seen.violations.find(({ t, claim: id }) => t >= from && id !== heldClaim.id)
     const other = pattern.claims.find(({ id }) => id === violation?.claim)
@@ -131,18 +135,6 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
   }
 
   return { read, isDecided: judge.isDecided, review }
-}
-
-function findCause({ id }: Claim, { captions }: Observations) {
-  return captions.findLast(({ explains }) => explains?.includes(id))
-}
-
-/** Picks the most specific sentence available about the violation of a claim. */
-function explainSuccess(claim: Claim, seen: Observations): LocalizedText {
-  const violatedAt = seen.violations.find((violation) => violation.claim === claim.id)?.t
-  // A caption that names the claim only announces the verdict.
-  const simultaneous = seen.captions.findLast(({ t, says }) => t === violatedAt && !says.en.includes(claim.title.en))
-  return findCause(claim, seen)?.says ?? claim.failure ?? simultaneous?.says ?? texts.claimBroken(claim)
 }
 
 /** The faults whose only effect is to lose messages. */

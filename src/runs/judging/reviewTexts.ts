@@ -44,10 +44,6 @@ export function describePart(progress: PartProgress, { claims }: Pattern, follow
   }
 }
 
-export function claimBroken({ sentence }: Claim): LocalizedText {
-  return { en: `This is no longer true: “${sentence.en}”`, fr: `Cet énoncé est devenu faux : « ${sentence.fr} »` }
-}
-
 export function nearMiss(atUs: number, caption: LocalizedText): LocalizedText {
   const { en, fr } = formatClockSeconds(atUs)
   return {

@@ -4,6 +4,7 @@ import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveDeep } from '../../pattern-api/nodeMentions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'
+import { BUFFERED_EVENTS_MAX } from '../../sim/limits.ts'
 import { advanceSnapshot, initialSnapshot } from '../../sim/replay/runSnapshot.ts'
 import type { EventLookup } from '../../sim/replay/traceBuffer.ts'
 import type { Run } from '../../sim/run.ts'
@@ -19,16 +20,32 @@ type Setup = Pick<Run, 'variant' | 'parameters' | 'seed'>
 export function accountOf(run: Setup, pattern: Pattern, events: EventLookup, id: number): Account {
   const event = events.at(id) as ClaimViolated
   const claim = pattern.claims.find((candidate) => candidate.id === event.claim) as Claim
-  const bare = { what: claim.failure ?? describeViolation(claim), marks: [], steps: [] }
   const trace = Array.from({ length: id + 1 }, (_, index) => events.at(index))
-  if (!claim.explain || trace.includes(undefined)) return bare
+  if (!claim.explain || trace.includes(undefined)) return bareAccount(claim)
   const violation = violationAtEnd(run, pattern, trace as TraceEvent[])
   try {
     return withNames(claim.explain(violation), violation)
   } catch {
-    return bare
+    return bareAccount(claim)
   }
 }
+
+/** Like `accountOf`, for a trace that is simulated as it is read, and in which the claim is violated. */
+export function accountIn(run: Setup, pattern: Pattern, trace: Iterable<TraceEvent>, claim: Claim): Account {
+  const events: TraceEvent[] = []
+  for (const event of trace) {
+    if (events.push(event) > BUFFERED_EVENTS_MAX) break
+    if (event.type === 'claim.violated' && event.claim === claim.id)
+      return accountOf(run, pattern, events, events.length - 1)
+  }
+  return bareAccount(claim)
+}
+
+const bareAccount = (claim: Claim): Account => ({
+  what: claim.failure ?? describeViolation(claim),
+  marks: [],
+  steps: [],
+})
 
 /** Fills in the names of the nodes, and puts the steps in the order of the trace. */
 export function withNames({ steps, ...account }: Account, { trace, topology }: Violation): Account {

@@ -27,7 +27,7 @@ export interface Findings {
 
 /** Takes up to a few seconds, so the page calls it in a worker. `at` is the time of the violation (µs). */
 export function testViolation(run: Run, pattern: Pattern, claim: Claim, at: number, eventsMax?: number): Findings {
-  const neededFaults = findNeededFaults(run, pattern, at, createReplayer(pattern, claim.id, eventsMax))
+  const neededFaults = findNeededFaults(run, pattern, claim, at, createReplayer(pattern, claim.id, eventsMax))
   const replayer = createReplayer(pattern, claim.id, eventsMax)
   const hasRemedies = run.program === undefined && !run.design
   const remedies = hasRemedies ? testRemedies(run, pattern, claim, replayer) : null

@@ -7,7 +7,7 @@ import type { TraceEvent } from '../../sim/trace.ts'
 
 /** The events that one search may simulate, in all of its runs together. */
 const EVENTS_MAX = 1_500_000
-const EVENTS_PER_STEP = 2000
+const EVENTS_PER_STEP = 500
 
 export interface Replayed {
   readonly trace: readonly TraceEvent[]

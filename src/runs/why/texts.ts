@@ -1,5 +1,5 @@
 // The sentences of an explanation that no claim writes itself.
-import type { Variant } from '../../pattern-api/definePattern.ts'
+import type { Pattern, Variant } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
 import type { Claim } from '../../sim/claim.ts'
 import type { ParameterValue } from '../../sim/run.ts'
@@ -25,9 +25,8 @@ export function describeSetting(parameter: Parameter, value: ParameterValue): Lo
     return value ? { en: `Turn on ${en}`, fr: `Activer ${fr}` } : { en: `Turn off ${en}`, fr: `Désactiver ${fr}` }
   const choice = parameter.kind === 'choice' && parameter.choices.find((candidate) => candidate.value === value)
   const unit = parameter.kind === 'number' && parameter.unit !== 'nodes' && parameter.unit !== 'calls' && parameter.unit
-  const to = choice
-    ? quote(choice.title)
-    : inBoth((lang) => formatNumber(Number(value), lang) + (unit ? NNBSP + unit : ''))
+  const withUnit = (lang: Language) => (unit === '%' && lang === 'en' ? unit : unit ? NNBSP + unit : '')
+  const to = choice ? quote(choice.title) : inBoth((lang) => formatNumber(Number(value), lang) + withUnit(lang))
   return { en: `Set ${en} to ${to.en}`, fr: `Régler ${fr} sur ${to.fr}` }
 }
 
@@ -111,4 +110,24 @@ export function describeNoRemedy({ assumes }: Claim, limit: LocalizedText | unde
     fr: `La propriété n’est garantie que sous les hypothèses suivantes. ${assumes.fr}`,
   }
   return joinSentences([none, limit ?? assumptions])
+}
+
+/** Says that a remedy gives no guarantee, and which claims it violates instead. */
+export function describeCaveats(
+  { guaranteed, violates }: { readonly guaranteed: boolean; readonly violates: readonly string[] },
+  { claims }: Pick<Pattern, 'claims'>,
+): LocalizedText[] {
+  const titles = claims.filter(({ id }) => violates.includes(id)).map(({ title }) => quote(title))
+  const { en, fr } = inBoth((lang) =>
+    joinWithAnd(
+      titles.map((title) => title[lang]),
+      lang,
+    ),
+  )
+  const helps = {
+    en: 'It works in this run, but does not guarantee the claim.',
+    fr: 'Cela suffit dans cette exécution, sans garantir la propriété.',
+  }
+  const tradeOff = { en: `The run then violates ${en} instead.`, fr: `L’exécution viole alors ${fr}.` }
+  return [...(guaranteed ? [] : [helps]), ...(titles.length > 0 ? [tradeOff] : [])]
 }

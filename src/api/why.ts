@@ -1,0 +1,9 @@
+// The library's `why` function: reads a run and explains each of its violations.
+import { createWhyReport, type Why } from '../runs/why/whyReport.ts'
+import { type DesignRunDescription, type RunDescription, readInput } from './simulate.ts'
+
+/** Returns what `why --json` prints. It takes a run in any form that `simulate` takes, and rejects the same input. */
+export async function why(input: RunDescription | DesignRunDescription | string): Promise<Why> {
+  const { run, pattern } = await readInput(input)
+  return createWhyReport(run, pattern)
+}

@@ -1,0 +1,52 @@
+// `why`, `run`, `explore` and the library give one explanation of a violation.
+import { expect, test } from 'vitest'
+import { simulate, type Why, why } from '../../api/index.ts'
+import { runCommand } from '../testing.ts'
+
+const OPTIONS = ['load-balancing', '--set', 'healthChecks=off', '--set', 'requestRate=10', '--until', '8s']
+const CRASH = [...OPTIONS, '--do', 'crash s2 at 2s']
+const RUN = {
+  pattern: 'load-balancing',
+  parameters: { healthChecks: false, requestRate: 10 },
+  until: '8s',
+  interventions: ['crash s2 at 2s'],
+}
+
+test('`why --json` prints what the library returns, and a remedy leads to a run in which the claim holds', async () => {
+  const { code, out } = await runCommand(['why', ...CRASH, '--json'])
+  const report: Why = JSON.parse(out)
+  expect(code).toBe(0)
+  expect(report).toEqual(await why(RUN))
+  expect(report).toMatchObject({
+    faultlineWhy: 1,
+    violations: [{ claim: 'only-healthy-served', neededFaults: ['crash s2 at 2s'] }],
+  })
+  const remedy = report.violations[0]?.remedies[0]
+  expect(remedy).toMatchObject({ parameters: { healthChecks: true }, guaranteed: true, violates: [] })
+  expect(remedy?.link).toContain('compare=healthChecks+on')
+  const fixed = await simulate({ ...RUN, parameters: { ...RUN.parameters, ...remedy?.parameters } })
+  expect(fixed.report.claims[0]).toEqual({ id: 'only-healthy-served', kind: 'safety', promised: true, verdict: 'held' })
+})
+
+test.each(['en', 'fr'] as const)('`why` and `run` print the same sentence in %s', async (language) => {
+  const [violation] = (await why(RUN)).violations
+  const sentence = violation?.what[language] ?? ''
+  expect(sentence).toMatch(/Server 2|serveur 2/i)
+  expect((await runCommand(['run', ...CRASH], {}, language)).out).toContain(sentence)
+  const { out } = await runCommand(['why', ...CRASH], {}, language)
+  for (const text of [sentence, 'crash s2 at 2s', violation?.remedies[0]?.cost[language]]) expect(out).toContain(text)
+  expect((await simulate(RUN)).report.claims[0]?.what).toEqual(violation?.what)
+})
+
+test('`explore` explains its counterexample as `why` does', { tags: 'long' }, async () => {
+  const { out } = await runCommand(['explore', ...OPTIONS, '--claim', 'only-healthy-served', '--json'])
+  const { found } = JSON.parse(out)
+  const explained = (await why(found.link)).violations.find(({ claim }) => claim === 'only-healthy-served')
+  expect(found.explanation).toEqual(explained)
+  expect(found.why).toBe(explained?.what.en)
+})
+
+test('`why` says so if nothing is violated, and rejects bad input', async () => {
+  expect(await runCommand(['why', ...OPTIONS])).toMatchObject({ code: 0, out: expect.stringMatching(/^No claim is/) })
+  expect(await runCommand('why')).toMatchObject({ code: 2, err: expect.stringContaining('why leader-election') })
+})

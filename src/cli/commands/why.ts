@@ -1,0 +1,26 @@
+// The `why` command: explains each violation in a run, with the faults that it needs and the changes that prevent it.
+import { createWhyReport, type Why } from '../../runs/why/whyReport.ts'
+import { type Io, printToStderr } from '../io.ts'
+import { parseOptions } from '../options.ts'
+import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
+import { describeLimitOf, runWithinTimeLimit } from './run.ts'
+import { formatViolation } from './whyReport.ts'
+
+const NO_VIOLATION = {
+  en: 'No claim is violated in this run. “run” shows which ones were tested.',
+  fr: 'Aucune propriété n’est violée dans cette exécution. « run » indique celles qui ont été testées.',
+}
+
+export async function why(args: readonly string[], io: Io): Promise<number> {
+  const options = parseOptions(args, { ...RUN_OPTIONS, json: 'flag' })
+  const { run, pattern } = await resolveRun(options, io, 'why')
+  const report: Why = await (run.program === undefined ? createWhyReport(run, pattern) : runWithinTimeLimit('why', run))
+  const sections = report.violations.map((violation) => {
+    const title = pattern.claims.find(({ id }) => id === violation.claim)?.title[io.language]
+    return [`✗ ${violation.claim} · ${title}`, ...formatViolation(violation, pattern, io.language)].join('\n    ')
+  })
+  io.out(`${options.flag('json') ? JSON.stringify(report) : sections.join('\n\n') || NO_VIOLATION[io.language]}\n`)
+  if (!report.limit) return 0
+  printToStderr(io, describeLimitOf(report.limit, run, pattern))
+  return 2
+}

@@ -1,0 +1,36 @@
+// Formats the explanation of a violation for the terminal, for `why` and `explore`.
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { printComparison } from '../../runs/comparison.ts'
+import { describeCaveats } from '../../runs/why/texts.ts'
+import type { ViolationReport } from '../../runs/why/whyReport.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import { formatInstant } from '../../text/axisTime.ts'
+import type { Language } from '../../text/localizedText.ts'
+import { toSafeLine } from '../io.ts'
+
+const HEADINGS = {
+  en: { steps: 'How it happened', faults: 'Faults that were needed', remedies: 'What prevents it, tested on this run' },
+  fr: { steps: 'Déroulement', faults: 'Pannes nécessaires', remedies: 'Remèdes testés sur cette exécution' },
+}
+
+export function formatViolation(violation: ViolationReport, pattern: Pattern, lang: Language): string[] {
+  const { at, what, steps, neededFaults, faultsNote, remedies, remediesNote } = violation
+  const headings = HEADINGS[lang]
+  const timed = (ms: number, text: string) => `${formatInstant(Math.round(ms * US_PER_MS), lang)}  ${text}`
+  const section = (heading: string, lines: readonly string[]) =>
+    lines.length > 0 ? [heading, ...lines.map((line) => `    ${line}`)] : []
+  const remedyLines = remedies.flatMap((remedy) => {
+    const changes = printComparison({ ...remedy, parameters: remedy.parameters ?? {} })
+    const details = [remedy.cost, ...describeCaveats(remedy, pattern)].map((text) => text[lang])
+    return [`${remedy.text[lang]} (${changes.join(', ')})`, `    ${details.join(' ')}`, `    ${remedy.link}`]
+  })
+  return [
+    timed(at, what[lang]),
+    ...section(
+      headings.steps,
+      steps.map((step) => timed(step.at, step.says[lang] + (step.note ? ` ${step.note[lang]}` : ''))),
+    ),
+    ...section(headings.faults, faultsNote ? [faultsNote[lang]] : neededFaults),
+    ...section(headings.remedies, remediesNote ? [...remedyLines, remediesNote[lang]] : remedyLines),
+  ].map(toSafeLine)
+}

@@ -1,0 +1,84 @@
+// The explanations of all the violations in a run, as `why --json` prints them and the library's `why` returns them.
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { resolveSettings } from '../../pattern-api/settings.ts'
+import type { Claim } from '../../sim/claim.ts'
+import { printIntervention } from '../../sim/interventions/syntax/print.ts'
+import { BUFFERED_EVENTS_MAX } from '../../sim/limits.ts'
+import type { Run, Settings } from '../../sim/run.ts'
+import { createSimulation } from '../../sim/simulation.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import type { LimitReached } from '../../sim/trace.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { fullTrace } from '../fullTrace.ts'
+import { writeLink } from '../links/link.ts'
+import { accountIn } from './account.ts'
+import { explain, testViolation } from './explanation.ts'
+
+/** Times are in ms of virtual time. */
+export interface Why {
+  /** The version of this format. */
+  readonly faultlineWhy: 1
+  /** In order of time. */
+  readonly violations: readonly ViolationReport[]
+  /** The limit that stopped the run early, or null. */
+  readonly limit: LimitReached | null
+}
+
+export interface ViolationReport {
+  readonly claim: string
+  readonly at: number
+  readonly what: LocalizedText
+  readonly steps: readonly { readonly at: number; readonly says: LocalizedText; readonly note?: LocalizedText }[]
+  /** Fault lines that are enough for a violation, and of which none can be left out. */
+  readonly neededFaults: readonly string[]
+  /** Says why `neededFaults` is empty: no fault was needed, or they could not be tested. */
+  readonly faultsNote: LocalizedText | null
+  readonly remedies: readonly {
+    readonly text: LocalizedText
+    readonly cost: LocalizedText
+    readonly variant?: string
+    readonly parameters?: Settings
+    /** False if the claim holds in this run with the change, but is still not guaranteed. */
+    readonly guaranteed: boolean
+    /** The ids of the claims that the change violates instead. */
+    readonly violates: readonly string[]
+    /** Opens the run beside the same run with the change. */
+    readonly link: string
+  }[]
+  /** Says why nothing prevents the violation, or that some remedies were not tested. */
+  readonly remediesNote: LocalizedText | null
+}
+
+export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
+  const simulation = createSimulation(run, pattern, resolveSettings(pattern, run.variant, run.parameters))
+  while (!simulation.advance(run.until, BUFFERED_EVENTS_MAX).done) simulation.discardTrace()
+  const last = simulation.trace.at(-1)
+  const violated = pattern.claims.flatMap((claim) => {
+    const at = simulation.verdicts().find(({ id }) => id === claim.id)?.at
+    return at === undefined ? [] : [{ claim, at }]
+  })
+  const reports = violated.sort((a, b) => a.at - b.at).map(({ claim, at }) => reportViolation(run, pattern, claim, at))
+  return { faultlineWhy: 1, violations: await Promise.all(reports), limit: last?.type === 'limit' ? last : null }
+}
+
+/** `at` is the time of the violation (µs). */
+export async function reportViolation(run: Run, pattern: Pattern, claim: Claim, at: number): Promise<ViolationReport> {
+  const account = accountIn(run, pattern, fullTrace(run, pattern), claim)
+  const explanation = explain(run, pattern, claim, account, testViolation(run, pattern, claim, at))
+  const remedies = explanation.remedies.map(async ({ comparison, ...remedy }) => ({
+    ...remedy,
+    ...(comparison.variant !== undefined && { variant: comparison.variant }),
+    ...(Object.keys(comparison.parameters).length > 0 && { parameters: comparison.parameters }),
+    link: (await writeLink(run, pattern, { comparison, atUs: at })).hash,
+  }))
+  return {
+    claim: claim.id,
+    at: at / US_PER_MS,
+    what: explanation.what,
+    steps: explanation.steps.map(({ at: t, says, note }) => ({ at: t / US_PER_MS, says, ...(note && { note }) })),
+    neededFaults: explanation.faults.flatMap(({ fault }) => (fault ? [printIntervention(fault)] : [])),
+    faultsNote: explanation.faultsNote,
+    remedies: await Promise.all(remedies),
+    remediesNote: explanation.remediesNote,
+  }
+}
