@@ -1,4 +1,4 @@
-# Publishes dist/ to GitHub Pages and as a zip. In a fork, first set Settings > Pages > Source to "GitHub Actions".
+# Once the tests pass, offers dist/ as a zip and publishes it to GitHub Pages, if Pages is on.
 name: Publish
 
 on:
@@ -8,38 +8,55 @@ on:
 
 permissions:
   contents: read
-  pages: read
 
 concurrency:
   group: pages
 
 jobs:
+  tests:
+    uses: ./.github/workflows/tests.yml
+
   build:
+    needs: tests
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: read
+    outputs:
+      pages-url: ${{ steps.pages.outputs.url }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: lts/*
           cache: npm
-      - id: pages
-        uses: actions/configure-pages@v5
-        # Without Pages, the zip is still built, with no sitemap.
-        continue-on-error: true
+      # The address is empty if Pages is off or publishes a branch. actions/configure-pages would report an error.
+      - name: Look up the Pages address
+        id: pages
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url') || url=
+          echo "url=$url" >> "$GITHUB_OUTPUT"
+          if [ -z "$url" ]; then
+            echo "::notice title=Not published::To publish the site, set Settings > Pages > Source to GitHub Actions."
+          fi
       - run: npm ci && npm run build
         env:
-          FAULTLINE_SITE_URL: ${{ steps.pages.outputs.base_url }}
+          FAULTLINE_SITE_URL: ${{ steps.pages.outputs.url }}
       - name: Offer the site as faultline-site.zip
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: faultline-site
           path: dist
-      - uses: actions/upload-pages-artifact@v3
+      - if: steps.pages.outputs.url != ''
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   deploy:
     needs: build
+    if: needs.build.outputs.pages-url != ''
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -49,4 +66,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

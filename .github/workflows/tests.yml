@@ -1,28 +1,46 @@
+# Runs for each pull request. On `main`, the Publish workflow calls it.
 name: Tests
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  workflow_call:
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 jobs:
   test:
-    name: ${{ matrix.stages }} stages
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+    name: ${{ matrix.stages }} stages, Node ${{ matrix.node }}
+    # Not `ubuntu-latest`, because the names of the WebKit packages depend on the release.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        # The oldest supported release, and the current long-term one.
+        node: ["20", "lts/*"]
         stages: [quick, slow]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      # The slow stages download Chromium. They skip Firefox and WebKit, and say so, if the runner lacks them.
+      - name: Install Chromium and WebKit
+        if: matrix.stages == 'slow'
+        run: |
+          npx playwright install --with-deps --only-shell chromium
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb
+      # If Firefox or WebKit is missing or does not start, its tests are skipped and the run gets a warning.
       - run: npm test -- ${{ matrix.stages }}
+        env:
+          # The runner comes with Firefox.
+          FAULTLINE_FIREFOX: firefox
+
+  actionlint:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - uses: docker://rhysd/actionlint:1.7.12
