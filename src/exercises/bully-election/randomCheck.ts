@@ -2,6 +2,7 @@
 // do not, because `one-leader` assumes a reliable network.
 import { ids } from '../../pattern-parts/topologies.ts'
 import type { ElectionSettings } from '../../patterns/leader-election/parameters.ts'
+import type { ElectionTrace } from '../../patterns/leader-election/protocol/trace.ts'
 import { drawCrashOfSender, drawElectionRequests, drawLinkFaults } from '../common/electionFaults.ts'
 import type { RandomCheck } from '../exercise.ts'
 
@@ -35,7 +36,7 @@ export const randomCheck: RandomCheck<ElectionSettings> = {
         { ...window, kinds: ['crash'], count: random.int(1, 3), nodes },
         { ...window, kinds: ['partition', 'drop', 'duplicate', 'reorder'], count: hasNetworkFaults ? 2 : 0 },
       ],
-      aimedFaults: [drawCrashOfSender(random, ['ANSWER', 'ELECTION', 'COORDINATOR'], FAULTS_END_MS / 2)],
+      aimedFaults: [drawCrashOfSender<ElectionTrace>(random, ['ANSWER', 'ELECTION', 'COORDINATOR'], FAULTS_END_MS / 2)],
     }
   },
 }

@@ -4,7 +4,6 @@ import { ids } from '../../pattern-parts/topologies.ts'
 import { captionsFromFold } from '../../pattern-parts/views/folds.ts'
 import { type Cluster, clusterFold } from '../../patterns/leader-election/claims/cluster.ts'
 import type { Settings } from '../../sim/run.ts'
-import type { NodeContext, TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Display, Field, IncomingEvent, Setting, StepSummary } from '../contract.ts'
 import { NON_STALLING_FAULTS } from './toleratedFaults.ts'
@@ -81,11 +80,6 @@ export const ELECTION_TIMERS = {
 export function displayLeader({ display: { state, fields }, input }: StepSummary): Display {
   const leader = state === 'leader' ? input.id : state === 'follower' ? (fields.leader ?? null) : null
   return { state, fields: { ...fields, leader } }
-}
-
-/** True if a node shows a different leader from this event on. */
-export function isNewLeaderShown(event: TraceEvent): event is NodeContext {
-  return event.type === 'node.context' && typeof event.changes.leader === 'string'
 }
 
 function describeChange(node: string, state: string, before: Cluster): LocalizedText | null {

@@ -16,6 +16,7 @@ import {
   requestsAllVotes,
   votesOnlyOnRequest,
 } from './monitors/votes.ts'
+import type { ProgramTrace } from './trace.ts'
 
 /** These parameters change the rules that the built-in node follows. */
 const ASSUMPTIONS = {
@@ -323,7 +324,8 @@ export const claims: readonly ExerciseClaim<ElectionSettings>[] = [
       fr: 'Un leader n’a pas envoyé `AppendEntries` à tous les autres nœuds dès sa victoire, ou a ensuite laissé passer plus de `heartbeatInterval` ms sans le faire.',
     },
     ...ASSUMPTIONS,
-    monitor: (settings) => sendsHeartbeats(settings, { heartbeat: 'AppendEntries', isFirstImmediate: true }),
+    monitor: (settings) =>
+      sendsHeartbeats<ProgramTrace>(settings, { heartbeat: 'AppendEntries', isFirstImmediate: true }),
   },
   {
     id: 'follows-current-leader',

@@ -4,6 +4,7 @@ import { ids } from '../../pattern-parts/topologies.ts'
 import type { ElectionSettings } from '../../patterns/leader-election/parameters.ts'
 import { drawCrashOfSender, drawElectionRequests, drawLinkFaults } from '../common/electionFaults.ts'
 import type { RandomCheck } from '../exercise.ts'
+import type { ProgramTrace } from './trace.ts'
 
 const FAULTS_END_MS = 1600
 
@@ -36,7 +37,7 @@ export const randomCheck: RandomCheck<ElectionSettings> = {
           toMs: FAULTS_END_MS,
         },
       ],
-      aimedFaults: [drawCrashOfSender(random, ['RequestVote', 'RequestVoteResponse'], FAULTS_END_MS / 2)],
+      aimedFaults: [drawCrashOfSender<ProgramTrace>(random, ['RequestVote', 'RequestVoteResponse'], FAULTS_END_MS / 2)],
     }
   },
 }

@@ -4,6 +4,7 @@ import type { Parameter } from '../../pattern-api/parameter.ts'
 import { createLeaderClientRole } from '../../pattern-parts/roles/leaderClient.ts'
 import { CLIENT_OPTIONS } from '../../patterns/consensus/content/roles.ts'
 import type { ConsensusSettings } from '../../patterns/consensus/parameters.ts'
+import type { ConsensusTrace } from '../../patterns/consensus/protocol/trace.ts'
 import type { Settings } from '../../sim/run.ts'
 import { type InitialLogs, initialDisk, initialLogs } from './initialLogs.ts'
 
@@ -22,7 +23,7 @@ function withFixed(parameters: readonly Parameter[], values: Settings): Paramete
 const BASIC_RAFT = { spares: 0, snapshotEvery: 1_000_000, preVote: false, checkQuorum: false }
 
 /** Each client has its own serial numbers (§8), so an id alone does not identify a command. */
-const client = createLeaderClientRole({ ...CLIENT_OPTIONS, hasOwnIds: true })
+const client = createLeaderClientRole<ConsensusTrace>({ ...CLIENT_OPTIONS, hasOwnIds: true })
 
 export function withBasicRaft(pattern: Pattern, isProgram: boolean): Pattern {
   return {

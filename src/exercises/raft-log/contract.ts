@@ -1,10 +1,10 @@
 // The contract of `raft-election`, plus the log. Everything that it adds to the memory and to the servers' messages is
 // optional, so that an answer to that exercise runs here unchanged. The claims report what such an answer leaves out.
-import { formatEntry } from '../../patterns/consensus/claims/serverLogs.ts'
+import { formatEntry } from '../../patterns/consensus/protocol/fields.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Contract, Display, Field, StepSummary, ValueType } from '../contract.ts'
 import { displayElection, contract as election, messages as electionMessages } from '../raft-election/contract.ts'
-import type { LogEntry } from './entries.ts'
+import type { LogEntry } from '../raft-election/trace.ts'
 
 const role = 'server'
 

@@ -4,6 +4,7 @@ import { ids } from '../../pattern-parts/topologies.ts'
 import { pick } from '../../sim/random.ts'
 import { drawCrashOfSender, drawElectionRequests, drawLinkFaults } from '../common/electionFaults.ts'
 import type { RandomCheck } from '../exercise.ts'
+import type { ProgramTrace } from '../raft-election/trace.ts'
 import type { LogSettings } from './cluster.ts'
 import { allowedHeartbeats } from './monitors/progress.ts'
 
@@ -44,7 +45,9 @@ export const randomCheck: RandomCheck<LogSettings> = {
         { kinds: ['crash'], count: random.int(0, 2), ...window, nodes },
         { kinds: ['partition', 'drop', 'duplicate', 'reorder'], count: random.int(1, 3), ...window },
       ],
-      aimedFaults: [drawCrashOfSender(random, ['AppendEntries', 'AppendEntriesResponse'], FAULTS_END_MS / 2)],
+      aimedFaults: [
+        drawCrashOfSender<ProgramTrace>(random, ['AppendEntries', 'AppendEntriesResponse'], FAULTS_END_MS / 2),
+      ],
     }
   },
 }

@@ -1,8 +1,9 @@
 // The scenes leave time for a program that sends one entry per heartbeat, and that adds a no-op entry in each term. Those
 // that test progress last until its deadline, and the others stop early. Every client tries s1 first.
 import { ids } from '../../pattern-parts/topologies.ts'
-import { sending } from '../common/sentBy.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import type { Exercise } from '../exercise.ts'
+import { type ProgramTrace, sending } from '../raft-election/trace.ts'
 import type { LogSettings } from './cluster.ts'
 
 /** No election and no retry happens unless the scene asks for it. */
@@ -222,7 +223,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     interventions: [S1_CAMPAIGNS, 'ask client put x=1 at 100ms'],
     aimedFaults: [
       {
-        linesFor: (event, { after }) =>
+        linesFor: (event: TraceEvent<ProgramTrace>, { after }) =>
           sending('response')(event)
             ? [
                 ...ids('s', 3).map((id) => `crash ${id} at ${after(0.5)}`),

@@ -3,6 +3,7 @@ import { ids } from '../../pattern-parts/topologies.ts'
 import { pick, type Random } from '../../sim/random.ts'
 import { drawCrashOfSender, drawElectionRequests, drawLinkFaults } from '../common/electionFaults.ts'
 import type { RandomCheck } from '../exercise.ts'
+import type { ProgramTrace } from '../raft-election/trace.ts'
 import type { LogSettings } from '../raft-log/cluster.ts'
 
 const FAULTS_END_MS = 1300
@@ -48,7 +49,7 @@ export const randomCheck: RandomCheck<LogSettings> = {
         { kinds: ['crash'], count: random.int(0, 1), ...window, nodes },
         { kinds: ['partition', 'drop', 'duplicate', 'reorder'], count: random.int(1, 3), ...window },
       ],
-      aimedFaults: [drawCrashOfSender(random, ['response', 'AppendEntries'], FAULTS_END_MS / 2)],
+      aimedFaults: [drawCrashOfSender<ProgramTrace>(random, ['response', 'AppendEntries'], FAULTS_END_MS / 2)],
     }
   },
 }

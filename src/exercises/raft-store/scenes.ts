@@ -1,9 +1,10 @@
 // The scenes leave time for a program that sends one entry per heartbeat. A client starts with s1, and then stays with the
 // last server that responded. So when s2 leads first, one client can stay with it while the other goes to s1.
 import { ids } from '../../pattern-parts/topologies.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import { delayCopy } from '../common/delayCopy.ts'
-import { sending } from '../common/sentBy.ts'
 import type { Exercise } from '../exercise.ts'
+import { type ProgramTrace, sending } from '../raft-election/trace.ts'
 import type { LogSettings } from '../raft-log/cluster.ts'
 import { S1_CAMPAIGNS, STAGED } from '../raft-log/scenes.ts'
 
@@ -142,7 +143,7 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
     interventions: [S2_CAMPAIGNS, 'crash s3 at 25ms', 'ask client put x=1 at 200ms'],
     aimedFaults: [
       {
-        linesFor: (event, { after }) =>
+        linesFor: (event: TraceEvent<ProgramTrace>, { after }) =>
           sending('response')(event)
             ? [
                 `cut s2->s1 from ${after(0.5)} to ${after(20)}`,
@@ -319,6 +320,6 @@ export const scenes: Exercise<LogSettings>['scenes'] = [
       ...Array.from({ length: 12 }, (_, index) => `ask client put x=${index + 2} at ${400 + 100 * index}ms`),
       'ask client2 get key=x at 2s',
     ],
-    aimedFaults: [delayCopy('request', 1600)],
+    aimedFaults: [delayCopy<ProgramTrace>('request', 1600)],
   },
 ]

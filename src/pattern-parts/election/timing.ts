@@ -38,9 +38,12 @@ export function electionTiming({
   }
 }
 
+/** The timer's name in the trace. Its event is `heartbeat`. */
+export const HEARTBEAT_TIMER = 'heartbeatInterval'
+
 /** Starts or restarts the timer of the leader's next heartbeat, unless heartbeats are off. */
 export function heartbeatTimer({ heartbeatMs: delay }: ElectionTiming): Effect[] {
-  return delay > 0 ? [{ type: 'timer', id: 'heartbeatInterval', delay, event: { type: 'heartbeat' } }] : []
+  return delay > 0 ? [{ type: 'timer', id: HEARTBEAT_TIMER, delay, event: { type: 'heartbeat' } }] : []
 }
 
 /**

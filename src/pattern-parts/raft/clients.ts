@@ -2,19 +2,19 @@
 // command take effect only once, and how ReadIndex serves a read without an entry.
 import type { Json } from '../../sim/json.ts'
 import type { Received } from '../../sim/node.ts'
-import { type Effect, send } from '../node/effects.ts'
+import type { Effect } from '../node/effects.ts'
 import type { HandlerResult } from '../node/reducerMachine.ts'
-import type { Request } from '../roles/leaderClient.ts'
 import { termAt } from './log.ts'
-import type { AppendEntriesResponse } from './messages.ts'
+import type { AppendEntriesResponse, CommandRequest } from './messages.ts'
 import { appendEntry, entriesAfter, isCommand, isMajority, type PendingRead, type Server } from './state.ts'
 import { applyCommand, type Command, cachedResponse, readKey, type Store } from './stateMachine.ts'
+import { send } from './trace.ts'
 
 type Result = HandlerResult<Server>
 
 /** The leader appends a request's command to its log, unless it is a repetition or a read that bypasses the log. */
-export function admitRequest(leader: Server, { from: client, message }: Received<Request>): Result {
-  const { id, first, does, key, value } = message as Request & Omit<Command, 'client'>
+export function admitRequest(leader: Server, { from: client, message }: Received<CommandRequest>): Result {
+  const { id, first, does, key, value } = message
   const command: Command = { client, id, first, does, key, value }
   const { reads, sessions } = leader.settings
   if (does === 'get' && reads === 'majority') return queueRead(leader, command)

@@ -1,5 +1,6 @@
 // The titles and tones of a Raft node's states, fields and messages.
 import type { Role } from '../../pattern-api/role.ts'
+import { voterFields } from './trace.ts'
 
 export const RAFT_DISPLAY = {
   actions: { startElection: { en: 'Start an election', fr: 'Lancer une élection' } },
@@ -16,8 +17,8 @@ export const RAFT_DISPLAY = {
     leader: { en: 'Known leader', fr: 'Leader connu' },
   },
   labels: [
-    { field: 'term', title: { en: 'term', fr: 'mandat' } },
-    { field: 'votes', title: { en: 'votes', fr: 'voix' }, states: ['candidate'] },
+    { field: voterFields.name('term'), title: { en: 'term', fr: 'mandat' } },
+    { field: voterFields.name('votes'), title: { en: 'votes', fr: 'voix' }, states: ['candidate'] },
   ],
   messages: {
     RequestVote: {

@@ -3,12 +3,12 @@
 // raft.go, except that Pre-Vote alone makes a node with a live leader reject pre-votes, as in the dissertation.
 import type { Received } from '../../sim/node.ts'
 import { randomTimeoutMs } from '../election/timing.ts'
-import { send, startTimer } from '../node/effects.ts'
 import { handlerActions } from '../node/handlerActions.ts'
 import { type HandlerResult, inOrder } from '../node/reducerMachine.ts'
 import { isUpToDate, lastEntry } from './log.ts'
 import type { PreVote, PreVoteResponse, RaftMessage, RequestVote, RequestVoteResponse } from './messages.ts'
 import { isMajority, peersOf, persist, type Voter } from './state.ts'
+import { send, startTimer } from './trace.ts'
 
 type Result = HandlerResult<Voter>
 

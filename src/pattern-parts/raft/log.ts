@@ -12,7 +12,7 @@ export type Log = readonly TermRun[]
 
 export const EMPTY_LOG: Log = []
 
-export interface LastEntry {
+export type LastEntry = {
   readonly lastLogIndex: number
   readonly lastLogTerm: number
 }
@@ -55,7 +55,7 @@ function concatLogs(log: Log, entries: Log): Log {
 }
 
 /** The log fields of AppendEntries: the entries that follow the one at `prevLogIndex`. */
-export interface LogSuffix {
+export type LogSuffix = {
   readonly prevLogIndex: number
   readonly prevLogTerm: number
   readonly entries: Log

@@ -4,12 +4,13 @@
 // from the removed server, which may be dead. An addition waits until the new server has announced itself.
 // Simplified: a new server counts before it has caught up (§4.2.1), and the last two members cannot be removed.
 import type { Received, Signal } from '../../sim/node.ts'
-import { cancelTimer, type Effect, send, startTimer } from '../node/effects.ts'
+import type { Effect } from '../node/effects.ts'
 import { handlerActions } from '../node/handlerActions.ts'
 import { type HandlerResult, inOrder } from '../node/reducerMachine.ts'
 import { isUpToDate, lastEntry, termAt } from './log.ts'
 import type { AddServer, Removed, RemoveServer } from './messages.ts'
 import { appendEntry, type Configuration, entriesAfter, type Intent, isConfiguration, type Server } from './state.ts'
+import { cancelTimer, type MembershipTimer, send, startTimer } from './trace.ts'
 
 /** An administrator's request that `node` join or leave the cluster (see sim/kernel/membership.ts). */
 type MemberRequest = Signal<'memberRequest', { readonly node: string; readonly action: 'join' | 'leave' }>
@@ -19,8 +20,7 @@ type Removal = Received<Removed> | Signal<'removed'>
 
 export type MembershipEvent =
   | Signal<'join'>
-  | Signal<'leave'>
-  | Signal<'reconfigure'>
+  | MembershipTimer
   | MemberRequest
   | Received<AddServer | RemoveServer>
   | Removal

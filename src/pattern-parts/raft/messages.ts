@@ -1,7 +1,11 @@
 // Raft's messages (Ongaro and Ousterhout 2014, figure 2). The sender is in the event's `from`, and is repeated here
 // only where the paper's message has it.
+
+import type { Json } from '../../sim/json.ts'
+import type { Redirect, Request, Response } from '../roles/leaderClient.ts'
 import type { Log } from './log.ts'
 import type { Entry, Snapshot } from './state.ts'
+import type { Command } from './stateMachine.ts'
 
 // ── RequestVote RPC ──
 
@@ -59,6 +63,12 @@ export type InstallSnapshot = Omit<BareAppendEntries, 'type'> & {
   readonly snapshot: Snapshot
 }
 
+// ── Client interaction (§8) ──
+
+/** The sender is the command's `client`. */
+export type CommandRequest = Request<Omit<Command, 'client' | 'id'>>
+export type CommandResponse = Response<{ readonly value: Json }>
+
 // ── Membership changes (dissertation, §4.1) ──
 
 /** A joining server announces that it is running and can be added. */
@@ -79,11 +89,14 @@ export type PreVote = Omit<RequestVote, 'type'> & { readonly type: 'PreVote' }
 export type PreVoteResponse = Omit<RequestVoteResponse, 'type'> & { readonly type: 'PreVoteResponse' }
 
 /** Every message that carries a term. */
-export type RaftMessage =
+export type RaftMessage<Append = BareAppendEntries> =
   | RequestVote
   | RequestVoteResponse
-  | BareAppendEntries
+  | Append
   | AppendEntriesResponse
   | InstallSnapshot
   | PreVote
   | PreVoteResponse
+
+/** Every message that a `Server` sends. */
+export type ServerMessage = RaftMessage<AppendEntries> | AddServer | RemoveServer | Removed | CommandResponse | Redirect

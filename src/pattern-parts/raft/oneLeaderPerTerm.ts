@@ -2,6 +2,7 @@
 import { exercisedBy, type Monitor, safetyMonitor } from '../../sim/claim.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import { type RaftTrace, voterFields } from './trace.ts'
 
 interface Terms {
   /** Each node's term. */
@@ -14,10 +15,13 @@ interface Terms {
  * Returns the leader and its term if the event reveals them: a node enters the leader state, or sends a message that
  * only leaders send. Returns null otherwise.
  */
-function leadershipIn(event: TraceEvent, { term }: Terms): readonly [node: string, term: number] | null {
+function leadershipIn(event: TraceEvent<RaftTrace>, { term }: Terms): readonly [node: string, term: number] | null {
   if (event.type === 'node.state') return event.state === 'leader' ? [event.node, term[event.node] ?? 0] : null
-  if (event.type !== 'message.sent' || event.message.leaderId === undefined) return null
-  return [event.from, Number(event.message.term)]
+  if (event.type !== 'message.sent') return null
+  const { from, message } = event
+  if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return null
+  // A learner's program need not send `leaderId`, and is then judged by its state alone.
+  return message.leaderId === undefined ? null : [from, message.term]
 }
 
 /**
@@ -26,9 +30,10 @@ function leadershipIn(event: TraceEvent, { term }: Terms): readonly [node: strin
  */
 export const oneLeaderPerTerm: Monitor<unknown> = exercisedBy(
   (_, { state }) => state.leaders.size > 0,
-  safetyMonitor<Terms>({ term: {}, leaders: SortedMap.EMPTY }, (state, event, id, violate) => {
-    if (event.type === 'node.context' && typeof event.changes.term === 'number')
-      return { ...state, term: { ...state.term, [event.node]: event.changes.term } }
+  safetyMonitor<Terms, RaftTrace>({ term: {}, leaders: SortedMap.EMPTY }, (state, event, id, violate) => {
+    const shown = voterFields.changedBy(event)
+    if (event.type === 'node.context' && shown.term !== undefined)
+      return { ...state, term: { ...state.term, [event.node]: shown.term } }
     const leadership = leadershipIn(event, state)
     if (!leadership) return state
     const [node, term] = leadership

@@ -22,15 +22,17 @@
 // handlers for leaders, in patterns/leader-election/protocol/raft.ts.
 //
 // Beyond figure 2, see snapshots.ts (§7), clients.ts (§8), membership.ts (dissertation, §4), and the end of election.ts
-// for Pre-Vote and CheckQuorum. log.ts, progress.ts and stateMachine.ts are the data structures.
+// for Pre-Vote and CheckQuorum. log.ts, progress.ts and stateMachine.ts are the data structures,
+// and trace.ts declares what a node puts in the trace.
 //
 // A rule is a list of transitions, followed by its guards and handlers. The first transition whose guard holds is taken,
 // and one with neither a target nor actions ignores the event. A guard is the function of the same name.
 // Simplified: no leadership transfer.
-import { type AnyStateMachine, cancel, setup } from 'xstate'
+import { cancel, setup } from 'xstate'
 import type { NodeInput } from '../../sim/model.ts'
-import { effects, type Received, type Signal } from '../../sim/node.ts'
+import { effects, type NodeMachine, type Received, type Signal } from '../../sim/node.ts'
 import type { Settings } from '../../sim/run.ts'
+import { HEARTBEAT_TIMER } from '../election/timing.ts'
 import { handlerActions } from '../node/handlerActions.ts'
 import { mapValues } from '../node/records.ts'
 import { type Request, redirect } from '../roles/leaderClient.ts'
@@ -67,14 +69,14 @@ import {
   type Replication,
 } from './replication.ts'
 import type { Server, Voter } from './state.ts'
+import type { VoterTimer } from './trace.ts'
 
 type RaftEvent =
   | Received<RaftMessage | Request>
   | MembershipEvent
   | Signal<'startElection'>
-  | Signal<'electionTimeout'>
+  | VoterTimer
   | Signal<'heartbeat'>
-  | Signal<'quorumTimeout'>
 
 interface RaftOptions<Node extends Voter, S extends Settings> {
   start(input: NodeInput<S>): Node
@@ -88,7 +90,7 @@ interface RaftOptions<Node extends Voter, S extends Settings> {
  * Creates the statechart of figure 4. Its timers are `electionTimeout` (follower, preCandidate, candidate), and
  * `heartbeatInterval` and `quorumTimeout` (leader). `startElection` is an operator's action.
  */
-export function raftMachine<Node extends Voter, S extends Settings>(options: RaftOptions<Node, S>): AnyStateMachine {
+export function raftMachine<Node extends Voter, S extends Settings>(options: RaftOptions<Node, S>): NodeMachine<Node> {
   const hasSnapshots: boolean = options.hasSnapshots
   const hasMembershipChanges: boolean = options.hasMembershipChanges
   return setupRaft(options.replication, hasMembershipChanges).createMachine({
@@ -142,7 +144,7 @@ export function raftMachine<Node extends Voter, S extends Settings>(options: Raf
       },
       leader: {
         entry: becomeLeader,
-        exit: [cancel('heartbeatInterval'), cancel('quorumTimeout')],
+        exit: [cancel(HEARTBEAT_TIMER), cancel('quorumTimeout')],
         on: {
           heartbeat: { actions: 'sendEntries' },
           quorumTimeout: onQuorumTimeout,

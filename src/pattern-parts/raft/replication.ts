@@ -4,7 +4,7 @@
 // reach a majority before the new leader's no-op does, so the no-op is no substitute for the commit rule of §5.4.2.
 import type { Received } from '../../sim/node.ts'
 import { heartbeatTimer } from '../election/timing.ts'
-import { type Effect, send } from '../node/effects.ts'
+import type { Effect } from '../node/effects.ts'
 import { handlerActions } from '../node/handlerActions.ts'
 import { type HandlerResult, inOrder } from '../node/reducerMachine.ts'
 import type { Request } from '../roles/leaderClient.ts'
@@ -21,10 +21,17 @@ import {
   withEntries,
 } from './log.ts'
 import { continueChanges, scheduleChange } from './membership.ts'
-import type { AppendEntries, AppendEntriesResponse, BareAppendEntries, InstallSnapshot } from './messages.ts'
+import type {
+  AppendEntries,
+  AppendEntriesResponse,
+  BareAppendEntries,
+  CommandRequest,
+  InstallSnapshot,
+} from './messages.ts'
 import { type Progress, pendingAppends, startProgress, withResponse } from './progress.ts'
 import { installSnapshot, sendSnapshot, takeSnapshotIfDue } from './snapshots.ts'
 import { appendEntry, entriesAfter, isCommand, peersOf, type Server, storeEntries, type Voter } from './state.ts'
+import { send } from './trace.ts'
 
 type Result = HandlerResult<Server>
 
@@ -153,7 +160,7 @@ function sendTo(leader: Server, to: string | readonly string[], missing: LogSuff
  * Appends the command to the log and replicates it. `commitUpTo` responds once it has been applied. Repeated commands
  * and some reads need no entry (see `admitRequest`).
  */
-function handleRequest(leader: Server, request: Received<Request>): Result {
+function handleRequest(leader: Server, request: Received<CommandRequest>): Result {
   return inOrder(leader, admitRequest(leader, request), sendNewEntry)
 }
 

@@ -3,11 +3,12 @@
 // Simplified: taking a snapshot takes no time, and the leader sends it in one piece, with every heartbeat until it
 // arrives.
 import type { Received } from '../../sim/node.ts'
-import { type Effect, erase, send } from '../node/effects.ts'
+import { type Effect, erase } from '../node/effects.ts'
 import type { HandlerResult } from '../node/reducerMachine.ts'
 import { logPrefix, withEntries } from './log.ts'
 import type { InstallSnapshot } from './messages.ts'
 import { entriesAfter, entryKey, membersIn, persist, type Server, type Snapshot } from './state.ts'
+import { send } from './trace.ts'
 
 type Result = HandlerResult<Server>
 

@@ -4,7 +4,7 @@ import type { NodeInput } from '../../sim/model.ts'
 import { type ElectionSettings, type ElectionTiming, electionTiming } from '../election/timing.ts'
 import { type Effect, SYNC, write } from '../node/effects.ts'
 import type { HandlerResult } from '../node/reducerMachine.ts'
-import { EMPTY_LOG, type Log, lastEntry, type TermRun, termAt, withEntry } from './log.ts'
+import { EMPTY_LOG, type Log, lastEntry, termAt, withEntry } from './log.ts'
 import { type Progress, startProgress, withFollowers } from './progress.ts'
 import { type Command, EMPTY_STORE, type Store } from './stateMachine.ts'
 
@@ -113,14 +113,25 @@ export type ServerSettings = RaftSettings & {
   readonly snapshotEvery: number
 }
 
+/** The records on a node's disk, by key. */
+export type StoredState = Pick<Voter, 'currentTerm' | 'votedFor' | 'log'> & {
+  readonly snapshot: Snapshot & { readonly compacted: number }
+  readonly [key: `entry ${number}`]: Entry
+}
+
 // ── Starting and restarting ──
 
+/** A corrupted record reads as null. */
+const readDisk = ({ disk }: NodeInput) => disk as { readonly [Key in keyof StoredState]?: StoredState[Key] | null }
+
 /** Recovers the persistent state from disk. A missing or corrupted record gives the value of a first boot. */
-export function startVoter({ id, role, nodes, settings, disk }: NodeInput<RaftSettings>): Voter {
+export function startVoter(input: NodeInput<RaftSettings>): Voter {
+  const { id, role, nodes, settings } = input
+  const disk = readDisk(input)
   return {
-    currentTerm: typeof disk.currentTerm === 'number' ? disk.currentTerm : 0,
-    votedFor: typeof disk.votedFor === 'string' ? disk.votedFor : null,
-    log: Array.isArray(disk.log) ? (disk.log as readonly TermRun[]) : EMPTY_LOG,
+    currentTerm: disk.currentTerm ?? 0,
+    votedFor: disk.votedFor ?? null,
+    log: disk.log ?? EMPTY_LOG,
     progress: startProgress([], EMPTY_LOG),
     id,
     members: nodes.filter((node) => node.role === role && node.member !== 'away').map((node) => node.id),
@@ -139,17 +150,16 @@ export function startVoter({ id, role, nodes, settings, disk }: NodeInput<RaftSe
   }
 }
 
-type StoredSnapshot = Snapshot & { readonly compacted: number }
-
 /** Also recovers the snapshot and the entries' content. `commitIndex` is volatile, so it restarts from the snapshot. */
 export function startServer(input: NodeInput<ServerSettings>): Server {
-  const { role, nodes, settings, disk } = input
+  const { role, nodes, settings } = input
+  const disk = readDisk(input)
   const voter = startVoter(input)
   const emptySnapshot = { index: 0, store: EMPTY_STORE, members: voter.members, compacted: 0 }
-  const { compacted, ...snapshot } = (disk.snapshot ?? emptySnapshot) as StoredSnapshot
+  const { compacted, ...snapshot } = disk.snapshot ?? emptySnapshot
   const commands: Entry[] = []
   for (let index = compacted + 1; index <= lastEntry(voter.log).lastLogIndex; index++)
-    commands.push((disk[entryKey(index)] ?? null) as Entry)
+    commands.push(disk[entryKey(index)] ?? null)
   return {
     ...voter,
     members: membersIn(commands, snapshot),
@@ -173,16 +183,16 @@ export function startServer(input: NodeInput<ServerSettings>): Server {
  * Returns the effects that write and sync the records, or none if `persistsState` is off. Later effects wait for
  * the sync, so the persistent state is on disk before the server responds to an RPC, as figure 2 requires.
  */
-export function persist({ safeguards }: Voter, records: Readonly<Record<string, Json>>): readonly Effect[] {
+export function persist({ safeguards }: Voter, records: Partial<StoredState>): readonly Effect[] {
   if (!safeguards.persistsState) return []
   const effects: Effect[] = []
-  for (const key in records) effects.push(write(key, records[key] as Json))
+  for (const key in records) effects.push(write(key, records[key as keyof StoredState] as Json))
   effects.push(SYNC)
   return effects
 }
 
 /** The name of the record that holds an entry's content. */
-export const entryKey = (index: number) => `entry ${index}`
+export const entryKey = (index: number) => `entry ${index}` as const
 
 /** The content of the entries after `index`, without those that have been compacted. */
 export function entriesAfter({ commands, compacted }: Server, index: number): readonly Entry[] {
@@ -196,7 +206,7 @@ export function storeEntries(
   prevLogIndex: number,
   commands: readonly Entry[],
 ): HandlerResult<Server> {
-  const records: Record<string, Json> = { log }
+  const records: { log: Log; [key: `entry ${number}`]: Entry } = { log }
   for (const [offset, command] of commands.entries()) {
     const index = prevLogIndex + 1 + offset
     if (termAt(server.log, index) !== termAt(log, index)) records[entryKey(index)] = command

@@ -3,22 +3,35 @@
 // Simplified: the timeout is the same for every attempt (the retry pattern covers backoff).
 
 import type { Role } from '../../pattern-api/role.ts'
+import { defineRole } from '../../pattern-api/role.ts'
 import type { Json } from '../../sim/json.ts'
 import type { Invoked, Received } from '../../sim/node.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import type { Message, Operation } from '../../sim/trace.ts'
-import { cancelTimer, complete, send, startTimer, type TimerFired } from '../node/effects.ts'
+import type { Operation, TraceTypes } from '../../sim/trace.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { type TimerFired, typedEffects } from '../node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls, requestIdBase } from '../node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../node/reducerMachine.ts'
+import { type FieldsOf, shownFields } from '../node/shownFields.ts'
 
 /**
  * A client's request. By default, `id` is the operation's id. `attempt` is absent from the first attempt, and counts from
  * 2 on retries.
  */
-export type Request = { readonly type: 'request'; readonly id: number; readonly attempt?: number }
-type Response = Message & { readonly type: 'response'; readonly id: number }
+export type Request<Fields = unknown> = {
+  readonly type: 'request'
+  readonly id: number
+  readonly attempt?: number
+  /** Present if the client has its own ids. */
+  readonly operationId?: number
+} & Fields
+export type Response<Fields = unknown> = { readonly type: 'response'; readonly id: number } & Fields
 /** A non-leader's reply. `leader` is the node that it follows, if any. */
-type Redirect = Omit<Request, 'type'> & { readonly type: 'redirect'; readonly leader: string | null }
+export type Redirect = Pick<Request, 'id' | 'attempt'> & { readonly type: 'redirect'; readonly leader: string | null }
+
+export type RequestTimer = TimerFired<'requestTimeout'>
+
+const { send, complete, startTimer, cancelTimer } = typedEffects<Request, RequestTimer, Json>()
 
 interface RequestReceived {
   readonly context: { readonly leader: string | null }
@@ -35,7 +48,7 @@ export const redirect = {
       id: message.id,
       ...(message.attempt !== undefined && { attempt: message.attempt }),
       leader,
-    },
+    } satisfies Redirect,
   }),
 }
 
@@ -66,14 +79,21 @@ interface ClientContext extends OpenCalls<Call> {
   readonly lastId: number
 }
 
-export interface LeaderClientOptions extends Pick<Role, 'fields' | 'messages'> {
+const clientFields = shownFields(({ leader, open, done }: ClientContext) => ({
+  believes: leader,
+  open: open.size,
+  done,
+}))
+
+export interface LeaderClientOptions<T extends TraceTypes> extends Pick<Role, 'messages'> {
+  readonly fields?: { readonly [Field in keyof FieldsOf<typeof clientFields>]?: LocalizedText }
   /**
    * Returns extra fields for the request. `oldestOpen` is the lowest id among the operations that still await a
    * response.
    */
-  requestFields?(operation: Operation, oldestOpen: number): Readonly<Record<string, Json>>
+  requestFields?(operation: T['operation'], oldestOpen: number): Omit<Extract<T['message'], Request>, keyof Request>
   /** The operation's result, given the response and its sender. */
-  resultOf(response: Response, from: string): Json
+  resultOf(response: T['message'] & Response, from: string): T['result']
   /**
    * Whether a redirect proves that the operation was not executed. It does not if the network may have duplicated the
    * request and the node was the leader when the first copy arrived.
@@ -83,17 +103,17 @@ export interface LeaderClientOptions extends Pick<Role, 'fields' | 'messages'> {
   readonly hasOwnIds?: boolean
 }
 
-export function createLeaderClientRole({
+export function createLeaderClientRole<T extends TraceTypes>({
   requestFields,
   resultOf,
   trustsRedirects,
   hasOwnIds,
   fields,
   messages,
-}: LeaderClientOptions): Role {
+}: LeaderClientOptions<T>): Role {
   type Result = HandlerResult<ClientContext>
 
-  const request = ({ open }: ClientContext, id: number, { operation, operationId, attempts }: Call): Message => ({
+  const request = ({ open }: ClientContext, id: number, { operation, operationId, attempts }: Call): Request => ({
     type: 'request',
     id,
     ...(hasOwnIds && { operationId }),
@@ -145,7 +165,7 @@ export function createLeaderClientRole({
     return finishCall(context, message.id, effects, { leader: from, done: context.done + 1 })
   }
 
-  const retryElsewhere = (context: ClientContext, { about: id }: TimerFired): Result => {
+  const retryElsewhere = (context: ClientContext, { about: id }: RequestTimer): Result => {
     const { nodes, leader, open } = context
     const call = open.get(id)
     if (!call) return {}
@@ -159,7 +179,7 @@ export function createLeaderClientRole({
     return startAttempt(next, context, id, { ...call, mayHaveRun })
   }
 
-  return {
+  return defineRole({
     title: { en: 'Client', fr: 'Client' },
     /** The machine has one timer for each open operation, named `requestTimeout N`, where N is its request's id. */
     machine: reducerMachine<ClientContext>({
@@ -179,12 +199,12 @@ export function createLeaderClientRole({
       ...idleOrBusyStates('asking'),
     }),
     client: true,
-    show: (context: ClientContext) => ({ believes: context.leader, open: context.open.size, done: context.done }),
+    show: clientFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
       asking: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
     },
     fields: { believes: { en: 'Presumed leader', fr: 'Leader présumé' }, ...fields },
     ...(messages && { messages }),
-  }
+  })
 }

@@ -2,7 +2,6 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { CLIENT_NAME, ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
@@ -18,6 +17,9 @@ import { warnings } from './content/warnings.ts'
 import { type ConsensusSettings, parameters } from './parameters.ts'
 import { entriesChart } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
+import type { ConsensusTrace } from './protocol/trace.ts'
+
+type Operation = ConsensusTrace['operation']
 
 const clientIds = ({ clients }: ConsensusSettings) => ['client', ...ids('client', clients).slice(1)]
 
@@ -77,10 +79,10 @@ export default definePattern({
       const client = clients[random.int(0, clients.length - 1)] as string
       const key = KEYS[random.int(0, KEYS.length - 1)] as string
       const readOrDelete: Operation = random.chance(4) ? { type: 'delete', key } : { type: 'get', key }
-      return {
-        client,
-        operation: random.chance(settings.writeShare) ? { type: 'put', key, value: count } : readOrDelete,
-      }
+      const operation: Operation = random.chance(settings.writeShare)
+        ? { type: 'put', key, value: count }
+        : readOrDelete
+      return { client, operation }
     },
   }),
 })

@@ -16,6 +16,7 @@ import { warnings } from './content/warnings.ts'
 import { type ElectionSettings, parameters } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
+import type { ElectionTrace } from './protocol/trace.ts'
 
 const variants: readonly Variant<ElectionSettings>[] = [
   {
@@ -82,7 +83,9 @@ export default definePattern({
   untilMs: 10_000,
   speed: 0.2,
   topology,
-  workload: () => ({ next: () => ({ client: 'client', operation: { type: 'work' } }) }),
+  workload: () => ({
+    next: () => ({ client: 'client', operation: { type: 'work' } satisfies ElectionTrace['operation'] }),
+  }),
   metrics,
   charts,
   captions,

@@ -6,6 +6,7 @@ import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type Cluster, clusterFold, runningNodes } from '../../../patterns/leader-election/claims/cluster.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
 import { electionDeadlineMs } from '../../../patterns/leader-election/protocol/timing.ts'
+import type { ElectionTrace } from '../../../patterns/leader-election/protocol/trace.ts'
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -15,7 +16,7 @@ import { TOLERANCE_US } from '../../common/ruleMonitor.ts'
 import { sendsHeartbeats } from '../../common/sendsHeartbeats.ts'
 import { sendsPromptly } from '../../common/sendsPromptly.ts'
 import { nodesAbove, nodesBelow } from '../ranks.ts'
-import { electionStartIn, MIN_WAIT, phasesFold } from './phases.ts'
+import { electionStartIn, isLeaderMessage, MIN_WAIT, phasesFold } from './phases.ts'
 
 function isLedByHighest(cluster: Cluster): boolean {
   const running = runningNodes(cluster).sort((a, b) => rank(b) - rank(a))
@@ -43,13 +44,14 @@ interface Challenges {
 }
 
 /** Returns the node that takes over as leader in this event, if any. */
-function newLeaderIn(event: TraceEvent, before: Cluster): string | undefined {
+function newLeaderIn(event: TraceEvent<ElectionTrace>, before: Cluster): string | undefined {
   if (event.type === 'node.state') return event.state === 'leader' ? event.node : undefined
-  const isLeaderMessage = event.type === 'message.sent' && ['COORDINATOR', 'HEARTBEAT'].includes(event.message.type)
-  return isLeaderMessage && before[event.from]?.state !== 'leader' ? event.from : undefined
+  return event.type === 'message.sent' && isLeaderMessage(event) && before[event.from]?.state !== 'leader'
+    ? event.from
+    : undefined
 }
 
-function nextSentAt(sentAt: Challenges['sentAt'], event: TraceEvent): Challenges['sentAt'] {
+function nextSentAt(sentAt: Challenges['sentAt'], event: TraceEvent<ElectionTrace>): Challenges['sentAt'] {
   if (event.type === 'node.crashed' || (event.type === 'node.state' && event.state === 'follower'))
     return withoutKey(sentAt, event.node)
   if (event.type === 'message.delivered' && event.message.type === 'ANSWER') return withoutKey(sentAt, event.to)
@@ -59,20 +61,23 @@ function nextSentAt(sentAt: Challenges['sentAt'], event: TraceEvent): Challenges
 
 export function leadsOnlyUnanswered(settings: ElectionSettings): Monitor<unknown> {
   const waitUs = MIN_WAIT * settings.answerTimeout * US_PER_MS
-  const monitor = safetyMonitor<Challenges>({ cluster: {}, sentAt: {} }, (before, event, id, reportViolation) => {
-    const leader = newLeaderIn(event, before.cluster)
-    if (leader) {
-      const hasWaitedFor = (higher: string) => event.t - (before.sentAt[leader]?.[higher] ?? event.t) >= waitUs
-      if (!nodesAbove(leader, settings).every(hasWaitedFor)) reportViolation(id)
-    }
-    const cluster = clusterFold.next(before.cluster, event, id)
-    const sentAt = leader ? withoutKey(before.sentAt, leader) : nextSentAt(before.sentAt, event)
-    return cluster === before.cluster && sentAt === before.sentAt ? before : { cluster, sentAt }
-  })
+  const monitor = safetyMonitor<Challenges, ElectionTrace>(
+    { cluster: {}, sentAt: {} },
+    (before, event, id, reportViolation) => {
+      const leader = newLeaderIn(event, before.cluster)
+      if (leader) {
+        const hasWaitedFor = (higher: string) => event.t - (before.sentAt[leader]?.[higher] ?? event.t) >= waitUs
+        if (!nodesAbove(leader, settings).every(hasWaitedFor)) reportViolation(id)
+      }
+      const cluster = clusterFold.next(before.cluster, event, id)
+      const sentAt = leader ? withoutKey(before.sentAt, leader) : nextSentAt(before.sentAt, event)
+      return cluster === before.cluster && sentAt === before.sentAt ? before : { cluster, sentAt }
+    },
+  )
   return exercisedBy((event) => event.type === 'node.state' && event.state === 'leader', monitor)
 }
 
-const isElectionFromBelow = (event: TraceEvent): event is MessageDelivered =>
+const isElectionFromBelow = (event: TraceEvent<ElectionTrace>): event is MessageDelivered<ElectionTrace> =>
   event.type === 'message.delivered' && event.message.type === 'ELECTION' && rank(event.from) < rank(event.to)
 
 export const answersElections = sendsPromptly(clusterFold, (event) =>
@@ -87,7 +92,7 @@ export const announcesVictory = sendsPromptly(clusterFold, (event) =>
 
 /** A leader that is challenged, or asked for an election, may announce itself again and start a new interval. */
 export function keepsSendingHeartbeats(settings: ElectionSettings): Monitor<unknown> {
-  return sendsHeartbeats(settings, {
+  return sendsHeartbeats<ElectionTrace>(settings, {
     heartbeat: 'HEARTBEAT',
     isFirstImmediate: false,
     restartIn: (event) => (event.type === 'message.delivered' ? event.to : targetOfAction(event, 'startElection')),
@@ -95,7 +100,7 @@ export function keepsSendingHeartbeats(settings: ElectionSettings): Monitor<unkn
 }
 
 const electionMessages = (from: string, settings: ElectionSettings) =>
-  nodesAbove(from, settings).map((to) => ({ from, to, type: 'ELECTION' }))
+  nodesAbove(from, settings).map((to) => ({ from, to, type: 'ELECTION' as const }))
 
 export function challengesHigherNodes(settings: ElectionSettings): Monitor<unknown> {
   return sendsPromptly(phasesFold, (event, phases) => {
@@ -118,7 +123,7 @@ interface Announcements {
   readonly announcedAt: Readonly<Record<string, number>>
 }
 
-const announcementsFold: TraceFold<Announcements> = {
+const announcementsFold: TraceFold<Announcements, ElectionTrace> = {
   start: { cluster: clusterFold.start, announcedAt: {} },
   next: (before, event, id) => {
     if (event.type === 'message.delivered' && event.message.type === 'COORDINATOR')

@@ -2,6 +2,8 @@
 // name them as it likes. A bully node has no disk to wait for, so it handles each event as soon as it arrives.
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import { rankedFields } from '../../../patterns/leader-election/protocol/rankedNode.ts'
+import type { ElectionTrace } from '../../../patterns/leader-election/protocol/trace.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageDelivered, TraceEvent } from '../../../sim/trace.ts'
@@ -33,18 +35,19 @@ export type Phases = Readonly<Record<string, Phase>>
 /** The share of a timeout that a node must wait. It allows for rounding. */
 export const MIN_WAIT = 0.95
 
-export const isLeaderMessage = ({ message }: MessageDelivered) => ['COORDINATOR', 'HEARTBEAT'].includes(message.type)
+export const isLeaderMessage = ({ message }: Pick<MessageDelivered<ElectionTrace>, 'message'>) =>
+  message.type === 'COORDINATOR' || message.type === 'HEARTBEAT'
 
 export const isRecent = (at: number | null, now: number) => at !== null && now - at <= REACTION_US
 
 /** Returns the node that starts an election in this event, if any. */
-export function electionStartIn(event: TraceEvent, phases: Phases): string | undefined {
+export function electionStartIn(event: TraceEvent<ElectionTrace>, phases: Phases): string | undefined {
   const isRequest = event.type === 'message.sent' && event.message.type === 'ELECTION'
   const node = isRequest ? event.from : event.type === 'node.state' && event.state === 'electing' ? event.node : null
   return node !== null && phases[node]?.name !== 'electing' ? node : undefined
 }
 
-export const phasesFold: TraceFold<Phases> = {
+export const phasesFold: TraceFold<Phases, ElectionTrace> = {
   start: {},
   next: (phases, event, id) => {
     if (event.type === 'node.crashed') return withoutKey(phases, event.node)
@@ -58,7 +61,7 @@ export const phasesFold: TraceFold<Phases> = {
 }
 
 /** Returns the node whose phase the event can change, if any. */
-function subjectOf(event: TraceEvent): string | undefined {
+function subjectOf(event: TraceEvent<ElectionTrace>): string | undefined {
   if (event.type === 'node.state' || event.type === 'node.context') return event.node
   if (event.type === 'message.delivered') return event.to
   if (event.type === 'message.sent') return event.message.type === 'ELECTION' ? event.from : undefined
@@ -69,7 +72,7 @@ function enter(before: Pick<Phase, 'leader' | 'heardAt' | 'promptedAt'>, name: s
   return { ...before, name, startedAt: now.t, restart: now, isAnswered: false }
 }
 
-function nextPhase(phase: Phase, event: TraceEvent, now: EventRef): Phase {
+function nextPhase(phase: Phase, event: TraceEvent<ElectionTrace>, now: EventRef): Phase {
   switch (event.type) {
     case 'node.state': {
       const isInElection = phase.name === 'electing' || phase.name === 'waiting'
@@ -77,9 +80,9 @@ function nextPhase(phase: Phase, event: TraceEvent, now: EventRef): Phase {
       return givesUp || event.state === phase.name ? phase : enter(phase, event.state, now)
     }
     case 'node.context': {
-      const { leader } = event.changes
+      const { leader } = rankedFields.changedBy(event)
       if (leader === undefined) return phase
-      if (typeof leader !== 'string') return { ...phase, leader: null }
+      if (leader === null) return { ...phase, leader }
       return phase.name === 'follower' ? enter({ ...phase, leader }, 'follower', now) : { ...phase, leader }
     }
     case 'message.delivered':
@@ -91,7 +94,7 @@ function nextPhase(phase: Phase, event: TraceEvent, now: EventRef): Phase {
   }
 }
 
-function afterDelivery(phase: Phase, event: MessageDelivered, now: EventRef): Phase {
+function afterDelivery(phase: Phase, event: MessageDelivered<ElectionTrace>, now: EventRef): Phase {
   if (event.message.type === 'ELECTION') return prompt(phase, now)
   if (event.message.type === 'ANSWER')
     return { ...phase, isAnswered: true, restart: phase.name === 'waiting' ? now : phase.restart }

@@ -4,24 +4,27 @@ import { rank } from '../../../pattern-parts/election/rank.ts'
 import { electionTiming } from '../../../pattern-parts/election/timing.ts'
 import { clusterFold } from '../../../patterns/leader-election/claims/cluster.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
+import { rankedFields } from '../../../patterns/leader-election/protocol/rankedNode.ts'
 import { coordinatorTimeoutMs, timingOf } from '../../../patterns/leader-election/protocol/timing.ts'
+import type { ElectionTrace } from '../../../patterns/leader-election/protocol/trace.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { isNewLeaderShown } from '../../common/elections.ts'
 import { reactsPromptly } from '../../common/reactsPromptly.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor } from '../../common/ruleMonitor.ts'
 import { REACTION_US } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
+import { sendingTests } from '../../common/sentBy.ts'
 import { electionStartIn, isLeaderMessage, isRecent, MIN_WAIT, type Phase, phasesFold } from './phases.ts'
 
-const isAnyEvent = (_: TraceEvent): _ is TraceEvent => true
+const { sending } = sendingTests<ElectionTrace>()
+
+const isAnyEvent = (_: TraceEvent<ElectionTrace>): _ is TraceEvent<ElectionTrace> => true
 
 /** The phases that `isTimed` selects must end within `timeoutMs`. */
 function leavesInTime(
   isTimed: (phase: Phase) => boolean,
   timeoutMs: number,
-  isTestedBy: (event: TraceEvent) => boolean,
+  isTestedBy: (event: TraceEvent<ElectionTrace>) => boolean,
 ): Monitor<unknown> {
   return deadlineMonitor(phasesFold, isTestedBy, (phases) =>
     Object.values(phases)
@@ -30,7 +33,7 @@ function leavesInTime(
   )
 }
 
-const isChange = (from: string, to: string) => (event: TraceEvent) =>
+const isChange = (from: string, to: string) => (event: TraceEvent<ElectionTrace>) =>
   event.type === 'node.state' && event.previous === from && event.state === to
 
 /** The built-in node picks its timeout at random, up to the maximum. */
@@ -76,7 +79,7 @@ export const electsOnRestart = reactsPromptly(
   ({ node }, phases) => ['electing', 'leader'].includes(phases[node]?.name ?? ''),
 )
 
-const sendsOnlyIn = (state: string, ...types: readonly string[]) =>
+const sendsOnlyIn = (state: string, ...types: readonly ElectionTrace['message']['type'][]) =>
   ruleMonitor(clusterFold, sending(...types), ({ from }, cluster) => cluster[from]?.state === state)
 
 export const showsElecting = sendsOnlyIn('electing', 'ELECTION')
@@ -108,7 +111,8 @@ export const followsHigher = reactsPromptly(
 )
 
 export const neverFollowsLower = ruleMonitor(clusterFold, isAnyEvent, (event) => {
-  if (isNewLeaderShown(event)) return rank(String(event.changes.leader)) < rank(event.node) ? false : null
+  const { leader } = rankedFields.changedBy(event)
+  if (event.type === 'node.context' && leader) return rank(leader) < rank(event.node) ? false : null
   const isFromBelow = event.type === 'message.delivered' && isLeaderMessage(event) && rank(event.from) < rank(event.to)
   return isFromBelow ? true : null
 })

@@ -1,40 +1,46 @@
-// The monitors of the rules on persistent state (figure 2, "State").
-import { voteIn } from '../../../patterns/leader-election/claims/safety.ts'
-import { disksFold, durableRecord } from '../../../sim/replay/diskSnapshot.ts'
+import type { StoredState } from '../../../pattern-parts/raft/state.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
+import { type Disks, disksFold, durableRecord } from '../../../sim/replay/diskSnapshot.ts'
 import type { MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { foldWithMembers, isGrant, memberOf, termOf } from './members.ts'
+import type { ProgramTrace } from '../trace.ts'
+import { foldWithMembers, memberOf, termOf, voteSentIn } from './members.ts'
 
-const isVote = (event: TraceEvent): event is MessageSent => voteIn(event) !== null
+type SavedState = Pick<StoredState, 'currentTerm' | 'votedFor'>
 
-export const savesVoteFirst = ruleMonitor(disksFold, isVote, ({ from, to, message }, disks) => {
-  const candidate = isGrant(message) ? to : from
-  return (
-    durableRecord(disks, from, 'currentTerm') === message.term && durableRecord(disks, from, 'votedFor') === candidate
-  )
-})
+const saved = <Key extends keyof SavedState>(disks: Disks, node: string, key: Key) =>
+  durableRecord(disks, node, key) as SavedState[Key] | undefined
+
+const isVote = (event: TraceEvent<ProgramTrace>): event is MessageSent<ProgramTrace> =>
+  event.type === 'message.sent' && voteSentIn(event) !== null
+
+export const savesVoteFirst = ruleMonitor<Disks, ProgramTrace, MessageSent<ProgramTrace>>(
+  disksFold,
+  isVote,
+  (event, disks) => {
+    const { term, candidate } = voteSentIn(event) ?? {}
+    return saved(disks, event.from, 'currentTerm') === term && saved(disks, event.from, 'votedFor') === candidate
+  },
+)
 
 const membersAndDisksFold = foldWithMembers(disksFold.start, disksFold.next)
 
-const isOtherMessage = (event: TraceEvent): event is MessageSent =>
-  event.type === 'message.sent' && 'term' in event.message && voteIn(event) === null
+const isOtherMessage = (event: TraceEvent<ProgramTrace>): event is MessageSent<ProgramTrace> =>
+  event.type === 'message.sent' && 'term' in event.message && voteSentIn(event) === null
 
 export const savesTermFirst = ruleMonitor(membersAndDisksFold, isOtherMessage, (event, { members, state: disks }) => {
-  const savedTerm = Number(durableRecord(disks, event.from, 'currentTerm') ?? 0)
-  const savedVote = durableRecord(disks, event.from, 'votedFor') ?? null
+  const savedTerm = saved(disks, event.from, 'currentTerm') ?? 0
+  const savedVote = saved(disks, event.from, 'votedFor') ?? null
   const { term, votedFor } = memberOf(members, event.from)
   return savedTerm >= termOf(event) && (savedTerm !== term || savedVote === votedFor)
 })
 
-const isShown = (event: TraceEvent): event is NodeContext => event.type === 'node.context'
+const isShown = (event: TraceEvent<ProgramTrace>): event is NodeContext => event.type === 'node.context'
 
-export const readsDiskBack = ruleMonitor(
-  membersAndDisksFold,
-  isShown,
-  ({ node, changes }, { members, state: disks }) => {
-    const isStarting = memberOf(members, node).highestTerm === null
-    const savedTerm = durableRecord(disks, node, 'currentTerm')
-    if (!isStarting || !savedTerm) return null
-    return changes.term === savedTerm && changes.votedFor === (durableRecord(disks, node, 'votedFor') ?? null)
-  },
-)
+export const readsDiskBack = ruleMonitor(membersAndDisksFold, isShown, (event, { members, state: disks }) => {
+  const isStarting = memberOf(members, event.node).highestTerm === null
+  const savedTerm = saved(disks, event.node, 'currentTerm')
+  if (!isStarting || !savedTerm) return null
+  const { term, votedFor } = voterFields.changedBy(event)
+  return term === savedTerm && votedFor === (saved(disks, event.node, 'votedFor') ?? null)
+})

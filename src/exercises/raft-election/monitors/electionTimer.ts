@@ -3,6 +3,7 @@
 // (figure 2, "Followers" and "Candidates"). The paper does not say what happens to it in a new term, so a node that
 // adopts one may restart it or let it run.
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
@@ -11,19 +12,20 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import { targetOfAction } from '../../common/operatorAction.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor } from '../../common/ruleMonitor.ts'
 import { REACTION_US } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
+import { type ProgramTrace, sending } from '../trace.ts'
 import { foldWithMembers, isGrant, type Members, memberOf, startsElection, termOf } from './members.ts'
 
 const isVoteRequest = sending('RequestVote')
 
 /** Returns the node that may restart its election timer in this event, if any. */
-function restartIn(event: TraceEvent, members: Members): string | undefined {
+function restartIn(event: TraceEvent<ProgramTrace>, members: Members): string | undefined {
   switch (event.type) {
     case 'node.state':
       return event.node
     case 'node.context': {
       const { state, highestTerm } = memberOf(members, event.node)
-      const isAdopted = Number(event.changes.term) <= (highestTerm ?? 0)
+      const { term } = voterFields.changedBy(event)
+      const isAdopted = term !== undefined && term <= (highestTerm ?? 0)
       return state === 'follower' && isAdopted ? event.node : undefined
     }
     case 'message.sent':

@@ -1,13 +1,14 @@
 // The monitors of the rules on becoming the leader, and on following one (figure 2, "Candidates" and AppendEntries).
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
 import { quorumOf } from '../../../patterns/leader-election/claims/cluster.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { isNewLeaderShown } from '../../common/elections.ts'
 import { reactsPromptly } from '../../common/reactsPromptly.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
+import type { ProgramTrace } from '../trace.ts'
 import { foldWithMembers, isGrant, type Members, memberOf, membersFold, startsElection, termOf } from './members.ts'
 
 interface Ballots {
@@ -18,28 +19,32 @@ interface Ballots {
 }
 
 /** If a node acts as the leader in this event, returns its key in `voters`. */
-function leadershipIn(event: TraceEvent, { terms }: Ballots): string | undefined {
+function leadershipIn(event: TraceEvent<ProgramTrace>, { terms }: Ballots): string | undefined {
   if (event.type === 'node.state' && event.state === 'leader') return `${event.node} ${terms[event.node]}`
   const isHeartbeat = event.type === 'message.sent' && event.message.type === 'AppendEntries'
-  return isHeartbeat ? `${event.from} ${event.message.term}` : undefined
+  return isHeartbeat ? `${event.from} ${termOf(event)}` : undefined
 }
 
 export function leadsByMajority({ nodes }: ElectionSettings): Monitor<unknown> {
-  const monitor = safetyMonitor<Ballots>({ terms: {}, voters: EMPTY }, (ballots, event, id, reportViolation) => {
-    const votersOf = (key: string) => lookUp(ballots.voters, key) ?? []
-    const leadership = leadershipIn(event, ballots)
-    if (leadership && 1 + votersOf(leadership).length < quorumOf(nodes)) reportViolation(id)
-    if (event.type === 'node.context' && typeof event.changes.term === 'number')
-      return { ...ballots, terms: withKey(ballots.terms, event.node, event.changes.term) }
-    if (event.type !== 'message.delivered' || !isGrant(event.message)) return ballots
-    const key = `${event.to} ${event.message.term}`
-    return { ...ballots, voters: put(ballots.voters, key, [...new Set([...votersOf(key), event.from])]) }
-  })
+  const monitor = safetyMonitor<Ballots, ProgramTrace>(
+    { terms: {}, voters: EMPTY },
+    (ballots, event, id, reportViolation) => {
+      const votersOf = (key: string) => lookUp(ballots.voters, key) ?? []
+      const leadership = leadershipIn(event, ballots)
+      if (leadership && 1 + votersOf(leadership).length < quorumOf(nodes)) reportViolation(id)
+      const { term } = voterFields.changedBy(event)
+      if (event.type === 'node.context' && term !== undefined)
+        return { ...ballots, terms: withKey(ballots.terms, event.node, term) }
+      if (event.type !== 'message.delivered' || !isGrant(event.message)) return ballots
+      const key = `${event.to} ${termOf(event)}`
+      return { ...ballots, voters: put(ballots.voters, key, [...new Set([...votersOf(key), event.from])]) }
+    },
+  )
   return exercisedBy((event, { state }) => leadershipIn(event, state) !== undefined, monitor)
 }
 
 /** Returns the candidate and the voter, if the event delivers a vote for the candidate's latest election. */
-function currentVoteIn(event: TraceEvent, members: Members) {
+function currentVoteIn(event: TraceEvent<ProgramTrace>, members: Members) {
   if (event.type !== 'message.delivered' || !isGrant(event.message)) return null
   const term = termOf(event)
   return term === memberOf(members, event.to).electionTerm ? { node: event.to, voter: event.from, term } : null
@@ -72,7 +77,7 @@ export function leadsOnMajority({ nodes }: ElectionSettings): Monitor<unknown> {
 }
 
 /** Returns the recipient, the sender and the term, if the event delivers a heartbeat. */
-function heartbeatIn(event: TraceEvent, members: Members) {
+function heartbeatIn(event: TraceEvent<ProgramTrace>, members: Members) {
   if (event.type !== 'message.delivered' || event.message.type !== 'AppendEntries') return null
   const term = termOf(event)
   return { node: event.to, sender: event.from, term, isOutdated: term < memberOf(members, event.to).term }
@@ -97,10 +102,12 @@ const outdatedFold = foldWithMembers<PersistentMap<true>>(EMPTY, (outdated, even
 
 export const rejectsOutdatedLeader = ruleMonitor(
   outdatedFold,
-  (event): event is TraceEvent => ['message.delivered', 'node.state', 'node.context'].includes(event.type),
+  (event): event is TraceEvent<ProgramTrace> =>
+    ['message.delivered', 'node.state', 'node.context'].includes(event.type),
   (event, { members, state: outdated }) => {
     if (heartbeatIn(event, members)?.isOutdated) return true
-    const isFollowing = isNewLeaderShown(event) || (event.type === 'node.state' && event.state === 'follower')
+    const isFollowing =
+      voterFields.changedBy(event).leader || (event.type === 'node.state' && event.state === 'follower')
     return isFollowing && lookUp(outdated, String(event.cause)) ? false : null
   },
 )

@@ -1,17 +1,18 @@
 // What the monitors of the Raft exercise know about each running node. Their rules are those of figure 2 in Ongaro and
 // Ousterhout (2014).
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
-import type { Json } from '../../../sim/json.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, MessageDelivered, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import type { MessageDelivered, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { sharedFold } from '../../common/sharedFold.ts'
+import type { ProgramTrace } from '../trace.ts'
 
 /** The first four fields are what the node shows, which can be a few disk syncs behind what it has received. */
 interface Member {
   readonly state: string
   readonly term: number
-  readonly votedFor: Json
-  readonly leader: Json
+  readonly votedFor: string | null
+  readonly leader: string | null
   /** The highest term that it has started with, sent or received. Null until it has shown its first term. */
   readonly highestTerm: number | null
   /** The term of its latest RequestVote since it started. */
@@ -24,16 +25,30 @@ const STARTING: Member = { state: '', term: 0, votedFor: null, leader: null, hig
 
 export const memberOf = (members: Members, node: string): Member => members[node] ?? STARTING
 
-export const termOf = ({ message }: MessageSent | MessageDelivered) => Number(message.term)
+/** A client's request and its reply have no term, so every comparison with theirs is false. */
+export const termOf = ({ message }: MessageSent<ProgramTrace> | MessageDelivered<ProgramTrace>): number =>
+  'term' in message ? message.term : Number.NaN
 
-export const isGrant = ({ type, voteGranted }: Message) => type === 'RequestVoteResponse' && voteGranted === true
+export const isGrant = (message: ProgramTrace['message']) =>
+  message.type === 'RequestVoteResponse' && message.voteGranted
+
+export interface Vote {
+  readonly term: number
+  readonly candidate: string
+}
+
+/** A candidate that requests votes has voted for itself. */
+export function voteSentIn(event: MessageSent<ProgramTrace>): Vote | null {
+  if (event.message.type === 'RequestVote') return { term: termOf(event), candidate: event.from }
+  return isGrant(event.message) ? { term: termOf(event), candidate: event.to } : null
+}
 
 /** True for the first RequestVote of a term. A candidate may repeat its request (§5.1), which starts no election. */
-export function startsElection(event: MessageSent, members: Members): boolean {
+export function startsElection(event: MessageSent<ProgramTrace>, members: Members): boolean {
   return event.message.type === 'RequestVote' && termOf(event) !== memberOf(members, event.from).electionTerm
 }
 
-export const membersFold = sharedFold<Members>({
+export const membersFold = sharedFold<Members, ProgramTrace>({
   start: {},
   next: (members, event) => {
     switch (event.type) {
@@ -56,11 +71,12 @@ export const membersFold = sharedFold<Members>({
   },
 })
 
-function withShownFields(members: Members, { node, changes }: NodeContext): Members {
-  if (!('term' in changes || 'votedFor' in changes || 'leader' in changes)) return members
+function withShownFields(members: Members, event: NodeContext): Members {
+  const changes = voterFields.changedBy(event)
+  if (changes.term === undefined && changes.votedFor === undefined && changes.leader === undefined) return members
+  const { node } = event
   const member = memberOf(members, node)
-  const { votedFor = member.votedFor, leader = member.leader } = changes
-  const term = Number(changes.term ?? member.term)
+  const { term = member.term, votedFor = member.votedFor, leader = member.leader } = changes
   return withKey(members, node, { ...member, term, votedFor, leader, highestTerm: member.highestTerm ?? term })
 }
 
@@ -77,8 +93,8 @@ export interface WithMembers<State> {
 /** Builds a fold that also tracks the members. `next` receives them as they were before the event. */
 export function foldWithMembers<State>(
   start: State,
-  next: (state: State, event: TraceEvent, id: number, members: Members) => State,
-): TraceFold<WithMembers<State>> {
+  next: (state: State, event: TraceEvent<ProgramTrace>, id: number, members: Members) => State,
+): TraceFold<WithMembers<State>, ProgramTrace> {
   return {
     start: { members: membersFold.start, state: start },
     next: (before, event, id) => {

@@ -4,7 +4,7 @@ import { exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import { reactsPromptly } from '../../common/reactsPromptly.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { REACTION_US, sendsPromptly } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
+import { type ProgramTrace, sending } from '../trace.ts'
 import { memberOf, membersFold, termOf } from './members.ts'
 
 export const adoptsHigherTerm = reactsPromptly(
@@ -49,10 +49,10 @@ function withSeenTerm(seen: SeenTerms, node: string, { term, from }: SeenTerm): 
 /** A delivered message may wait behind a disk sync, so its term counts only after a delay, and not if the node crashes first. */
 export const usesHighestTerm = exercisedBy(
   (event) => event.type === 'message.sent',
-  safetyMonitor<SeenTerms>({}, (seen, event, id, reportViolation) => {
+  safetyMonitor<SeenTerms, ProgramTrace>({}, (seen, event, id, reportViolation) => {
     const adoptedBy = (node: string) => (seen[node] ?? []).filter(({ from }) => from <= event.t)
     if (event.type === 'node.crashed') return withKey(seen, event.node, adoptedBy(event.node))
-    if (!('message' in event) || typeof event.message.term !== 'number') return seen
+    if (!('message' in event) || !('term' in event.message)) return seen
     const { term } = event.message
     if (event.type === 'message.delivered') return withSeenTerm(seen, event.to, { term, from: event.t + REACTION_US })
     if (event.type !== 'message.sent') return seen
@@ -61,8 +61,9 @@ export const usesHighestTerm = exercisedBy(
   }),
 )
 
-export const respondsToRequests = sendsPromptly(membersFold, (event) =>
-  event.type === 'message.delivered' && ['RequestVote', 'AppendEntries'].includes(event.message.type)
-    ? [{ from: event.to, to: event.from, type: `${event.message.type}Response` }]
-    : [],
-)
+export const respondsToRequests = sendsPromptly(membersFold, (event) => {
+  if (event.type !== 'message.delivered') return []
+  const { type } = event.message
+  if (type !== 'RequestVote' && type !== 'AppendEntries') return []
+  return [{ from: event.to, to: event.from, type: `${type}Response` as const }]
+})

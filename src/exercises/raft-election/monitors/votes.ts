@@ -1,5 +1,6 @@
 // The monitors of the rules on requesting and granting votes (figure 2, "Candidates" and RequestVote).
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
@@ -10,8 +11,17 @@ import { targetOfAction } from '../../common/operatorAction.ts'
 import { reactsPromptly } from '../../common/reactsPromptly.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sendsPromptly } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
-import { foldWithMembers, isGrant, memberOf, membersFold, startsElection, termOf } from './members.ts'
+import { type ProgramTrace, sending } from '../trace.ts'
+import {
+  foldWithMembers,
+  isGrant,
+  memberOf,
+  membersFold,
+  startsElection,
+  termOf,
+  type Vote,
+  voteSentIn,
+} from './members.ts'
 
 /** A candidate may win just before it handles the request, and then has no reason to start again. */
 export const electsOnRequest = reactsPromptly(
@@ -64,14 +74,14 @@ const requestsFold = foldWithMembers<Requests>({ delivered: EMPTY, terms: EMPTY 
   }
 })
 
-const isResponseOrChange = (event: TraceEvent): event is MessageSent | NodeContext =>
+const isResponseOrChange = (event: TraceEvent<ProgramTrace>): event is MessageSent<ProgramTrace> | NodeContext =>
   isVoteResponse(event) || event.type === 'node.context'
 
 /** An outdated request gets no vote, and must not use up the vote of the current term either. */
 export const votesOnlyOnRequest = ruleMonitor(requestsFold, isResponseOrChange, (event, { members, state }) => {
   const requestTerm = lookUp(state.terms, String(event.cause)) ?? Number.POSITIVE_INFINITY
   if (event.type === 'node.context')
-    return typeof event.changes.votedFor === 'string' && requestTerm < memberOf(members, event.node).term ? false : null
+    return voterFields.changedBy(event).votedFor && requestTerm < memberOf(members, event.node).term ? false : null
   if (!isGrant(event.message)) return null
   return requestTerm >= termOf(event) && lookUp(state.delivered, `${event.from} ${event.to} ${termOf(event)}`) === true
 })
@@ -83,18 +93,8 @@ export const grantsFreeVote = ruleMonitor(requestsFold, isVoteResponse, (event, 
   return votedFor !== null && votedFor !== event.to
 })
 
-interface Vote {
-  readonly term: number
-  readonly candidate: string
-}
-
-function voteSentIn(event: MessageSent): Vote | null {
-  if (event.message.type === 'RequestVote') return { term: termOf(event), candidate: event.from }
-  return isGrant(event.message) ? { term: termOf(event), candidate: event.to } : null
-}
-
 /** Each node's latest vote. A crash erases it, because `votes-survive-restart` covers what happens afterwards. */
-const latestVotesFold: TraceFold<Readonly<Record<string, Vote>>> = {
+const latestVotesFold: TraceFold<Readonly<Record<string, Vote>>, ProgramTrace> = {
   start: {},
   next: (votes, event) => {
     if (event.type === 'node.crashed') return withoutKey(votes, event.node)

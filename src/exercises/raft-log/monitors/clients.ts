@@ -1,47 +1,53 @@
-// The monitors of how a server treats a client's write (figure 2, "Leaders"; §8). A command is known by what it writes.
-import type { Command } from '../../../pattern-parts/raft/stateMachine.ts'
-import { commandOf, formatEntry, termOf } from '../../../patterns/consensus/claims/serverLogs.ts'
+import type { CommandRequest } from '../../../pattern-parts/raft/messages.ts'
+import { commandOf, termOf } from '../../../patterns/consensus/claims/serverLogs.ts'
+import { formatEntry } from '../../../patterns/consensus/protocol/fields.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type { Message, MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { backlogDeadlines, deadlineMonitor, ruleMonitor } from '../../common/ruleMonitor.ts'
 import { REACTION_US } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
+import type { Sent } from '../../common/sentBy.ts'
 import { foldWithMembers, type Members, memberOf } from '../../raft-election/monitors/members.ts'
+import { type ProgramTrace, sending } from '../../raft-election/trace.ts'
 import { foldWithReplicas, type Replicas, replicasFold, serverOf } from './replicas.ts'
 
 /** The delivery of a request. */
 export interface Request extends EventRef {
   readonly server: string
   readonly client: string
-  readonly message: Message
+  readonly message: CommandRequest
   readonly command: string
 }
 
-export function requestIn(event: TraceEvent, id: number): Request | null {
+export function requestIn(event: TraceEvent<ProgramTrace>, id: number): Request | null {
   if (event.type !== 'message.delivered' || event.message.type !== 'request') return null
-  const { t, from, to, message } = event
-  return { id, t, server: to, client: from, message, command: commandOf(formatEntry(0, message as Message & Command)) }
+  const { t, from, to } = event
+  const message = event.message
+  return { id, t, server: to, client: from, message, command: commandOf(formatEntry(0, message)) }
 }
 
-export function isReplyTo({ server, client, message }: Request, event: TraceEvent): event is MessageSent {
-  return (
-    event.type === 'message.sent' && event.from === server && event.to === client && event.message.id === message.id
-  )
+const isReply = sending('response', 'redirect')
+
+export function isReplyTo(
+  { server, client, message }: Request,
+  event: TraceEvent<ProgramTrace>,
+): event is Sent<ProgramTrace, 'response' | 'redirect'> {
+  return isReply(event) && event.from === server && event.to === client && event.message.id === message.id
 }
 
 const hasCommand = (log: readonly string[], command: string | undefined) =>
   log.some((entry) => commandOf(entry) === command)
 
 /** A leader need not append a repeated command again, provided that it can commit the entry that it has. */
-function isHandled(request: Request, event: TraceEvent, replicas: Replicas, members: Members): boolean {
+function isHandled(request: Request, event: TraceEvent<ProgramTrace>, replicas: Replicas, members: Members): boolean {
   const server = replicas.servers[request.server]
   if (!server) return true
   if (!isReplyTo(request, event))
     return server.isLeader && termOf(server.log.at(-1)) === server.term && hasCommand(server.log, request.command)
-  const { type, leader, attempt = 1 } = event.message
+  if (event.message.type === 'response') return true
+  const { leader, attempt = 1 } = event.message
   const known = memberOf(members, request.server).leader ?? leader
-  return type === 'response' || (!server.isLeader && attempt === (request.message.attempt ?? 1) && leader === known)
+  return !server.isLeader && attempt === (request.message.attempt ?? 1) && leader === known
 }
 
 const unhandledFold = foldWithMembers(

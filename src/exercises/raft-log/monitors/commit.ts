@@ -2,7 +2,7 @@
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { sending } from '../../common/sentBy.ts'
+import { sending } from '../../raft-election/trace.ts'
 import type { LogSettings } from '../cluster.ts'
 import {
   changeIn,

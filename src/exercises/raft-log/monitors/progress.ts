@@ -14,7 +14,7 @@ import {
 } from '../../../sim/interventions/disturbance.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { deadlineMonitor, dueAfter } from '../../common/ruleMonitor.ts'
-import { sending } from '../../common/sentBy.ts'
+import { type ProgramTrace, sending } from '../../raft-election/trace.ts'
 import type { LogSettings } from '../cluster.ts'
 import { isReplyTo, type Request, requestIn } from './clients.ts'
 import { foldWithReplicas, type Replicas, serverOf, sharedLength } from './replicas.ts'
@@ -34,7 +34,12 @@ const trackDisturbance = createDisturbanceTracker({ harmless: ['skew'] })
 
 const isResponse = sending('response')
 
-function nextAppended({ appended }: Work, event: TraceEvent, id: number, replicas: Replicas): Work['appended'] {
+function nextAppended(
+  { appended }: Work,
+  event: TraceEvent<ProgramTrace>,
+  id: number,
+  replicas: Replicas,
+): Work['appended'] {
   if (event.type !== 'node.state' && event.type !== 'node.context') return appended
   const { isLeader, term, log } = serverOf(replicas, event.node)
   const known = appended[term] ?? []
@@ -46,7 +51,12 @@ function nextAppended({ appended }: Work, event: TraceEvent, id: number, replica
   )
 }
 
-function nextRequests({ requests }: Work, event: TraceEvent, id: number, replicas: Replicas): Work['requests'] {
+function nextRequests(
+  { requests }: Work,
+  event: TraceEvent<ProgramTrace>,
+  id: number,
+  replicas: Replicas,
+): Work['requests'] {
   const added = requestIn(event, id)
   const all = added ? [...requests, added] : requests
   const isOpen = (request: Request) => serverOf(replicas, request.server).isLeader && !isReplyTo(request, event)
@@ -74,7 +84,7 @@ interface Cluster {
 
 /** `oldestUndone` returns the event that brought the oldest piece of work that this stage has yet to do. */
 function progressMonitor(
-  isExercisedBy: (event: TraceEvent, replicas: Replicas) => boolean,
+  isExercisedBy: (event: TraceEvent<ProgramTrace>, replicas: Replicas) => boolean,
   oldestUndone: (cluster: Cluster) => EventRef | undefined,
 ) {
   return ({ nodes, heartbeatInterval }: LogSettings): Monitor<unknown> =>
@@ -97,8 +107,9 @@ function progressMonitor(
 const replicatedLength = ({ leader, servers }: Cluster) =>
   Math.min(...servers.map((server) => sharedLength(leader, server)))
 
-const hasLeaderWith = (isFound: (leader: ServerLog) => boolean) => (event: TraceEvent, replicas: Replicas) =>
-  event.type === 'node.context' && Object.values(replicas.leaders).some(isFound)
+const hasLeaderWith =
+  (isFound: (leader: ServerLog) => boolean) => (event: TraceEvent<ProgramTrace>, replicas: Replicas) =>
+    event.type === 'node.context' && Object.values(replicas.leaders).some(isFound)
 
 const hasCommitted = hasLeaderWith(({ committed }) => committed > 0)
 

@@ -9,12 +9,14 @@ import {
   type ServerLogs,
   termOf,
 } from '../../../patterns/consensus/claims/serverLogs.ts'
+import { serverFields } from '../../../patterns/consensus/protocol/fields.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import type { MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sharedFold } from '../../common/sharedFold.ts'
+import type { ProgramAppendEntries, ProgramRequestVote, ProgramTrace } from '../../raft-election/trace.ts'
 
 export interface Replicas {
   /** The running servers. */
@@ -22,13 +24,16 @@ export interface Replicas {
   /** By term: its leader, as it last was while it led. */
   readonly leaders: ServerLogs
   /** Each RequestVote and AppendEntries, by the id of the trace event that delivered it. */
-  readonly calls: PersistentMap<Message>
+  readonly calls: PersistentMap<ProgramRequestVote | ProgramAppendEntries>
 }
 
-export const replicasFold = sharedFold<Replicas>({
+export const replicasFold = sharedFold<Replicas, ProgramTrace>({
   start: { servers: {}, leaders: {}, calls: EMPTY },
   next: (before, event, id) => {
-    if (event.type === 'message.delivered' && ['RequestVote', 'AppendEntries'].includes(event.message.type))
+    if (
+      event.type === 'message.delivered' &&
+      (event.message.type === 'RequestVote' || event.message.type === 'AppendEntries')
+    )
       return { ...before, calls: put(before.calls, String(id), event.message) }
     if (event.type === 'node.crashed') return { ...before, servers: withoutKey(before.servers, event.node) }
     if (event.type !== 'node.state' && event.type !== 'node.context') return before
@@ -48,8 +53,8 @@ export interface WithReplicas<State> {
 /** Builds a fold that also tracks the servers. `next` receives them as they are after the event. */
 export function foldWithReplicas<State>(
   start: State,
-  next: (state: State, event: TraceEvent, id: number, replicas: Replicas) => State,
-): TraceFold<WithReplicas<State>> {
+  next: (state: State, event: TraceEvent<ProgramTrace>, id: number, replicas: Replicas) => State,
+): TraceFold<WithReplicas<State>, ProgramTrace> {
   return sharedFold({
     start: { replicas: replicasFold.start, state: start },
     next: (before, event, id) => {
@@ -65,10 +70,8 @@ export const serverOf = ({ servers }: Replicas, node: string): ServerLog => serv
 export const leaderOf = ({ leaders }: Replicas, term: number): ServerLog => leaders[term] ?? EMPTY_SERVER_LOG
 
 /** Returns the RequestVote or AppendEntries whose handler sent this response, if any. */
-export function callAnsweredBy({ cause, message }: MessageSent, { calls }: Replicas): Message | undefined {
-  const call = lookUp(calls, String(cause))
-  return message.type === `${call?.type}Response` ? call : undefined
-}
+export const callAnsweredBy = ({ cause }: MessageSent<ProgramTrace>, { calls }: Replicas) =>
+  lookUp(calls, String(cause))
 
 /** Index 0 has term 0, and an index outside the log has none. */
 export function termAt({ log }: ServerLog, index: number): number | null {
@@ -79,9 +82,9 @@ export function termAt({ log }: ServerLog, index: number): number | null {
 export const sharedLength = (one: ServerLog, other: ServerLog) => firstDifference(one, other) ?? one.log.length
 
 export const changing =
-  (field: keyof ServerLog) =>
-  (event: TraceEvent): event is NodeContext =>
-    event.type === 'node.context' && field in event.changes
+  (field: 'log' | 'committed') =>
+  (event: TraceEvent<ProgramTrace>): event is NodeContext =>
+    serverFields.changedBy(event)[field] !== undefined
 
 /** `before` is undefined if the server is starting. */
 export function changeIn(event: NodeContext, { servers }: Replicas) {
@@ -90,7 +93,7 @@ export function changeIn(event: NodeContext, { servers }: Replicas) {
 
 /** A rule on the changes to one field of a running server. `leader` is the leader of its term. */
 export function changeMonitor(
-  field: keyof ServerLog,
+  field: 'log' | 'committed',
   isAllowed: (before: ServerLog, after: ServerLog, leader: ServerLog) => boolean | null,
 ): Monitor<unknown> {
   return ruleMonitor(replicasFold, changing(field), (event, replicas) => {

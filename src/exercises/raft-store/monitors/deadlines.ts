@@ -14,6 +14,7 @@ import { backlogDeadlines, deadlineMonitor, dueAfter } from '../../common/ruleMo
 import { REACTION_US } from '../../common/sendsPromptly.ts'
 import { sharedFold } from '../../common/sharedFold.ts'
 import { foldWithMembers, type Members, memberOf } from '../../raft-election/monitors/members.ts'
+import type { ProgramTrace } from '../../raft-election/trace.ts'
 import type { LogSettings } from '../../raft-log/cluster.ts'
 import { isReplyTo, type Request, requestIn } from '../../raft-log/monitors/clients.ts'
 import { type Replicas, serverOf, sharedLength, type WithReplicas } from '../../raft-log/monitors/replicas.ts'
@@ -46,7 +47,11 @@ function isReady(server: string, length: number, replicas: Replicas): boolean {
   )
 }
 
-function nextWaiting(request: Waiting, event: TraceEvent, { replicas, state }: WithReplicas<Store>): Waiting | null {
+function nextWaiting(
+  request: Waiting,
+  event: TraceEvent<ProgramTrace>,
+  { replicas, state }: WithReplicas<Store>,
+): Waiting | null {
   const { isLeader, log } = serverOf(replicas, request.server)
   const isAnswered = isReplyTo(request, event) && event.message.type === 'response'
   const call = findCall(state, request.message.operationId)
@@ -57,7 +62,7 @@ function nextWaiting(request: Waiting, event: TraceEvent, { replicas, state }: W
   return length === request.length && readyAt === request.readyAt ? request : { ...request, length, readyAt }
 }
 
-const backlogFold = sharedFold<Backlog>({
+const backlogFold = sharedFold<Backlog, ProgramTrace>({
   start: { model: storeFold.start, disturbance: UNDISTURBED, waiting: [] },
   next: (before, event, id) => {
     const model = storeFold.next(before.model, event, id)
@@ -97,12 +102,13 @@ export function answersInTime(kind: RequestKind, { nodes, heartbeatInterval }: L
 }
 
 /** A follower may also respond itself, for example from its sessions. */
-function needsRedirect(request: Request, event: TraceEvent, members: Members): boolean {
+function needsRedirect(request: Request, event: TraceEvent<ProgramTrace>, members: Members): boolean {
   const server = memberOf(members, request.server)
   if (server.state === 'leader' || (event.type === 'node.crashed' && event.node === request.server)) return false
   if (!isReplyTo(request, event)) return true
-  const { type, leader, attempt = 1 } = event.message
-  return type === 'redirect' && (attempt !== (request.message.attempt ?? 1) || leader !== (server.leader ?? leader))
+  if (event.message.type !== 'redirect') return false
+  const { leader, attempt = 1 } = event.message
+  return attempt !== (request.message.attempt ?? 1) || leader !== (server.leader ?? leader)
 }
 
 export const redirectsClients = deadlineMonitor(

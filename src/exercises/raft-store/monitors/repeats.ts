@@ -2,9 +2,8 @@
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { sending } from '../../common/sentBy.ts'
+import { type ProgramTrace, sending } from '../../raft-election/trace.ts'
 import { requestKey } from './store.ts'
 
 /** One from the sessions when the copy arrives, and one when its entry is applied. */
@@ -21,22 +20,22 @@ interface Traffic {
 
 const isResponse = sending('response')
 
-const countOf = (client: string, { id }: Message, counts: Counts = EMPTY) => lookUp(counts, requestKey(client, id)) ?? 0
+const countOf = (client: string, id: number, counts: Counts = EMPTY) => lookUp(counts, requestKey(client, id)) ?? 0
 
-const increment = (client: string, message: Message, counts: Counts = EMPTY) =>
-  put(counts, requestKey(client, message.id), countOf(client, message, counts) + 1)
+const increment = (client: string, id: number, counts: Counts = EMPTY) =>
+  put(counts, requestKey(client, id), countOf(client, id, counts) + 1)
 
-const trafficFold: TraceFold<Traffic> = {
+const trafficFold: TraceFold<Traffic, ProgramTrace> = {
   start: { copies: EMPTY, responses: {} },
   next: (traffic, event) => {
     const { copies, responses } = traffic
     if (event.type === 'node.state') return { copies, responses: withoutKey(responses, event.node) }
     if (event.type === 'message.delivered' && event.message.type === 'request')
-      return { copies: increment(event.from, event.message, copies), responses }
+      return { copies: increment(event.from, event.message.id, copies), responses }
     if (!isResponse(event)) return traffic
     return {
       copies,
-      responses: withKey(responses, event.from, increment(event.to, event.message, responses[event.from])),
+      responses: withKey(responses, event.from, increment(event.to, event.message.id, responses[event.from])),
     }
   },
 }
@@ -45,5 +44,5 @@ export const limitsResponses = ruleMonitor(
   trafficFold,
   isResponse,
   ({ from, to, message }, { copies, responses }) =>
-    countOf(to, message, responses[from]) < RESPONSES_PER_COPY * countOf(to, message, copies),
+    countOf(to, message.id, responses[from]) < RESPONSES_PER_COPY * countOf(to, message.id, copies),
 )

@@ -1,7 +1,7 @@
 // The monitors of what the responses say. Each one reports one kind of slip.
 import type { Monitor } from '../../../sim/claim.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { sending } from '../../common/sentBy.ts'
+import { sending } from '../../raft-election/trace.ts'
 import { serverOf } from '../../raft-log/monitors/replicas.ts'
 import { diagnose, hasCommittedPrefix, type Slip } from './diagnosis.ts'
 import { callOfRequest, storeFold } from './store.ts'

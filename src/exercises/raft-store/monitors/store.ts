@@ -1,17 +1,11 @@
-// What a correct store would know: the committed commands, in order, and what has become of each client's operation.
-import { type Entry, isCommand } from '../../../pattern-parts/raft/state.ts'
+import type { CommandRequest } from '../../../pattern-parts/raft/messages.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { type ServerLog, termOf } from '../../../patterns/consensus/claims/serverLogs.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type {
-  Message,
-  MessageDelivered,
-  MessageSent,
-  OperationCompleted,
-  OperationInvoked,
-} from '../../../sim/trace.ts'
-import { type LogEntry, termsIn } from '../../raft-log/entries.ts'
+import type { MessageSent, OperationCompleted, OperationInvoked } from '../../../sim/trace.ts'
+import type { ProgramAppendEntries, ProgramTrace } from '../../raft-election/trace.ts'
+import { commandsIn, termsIn } from '../../raft-log/entries.ts'
 import { foldWithReplicas, serverOf } from '../../raft-log/monitors/replicas.ts'
 
 /** A copy of a request reaches a leader, which has this term and this commit index. */
@@ -57,23 +51,23 @@ export interface Store {
   readonly acknowledged: number
 }
 
-export const findCall = ({ calls }: Store, id: Json | undefined) => lookUp(calls, String(id))
+export const findCall = ({ calls }: Store, id: number | undefined) => lookUp(calls, String(id))
 
-export const requestKey = (client: string, id: Json | undefined) => `${client} ${id}`
+export const requestKey = (client: string, id: number | undefined) => `${client} ${id}`
 
-export const callOfRequest = (store: Store, client: string, id: Json | undefined) =>
+export const callOfRequest = (store: Store, client: string, id: number | undefined) =>
   findCall(store, lookUp(store.callIds, requestKey(client, id)))
 
 const withCall = (store: Store, call: Call): Store => ({ ...store, calls: put(store.calls, String(call.id), call) })
 
-function afterInvocation(store: Store, { id, client, operation }: OperationInvoked): Store {
+function afterInvocation(store: Store, { id, client, operation }: OperationInvoked<ProgramTrace>): Store {
   const { type, key = DEFAULT_KEY, value = null } = operation
   const command = { id, client, isRead: type === 'get', key: String(key), value: type === 'put' ? value : null }
   const call = { ...command, floor: store.acknowledged, index: null, arrivals: [], isOverlapped: false, isOpen: true }
   return withCall({ ...store, openIds: [...store.openIds, id] }, call)
 }
 
-function afterCompletion(store: Store, { id, outcome }: OperationCompleted): Store {
+function afterCompletion(store: Store, { id, outcome }: OperationCompleted<ProgramTrace>): Store {
   const call = findCall(store, id)
   if (!call) return store
   const acknowledged = Math.max(store.acknowledged, outcome === 'ok' && !call.isRead ? (call.index ?? 0) : 0)
@@ -83,7 +77,8 @@ function afterCompletion(store: Store, { id, outcome }: OperationCompleted): Sto
 
 function afterRequest(
   store: Store,
-  { to, message }: MessageDelivered,
+  to: string,
+  message: CommandRequest,
   { isLeader, term, committed }: ServerLog,
 ): Store {
   const call = findCall(store, message.operationId)
@@ -98,24 +93,25 @@ function afterRequest(
   )
 }
 
-/** The built-in server sends the commands beside the entries, and a program sends them inside. */
-function afterAppendEntries(store: Store, { entries = [], commands, prevLogIndex }: Message): Store {
-  const contents = (commands ?? (entries as readonly LogEntry[]).map(({ command }) => command)) as readonly Entry[]
+function afterAppendEntries(store: Store, message: ProgramAppendEntries): Store {
+  const { entries, prevLogIndex } = message
+  if (prevLogIndex === undefined) return store
+  const commands = commandsIn(message)
   let { sent } = store
-  for (const [offset, term] of termsIn(entries, Number(prevLogIndex)).entries()) {
-    const command = contents[offset] ?? null
-    const key = `${Number(prevLogIndex) + offset + 1} ${term}`
-    if (!isCommand(command) || lookUp(sent, key) !== undefined) continue
+  for (const [offset, term] of termsIn(entries, prevLogIndex).entries()) {
+    const command = commands[offset]
+    const key = `${prevLogIndex + offset + 1} ${term}`
+    if (!command || lookUp(sent, key) !== undefined) continue
     const call = callOfRequest(store, command.client, command.id)
     if (call) sent = put(sent, key, call.id)
   }
   return sent === store.sent ? store : { ...store, sent }
 }
 
-function afterSending(store: Store, { from, message }: MessageSent): Store {
+function afterSending(store: Store, { from, message }: MessageSent<ProgramTrace>): Store {
   if (message.type === 'AppendEntries') return afterAppendEntries(store, message)
-  if (message.type !== 'request') return store
-  return { ...store, callIds: put(store.callIds, requestKey(from, message.id), Number(message.operationId)) }
+  if (message.type !== 'request' || message.operationId === undefined) return store
+  return { ...store, callIds: put(store.callIds, requestKey(from, message.id), message.operationId) }
 }
 
 function afterCommit(store: Store, entry: string): Store {
@@ -134,7 +130,9 @@ export const storeFold = foldWithReplicas<Store>(
       case 'operation.completed':
         return afterCompletion(store, event)
       case 'message.delivered':
-        return event.message.type === 'request' ? afterRequest(store, event, serverOf(replicas, event.to)) : store
+        return event.message.type === 'request'
+          ? afterRequest(store, event.to, event.message, serverOf(replicas, event.to))
+          : store
       case 'message.sent':
         return afterSending(store, event)
       case 'node.context': {

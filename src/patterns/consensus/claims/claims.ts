@@ -7,6 +7,7 @@ import type { AccessOf } from '../../../sim/history/calls.ts'
 import { linearizabilityMonitor } from '../../../sim/history/linearizable.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { ConsensusSettings } from '../parameters.ts'
+import type { ConsensusTrace } from '../protocol/trace.ts'
 import { changesMembers, isAvailabilityGuaranteed, requestsSucceed } from './liveness.ts'
 import { leaderAppendOnly, leaderCompleteness, logMatching, stateMachineSafety } from './safety.ts'
 
@@ -26,7 +27,10 @@ const COMMIT_RULE = {
 }
 
 /** Treats each key as a register, and a deletion as a write of null. */
-const accessOf: AccessOf = ({ type, key: requestedKey = DEFAULT_KEY, value: written = null }, value) => {
+const accessOf: AccessOf<ConsensusTrace> = (
+  { type, key: requestedKey = DEFAULT_KEY, value: written = null },
+  value,
+) => {
   const key = String(requestedKey)
   if (type === 'get') return { kind: 'read', key, values: value === null ? [] : [value] }
   return { kind: 'write', key, value: type === 'delete' ? null : written }

@@ -2,11 +2,13 @@
 
 import { type ChangeDescriber, joinPhrases } from '../../../pattern-api/evidence.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { serverFields } from '../protocol/fields.ts'
 
-export const describeChange: ChangeDescriber = ({ committed, log }) => {
+export const describeChange: ChangeDescriber = (changes) => {
+  const { committed, log } = serverFields.read(changes)
   const phrases: LocalizedText[] = []
-  if (Array.isArray(log)) phrases.push(describeLog(log.map(String)))
-  if (typeof committed === 'number')
+  if (log) phrases.push(describeLog(log))
+  if (committed !== undefined)
     phrases.push({
       en: `commits the entries up to index ${committed}`,
       fr: `valide les entrées jusqu’à l’index ${committed}`,

@@ -19,8 +19,9 @@ import {
 } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { ConsensusSettings } from '../parameters.ts'
+import { serverFields } from '../protocol/fields.ts'
 
 /** By running server, the members of its latest configuration. */
 type Configurations = Readonly<Record<string, readonly string[]>>
@@ -43,10 +44,10 @@ interface Availability {
 
 const trackDisturbance = createDisturbanceTracker({ harmless: ['skew', 'fail'] })
 
-function nextConfigurations(before: Configurations, event: TraceEvent): Configurations {
+function nextConfigurations(before: Configurations, event: TraceEvent<TraceTypes>): Configurations {
   if (event.type === 'node.crashed' || event.type === 'node.away') return withoutKey(before, event.node)
-  if (event.type !== 'node.context' || !Array.isArray(event.changes.members)) return before
-  return { ...before, [event.node]: event.changes.members as readonly string[] }
+  const { members } = serverFields.changedBy(event)
+  return event.type === 'node.context' && members ? { ...before, [event.node]: members } : before
 }
 
 /** Crashes, pauses and clean partitions may last. During a membership change, every configuration in use needs a majority. */
@@ -64,7 +65,7 @@ function findQuorum(disturbance: Disturbance, configurations: Configurations): r
   )
 }
 
-function nextCluster(before: Availability, event: TraceEvent, id: number): Availability {
+function nextCluster(before: Availability, event: TraceEvent<TraceTypes>, id: number): Availability {
   const disturbance = trackDisturbance(before.disturbance, event, id)
   const configurations = nextConfigurations(before.configurations, event)
   const isDisturbed = disturbance.last !== before.disturbance.last

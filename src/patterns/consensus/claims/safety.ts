@@ -2,7 +2,6 @@
 // oneLeaderPerTerm.ts, which the leader-election pattern shares.
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
 import {
   EMPTY_SERVER_LOG,
   entryAt,
@@ -38,7 +37,7 @@ function logMonitor<Memory>(
 ): Monitor<unknown> {
   return exercisedBy(
     (event, { state }) => event.type.startsWith('node.') && isTested(state),
-    safetyMonitor<MonitorState<Memory>>({ logs: {}, memory: start }, (state, event: TraceEvent, id, violate) => {
+    safetyMonitor<MonitorState<Memory>>({ logs: {}, memory: start }, (state, event, id, violate) => {
       const logs = nextServerLogs(state.logs, event)
       if (logs === state.logs || !('node' in event) || event.node === undefined) return state
       const { node } = event

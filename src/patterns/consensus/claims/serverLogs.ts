@@ -2,9 +2,8 @@
 // entry's index minus 1.
 
 import { withKey } from '../../../pattern-parts/node/records.ts'
-import type { Configuration } from '../../../pattern-parts/raft/state.ts'
-import type { Command } from '../../../pattern-parts/raft/stateMachine.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { serverFields } from '../protocol/fields.ts'
 
 export interface ServerLog {
   readonly isLeader: boolean
@@ -22,7 +21,7 @@ export type ServerLogs = Readonly<Record<string, ServerLog>>
 export const EMPTY_SERVER_LOG: ServerLog = { isLeader: false, term: 0, compacted: 0, log: [], committed: 0 }
 
 /** Returns the same object if the event changes nothing. */
-export function nextServerLogs(logs: ServerLogs, event: TraceEvent): ServerLogs {
+export function nextServerLogs(logs: ServerLogs, event: TraceEvent<TraceTypes>): ServerLogs {
   if (event.type === 'node.state' || event.type === 'node.crashed') {
     const isLeader = event.type === 'node.state' && event.state === 'leader'
     const before = logs[event.node] ?? EMPTY_SERVER_LOG
@@ -30,7 +29,7 @@ export function nextServerLogs(logs: ServerLogs, event: TraceEvent): ServerLogs 
   }
   if (event.type !== 'node.context') return logs
   const before = logs[event.node] ?? EMPTY_SERVER_LOG
-  const { term, compacted, log, committed } = event.changes as Partial<ServerLog>
+  const { term, compacted, log, committed } = serverFields.changedBy(event)
   if ([term, compacted, log, committed].every((field) => field === undefined)) return logs
   const next = {
     isLeader: before.isLeader,
@@ -54,17 +53,6 @@ export function firstDifference(log: ServerLog, other: ServerLog): number | null
   for (let position = Math.max(log.compacted, other.compacted); position < logLength(log); position++)
     if (entryAt(log, position) !== entryAt(other, position)) return position
   return null
-}
-
-/** Formats an entry as its term and its command: "2 x=7", "2 x?" for a read, "2 x=–" for a deletion. */
-export function formatEntry(
-  term: number,
-  command: Pick<Command, 'does' | 'key' | 'value'> | Configuration | null,
-): string {
-  if (!command) return String(term)
-  if (!('does' in command)) return `${term} ${command.change}`
-  const { does, key, value } = command
-  return `${term} ${key}${does === 'get' ? '?' : `=${does === 'put' ? value : '–'}`}`
 }
 
 export const termOf = (entry: string | undefined) => Number.parseInt(entry ?? '0', 10)

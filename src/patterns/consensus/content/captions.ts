@@ -2,33 +2,45 @@
 // elections are shared with the leader-election pattern.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
-import { captions as electionCaptions } from '../../../pattern-parts/election/captions.ts'
-import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
-import type { MessageDelivered } from '../../../sim/trace.ts'
+import { electionCaptions } from '../../../pattern-parts/raft/captions.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { commandOf, entryAt, firstDifference, logLength, type ServerLog, termOf } from '../claims/serverLogs.ts'
 import type { ConsensusSettings } from '../parameters.ts'
 import { countCopies, type History, historyFold } from '../picture/history.ts'
+import { serverFields } from '../protocol/fields.ts'
+import type { ConsensusTrace } from '../protocol/trace.ts'
 
 export function captions(settings: ConsensusSettings): Captions {
-  const replicationCaptions = captionsFromFold(historyFold, (event, before, after) => {
-    if (event.type === 'message.delivered' && event.message.type === 'InstallSnapshot') return snapshotSent(event)
+  return combineCaptions(snapshotCaptions, logCaptions(settings), electionCaptions(settings))
+}
+
+const snapshotCaptions = eventCaptions<ConsensusTrace>(
+  (event) =>
+    event.type === 'message.delivered' &&
+    event.message.type === 'InstallSnapshot' &&
+    snapshotSent(event.from, event.to),
+)
+
+/** A server's log loses entries, has some committed, or grows. */
+function logCaptions({ nodes }: ConsensusSettings): Captions<History, ConsensusTrace> {
+  return captionsFromFold(historyFold, (event, before, after) => {
     if (event.type !== 'node.context') return null
     const { node } = event
     const previous = before.logs[node]
     const current = after.logs[node]
     if (!previous || !current || previous === current) return null
-    const position = firstDifference(previous, current)
+    const deletedAt = firstDifference(previous, current)
     // A server without a leader has just restarted, so any missing entries were lost with its disk.
-    if (position !== null) return event.changes.leader === null ? null : entryDeleted(node, position, previous)
+    if (deletedAt !== null)
+      return serverFields.changedBy(event).leader !== null && entryDeleted(node, deletedAt, previous)
     if (current.isLeader) {
-      const replaced = findReplacedCommit(current, previous.committed, before.committed)
-      if (replaced !== null) return commitReplaced(node, replaced + 1)
+      const replacedAt = findReplacedCommit(current, previous.committed, before.committed)
+      if (replacedAt !== null) return commitReplaced(node, replacedAt + 1)
       if (after.committed !== before.committed)
         return entriesCommitted(node, current, after.committed.slice(before.committed.length))
     }
-    return logLength(current) > logLength(previous) && oldEntryOnMajority(node, current, after, settings.nodes)
+    return logLength(current) > logLength(previous) && oldEntryOnMajority(node, current, after, nodes)
   })
-  return combineCaptions(replicationCaptions, electionCaptions(settings))
 }
 
 /** Returns the first position, from `from` on, at which the server commits a different entry from the one committed earlier. */
@@ -103,7 +115,7 @@ const commitReplaced = (node: string, index: number): Caption => ({
   },
 })
 
-const snapshotSent = ({ from, to }: MessageDelivered): Caption => ({
+const snapshotSent = (from: string, to: string): Caption => ({
   node: to,
   once: `snapshot ${to}`,
   says: {

@@ -1,63 +1,32 @@
 // The roles: the server and the client, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { RAFT_DISPLAY } from '../../../pattern-parts/raft/display.ts'
-import { type Log, termAt } from '../../../pattern-parts/raft/log.ts'
-import type { Entry, Server } from '../../../pattern-parts/raft/state.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { createLeaderClientRole, type LeaderClientOptions } from '../../../pattern-parts/roles/leaderClient.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
-import { formatEntry } from '../claims/serverLogs.ts'
+import type { TraceTypes } from '../../../sim/trace.ts'
+import { serverFields } from '../protocol/fields.ts'
 import { serverMachine } from '../protocol/server.ts'
-
-// Most steps leave the log alone, and writing it out again would cost more than the step itself.
-const shownLogs = new WeakMap<readonly Entry[], readonly string[]>()
-const labels = new WeakMap<object, string>()
-
-/** A command object belongs to one entry, so its label is computed once, however long it stays in the logs. */
-function labelOf(command: Entry, log: Log, index: number): string {
-  const cached = command && labels.get(command)
-  if (cached) return cached
-  const label = formatEntry(termAt(log, index), command)
-  if (command) labels.set(command, label)
-  return label
-}
-
-/** Cached by `commands`, which is replaced whenever `log` or `compacted` changes. */
-function shownLog(commands: readonly Entry[], log: Log, compacted: number): readonly string[] {
-  const cached = shownLogs.get(commands)
-  if (cached) return cached
-  const shown = commands.map((command, offset) => labelOf(command, log, compacted + offset + 1))
-  shownLogs.set(commands, shown)
-  return shown
-}
+import type { ConsensusTrace } from '../protocol/trace.ts'
 
 /** True if the server is no longer in the configuration of any running server. */
-function isRemoved(id: string, { nodes }: Pick<RunSnapshot, 'nodes'>): boolean {
-  const configurations = Object.values(nodes).flatMap(({ context: { members } }) =>
-    Array.isArray(members) ? [members] : [],
-  )
+function isRemoved(id: string, { nodes }: Pick<RunSnapshot<TraceTypes>, 'nodes'>): boolean {
+  const configurations = Object.values(nodes).flatMap((node) => {
+    const { members } = serverFields.of(node)
+    return members ? [members] : []
+  })
   return configurations.length > 0 && configurations.every((members) => !members.includes(id))
 }
 
-export const server: Role = {
+export const server = defineRole({
   ...RAFT_DISPLAY,
   title: { en: 'Server', fr: 'Serveur' },
   kind: 'peer',
   isRemoved,
   actionTitles: () => ({ leave: { en: 'Remove from the cluster', fr: 'Retirer du cluster' } }),
   machine: serverMachine,
-  show: ({ currentTerm, votedFor, leader, votes, members, log, commands, compacted, commitIndex, store }: Server) => ({
-    term: currentTerm,
-    votedFor,
-    leader,
-    votes,
-    members,
-    compacted,
-    log: shownLog(commands, log, compacted),
-    committed: commitIndex,
-    data: Object.entries(store.values).map(([key, value]) => `${key}=${value}`),
-  }),
+  show: serverFields.show,
   states: { ...RAFT_DISPLAY.states, left: { title: { en: 'removed', fr: 'retiré' }, tone: 'neutral' } },
   fields: {
     ...RAFT_DISPLAY.fields,
@@ -107,10 +76,17 @@ export const server: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
-export const CLIENT_OPTIONS: LeaderClientOptions = {
-  requestFields: ({ type: does, key = DEFAULT_KEY, value = null }, first) => ({ first, does, key, value }),
+export const CLIENT_OPTIONS: LeaderClientOptions<ConsensusTrace> = {
+  // A key that a user has typed as a number stays one in the trace, and names the same entry of the store.
+  requestFields: ({ type: does, key = DEFAULT_KEY, value = null }, first) => ({
+    first,
+    does,
+    key: key as string,
+    value,
+  }),
+  // A learner's program need not send a value.
   resultOf: ({ value = null }) => value,
   trustsRedirects: false,
   messages: {

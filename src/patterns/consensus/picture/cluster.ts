@@ -5,6 +5,8 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { entryAt, termOf } from '../claims/serverLogs.ts'
 import type { ConsensusSettings } from '../parameters.ts'
+import { serverFields } from '../protocol/fields.ts'
+import type { ConsensusTrace } from '../protocol/trace.ts'
 import { type Ballot, countCopies, type History, historyFold } from './history.ts'
 
 export interface Cluster extends History {
@@ -15,9 +17,9 @@ export interface Cluster extends History {
   readonly leadersElected: number
 }
 
-export type Props = SceneProps<Cluster, ConsensusSettings>
+export type Props = SceneProps<Cluster, ConsensusSettings, ConsensusTrace>
 
-export const clusterFold: TraceFold<Cluster> = {
+export const clusterFold: TraceFold<Cluster, ConsensusTrace> = {
   start: { ...historyFold.start, members: null, configurations: {}, leadersElected: 0 },
   next: (before, event, id) => {
     const history = historyFold.next(before, event, id)
@@ -25,8 +27,8 @@ export const clusterFold: TraceFold<Cluster> = {
     const { configurations, leadersElected } = cluster
     if (event.type === 'node.state' && event.state === 'leader')
       return { ...cluster, members: configurations[event.node] ?? null, leadersElected: leadersElected + 1 }
-    if (event.type !== 'node.context' || !Array.isArray(event.changes.members)) return cluster
-    const configuration = event.changes.members.map(String)
+    const { members: configuration } = serverFields.changedBy(event)
+    if (event.type !== 'node.context' || !configuration) return cluster
     const members = cluster.logs[event.node]?.isLeader ? configuration : cluster.members
     return { ...cluster, members, configurations: { ...configurations, [event.node]: configuration } }
   },

@@ -1,15 +1,17 @@
 // The fold that the picture, the captions and the metrics share: the servers' logs, the entries committed so far, and
 // the votes that each candidate has received.
 
+import type { PreVote, RequestVote } from '../../../pattern-parts/raft/messages.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { entryAt, nextServerLogs, type ServerLogs } from '../claims/serverLogs.ts'
+import type { ConsensusTrace } from '../protocol/trace.ts'
 
 export interface Ballot {
   readonly candidate: string
   readonly term: number
-  readonly type: 'RequestVote' | 'PreVote'
+  readonly type: (RequestVote | PreVote)['type']
   /** The servers that granted their vote, including the candidate. */
   readonly voters: readonly string[]
 }
@@ -22,7 +24,7 @@ export interface History {
   readonly ballots: readonly Ballot[]
 }
 
-export const historyFold: TraceFold<History> = {
+export const historyFold: TraceFold<History, ConsensusTrace> = {
   start: { logs: {}, committed: [], ballots: [] },
   next: (history, event) => {
     const logs = nextServerLogs(history.logs, event)
@@ -35,21 +37,24 @@ export const historyFold: TraceFold<History> = {
   },
 }
 
-export const historyOf = (trace: Iterable<TraceEvent>) => foldTrace(historyFold, trace)
+export const historyOf = (trace: Iterable<TraceEvent<TraceTypes>>) => foldTrace(historyFold, trace)
 
-function nextBallots(ballots: readonly Ballot[], event: TraceEvent): readonly Ballot[] {
+function nextBallots(ballots: readonly Ballot[], event: TraceEvent<ConsensusTrace>): readonly Ballot[] {
   const without = (node: string) => ballots.filter(({ candidate }) => candidate !== node)
   const isFollower = event.type === 'node.state' && event.state === 'follower'
   if (isFollower || event.type === 'node.crashed' || event.type === 'node.away')
     return ballots.some(({ candidate }) => candidate === event.node) ? without(event.node) : ballots
   if (event.type !== 'message.sent' && event.type !== 'message.delivered') return ballots
   const { from, to, message } = event
-  const { type, term } = message
-  if (event.type === 'message.sent' && (type === 'RequestVote' || type === 'PreVote')) {
+  if (event.type === 'message.sent') {
+    if (message.type !== 'RequestVote' && message.type !== 'PreVote') return ballots
+    const { type, term } = message
     const isKnown = ballots.some((ballot) => ballot.candidate === from && ballot.term === term && ballot.type === type)
-    return isKnown ? ballots : [...without(from), { candidate: from, term: Number(term), type, voters: [from] }]
+    return isKnown ? ballots : [...without(from), { candidate: from, term, type, voters: [from] }]
   }
-  if (event.type !== 'message.delivered' || message.voteGranted !== true) return ballots
+  if ((message.type !== 'RequestVoteResponse' && message.type !== 'PreVoteResponse') || !message.voteGranted)
+    return ballots
+  const { type, term } = message
   return ballots.map((ballot) => {
     const isForBallot = ballot.candidate === to && ballot.term === term && type === `${ballot.type}Response`
     return isForBallot && !ballot.voters.includes(from) ? { ...ballot, voters: [...ballot.voters, from] } : ballot

@@ -6,6 +6,7 @@ import { type LogCell, type LogRow, log } from '../../../drawing/parts/log.ts'
 import { formatTerm } from '../../../pattern-parts/raft/standing.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import { commandOf, EMPTY_SERVER_LOG, entryAt, logLength, termOf } from '../claims/serverLogs.ts'
+import { serverFields } from '../protocol/fields.ts'
 import type { Props } from './cluster.ts'
 
 const TEXTS = {
@@ -57,8 +58,8 @@ function cellOf({ folded, lang }: Props, server: string, index: number): LogCell
 
 function rowOf(props: Props & Form, server: string): LogRow {
   const { snapshot, folded, nameOf, isCompact } = props
-  const { status, context } = snapshot.nodes[server] ?? {}
-  const data = isScripted(props) ? ((context?.data ?? []) as string[]) : []
+  const status = snapshot.nodes[server]?.status
+  const data = isScripted(props) ? (serverFields.of(snapshot.nodes[server]).data ?? []) : []
   const text = data.slice(isCompact ? -1 : -2).join('  ')
   return {
     id: `${server}-log`,

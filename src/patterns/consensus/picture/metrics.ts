@@ -3,10 +3,11 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { entryAt, firstDifference, logLength, type ServerLog } from '../claims/serverLogs.ts'
+import type { ConsensusTrace } from '../protocol/trace.ts'
 import { historyFold } from './history.ts'
 
 /** `deleted` counts the copies of entries that servers have discarded, `lost` the committed entries that a later leader lacked. */
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<ConsensusTrace>>): Metrics {
   let history = historyFold.start
   let id = 0
   let leaders = 0

@@ -9,7 +9,6 @@ import { note } from '../../../drawing/parts/text.ts'
 import type { MessageLook, Picture, Remark, Scene } from '../../../drawing/picture.ts'
 import type { StateStyle } from '../../../pattern-api/role.ts'
 import { RAFT_DISPLAY } from '../../../pattern-parts/raft/display.ts'
-import type { AppendEntries } from '../../../pattern-parts/raft/messages.ts'
 import { describeStanding, formatTerm } from '../../../pattern-parts/raft/standing.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
@@ -17,6 +16,7 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { commandOf, EMPTY_SERVER_LOG, logLength, termOf } from '../claims/serverLogs.ts'
 import type { ConsensusSettings } from '../parameters.ts'
+import { type ConsensusTrace, timers } from '../protocol/trace.ts'
 import { type Cluster, clusterFold, describeElection, describeReplication, type Props, tallyOf } from './cluster.ts'
 import { entryToken, isLogExercise, isScripted, replicatedLog, serversWithRows, showsWholeLogs } from './logs.ts'
 
@@ -45,11 +45,11 @@ function serverNote(props: Props, id: string): Remark | undefined {
 
 function server(props: Props, id: string): Part {
   const { snapshot, folded } = props
-  const { state, timers } = snapshot.nodes[id] ?? {}
+  const state = snapshot.nodes[id]?.state
   const ballot = state === 'leader' ? undefined : folded.ballots.find(({ candidate }) => candidate === id)
   return node(id, {
     note: serverNote(props, id),
-    countdown: state === 'leader' ? undefined : timers?.electionTimeout,
+    countdown: state === 'leader' ? undefined : timers.running(snapshot.nodes[id], 'electionTimeout'),
     tally: ballot && tallyOf(folded, ballot),
   })
 }
@@ -81,24 +81,35 @@ function summary({ snapshot, folded, lang }: Props, shownLogs: number, allLogs: 
   )
 }
 
-function messageLook({ folded }: Props, { message, from, to }: Flight): MessageLook {
-  const { type } = message
-  const receiver = folded.logs[to]
-  if (type === 'AppendEntries') {
-    // A learner's program lists its entries one by one, without `commands`, and may not send any yet.
-    const { prevLogIndex = 0, entries = [], commands = entries } = message as Partial<AppendEntries>
-    if (commands.length === 0) return { isMinor: true }
-    return { ...entryToken(to, prevLogIndex + commands.length, entries.at(-1)?.term ?? 0), isHollow: true, label: type }
+function messageLook({ folded }: Props, { message, from, to }: Flight<ConsensusTrace>): MessageLook {
+  switch (message.type) {
+    case 'AppendEntries': {
+      // A learner's program lists its entries one by one, without `commands`, and may not send any yet.
+      const { prevLogIndex = 0, entries = [], commands = entries } = message
+      if (commands.length === 0) return { isMinor: true }
+      const token = entryToken(to, prevLogIndex + commands.length, entries.at(-1)?.term ?? 0)
+      return { ...token, isHollow: true, label: message.type }
+    }
+    case 'AppendEntriesResponse': {
+      // A learner's program may leave out both fields.
+      const { success = true, nextIndex = logLength(folded.logs[from] ?? EMPTY_SERVER_LOG) + 1 } = message
+      return success ? { isMinor: nextIndex - 1 <= folded.committed.length } : { shape: 'error' }
+    }
+    case 'request': {
+      // A request becomes the leader's next entry.
+      const receiver = folded.logs[to]
+      return receiver?.isLeader ? { key: entryToken(to, logLength(receiver) + 1, receiver.term).key } : {}
+    }
+    case 'RequestVoteResponse':
+    case 'PreVoteResponse':
+      return message.voteGranted ? {} : { shape: 'error' }
+    case 'RequestVote':
+    case 'PreVote':
+    case 'InstallSnapshot':
+      return { label: message.type }
+    default:
+      return {}
   }
-  // A request becomes the leader's next entry.
-  if (type === 'request' && receiver?.isLeader)
-    return { key: entryToken(to, logLength(receiver) + 1, receiver.term).key }
-  if (message.voteGranted === false || message.success === false) return { shape: 'error' }
-  if (type === 'AppendEntriesResponse') {
-    const { nextIndex = logLength(folded.logs[from] ?? EMPTY_SERVER_LOG) + 1 } = message
-    return { isMinor: Number(nextIndex) - 1 <= folded.committed.length }
-  }
-  return type === 'RequestVote' || type === 'PreVote' || type === 'InstallSnapshot' ? { label: type } : {}
 }
 
 function withLogs(props: Props & Form, cluster: Part, servers: readonly string[]): Part {
@@ -119,7 +130,7 @@ function withoutLogs(props: Props & Form, cluster: Part): Part {
   return props.isTall ? column([cluster, votes]) : row([shownIf(false, votes), cluster, votes])
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ConsensusTrace> {
   const { topology } = props
   const servers = idsOf(topology.nodes, 'server')
   // A client that a story has not introduced leaves no gap in the ring.
@@ -147,4 +158,4 @@ function describe({ topology, snapshot, folded, lang, nameOf }: Props): string {
   return [...rows, describeReplication(folded)?.[lang], describeElection(folded)?.[lang]].filter(Boolean).join('. ')
 }
 
-export const picture: Picture<Cluster, ConsensusSettings> = { fold: () => clusterFold, scene, describe }
+export const picture: Picture<Cluster, ConsensusSettings, ConsensusTrace> = { fold: () => clusterFold, scene, describe }

@@ -2,7 +2,9 @@
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { ELECTION_MESSAGES } from '../protocol/messages.ts'
+import { raftFields } from '../protocol/raft.ts'
+import { rankedFields } from '../protocol/rankedNode.ts'
+import { ELECTION_MESSAGES, type ElectionTrace } from '../protocol/trace.ts'
 
 interface Member {
   readonly state: string
@@ -18,7 +20,7 @@ export type Cluster = Readonly<Record<string, Member>>
 
 const CRASHED: Member = { state: 'crashed', since: 0, paused: false, leader: null }
 
-export const clusterFold: TraceFold<Cluster> = {
+export const clusterFold: TraceFold<Cluster, ElectionTrace> = {
   start: {},
   next: (cluster, event, id) => {
     // A node that sends heartbeats acts as a leader, whatever state it shows.
@@ -31,17 +33,19 @@ export const clusterFold: TraceFold<Cluster> = {
   },
 }
 
-function isNodeEvent(event: TraceEvent): event is Extract<TraceEvent, { type: `node.${string}` }> {
+function isNodeEvent(
+  event: TraceEvent<ElectionTrace>,
+): event is Extract<TraceEvent<ElectionTrace>, { type: `node.${string}` }> {
   return event.type.startsWith('node.')
 }
 
-function nextMember(member: Member, event: TraceEvent, id: number): Member {
+function nextMember(member: Member, event: TraceEvent<ElectionTrace>, id: number): Member {
   switch (event.type) {
     case 'node.state':
       return { ...member, state: event.state, since: id }
     case 'node.context': {
-      const { leader } = event.changes
-      return leader === undefined ? member : { ...member, leader: typeof leader === 'string' ? leader : null }
+      const { leader } = rankedFields.changedBy(event)
+      return leader === undefined ? member : { ...member, leader }
     }
     case 'node.crashed':
       return { ...CRASHED, since: id }
@@ -56,8 +60,7 @@ function nextMember(member: Member, event: TraceEvent, id: number): Member {
 export const quorumOf = (nodes: number) => Math.floor(nodes / 2) + 1
 
 /** The nodes that have voted for this candidate or leader, including itself. */
-export const votersOf = (node: NodeSnapshot | undefined) =>
-  Array.isArray(node?.context.votes) ? node.context.votes : []
+export const votersOf = (node: NodeSnapshot | undefined) => raftFields.of(node).votes ?? []
 
 export const runningNodes = (cluster: Cluster): string[] =>
   Object.keys(cluster).filter((node) => cluster[node]?.state !== 'crashed' && !cluster[node]?.paused)
@@ -80,14 +83,14 @@ interface Elections {
 
 const ELECTING = ['electing', 'waiting', 'candidate']
 
-export const isElectionMessage = (event: TraceEvent) =>
+export const isElectionMessage = (event: TraceEvent<ElectionTrace>) =>
   event.type === 'message.sent' && ELECTION_MESSAGES.includes(event.message.type)
 
 /**
  * An election lasts for as long as any node takes part in it, so split votes over several terms count as one. The
  * highest-ranked bully announces itself without campaigning, which also counts as an election.
  */
-export const electionsFold: TraceFold<Elections> = {
+export const electionsFold: TraceFold<Elections, ElectionTrace> = {
   start: { cluster: {}, isInProgress: false, count: 0, messages: 0, winners: [] },
   next: (elections, event, id) => {
     if (isElectionMessage(event)) return { ...elections, messages: elections.messages + 1 }

@@ -13,6 +13,7 @@ import {
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import { electionDeadlineMs, timingOf } from '../protocol/timing.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 import { type Cluster, clusterFold, quorumOf, runningNodes } from './cluster.ts'
 
 interface Liveness {
@@ -36,7 +37,7 @@ const trackDisturbance = createDisturbanceTracker({
   ignoresObserverDelays: true,
 })
 
-export function aLeaderEmerges(settings: ElectionSettings, variant: string): Monitor<Liveness> {
+export function aLeaderEmerges(settings: ElectionSettings, variant: string): Monitor<Liveness, ElectionTrace> {
   const boundUs = Math.round(electionDeadlineMs(settings, variant) * US_PER_MS)
   // A leader that is lost sooner than this was never established, so a cluster that keeps deposing its leaders misses the deadline.
   const establishedUs = 2 * timingOf(settings).electionMaxMs * US_PER_MS

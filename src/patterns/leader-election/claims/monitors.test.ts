@@ -12,6 +12,7 @@ import type { ElectionSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
 import { metrics } from '../picture/metrics.ts'
 import { electionDeadlineMs, handoverMs } from '../protocol/timing.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 import { leaderCompleteness } from './completeness.ts'
 import { aLeaderEmerges } from './liveness.ts'
 import { oneLeader, votesSurviveRestart } from './safety.ts'
@@ -194,6 +195,7 @@ describe('a-leader-emerges', () => {
 })
 
 describe('metrics', () => {
+  const metricsOf = (history: readonly TraceEvent[]) => metrics(history as TraceEvent<ElectionTrace>[], 60_000)
   const respond = (ms: number, from: string) => sent(ms, from, 'client', { type: 'response', id: 1 })
 
   it('counts an election when it starts, including an announcement by the highest rank', () => {
@@ -207,19 +209,19 @@ describe('metrics', () => {
       entered(40, 'n2', 'follower'),
       entered(50, 'n2', 'leader'),
     ]
-    expect(metrics(history, 60_000)).toMatchObject({ elections: 2, leaders: 1, timeWithoutLeaderMs: 30 })
+    expect(metricsOf(history)).toMatchObject({ elections: 2, leaders: 1, timeWithoutLeaderMs: 30 })
   })
 
   it('counts the writes accepted by a leader after another running node was elected', () => {
     const history = [entered(0, 'n1', 'leader'), respond(1, 'n1'), entered(2, 'n2', 'leader'), respond(3, 'n2')]
-    expect(metrics(history, 60_000)).toMatchObject({ workAccepted: 2, workByStaleLeader: 0, leaders: 2 })
-    expect(metrics([...history, respond(4, 'n1')], 60_000)).toMatchObject({ workByStaleLeader: 1 })
-    expect(metrics([...history, crashed(4, 'n2'), respond(5, 'n1')], 60_000)).toMatchObject({ workByStaleLeader: 0 })
+    expect(metricsOf(history)).toMatchObject({ workAccepted: 2, workByStaleLeader: 0, leaders: 2 })
+    expect(metricsOf([...history, respond(4, 'n1')])).toMatchObject({ workByStaleLeader: 1 })
+    expect(metricsOf([...history, crashed(4, 'n2'), respond(5, 'n1')])).toMatchObject({ workByStaleLeader: 0 })
   })
 
   it('counts time without a leader up to the end of the run, not of its trace', () => {
     const history = [entered(0, 'n1', 'follower'), entered(0, 'n2', 'follower')]
-    expect(metrics(history, 60_000)).toMatchObject({ timeWithoutLeaderMs: 60 })
+    expect(metricsOf(history)).toMatchObject({ timeWithoutLeaderMs: 60 })
   })
 
   it('reports no averages for a run without elections', () => {

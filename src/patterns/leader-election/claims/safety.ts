@@ -6,9 +6,13 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import { handoverMs } from '../protocol/timing.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 import { type Cluster, clusterFold, leadersOf } from './cluster.ts'
 
-const oneVotePerTerm = atMostOne(voteIn)
+const oneVotePerTerm = atMostOne<ElectionTrace>((event) => {
+  const vote = voteIn(event)
+  return vote && [`${vote.voter} ${vote.term}`, vote.candidate]
+})
 
 interface Votes {
   readonly votes: typeof oneVotePerTerm.start
@@ -17,7 +21,7 @@ interface Votes {
 }
 
 /** A node votes for at most one candidate in a term (Raft §5.2). Tested once a node restarts after voting. */
-export const votesSurviveRestart: Monitor<unknown> = exercisedBy<Votes>(
+export const votesSurviveRestart: Monitor<unknown> = exercisedBy<Votes, ElectionTrace>(
   (event, { voters }) => event.type === 'node.restarted' && voters.includes(event.node),
   {
     start: { votes: oneVotePerTerm.start, voters: [] },
@@ -30,12 +34,18 @@ export const votesSurviveRestart: Monitor<unknown> = exercisedBy<Votes>(
   },
 )
 
+interface Vote {
+  readonly voter: string
+  readonly term: number
+  readonly candidate: string
+}
+
 /** Returns the vote that the event reveals, if any. A candidate that requests votes has voted for itself. */
-export function voteIn(event: TraceEvent): readonly [voterAndTerm: string, candidate: string] | null {
+export function voteIn(event: TraceEvent<ElectionTrace>): Vote | null {
   if (event.type !== 'message.sent') return null
-  const { from, to, message } = event
-  if (message.type === 'RequestVote') return [`${from} ${message.term}`, from]
-  if (message.type === 'RequestVoteResponse' && message.voteGranted === true) return [`${from} ${message.term}`, to]
+  const { from: voter, to, message } = event
+  if (message.type === 'RequestVote') return { voter, term: message.term, candidate: voter }
+  if (message.type === 'RequestVoteResponse' && message.voteGranted) return { voter, term: message.term, candidate: to }
   return null
 }
 
@@ -49,7 +59,7 @@ interface Overlap {
 /** Two leaders may coexist only for as long as the new leader's announcement can take to arrive. */
 export function oneLeader(settings: ElectionSettings): Monitor<unknown> {
   const boundUs = Math.round(handoverMs(settings) * US_PER_MS)
-  return exercisedBy<Overlap>((_, { cluster }) => leadersOf(cluster).length > 0, {
+  return exercisedBy<Overlap, ElectionTrace>((_, { cluster }) => leadersOf(cluster).length > 0, {
     start: { cluster: {}, since: null, evidence: [] },
     next: (state, event, id) => {
       const cluster = clusterFold.next(state.cluster, event, id)

@@ -2,6 +2,7 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { enters, inOrder, LOSS, NETWORK, once, reaches, violates } from '../../../pattern-parts/goals.ts'
 import type { ElectionSettings } from '../parameters.ts'
+import { raftFields } from '../protocol/raft.ts'
 
 export const challenges: readonly Challenge<ElectionSettings>[] = [
   {
@@ -33,7 +34,11 @@ export const challenges: readonly Challenge<ElectionSettings>[] = [
     setup: { variant: 'raft', untilMs: 5000 },
     limits: { most: 1, kinds: LOSS },
     goal: inOrder(
-      reaches(10, { field: 'term' }, { en: 'a node reaches term 10', fr: 'un nœud atteint le mandat 10' }),
+      reaches(
+        10,
+        { field: raftFields.name('term') },
+        { en: 'a node reaches term 10', fr: 'un nœud atteint le mandat 10' },
+      ),
       once(enters('leader'), { en: 'a leader is elected', fr: 'un leader est élu' }),
     ),
   },

@@ -1,11 +1,13 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { rankedFields } from '../protocol/rankedNode.ts'
+import { timers } from '../protocol/trace.ts'
 import { countLeaders, isFollowed, isLeader, votesFor } from './walkthroughs/measurements.ts'
 
 const isOnlyLeader = (end: RunInstant, id: string) => isLeader(end, id) && countLeaders(end) === 1
 
-const writesConfirmedBy = ({ nodes }: RunInstant, id: string) => Number(nodes[id]?.context.accepted)
+const writesConfirmedBy = ({ nodes }: RunInstant, id: string) => Number(rankedFields.of(nodes[id]).accepted)
 
 export const figureChecks: FigureChecks = [
   [
@@ -13,7 +15,7 @@ export const figureChecks: FigureChecks = [
       says: 'the rings run down once the leader crashes',
       holds: ({ t, nodes }) =>
         nodes.n5?.status === 'crashed' &&
-        ['n1', 'n2', 'n3', 'n4'].every((id) => t - (nodes[id]?.timers.electionTimeout?.set ?? t) > 100_000),
+        ['n1', 'n2', 'n3', 'n4'].every((id) => t - (timers.running(nodes[id], 'electionTimeout')?.set ?? t) > 100_000),
     },
   ],
   [

@@ -1,33 +1,31 @@
 // The roles: each machine, with the titles of its states, fields and messages.
 
 import type { Role, StateStyle } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { RAFT_DISPLAY } from '../../../pattern-parts/raft/display.ts'
-import { lastEntry } from '../../../pattern-parts/raft/log.ts'
 import { createLeaderClientRole } from '../../../pattern-parts/roles/leaderClient.ts'
 import { bullyNode } from '../protocol/bully.ts'
-import { type RaftContext, raftNode } from '../protocol/raft.ts'
-import type { RankedContext } from '../protocol/rankedNode.ts'
-import { ringNode } from '../protocol/ring.ts'
+import { raftFields, raftNode } from '../protocol/raft.ts'
+import { rankedFields } from '../protocol/rankedNode.ts'
+import { ringFields, ringNode } from '../protocol/ring.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 
 const { follower, leader } = RAFT_DISPLAY.states
 const electing: StateStyle = { title: { en: 'electing', fr: 'en élection' }, tone: 'trying' }
 
 const node = { en: 'Node', fr: 'Nœud' }
 const { actions } = RAFT_DISPLAY
-const rankedFields = {
+const fieldTitles = {
   leader: RAFT_DISPLAY.fields.leader,
   accepted: { en: 'Writes accepted', fr: 'Écritures acceptées' },
 }
 
 export const roles: Readonly<Record<string, Role>> = {
-  raftNode: {
+  raftNode: defineRole({
     title: node,
     machine: raftNode,
     actions,
-    show: ({ currentTerm, votedFor, log, leader, votes, accepted }: RaftContext) => {
-      const { lastLogIndex, lastLogTerm } = lastEntry(log)
-      return { term: currentTerm, votedFor, lastLogIndex, lastLogTerm, leader, votes, accepted }
-    },
+    show: raftFields.show,
     states: RAFT_DISPLAY.states,
     fields: {
       ...RAFT_DISPLAY.fields,
@@ -45,12 +43,12 @@ export const roles: Readonly<Record<string, Role>> = {
       },
     },
     kind: 'peer',
-  },
-  bullyNode: {
+  }),
+  bullyNode: defineRole({
     title: node,
     machine: bullyNode,
     actions,
-    show: ({ leader, accepted }: RankedContext) => ({ leader, accepted }),
+    show: rankedFields.show,
     states: {
       starting: { title: { en: 'starting', fr: 'démarrage' }, tone: 'neutral' },
       follower,
@@ -58,7 +56,7 @@ export const roles: Readonly<Record<string, Role>> = {
       waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
       leader,
     },
-    fields: rankedFields,
+    fields: fieldTitles,
     messages: {
       ELECTION: {
         title: {
@@ -90,14 +88,14 @@ export const roles: Readonly<Record<string, Role>> = {
       },
     },
     kind: 'peer',
-  },
-  ringNode: {
+  }),
+  ringNode: defineRole({
     title: node,
     machine: ringNode,
     actions,
-    show: ({ leader, peers, accepted }: RankedContext) => ({ leader, successor: peers[0] ?? null, accepted }),
+    show: ringFields.show,
     states: { follower, electing, leader },
-    fields: { ...rankedFields, successor: { en: 'Successor', fr: 'Successeur' } },
+    fields: { ...fieldTitles, successor: { en: 'Successor', fr: 'Successeur' } },
     messages: {
       ELECTED: {
         title: {
@@ -115,8 +113,8 @@ export const roles: Readonly<Record<string, Role>> = {
       },
     },
     kind: 'peer',
-  },
-  client: createLeaderClientRole({
+  }),
+  client: createLeaderClientRole<ElectionTrace>({
     resultOf: (_, from) => from,
     trustsRedirects: true,
     fields: {

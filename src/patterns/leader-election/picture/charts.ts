@@ -12,7 +12,8 @@ import {
   leadersOf,
 } from '../claims/cluster.ts'
 import type { ElectionSettings } from '../parameters.ts'
-import { HEARTBEATS } from '../protocol/messages.ts'
+import { raftFields } from '../protocol/raft.ts'
+import { type ElectionTrace, HEARTBEATS } from '../protocol/trace.ts'
 
 export function charts(_: ElectionSettings, variant: string): readonly Chart[] {
   return [leaders, leaderless, cost, traffic, writes, ...(variant === 'raft' ? [term] : [])]
@@ -52,7 +53,7 @@ const cost = chartFromFold(electionsFold, {
   },
 })
 
-const traffic = countChart({
+const traffic = countChart<ElectionTrace>({
   id: 'traffic',
   title: { en: 'Messages sent', fr: 'Messages envoyés' },
   series: [
@@ -92,8 +93,8 @@ const term: Chart<number> = {
   series: [{ id: 'term', title: { en: 'term', fr: 'mandat' }, tone: 'calm' }],
   start: 0,
   next: (highest, event, record) => {
-    const current = event.type === 'node.context' ? event.changes.term : undefined
-    if (typeof current !== 'number' || current <= highest) return highest
+    const { term: current = 0 } = raftFields.changedBy(event)
+    if (current <= highest) return highest
     record('term', current)
     return current
   },

@@ -36,7 +36,7 @@ const LOOKS: Readonly<Record<Fate, Omit<Token, 'key'>>> = {
   lost: { shape: 'cross' },
 }
 
-export const writeKey = (id: unknown): string => `write ${id}`
+export const writeKey = (id: number): string => `write ${id}`
 
 /** True if a write has gone unconfirmed for longer than its timeout. */
 function isWaiting({ snapshot, t, settings }: Props): boolean {

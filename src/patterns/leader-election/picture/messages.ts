@@ -3,6 +3,7 @@ import { messageColour, toneColour } from '../../../drawing/canvas/style.ts'
 import type { MessageLook } from '../../../drawing/picture.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 import { writeKey } from './client.ts'
 import type { Props } from './support.ts'
 
@@ -14,26 +15,30 @@ const TEXTS = {
 const ROUTINE: MessageLook = { isMinor: true }
 const ACKNOWLEDGEMENT: MessageLook = { isMinor: true, isFaded: true }
 
-const rankOf = (node: unknown) => String(rank(String(node)))
+const rankOf = (node: string) => String(rank(node))
 
-export function messageLook({ message, from }: Flight, { variant, lang }: Props): MessageLook {
+export function messageLook({ message, from }: Flight<ElectionTrace>, { variant, lang }: Props): MessageLook {
   const { type: label } = message
-  if (message.voteGranted === false || message.success === false) return { shape: 'error', label: TEXTS.refusal[lang] }
-  if (message.voteGranted === true) return { label: TEXTS.vote[lang] }
+  const refusal: MessageLook = { shape: 'error', label: TEXTS.refusal[lang] }
   switch (message.type) {
     case 'RequestVote':
     case 'PreVote':
       return { label }
+    case 'RequestVoteResponse':
+    case 'PreVoteResponse':
+      return message.voteGranted ? { label: TEXTS.vote[lang] } : refusal
     case 'AppendEntries':
+      // A learner's program sends neither `entries` nor `success`.
       return Array.isArray(message.entries) && message.entries.length > 0 ? { shape: 'request' } : ROUTINE
     case 'HEARTBEAT':
       return ROUTINE
     case 'AppendEntriesResponse':
+      return message.success === false ? refusal : ACKNOWLEDGEMENT
     case 'ACK':
       return ACKNOWLEDGEMENT
     case 'ELECTION': {
       const look = { colour: messageColour('vote'), isHollow: true, label }
-      if (variant !== 'ring') return { ...look, shape: 'cell', text: rankOf(from) }
+      if (variant !== 'ring' || !('id' in message)) return { ...look, shape: 'cell', text: rankOf(from) }
       return { ...look, key: `rank ${message.id}`, shape: 'request', text: rankOf(message.id), isLarge: true }
     }
     case 'ANSWER':

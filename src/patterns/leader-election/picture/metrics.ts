@@ -4,9 +4,11 @@ import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { electionsFold, isElectionMessage, isLeaderless, isStaleLeader, leadersOf } from '../claims/cluster.ts'
+import { raftFields } from '../protocol/raft.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 
 /** `leaders` is the largest number of simultaneous leaders. `highestTerm` is null except in Raft. */
-export function metrics(trace: Iterable<TraceEvent>, untilUs: number): Metrics {
+export function metrics(trace: Iterable<TraceEvent<ElectionTrace>>, untilUs: number): Metrics {
   let elections = electionsFold.start
   let id = 0
   let electionMessages = 0
@@ -21,8 +23,8 @@ export function metrics(trace: Iterable<TraceEvent>, untilUs: number): Metrics {
       workAccepted++
       if (isStaleLeader(elections, event.from)) workByStaleLeader++
     }
-    if (event.type === 'node.context' && typeof event.changes.term === 'number')
-      highestTerm = Math.max(highestTerm ?? 0, event.changes.term)
+    const { term } = raftFields.changedBy(event)
+    if (term !== undefined) highestTerm = Math.max(highestTerm ?? 0, term)
     const before = elections.cluster
     elections = electionsFold.next(elections, event, id++)
     if (elections.cluster === before) continue

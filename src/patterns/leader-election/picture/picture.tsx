@@ -12,6 +12,8 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { votersOf } from '../claims/cluster.ts'
 import { roles } from '../content/roles.ts'
 import type { ElectionSettings } from '../parameters.ts'
+import { raftFields } from '../protocol/raft.ts'
+import { type ElectionTrace, timers } from '../protocol/trace.ts'
 import { clientNode, clientStatusOf } from './client.ts'
 import { linksOf } from './links.ts'
 import { messageLook } from './messages.ts'
@@ -34,7 +36,7 @@ const TEXTS = {
 
 const styleOf = ({ variant }: Props, { state }: NodeSnapshot) => roles[`${variant}Node`]?.states[state]
 
-const termOf = ({ context }: NodeSnapshot) => Number(context.term ?? 0)
+const termOf = (member: NodeSnapshot) => raftFields.of(member).term ?? 0
 
 function noteOf(props: Props, member: NodeSnapshot): Remark | undefined {
   if (props.variant === 'raft') return describeStanding(member.state, termOf(member), props.lang)
@@ -55,16 +57,19 @@ function tallyOf({ snapshot, settings }: Props, member: NodeSnapshot): Tally | u
 function memberNode(props: Props, id: string): Part {
   const member = props.snapshot.nodes[id]
   if (!member) return node(id)
-  const { answerTimeout, coordinatorTimeout, electionTimeout } = member.timers
+  const timer =
+    timers.running(member, 'answerTimeout') ??
+    timers.running(member, 'coordinatorTimeout') ??
+    timers.running(member, 'electionTimeout')
   return node(id, {
     note: noteOf(props, member),
-    countdown: member.state === 'leader' ? undefined : (answerTimeout ?? coordinatorTimeout ?? electionTimeout),
+    countdown: member.state === 'leader' ? undefined : timer,
     tally: tallyOf(props, member),
   })
 }
 
 /** The client is on the right of a large stage. A small one has no room for notes at the sides, so it goes on top. */
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ElectionTrace> {
   const members = membersOf(props).map((id) => memberNode(props, id))
   const hasClient = !props.hidden.includes(CLIENT)
   const seats = hasClient ? members.toSpliced(CLIENT_SEAT, 0, clientNode(props)) : members
@@ -81,12 +86,12 @@ function describeMember(props: Props, member: NodeSnapshot): LocalizedText[] {
   const { variant, settings, nameOf } = props
   const style = styleOf(props, member)
   if (!style) return [TEXTS.crashed]
-  const { leader, votedFor } = member.context
+  const { leader, votedFor } = raftFields.of(member)
   const votes = votersOf(member).length
   const facts = variant === 'raft' ? [style.title, formatTerm(termOf(member))] : [style.title]
   if (votes > 0) return [...facts, TEXTS.votes(votes, settings.nodes)]
-  if (typeof leader === 'string' && leader !== member.id) return [...facts, TEXTS.follows(nameOf(leader))]
-  return typeof votedFor === 'string' && votedFor !== member.id ? [...facts, TEXTS.votedFor(nameOf(votedFor))] : facts
+  if (leader && leader !== member.id) return [...facts, TEXTS.follows(nameOf(leader))]
+  return votedFor && votedFor !== member.id ? [...facts, TEXTS.votedFor(nameOf(votedFor))] : facts
 }
 
 function describe(props: Props): string {
@@ -100,4 +105,4 @@ function describe(props: Props): string {
   ].join(' ')
 }
 
-export const picture: Picture<Writes, ElectionSettings> = { fold: () => writesFold, scene, describe }
+export const picture: Picture<Writes, ElectionSettings, ElectionTrace> = { fold: () => writesFold, scene, describe }

@@ -3,9 +3,12 @@ import type { SceneProps } from '../../../drawing/moment.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import { votersOf } from '../claims/cluster.ts'
 import type { ElectionSettings } from '../parameters.ts'
+import { raftFields } from '../protocol/raft.ts'
+import { rankedFields } from '../protocol/rankedNode.ts'
+import type { ElectionTrace } from '../protocol/trace.ts'
 import type { Writes } from './writes.ts'
 
-export type Props = SceneProps<Writes, ElectionSettings>
+export type Props = SceneProps<Writes, ElectionSettings, ElectionTrace>
 
 export const CLIENT = 'client'
 
@@ -14,12 +17,13 @@ export const membersOf = ({ topology }: Props) => topology.nodes.map(({ id }) =>
 
 /** Returns the node that this one follows, provided that it still acts as a leader. A leader follows itself. */
 export function actingLeaderOf({ snapshot }: Props, id: string): string | undefined {
-  const leader = snapshot.nodes[id]?.context.leader
-  return typeof leader === 'string' && snapshot.nodes[leader]?.state === 'leader' ? leader : undefined
+  const { leader } = rankedFields.of(snapshot.nodes[id])
+  return leader && snapshot.nodes[leader]?.state === 'leader' ? leader : undefined
 }
 
 /** True from the moment that a vote is counted, until the voter hears from a leader or moves on to another term. */
 export function isAwaitingResult(voter: NodeSnapshot | undefined, candidate: NodeSnapshot | undefined): boolean {
   if (!voter || voter === candidate || !votersOf(candidate).includes(voter.id)) return false
-  return !voter.context.leader && voter.context.term === candidate?.context.term
+  const { leader, term } = raftFields.of(voter)
+  return !leader && term === raftFields.of(candidate).term
 }

@@ -5,16 +5,17 @@
 
 import { assign, cancel, setup } from 'xstate'
 import { rank } from '../../../pattern-parts/election/rank.ts'
-import { send, startTimer } from '../../../pattern-parts/node/effects.ts'
+import { HEARTBEAT_TIMER } from '../../../pattern-parts/election/timing.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { redirect } from '../../../pattern-parts/roles/leaderClient.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Received } from '../../../sim/node.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import type { BullyMessage } from './messages.ts'
 import { initialContext, type RankedContext, type RankedEvent, rankedActions } from './rankedNode.ts'
 import { coordinatorTimeoutMs } from './timing.ts'
+import { type BullyTimer, send, startTimer } from './trace.ts'
 
 interface BullyContext extends RankedContext {
   readonly lower: readonly string[]
@@ -27,12 +28,7 @@ interface BullyContext extends RankedContext {
   readonly isJustDecided: boolean
 }
 
-type BullyEvent =
-  | RankedEvent
-  | Received<BullyMessage>
-  | Signal<'answerTimeout'>
-  | Signal<'coordinatorTimeout'>
-  | Signal<'crossingTimeout'>
+type BullyEvent = RankedEvent | Received<BullyMessage> | BullyTimer
 
 function start(input: NodeInput<ElectionSettings>): BullyContext {
   const nodes = idsOf(input.nodes, 'bullyNode')
@@ -123,7 +119,7 @@ export const bullyNode = bully.createMachine({
     },
     leader: {
       entry: ['takeOver', 'announce', 'markDecided', 'startHeartbeatTimer'],
-      exit: cancel('heartbeatInterval'),
+      exit: cancel(HEARTBEAT_TIMER),
       on: {
         startElection: 'electing',
         heartbeat: { actions: 'sendHeartbeats' },

@@ -1,4 +1,6 @@
-// The messages of the bully and ring algorithms. Raft's messages are with the shared Raft code.
+// The messages of the bully and ring algorithms, and the confirmation of a write. Raft's messages are with
+// the shared Raft code.
+import type { Response } from '../../../pattern-parts/roles/leaderClient.ts'
 
 export type Heartbeat = { readonly type: 'HEARTBEAT' }
 
@@ -15,16 +17,5 @@ export type Token =
 /** Acknowledges one hop of the token that has this type and owner. */
 export type Ack = { readonly type: 'ACK'; readonly of: Token['type']; readonly id: string }
 
-/** The messages that elect and announce a leader, in all variants. */
-export const ELECTION_MESSAGES = [
-  'ELECTION',
-  'ANSWER',
-  'COORDINATOR',
-  'ELECTED',
-  'ACK',
-  'PreVote',
-  'PreVoteResponse',
-  'RequestVote',
-  'RequestVoteResponse',
-]
-export const HEARTBEATS = ['HEARTBEAT', 'AppendEntries', 'AppendEntriesResponse']
+/** A Raft leader's confirmation gives the write's index in its log. The other algorithms have no log. */
+export type Confirmation = Response<{ readonly index?: number }>

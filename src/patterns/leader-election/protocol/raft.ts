@@ -6,8 +6,9 @@
 // snapshots. The `consensus` pattern has all of these.
 
 import { heartbeatTimer } from '../../../pattern-parts/election/timing.ts'
-import { type Effect, send } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, inOrder } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import {
   entriesFrom,
   isConsistent,
@@ -26,8 +27,11 @@ import {
   rejectEntries,
 } from '../../../pattern-parts/raft/replication.ts'
 import { persist, type RaftSettings, startVoter, type Voter } from '../../../pattern-parts/raft/state.ts'
+import { voterFields } from '../../../pattern-parts/raft/trace.ts'
 import type { Request } from '../../../pattern-parts/roles/leaderClient.ts'
 import type { Received } from '../../../sim/node.ts'
+import { rankedFields } from './rankedNode.ts'
+import { send } from './trace.ts'
 
 /** A write that is in the leader's log but not yet committed. */
 interface PendingWrite {
@@ -40,6 +44,13 @@ export interface RaftContext extends Voter {
   readonly waiting: readonly PendingWrite[]
   readonly accepted: number
 }
+
+export const raftFields = shownFields((node: RaftContext) => {
+  const { term, votedFor, votes } = voterFields.show(node)
+  const { leader, accepted } = rankedFields.show(node)
+  const { lastLogIndex, lastLogTerm } = lastEntry(node.log)
+  return { term, votedFor, lastLogIndex, lastLogTerm, leader, votes, accepted }
+})
 
 type Result = HandlerResult<RaftContext>
 

@@ -1,15 +1,16 @@
 // What bully and ring nodes have in common: heartbeats, the election timer, and a leader that accepts writes alone.
 
 import { heartbeatTimer, randomTimeoutMs } from '../../../pattern-parts/election/timing.ts'
-import { send, startTimer } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Request } from '../../../pattern-parts/roles/leaderClient.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import type { Heartbeat } from './messages.ts'
 import { type Timing, timingOf } from './timing.ts'
+import { send, startTimer } from './trace.ts'
 
 export interface RankedContext {
   readonly id: string
@@ -21,6 +22,12 @@ export interface RankedContext {
   /** The number of writes that the node has accepted as the leader. */
   readonly accepted: number
 }
+
+/** Every node shows these fields, whichever algorithm it runs. */
+export const rankedFields = shownFields(({ leader, accepted }: Pick<RankedContext, 'leader' | 'accepted'>) => ({
+  leader,
+  accepted,
+}))
 
 type Result = HandlerResult<RankedContext>
 

@@ -5,9 +5,11 @@
 
 import { assign, cancel, not, setup } from 'xstate'
 import { rank } from '../../../pattern-parts/election/rank.ts'
-import { type Effect, send } from '../../../pattern-parts/node/effects.ts'
+import { HEARTBEAT_TIMER } from '../../../pattern-parts/election/timing.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { redirect } from '../../../pattern-parts/roles/leaderClient.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
@@ -21,11 +23,18 @@ import {
   type RankedContext,
   type RankedEvent,
   rankedActions,
+  rankedFields,
 } from './rankedNode.ts'
 import { circulationMs } from './timing.ts'
+import { type AckTimerName, send } from './trace.ts'
 
 type AckTimeout = Signal<'ackTimeout', { readonly to: string; readonly token: Token }>
 type RingEvent = RankedEvent | Received<Token | Ack> | AckTimeout
+
+export const ringFields = shownFields((node: RankedContext) => {
+  const { leader, accepted } = rankedFields.show(node)
+  return { leader, successor: node.peers[0] ?? null, accepted }
+})
 
 function start(input: NodeInput<ElectionSettings>): RankedContext {
   const ring = idsOf(input.nodes, 'ringNode')
@@ -37,7 +46,7 @@ const tokenIn = (event: RingEvent): Token | null =>
   event.type === 'ELECTION' || event.type === 'ELECTED' ? event.message : null
 const rankIn = (event: RingEvent) => rank(tokenIn(event)?.id ?? 'n0')
 
-const ackTimerId = (type: Token['type'], owner: string) => `ackTimeout ${type} ${owner}`
+const ackTimerId = (type: Token['type'], owner: string): AckTimerName => `ackTimeout ${type} ${owner}`
 
 /** Sends the token to the next node, or to the one after `skipped`, and waits for its ACK. */
 function passToken(node: RankedContext, token: Token, skipped?: string): HandlerResult<RankedContext> {
@@ -129,7 +138,7 @@ export const ringNode = ring.createMachine({
     },
     leader: {
       entry: ['takeOver', 'announce', 'startHeartbeatTimer'],
-      exit: cancel('heartbeatInterval'),
+      exit: cancel(HEARTBEAT_TIMER),
       on: {
         startElection: { target: 'electing', actions: 'nominate' },
         heartbeat: { actions: 'sendHeartbeats' },

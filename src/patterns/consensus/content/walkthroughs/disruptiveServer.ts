@@ -1,6 +1,8 @@
 // A server that receives nothing deposes every leader, until Pre-Vote is turned on. Modelled on Cloudflare's outage of 2020.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ConsensusSettings } from '../../parameters.ts'
+import { serverFields } from '../../protocol/fields.ts'
+import { timers } from '../../protocol/trace.ts'
 import { hasNoLeader, isLeader, leadersElected } from './measurements.ts'
 
 const IDLE_CLUSTER = { clients: 1, requestRate: 0, jitter: 0, checkQuorum: false }
@@ -55,7 +57,7 @@ export const disruptiveServer: Walkthrough<ConsensusSettings> = {
         en: '@s5 no longer receives heartbeats, so it starts an election for term 2.',
         fr: '@s5 ne reçoit plus de heartbeats : il lance une élection pour le mandat 2.',
       },
-      numbers: ({ nodes }) => ({ term: Number(nodes.s5?.context.term) }),
+      numbers: ({ nodes }) => ({ term: Number(serverFields.of(nodes.s5).term) }),
       nodes: ['s5'],
       hides: ['client'],
       shows: 'picture',
@@ -181,7 +183,7 @@ export const disruptiveServer: Walkthrough<ConsensusSettings> = {
       id: 'pre-vote',
       run: { parameters: IDLE_CLUSTER },
       fromMs: 980,
-      until: (now) => now.t > 2_500_000 && now.nodes.s5?.timers.electionTimeout?.set === now.t,
+      until: (now) => now.t > 2_500_000 && timers.running(now.nodes.s5, 'electionTimeout')?.set === now.t,
       leadIn: {
         en: 'Here is the same fault, with one new rule. Watch the term of @s5.',
         fr: 'Voici la même panne, avec une règle en plus. Surveillez le mandat de @s5.',

@@ -1,6 +1,7 @@
 // A first explanation of Raft: an election, a write from start to finish, and a failover that keeps the write.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ConsensusSettings } from '../../parameters.ts'
+import { serverFields } from '../../protocol/fields.ts'
 import { committedEntries, copiesOf, hasNoLeader, isLeader, latestVotes } from './measurements.ts'
 
 const BEFORE_THE_FIRST_WRITE = ['client', 'log']
@@ -266,7 +267,7 @@ export const normalOperation: Walkthrough<ConsensusSettings> = {
       },
       parts: ['s2-state', 's3-state', 's4-state', 's5-state'],
       shows: 'picture',
-      holds: [(now) => now.nodes.s5?.context.committed === 1],
+      holds: [(now) => serverFields.of(now.nodes.s5).committed === 1],
     },
     {
       id: 'two-servers-down',

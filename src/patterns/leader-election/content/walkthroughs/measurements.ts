@@ -1,6 +1,7 @@
 // What the stories and the lesson's figures read from a run at an instant.
 import type { RunInstant } from '../../../../pattern-api/walkthrough.ts'
 import { votersOf } from '../../claims/cluster.ts'
+import { rankedFields } from '../../protocol/rankedNode.ts'
 
 export const isLeader = ({ nodes }: RunInstant, id: string) => nodes[id]?.state === 'leader'
 
@@ -10,4 +11,4 @@ export const countLeaders = (now: RunInstant) => Object.keys(now.nodes).filter((
 
 /** True if `id` is the leader and all of `followers` know it. */
 export const isFollowed = (now: RunInstant, id: string, followers: readonly string[]) =>
-  isLeader(now, id) && followers.every((follower) => now.nodes[follower]?.context.leader === id)
+  isLeader(now, id) && followers.every((follower) => rankedFields.of(now.nodes[follower]).leader === id)

@@ -1,6 +1,7 @@
 // A story about Raft: an election, then a partition that leaves two leaders in different terms.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ElectionSettings } from '../../parameters.ts'
+import { raftFields } from '../../protocol/raft.ts'
 import { countLeaders, isFollowed, isLeader, votesFor } from './measurements.ts'
 
 export const raftPartition: Walkthrough<ElectionSettings> = {
@@ -94,7 +95,7 @@ export const raftPartition: Walkthrough<ElectionSettings> = {
         fr: 'Le timeout de @n4 expire : ce nœud devient **candidat** au mandat 2.',
       },
       nodes: ['n4'],
-      holds: [(now) => now.nodes.n4?.context.term === 2 && votesFor(now, 'n4') === 1],
+      holds: [(now) => raftFields.of(now.nodes.n4).term === 2 && votesFor(now, 'n4') === 1],
       advice: {
         en: 'Many students expect @n2 to notice the election. Ask them how it could, since no message from the other group reaches it.',
         fr: 'Beaucoup d’étudiants pensent que @n2 va remarquer l’élection. Demandez-leur comment il le pourrait, puisqu’aucun message de l’autre groupe ne lui parvient.',
@@ -211,7 +212,7 @@ export const raftPartition: Walkthrough<ElectionSettings> = {
         en: '@n2 discovers term 2 and steps down, which leaves a single leader.',
         fr: '@n2 découvre le mandat 2 et cède sa place : il ne reste qu’un leader.',
       },
-      numbers: ({ nodes }) => ({ term: Number(nodes.n2?.context.term) }),
+      numbers: ({ nodes }) => ({ term: Number(raftFields.of(nodes.n2).term) }),
       nodes: ['n2', 'n4'],
     },
   ],
