@@ -1,7 +1,6 @@
 // Leader-follower replication: one server accepts all writes. The others copy its log, serve reads and can replace it.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
@@ -14,6 +13,7 @@ import { lagAndFailover } from './content/walkthroughs/lagAndFailover.ts'
 import { parameters, warnings } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
+import type { Operation } from './protocol/trace.ts'
 
 export default definePattern({
   card,
@@ -38,8 +38,10 @@ export default definePattern({
   // Each write has a unique value, so that a read identifies the write that it saw.
   workload: () => ({
     next: (random, count) => {
-      const read: Operation = { type: 'get', key: 'x' }
-      return { client: 'client', operation: random.chance(50) ? { type: 'put', key: 'x', value: count } : read }
+      const operation: Operation = random.chance(50)
+        ? { type: 'put', key: 'x', value: count }
+        : { type: 'get', key: 'x' }
+      return { client: 'client', operation }
     },
   }),
 })

@@ -7,9 +7,10 @@ import { monotonicReads } from '../../../sim/history/monotonicReads.ts'
 import { readYourWrites } from '../../../sim/history/staleReads.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { ReplicationSettings } from '../parameters.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 import { acknowledgedWritesSurvive } from './durability.ts'
 
-const accessOf: AccessOf = ({ type, key: requested, value: written = null }, value) => {
+const accessOf: AccessOf<ReplicationTrace> = ({ type, key: requested, value: written = null }, value) => {
   const key = String(requested ?? 'x')
   if (type === 'put') return { kind: 'write', key, value: written }
   return { kind: 'read', key, values: value === null ? [] : [value] }

@@ -3,8 +3,9 @@
 import { EMPTY_LOG, type Log, lastEntry } from '../../../pattern-parts/raft/log.ts'
 import type { Json } from '../../../sim/json.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { Entry } from '../protocol/messages.ts'
+import { entryIndex, entryRecords, LOG_KEY, logRecord } from '../protocol/records.ts'
 
 interface Records {
   readonly log: Log
@@ -39,17 +40,14 @@ export function entryAt(disks: Disks, server: string, index: number): Entry | un
   return disks[server]?.written.entries.get(index) ?? null
 }
 
-/** The log index of the entry that a disk key holds; 0 for other keys. */
-export const entryIndex = (key: string) => (key.startsWith('entry ') ? Number(key.slice('entry '.length)) : 0)
-
-export function nextDisks(disks: Disks, event: TraceEvent): Disks {
+export function nextDisks(disks: Disks, event: TraceEvent<TraceTypes>): Disks {
   if (!('node' in event) || event.node === undefined) return disks
   const before = disks[event.node] ?? EMPTY_DISK
   const disk = nextDisk(before, event)
   return disk === before ? disks : { ...disks, [event.node]: disk }
 }
 
-function nextDisk(disk: Disk, event: TraceEvent): Disk {
+function nextDisk(disk: Disk, event: TraceEvent<TraceTypes>): Disk {
   const { written, durable } = disk
   switch (event.type) {
     case 'disk.written':
@@ -70,13 +68,13 @@ function nextDisk(disk: Disk, event: TraceEvent): Disk {
 }
 
 function recordAt({ log, entries }: Records, key: string): Json {
-  return key === 'log' ? log : (entries.get(entryIndex(key)) ?? null)
+  return key === LOG_KEY ? log : (entries.get(entryIndex(key)) ?? null)
 }
 
 /** Sets a record, or empties it if `value` is null. Keys that are not part of the log are ignored. */
 function withRecord(records: Records, key: string, value: Json): Records {
   const { log, entries } = records
-  if (key === 'log') return { log: (value as Log | null) ?? EMPTY_LOG, entries }
+  if (key === LOG_KEY) return { log: logRecord.read(key, value) ?? EMPTY_LOG, entries }
   const index = entryIndex(key)
-  return index > 0 ? { log, entries: entries.set(index, value as Entry) } : records
+  return index > 0 ? { log, entries: entries.set(index, entryRecords.read(key, value) ?? null) } : records
 }

@@ -2,8 +2,9 @@
 import { type Monitor, NOT_EXERCISED, violatedBy } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import type { Entry } from '../protocol/messages.ts'
-import { type Disks, entryAt, entryIndex, nextDisks } from './disks.ts'
+import { entryIndex, entryRecords } from '../protocol/records.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
+import { type Disks, entryAt, nextDisks } from './disks.ts'
 
 interface Durability {
   readonly disks: Disks
@@ -23,7 +24,7 @@ interface Durability {
 const isLeading = (state: string | null) => state === 'leader' || state === 'alone'
 
 /** Not tested until a leader that took over, after a failover or a restart, has an acknowledged write to keep. */
-export const acknowledgedWritesSurvive: Monitor<Durability> = {
+export const acknowledgedWritesSurvive: Monitor<Durability, ReplicationTrace> = {
   start: {
     disks: {},
     indexes: SortedMap.EMPTY,
@@ -38,13 +39,13 @@ export const acknowledgedWritesSurvive: Monitor<Durability> = {
   judge: ({ isTested, evidence }) => (isTested || evidence ? violatedBy(evidence) : NOT_EXERCISED),
 }
 
-function next(state: Durability, event: TraceEvent, id: number): Durability {
+function next(state: Durability, event: TraceEvent<ReplicationTrace>, id: number): Durability {
   const { indexes, acknowledged, terms, leader } = state
   switch (event.type) {
     case 'operation.invoked':
       return event.operation.type === 'put' ? { ...state, indexes: indexes.set(event.id, 0) } : state
     case 'disk.written': {
-      const call = entryIndex(event.key) > 0 ? (event.value as Entry)?.call : undefined
+      const call = entryRecords.writtenBy(event)?.call
       if (call === undefined || indexes.get(call) !== 0) return state
       return { ...state, indexes: indexes.set(call, entryIndex(event.key)) }
     }
@@ -54,9 +55,10 @@ function next(state: Durability, event: TraceEvent, id: number): Durability {
       return leader.isActive ? check(after, [[event.id, id]], id) : after
     }
     case 'message.delivered': {
-      const { type, term, leader: chosen } = event.message
-      if (type !== 'news' || chosen !== event.to || Number(term) <= (terms[event.to] ?? 1)) return state
-      return { ...state, terms: { ...terms, [event.to]: Number(term) } }
+      if (event.message.type !== 'news') return state
+      const { term, leader: chosen } = event.message
+      if (chosen !== event.to || term <= (terms[event.to] ?? 1)) return state
+      return { ...state, terms: { ...terms, [event.to]: term } }
     }
     case 'node.crashed':
       return stepDown(state, event.node)
@@ -83,7 +85,7 @@ function check(state: Durability, writes: Iterable<readonly [call: number, event
   return { ...state, isTested: state.hasTakenOver && state.acknowledged.size > 0 }
 }
 
-function withDisks(state: Durability, event: TraceEvent): Durability {
+function withDisks(state: Durability, event: TraceEvent<ReplicationTrace>): Durability {
   const disks = nextDisks(state.disks, event)
   return disks === state.disks ? state : { ...state, disks }
 }

@@ -2,12 +2,13 @@
 
 import type { Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { NodeState } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { logLength, logOf } from '../claims/disks.ts'
 import { type History, historyFold } from '../picture/history.ts'
 import { commonPrefixLength } from '../protocol/positions.ts'
+import { LOG_KEY } from '../protocol/records.ts'
 
 function describeLoss(count: number): LocalizedText {
   if (count === 0) return { en: 'It has every acknowledged write.', fr: 'Il possède toutes les écritures acquittées.' }
@@ -17,10 +18,7 @@ function describeLoss(count: number): LocalizedText {
   }
 }
 
-function describeState(
-  { node, state, previous }: Extract<TraceEvent, { type: 'node.state' }>,
-  { lost }: History,
-): LocalizedText | null {
+function describeState({ node, state, previous }: NodeState, { lost }: History): LocalizedText | null {
   if (state === 'choosing')
     return {
       en: 'The monitor cannot find a working leader, so it starts a failover.',
@@ -76,7 +74,7 @@ export const captions = (): Captions =>
       const says = describeCrash(event.node, after)
       return says && { node: event.node, says }
     }
-    if (event.type !== 'disk.written' || event.key !== 'log' || event.node === after.leader) return null
+    if (event.type !== 'disk.written' || event.key !== LOG_KEY || event.node === after.leader) return null
     const says = describeTruncation(event.node, before, after)
     return says && { node: event.node, says }
   })

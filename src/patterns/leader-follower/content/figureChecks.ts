@@ -3,11 +3,12 @@ import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { recentReads } from '../picture/clientOperations.ts'
 import { writeIn } from '../picture/history.ts'
+import { serverFields } from '../protocol/context.ts'
 import { isLeader, lastRead, lostWrites } from './walkthroughs/measurements.ts'
 
 /** The writes in a server's log, such as "x=1 x=2". */
 const logOf = ({ nodes }: RunInstant, server: string) =>
-  ((nodes[server]?.context.log ?? []) as readonly string[]).map(writeIn).filter(Boolean).join(' ')
+  (serverFields.of(nodes[server]).log ?? []).map(writeIn).filter(Boolean).join(' ')
 
 const readsOf = ({ trace }: RunInstant) =>
   recentReads(trace)

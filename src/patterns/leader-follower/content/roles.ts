@@ -1,14 +1,13 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import type { ReplicationSettings } from '../parameters.ts'
 import { clientLogic } from '../protocol/client.ts'
-import type { Server } from '../protocol/context.ts'
-import { type Monitor, monitorMachine } from '../protocol/monitor.ts'
+import { serverFields } from '../protocol/context.ts'
+import { monitorFields, monitorMachine } from '../protocol/monitor.ts'
 import { serverMachine } from '../protocol/server.ts'
 
-const client = createClientRole<ReplicationSettings>({
+const client = createClientRole({
   ...clientLogic,
   messages: {
     put: {
@@ -24,18 +23,12 @@ const client = createClientRole<ReplicationSettings>({
   },
 })
 
-const server: Role = {
+const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   kind: 'database',
   machine: serverMachine,
   syncMs: 2,
-  show: ({ term, leader, applied, waiting, lines }: Server) => ({
-    term,
-    leader,
-    applied,
-    waiting: waiting.size,
-    log: lines,
-  }),
+  show: serverFields.show,
   states: {
     follower: { title: { en: 'follower', fr: 'follower' }, tone: 'calm' },
     leader: { title: { en: 'leader', fr: 'leader' }, tone: 'leading' },
@@ -94,13 +87,13 @@ const server: Role = {
       tone: 'probe',
     },
   },
-}
+})
 
-const monitor: Role = {
+const monitor = defineRole({
   title: { en: 'Monitor', fr: 'Superviseur' },
   kind: 'coordinator',
   machine: monitorMachine,
-  show: ({ term, leader }: Monitor) => ({ term, leader }),
+  show: monitorFields.show,
   states: {
     watching: { title: { en: 'monitoring', fr: 'surveillance' }, tone: 'calm' },
     choosing: { title: { en: 'failing over', fr: 'failover en cours' }, tone: 'trying' },
@@ -127,6 +120,6 @@ const monitor: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 export const roles = { client, server, monitor }

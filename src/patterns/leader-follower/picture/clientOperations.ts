@@ -5,9 +5,9 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Outcome, TraceEvent } from '../../../sim/trace.ts'
-import type { ReadResponse, WriteResponse } from '../protocol/messages.ts'
+import type { Outcome, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { Position } from '../protocol/positions.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 
 /** A value that the client has written or read, and the log position in the server's response. */
 interface Observation {
@@ -39,7 +39,7 @@ export function isStale({ isWrite, value, known, response }: ClientOperation): b
   return !isWrite && !!known && !!response && value !== known.value && !isUpToDate(response.at, known.at)
 }
 
-function update(state: Operations, id: unknown, change: Partial<ClientOperation>): Operations {
+function update(state: Operations, id: number, change: Partial<ClientOperation>): Operations {
   const recent = state.recent.map((operation) =>
     operation.id === id && !operation.outcome ? { ...operation, ...change } : operation,
   )
@@ -55,7 +55,7 @@ function observe(state: Operations, id: number): Operations {
   return { ...state, known: put(state.known, key, { value, at: response.at }) }
 }
 
-export const operationsFold: TraceFold<Operations> = {
+export const operationsFold: TraceFold<Operations, ReplicationTrace> = {
   start: { recent: [], known: EMPTY },
   next(state, event) {
     switch (event.type) {
@@ -68,7 +68,7 @@ export const operationsFold: TraceFold<Operations> = {
       case 'message.delivered': {
         const { message } = event
         if (message.type !== 'saved' && message.type !== 'found') return state
-        const { type, call, value, at } = message as ReadResponse | WriteResponse
+        const { type, call, value, at } = message
         return update(state, call, { response: { at }, ...(type === 'found' && { value }) })
       }
       case 'operation.completed':
@@ -81,5 +81,5 @@ export const operationsFold: TraceFold<Operations> = {
   },
 }
 
-export const recentReads = (trace: Iterable<TraceEvent>) =>
+export const recentReads = (trace: Iterable<TraceEvent<TraceTypes>>) =>
   foldTrace(operationsFold, trace).recent.filter(({ isWrite }) => !isWrite)

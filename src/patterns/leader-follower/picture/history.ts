@@ -3,10 +3,11 @@
 import { EMPTY, entriesIn, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
-import { type Disks, entryAt, entryIndex, logLength, logOf, nextDisks } from '../claims/disks.ts'
-import { formatEntry } from '../protocol/context.ts'
-import type { WriteResponse } from '../protocol/messages.ts'
+import type { NodeContext } from '../../../sim/trace.ts'
+import { type Disks, entryAt, logLength, logOf, nextDisks } from '../claims/disks.ts'
+import { formatEntry, serverFields } from '../protocol/context.ts'
+import { entryIndex } from '../protocol/records.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 
 interface Replica {
   readonly term: number
@@ -55,7 +56,7 @@ function formattedEntryAt({ disks }: History, server: string, index: number): st
 const hasWrite = (history: History, server: string, { index, entry }: AcknowledgedWrite) =>
   formattedEntryAt(history, server, index) === entry
 
-export const historyFold: TraceFold<History> = {
+export const historyFold: TraceFold<History, ReplicationTrace> = {
   start: {
     disks: {},
     servers: {},
@@ -78,7 +79,7 @@ export const historyFold: TraceFold<History> = {
     )
       return { ...history, appendedAt: history.appendedAt.set(entryIndex(event.key), event.t) }
     if (event.type === 'message.delivered' && event.message.type === 'saved') {
-      const { call, at, entry } = event.message as WriteResponse
+      const { call, at, entry } = event.message
       return { ...history, delivered: history.delivered.set(call, { call, index: at.lastLogIndex, entry }) }
     }
     if (event.type === 'operation.completed' && event.outcome === 'ok') return recordAcknowledgement(history, event.id)
@@ -111,11 +112,9 @@ function recordPromotion(history: History, leader: string, t: number): History {
   return { ...history, leader, lost, appendedAt, maxLagUs: Math.max(history.maxLagUs, lagUs) }
 }
 
-function recordProgress(
-  history: History,
-  { node, changes, t }: Extract<TraceEvent, { type: 'node.context' }>,
-): History {
-  const { term, applied } = changes as Partial<Replica>
+function recordProgress(history: History, event: NodeContext): History {
+  const { node, t } = event
+  const { term, applied } = serverFields.changedBy(event)
   // A server's first `node.context` event lists all its fields. The monitor has a `term` too, but no `applied`.
   const isServer = history.servers[node] !== undefined || applied !== undefined
   if (!isServer || (term === undefined && applied === undefined)) return history

@@ -4,10 +4,11 @@ import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { countIn } from '../../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 import { historyFold } from './history.ts'
 
 /** `lagMs` is the maximum replication lag. `saved` counts the acknowledged writes, and `savedLost` those that were lost. */
-export function metrics(trace: Iterable<TraceEvent>, untilUs: number): Metrics {
+export function metrics(trace: Iterable<TraceEvent<ReplicationTrace>>, untilUs: number): Metrics {
   let history = historyFold.start
   let id = 0
   let failovers = 0

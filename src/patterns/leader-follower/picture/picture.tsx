@@ -15,7 +15,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { roles } from '../content/roles.ts'
 import type { ReplicationSettings } from '../parameters.ts'
-import type { Append, Put, ReadResponse } from '../protocol/messages.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 import { client, describeClient } from './client.ts'
 import { replicaOf, writeIn } from './history.ts'
 import { alignedLogs, cellAt, countWrites } from './logs.ts'
@@ -116,30 +116,31 @@ function heartbeatLook({ folded }: Props, server: string): MessageLook | null {
   return server === folded.history.leader ? { isMinor: true, isFaded: true } : null
 }
 
-function messageLook(props: Props, { message, from, to }: Flight): MessageLook | null {
-  const key = `call ${message.call}`
+const callKey = (call: number) => `call ${call}`
+
+function messageLook(props: Props, { message, from, to }: Flight<ReplicationTrace>): MessageLook | null {
   switch (message.type) {
     case 'put':
-      return writeToken(props, to, Number(message.call), message as Put)
+      return writeToken(props, to, message.call, message)
     case 'append': {
-      const writes = (message as Append).holds.filter((entry) => entry !== null).slice(-MAX_CARGO)
+      const writes = message.holds.filter((entry) => entry !== null).slice(-MAX_CARGO)
       const cargo = writes.map((entry) => writeToken(props, to, entry.call, entry))
       return cargo[0] ? { ...cargo[0], cargo } : { isMinor: true, colour: toneColour('neutral') }
     }
     case 'get':
-      return { key, isHollow: true, colour: toneColour('neutral') }
+      return { key: callKey(message.call), isHollow: true, colour: toneColour('neutral') }
     case 'found': {
-      const { call, value } = message as ReadResponse
+      const { call, value } = message
       const read = props.folded.operations.recent.find(({ id }) => id === call)
       return writeToken(props, to, call, { key: read?.key ?? 'x', value })
     }
     case 'saved':
-      return { key, shape: 'tick' }
+      return { key: callKey(message.call), shape: 'tick' }
     case 'ack':
       // An asynchronous leader does not wait for it.
       return message.success ? { shape: 'tick', isMinor: props.variant === 'async' } : { shape: 'error', isMinor: true }
     case 'news': {
-      const isPromotion = message.leader === to && Number(message.term) > 1 && !isLeading(props, to)
+      const isPromotion = message.leader === to && message.term > 1 && !isLeading(props, to)
       return isPromotion ? { shape: 'command', colour: toneColour('leading') } : heartbeatLook(props, to)
     }
     case 'survey':
@@ -159,7 +160,7 @@ function arrange(props: Props & Form): Part {
   return flow([side, padded(withRoomForArcs(servers(props), arcScaleOf(props)))])
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ReplicationTrace> {
   return {
     content: arrange(props),
     links: links(props),
@@ -185,4 +186,8 @@ function describe(props: Props): string {
   return `${[describeClient(props), ...described, ...lost].join('. ')}.`
 }
 
-export const picture: Picture<Folded, ReplicationSettings> = { fold: () => pictureFold, scene, describe }
+export const picture: Picture<Folded, ReplicationSettings, ReplicationTrace> = {
+  fold: () => pictureFold,
+  scene,
+  describe,
+}

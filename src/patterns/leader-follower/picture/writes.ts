@@ -7,6 +7,7 @@ import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentM
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { ReplicationSettings } from '../parameters.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
 import { type Operations, operationsFold } from './clientOperations.ts'
 import { type History, historyFold } from './history.ts'
 
@@ -22,7 +23,7 @@ export interface Folded {
   readonly versions: Versions
 }
 
-export type Props = SceneProps<Folded, ReplicationSettings>
+export type Props = SceneProps<Folded, ReplicationSettings, ReplicationTrace>
 
 interface Write {
   readonly key: string
@@ -31,15 +32,15 @@ interface Write {
 
 export const formatWrite = ({ key, value }: Write) => `${key}=${value ?? '∅'}`
 
-function nextVersions(versions: Versions, event: TraceEvent): Versions {
+function nextVersions(versions: Versions, event: TraceEvent<ReplicationTrace>): Versions {
   if (event.type !== 'message.sent' || event.message.type !== 'put') return versions
-  const write = formatWrite({ key: String(event.message.key), value: event.message.value ?? null })
+  const write = formatWrite(event.message)
   if (lookUp(versions.byWrite, write) !== undefined) return versions
   const count = versions.count + 1
   return { count, byWrite: put(versions.byWrite, write, count) }
 }
 
-export const pictureFold: TraceFold<Folded> = {
+export const pictureFold: TraceFold<Folded, ReplicationTrace> = {
   start: { history: historyFold.start, operations: operationsFold.start, versions: { count: 0, byWrite: EMPTY } },
   next: ({ history, operations, versions }, event, id) => ({
     history: historyFold.next(history, event, id),

@@ -2,23 +2,21 @@
 
 import type { ClientOptions } from '../../../pattern-parts/roles/client.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
-import type { Json } from '../../../sim/json.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import type { Announcement } from './messages.ts'
 import { LOG_START, laterPosition, type Position } from './positions.ts'
+import type { ReplicationTrace } from './trace.ts'
 
-type Request = { readonly to: string; readonly message: Message }
 type Session = Omit<Announcement, 'type'> & { readonly seen: Position }
 
 const NEW_SESSION: Session = { term: 1, leader: 'leader', up: [], seen: LOG_START }
 
-const sessionOf = (knowledge: Json) => (knowledge ?? NEW_SESSION) as Session
-
-export const clientLogic: ClientOptions<ReplicationSettings> = {
+export const clientLogic: ClientOptions<ReplicationSettings, ReplicationTrace, Session> = {
   // A read goes to the server that `by` names, or else to the running followers in turn.
-  buildRequest: ({ type, key = 'x', value = null, by }, { nodes }, id, knowledge): Request => {
-    const { leader, up, seen } = sessionOf(knowledge)
+  buildRequest: ({ type, key: typedKey = 'x', value = null, by }, { nodes }, id, knowledge) => {
+    const { leader, up, seen } = knowledge ?? NEW_SESSION
+    // A key that a user has typed as a number stays one in the trace.
+    const key = typedKey as string
     if (type === 'put') return { to: leader, message: { type, key, value } }
     const servers = idsOf(nodes, 'server')
     const followers = servers.filter((server) => server !== leader && (up.length === 0 || up.includes(server)))
@@ -27,14 +25,15 @@ export const clientLogic: ClientOptions<ReplicationSettings> = {
   },
   outcomes: { saved: 'ok', found: 'ok', error: 'fail' },
   timeoutMs: ({ timeout }) => timeout + 2000,
-  learn: (knowledge, _, { at }) => {
-    const session = sessionOf(knowledge)
-    return at ? { ...session, seen: laterPosition(at as Position, session.seen) } : knowledge
+  learn: (knowledge, _, response) => {
+    if (response.type !== 'saved' && response.type !== 'found') return knowledge
+    const session = knowledge ?? NEW_SESSION
+    return { ...session, seen: laterPosition(response.at, session.seen) }
   },
   notifications: {
     news: (knowledge, message) => {
-      const session = sessionOf(knowledge)
-      const { term, leader, up } = message as Announcement
+      const session = knowledge ?? NEW_SESSION
+      const { term, leader, up } = message
       return term < session.term ? knowledge : { ...session, term, leader, up }
     },
   },

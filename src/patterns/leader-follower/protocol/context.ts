@@ -1,7 +1,7 @@
 // A server's context in every role, and the updates of its log.
 
-import { typedEffects, write } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { EMPTY_LOG, type Log, lastEntry, termAt } from '../../../pattern-parts/raft/log.ts'
 import { type Progress, startProgress } from '../../../pattern-parts/raft/progress.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
@@ -9,7 +9,8 @@ import type { NodeInput } from '../../../sim/model.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import { type CallSet, NO_CALLS, withCall } from './callSet.ts'
-import type { Entry, ServerMessage, ServerTimer } from './messages.ts'
+import type { Entry } from './messages.ts'
+import { entryKey, entryRecords, LOG_KEY, logRecord, TERM_KEY, termRecord } from './records.ts'
 
 export interface Server {
   readonly node: Omit<NodeInput<ReplicationSettings>, 'disk'>
@@ -36,19 +37,23 @@ export interface Server {
 
 export type Result = HandlerResult<Server>
 
-export const { send, startTimer, cancelTimer, work } = typedEffects<ServerMessage, ServerTimer>()
+export const serverFields = shownFields(({ term, leader, applied, waiting, lines }: Server) => ({
+  term,
+  leader,
+  applied,
+  waiting: waiting.size,
+  log: lines,
+}))
 
 export function initialContext({ disk, ...node }: NodeInput<ReplicationSettings>): Server {
-  const log = Array.isArray(disk.log) ? (disk.log as unknown as Log) : EMPTY_LOG
-  const entries = Array.from(
-    { length: lastEntry(log).lastLogIndex },
-    (_, offset) => (disk[`entry ${offset + 1}`] || null) as Entry,
-  )
+  const log = logRecord.read(LOG_KEY, disk[LOG_KEY]) ?? EMPTY_LOG
+  const keys = Array.from({ length: lastEntry(log).lastLogIndex }, (_, offset) => entryKey(offset + 1))
+  const entries = keys.map((key) => entryRecords.read(key, disk[key]) ?? null)
   const peers = idsOf(node.nodes, 'server').filter((id) => id !== node.id)
   return {
     node,
     peers,
-    term: Number(disk.term ?? 1),
+    term: termRecord.read(TERM_KEY, disk[TERM_KEY]) ?? 1,
     ...withLog(SortedMap.EMPTY, log, 0, entries),
     // Every server knows the first leader. After a restart, it has to be told who leads.
     leader: node.restarted ? null : 'leader',
@@ -77,7 +82,10 @@ function withLog(before: SortedMap<Entry>, log: Log, from: number, added: readon
 export function writeLog(server: Server, log: Log, from: number, entries: readonly Entry[]) {
   return {
     update: withLog(server.entries, log, from, entries),
-    effects: [write('log', log), ...entries.map((entry, offset) => write(`entry ${from + offset + 1}`, entry))],
+    effects: [
+      logRecord.write(LOG_KEY, log),
+      ...entries.map((entry, offset) => entryRecords.write(entryKey(from + offset + 1), entry)),
+    ],
   }
 }
 

@@ -1,19 +1,21 @@
 // A follower's handlers: it copies and applies the leader's log, and answers the monitor.
 
-import { SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { isConsistent, nextIndexAfter, withEntries } from '../../../pattern-parts/raft/log.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { hasCall, withCall } from './callSet.ts'
-import { type Result, type Server, send, work, writeLog } from './context.ts'
+import { type Result, type Server, writeLog } from './context.ts'
 import type { Announcement, Append, Applied, PositionRequest, Put } from './messages.ts'
 import { commonPrefixLength, positionAt } from './positions.ts'
+import { TERM_KEY, termRecord } from './records.ts'
+import { send, work } from './trace.ts'
 
 /** Enters an epoch as a follower. `leader` is null during a failover. */
 function follow(server: Server, term: number, leader: string | null) {
   return {
     update: { term, leader, waiting: SortedMap.EMPTY },
-    effects: term > server.term ? [write('term', term), SYNC] : [],
+    effects: term > server.term ? [termRecord.write(TERM_KEY, term), SYNC] : [],
   }
 }
 

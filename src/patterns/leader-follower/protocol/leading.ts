@@ -6,15 +6,17 @@
 // Simplified: Raft's consistency check finds the point at which a follower's log diverges (../common/raft/). A new leader
 // appends an empty entry, whereas PostgreSQL starts a new timeline.
 
-import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withEntry } from '../../../pattern-parts/raft/log.ts'
 import { type Progress, pendingAppends, startProgress, withResponse } from '../../../pattern-parts/raft/progress.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { hasCall, withCall } from './callSet.ts'
-import { cancelTimer, formatEntry, type Result, type Server, send, startTimer, writeLog } from './context.ts'
+import { formatEntry, type Result, type Server, writeLog } from './context.ts'
 import type { Ack, Announcement, Entry, Put } from './messages.ts'
 import { positionAt } from './positions.ts'
+import { TERM_KEY, termRecord } from './records.ts'
+import { cancelTimer, send, startTimer } from './trace.ts'
 
 /** How often a leader resends unacknowledged entries, unless it has a shipping interval. */
 const RESEND_MS = 200
@@ -59,7 +61,7 @@ export function startEpoch(server: Server, { message: { term } }: Received<Annou
   const { next, writes } = appendEntry(leader, null)
   return {
     update: { ...next, applied: commitsFirst(next) ? next.entries.size : next.applied },
-    effects: [write('term', term), ...writes, SYNC, ...ship(next), scheduleShipping(next)],
+    effects: [termRecord.write(TERM_KEY, term), ...writes, SYNC, ...ship(next), scheduleShipping(next)],
   }
 }
 

@@ -4,7 +4,6 @@ import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import type { LogSuffix } from '../../../pattern-parts/raft/log.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { Signal } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { Position } from './positions.ts'
 
 /** A write, or the empty entry that starts an epoch. */
@@ -22,7 +21,7 @@ export type Get = {
   readonly isSentOn?: boolean
 }
 
-export type WriteResponse = {
+type WriteResponse = {
   readonly type: 'saved'
   readonly call: number
   readonly value: null
@@ -31,15 +30,14 @@ export type WriteResponse = {
   readonly entry: string
 }
 
-export type ReadResponse = {
+type ReadResponse = {
   readonly type: 'found'
   readonly call: number
   readonly value: Json
   readonly at: Position
 }
 
-export type Append = Message &
-  LogSuffix & { readonly type: 'append'; readonly term: number; readonly holds: readonly Entry[] }
+export type Append = LogSuffix & { readonly type: 'append'; readonly term: number; readonly holds: readonly Entry[] }
 
 export type Ack = { readonly type: 'ack'; readonly term: number; readonly success: boolean; readonly nextIndex: number }
 
@@ -72,3 +70,6 @@ export type Applied = Signal<'apply', { readonly upTo: number; readonly term: nu
 
 /** `again` is the leader's shipping interval. `giveUp` is the semi-synchronous timeout of the write at index `about`. */
 export type ServerTimer = Applied | Signal<'again'> | TimerFired<'giveUp'>
+
+/** The monitor's interval between two heartbeats. */
+export type Tick = Signal<'look'>

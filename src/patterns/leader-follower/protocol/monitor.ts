@@ -3,18 +3,21 @@
 // With `promoteLatest`, it waits for all servers but one, so a write that is on two servers is on one that has answered.
 // Simplified: there is one monitor. Real ones are replicated, and elect a leader of their own.
 import { setup } from 'xstate'
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { isUpToDate } from '../../../pattern-parts/raft/log.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Received } from '../../../sim/node.ts'
 import type { ReplicationSettings } from '../parameters.ts'
-import type { Alive, Announcement, PositionReport, PositionRequest } from './messages.ts'
+import type { Alive, PositionReport, Tick } from './messages.ts'
 import type { Position } from './positions.ts'
+import { TERM_KEY, termRecord } from './records.ts'
+import { send, startTimer } from './trace.ts'
 
-export interface Monitor {
+interface Monitor {
   readonly settings: ReplicationSettings
   readonly servers: readonly string[]
   readonly term: number
@@ -27,11 +30,10 @@ export interface Monitor {
   readonly resigned: string | null
 }
 
-type Tick = Signal<'look'>
+export const monitorFields = shownFields(({ term, leader }: Monitor) => ({ term, leader }))
+
 type MonitorEvent = Received<Alive | PositionReport> | Tick
 type Result = HandlerResult<Monitor>
-
-const { send, startTimer } = typedEffects<Announcement | PositionRequest, Tick>()
 
 const scheduleTick = ({ settings }: Monitor) => startTimer(settings.failoverAfter / 4, 'look')
 
@@ -55,7 +57,7 @@ function startFailover(monitor: Monitor, event: Tick | Received<Alive>): Result 
   const term = monitor.term + 1
   return {
     update: { term, leader: null, positions: {}, resigned: event.type === 'alive' ? event.from : null },
-    effects: [write('term', term), SYNC],
+    effects: [termRecord.write(TERM_KEY, term), SYNC],
   }
 }
 
@@ -115,7 +117,7 @@ export const monitorMachine = base.extend({ actions }).createMachine({
   context: ({ input: { nodes, settings, disk, restarted } }) => ({
     settings,
     servers: idsOf(nodes, 'server'),
-    term: Number(disk.term || 1),
+    term: termRecord.read(TERM_KEY, disk[TERM_KEY]) ?? 1,
     // After a restart, the monitor does not know which server it had promoted, so it runs a failover.
     leader: restarted ? null : 'leader',
     lastSeenAt: {},

@@ -2,10 +2,8 @@
 // Ousterhout 2014, §5.4.1). PostgreSQL's timelines play the same role.
 
 import { isUpToDate, type LastEntry, type Log, lastEntry, termAt } from '../../../pattern-parts/raft/log.ts'
-import type { Json } from '../../../sim/json.ts'
 
-/** The index signature lets a message carry a position. */
-export type Position = LastEntry & { readonly [field: string]: Json }
+export type Position = LastEntry
 
 export const LOG_START: Position = { lastLogIndex: 0, lastLogTerm: 0 }
 

@@ -3,9 +3,10 @@
 
 import { isUpToDate } from '../../../pattern-parts/raft/log.ts'
 import type { Received } from '../../../sim/node.ts'
-import { type Result, type Server, send } from './context.ts'
+import type { Result, Server } from './context.ts'
 import type { Get } from './messages.ts'
 import { LOG_START, positionAt } from './positions.ts'
+import { send } from './trace.ts'
 
 const requiredPosition = ({ node }: Server, { seen }: Get) => (node.settings.readFromLeader ? seen : LOG_START)
 

@@ -7,7 +7,7 @@ import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received } from '../../../sim/node.ts'
 import type { ReplicationSettings } from '../parameters.ts'
-import { initialContext, type Result, type Server, send } from './context.ts'
+import { initialContext, type Result, type Server } from './context.ts'
 import { copyEntries, followLeader, markApplied, rejectWrite, reportPosition } from './following.ts'
 import {
   acknowledgeAll,
@@ -21,6 +21,7 @@ import {
 } from './leading.ts'
 import type { Ack, Announcement, Append, Get, PositionRequest, Put, ServerTimer } from './messages.ts'
 import { forwardRead, isFreshEnough, readOnFollower, readOnLeader } from './reads.ts'
+import { send } from './trace.ts'
 
 type ServerEvent = Received<Put | Get | Append | Ack | Announcement | PositionRequest> | ServerTimer
 type EpochEvent = Received<Append | Announcement | PositionRequest>
