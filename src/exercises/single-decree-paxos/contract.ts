@@ -1,6 +1,5 @@
 import { type AcceptorState, BLANK } from '../../patterns/paxos/protocol/acceptor.ts'
-import { numberOf, requestedValue } from '../../patterns/paxos/protocol/messages.ts'
-import type { Operation } from '../../sim/trace.ts'
+import { numberOf, type Propose, requestedValue } from '../../patterns/paxos/protocol/messages.ts'
 import type { Contract, Display, Field, StepSummary } from '../contract.ts'
 
 const ballot: Field = {
@@ -145,7 +144,7 @@ export const contract: Contract = {
         fr: 'Un proposant reçoit une valeur à proposer. Il renvoie la valeur choisie, qui peut être différente.',
       },
       fields: { value },
-      read: (operation, _, { id }) => ({ value: requestedValue(id, operation as Operation) }),
+      read: (operation, _, { id }) => ({ value: requestedValue(id, operation as Propose) }),
     },
     ...messages,
   },

@@ -3,6 +3,7 @@
 import { ids } from '../../pattern-parts/topologies.ts'
 import type { PaxosSettings } from '../../patterns/paxos/parameters.ts'
 import { majorityOf } from '../../patterns/paxos/protocol/messages.ts'
+import type { PaxosTrace } from '../../patterns/paxos/protocol/trace.ts'
 import { pick, type Random } from '../../sim/random.ts'
 import { drawCrashOfSender, drawLinkFaults } from '../common/electionFaults.ts'
 import type { RandomCheck, Scenario } from '../exercise.ts'
@@ -51,6 +52,6 @@ function drawBurst(random: Random): Scenario<PaxosSettings> {
       { kinds: ['crash'], count: random.int(0, 2), nodes, ...burst },
       { kinds: ['partition', 'duplicate', 'reorder'], count: random.int(1, 3), ...burst },
     ],
-    aimedFaults: [drawCrashOfSender(random, ['Promise', 'Accept', 'Accepted'], FAULTS_END_MS / 2)],
+    aimedFaults: [drawCrashOfSender<PaxosTrace>(random, ['Promise', 'Accept', 'Accepted'], FAULTS_END_MS / 2)],
   }
 }

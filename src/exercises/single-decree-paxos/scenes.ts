@@ -2,9 +2,10 @@
 // request, the Prepare arrives in about 11 ms, the promises in 22, the Accept in 32 and the acceptances in 43.
 // The scenes about progress outlast the deadline of `termination`. The others stop early.
 import type { PaxosSettings } from '../../patterns/paxos/parameters.ts'
-import { sentBy } from '../common/sentBy.ts'
+import type { PaxosTrace } from '../../patterns/paxos/protocol/trace.ts'
 import type { AimedFault, Exercise } from '../exercise.ts'
 import { TERMINATION_MS } from './claims.ts'
+import { sentBy } from './sending.ts'
 
 const ask = (proposer: string, value: string, atMs: number) => `ask ${proposer} propose value=${value} at ${atMs}ms`
 
@@ -14,7 +15,7 @@ const cut = (proposer: string, acceptors: readonly string[], fromMs: number, toM
   acceptors.map((acceptor) => `cut ${proposer}->${acceptor} from ${fromMs}ms to ${toMs}ms`)
 
 /** Crashes p1 sooner after a Prepare than a disk can sync, then gives it a new request. */
-const crashAfterPrepare = (value: string, skippedBallots = 0): AimedFault => ({
+const crashAfterPrepare = (value: string, skippedBallots = 0): AimedFault<PaxosTrace> => ({
   linesFor(event, { trace, after }) {
     const isPrepare = sentBy('p1', 'Prepare')
     if (!isPrepare(event)) return undefined

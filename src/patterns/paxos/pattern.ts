@@ -19,7 +19,7 @@ import { proposerCrash } from './content/walkthroughs/proposerCrash.ts'
 import { parameters, warnings } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
-import { LEARNER, numberOf } from './protocol/messages.ts'
+import { LEARNER, numberOf, type Propose } from './protocol/messages.ts'
 
 function nameOf(id: string): NodeName {
   if (id === LEARNER) return nodeName('the learner', 'l’apprenant')
@@ -77,7 +77,7 @@ export default definePattern({
     return fullyConnected(settings, inColumns(settings, columns, nameOf))
   },
   workload: ({ proposers }) => ({
-    next: (random) => ({ client: pick(random, ids('p', proposers)), operation: { type: 'propose' } }),
+    next: (random) => ({ client: pick(random, ids('p', proposers)), operation: { type: 'propose' } satisfies Propose }),
   }),
   metrics,
   charts,

@@ -1,18 +1,19 @@
 // The acceptor's rules in "Paxos Made Simple", judged by its messages and its disk.
 import { withKey } from '../../../pattern-parts/node/records.ts'
-import { type AcceptorState, BLANK } from '../../../patterns/paxos/protocol/acceptor.ts'
+import { type AcceptorState, BLANK, STATE_KEY, stateRecord } from '../../../patterns/paxos/protocol/acceptor.ts'
 import {
   type Accepted,
   type LastAccepted,
   LEARNER,
-  type PaxosMessage,
   type Promised,
+  type Value,
 } from '../../../patterns/paxos/protocol/messages.ts'
+import type { PaxosTrace } from '../../../patterns/paxos/protocol/trace.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sendsPromptly } from '../../common/sendsPromptly.ts'
-import { sending } from '../../common/sentBy.ts'
+import { sending } from '../sending.ts'
 
 interface Acceptor {
   /** What its responses have committed it to. A crash does not release it. */
@@ -28,26 +29,24 @@ type Acceptors = Readonly<Record<string, Acceptor>>
 
 const NEW_ACCEPTOR: Acceptor = { announced: BLANK, written: BLANK, synced: BLANK, highestReceived: 0, offers: EMPTY }
 
-const keyOf = (ballot: number, value: unknown) => JSON.stringify([ballot, value])
+const keyOf = (ballot: number, value: Value | null) => JSON.stringify([ballot, value])
 const isResponse = sending('Promise', 'Accepted')
 
-const acceptorsFold: TraceFold<Acceptors> = {
+const acceptorsFold: TraceFold<Acceptors, PaxosTrace> = {
   start: {},
   next(acceptors, event) {
     const update = (id: string, change: (acceptor: Acceptor) => Partial<Acceptor>) => {
       const acceptor = acceptors[id] ?? NEW_ACCEPTOR
       return withKey(acceptors, id, { ...acceptor, ...change(acceptor) })
     }
-    if (event.type === 'disk.written' && event.key === 'state')
-      return update(event.node, () => ({ written: event.value as AcceptorState }))
-    if (event.type === 'disk.synced' && event.keys.includes('state'))
-      return update(event.node, ({ written }) => ({ synced: written }))
+    const written = stateRecord.writtenBy(event)
+    if (event.type === 'disk.written' && written !== undefined) return update(event.node, () => ({ written }))
+    if (event.type === 'disk.synced' && event.keys.includes(STATE_KEY))
+      return update(event.node, (acceptor) => ({ synced: acceptor.written }))
     if (isResponse(event))
-      return update(event.from, ({ announced }) => ({
-        announced: afterResponse(announced, event.message as Promised | Accepted),
-      }))
+      return update(event.from, ({ announced }) => ({ announced: afterResponse(announced, event.message) }))
     if (event.type !== 'message.delivered') return acceptors
-    const message = event.message as PaxosMessage
+    const { message } = event
     if (message.type !== 'Prepare' && message.type !== 'Accept') return acceptors
     return update(event.to, ({ highestReceived, offers }) => ({
       highestReceived: Math.max(highestReceived, message.ballot),
@@ -65,11 +64,11 @@ function afterResponse(state: AcceptorState, response: Promised | Accepted): Acc
 
 function responseRule(isAllowed: (response: Promised | Accepted, acceptor: Acceptor) => boolean | null) {
   return ruleMonitor(acceptorsFold, isResponse, ({ from, message }, acceptors) =>
-    isAllowed(message as Promised | Accepted, acceptors[from] ?? NEW_ACCEPTOR),
+    isAllowed(message, acceptors[from] ?? NEW_ACCEPTOR),
   )
 }
 
-function hasAccepted({ acceptedBallot, acceptedValue }: LastAccepted, ballot: number, value: unknown): boolean {
+function hasAccepted({ acceptedBallot, acceptedValue }: LastAccepted, ballot: number, value: Value | null): boolean {
   return keyOf(acceptedBallot, acceptedValue) === keyOf(ballot, value)
 }
 
@@ -85,7 +84,7 @@ export const keepsPromises = () =>
 /** Phase 1b (§2.2). Only a promise counts as a test of this rule. */
 export const reportsTruthfully = () =>
   responseRule((response, { announced, synced, offers }) => {
-    const wasOffered = (ballot: number, value: unknown) => lookUp(offers, keyOf(ballot, value)) === true
+    const wasOffered = (ballot: number, value: Value | null) => lookUp(offers, keyOf(ballot, value)) === true
     if (response.type === 'Accepted') return wasOffered(response.ballot, response.value) ? null : false
     const { acceptedBallot: ballot, acceptedValue: value } = response
     if (ballot <= 0 && value === null) return announced.acceptedValue === null
@@ -107,7 +106,7 @@ export const savesFirst = () =>
 export const responds = () =>
   sendsPromptly(acceptorsFold, (event, acceptors) => {
     if (event.type !== 'message.delivered') return []
-    const message = event.message as PaxosMessage
+    const { message } = event
     const { ballot } = message
     const { announced, highestReceived, offers } = acceptors[event.to] ?? NEW_ACCEPTOR
     if (message.type === 'Prepare' && ballot > highestReceived)

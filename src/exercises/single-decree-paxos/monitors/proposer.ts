@@ -7,18 +7,20 @@ import {
   type PaxosMessage,
   type Proposal,
   requestedValue,
+  type Value,
 } from '../../../patterns/paxos/protocol/messages.ts'
+import type { PaxosTrace } from '../../../patterns/paxos/protocol/trace.ts'
 import { EMPTY, entriesIn, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { sending } from '../../common/sentBy.ts'
+import { sending } from '../sending.ts'
 
 type Tally = Proposal & { readonly voters: readonly string[] }
 
 /** It outlasts a crash, since a program may save any of it. */
 interface Knowledge {
-  readonly requested: readonly unknown[]
+  readonly requested: readonly Value[]
   /** By ballot, then by acceptor: the accepted ballot that its first promise reported, or 0. */
   readonly promises: PersistentMap<Readonly<Record<string, number>>>
   /** The acceptors that are known to have accepted each proposal, from an Accepted or from a promise. */
@@ -27,7 +29,7 @@ interface Knowledge {
 
 const NOTHING: Knowledge = { requested: [], promises: EMPTY, tallies: EMPTY }
 
-const knowledgeFold: TraceFold<Readonly<Record<string, Knowledge>>> = {
+const knowledgeFold: TraceFold<Readonly<Record<string, Knowledge>>, PaxosTrace> = {
   start: {},
   next(proposers, event) {
     if (event.type === 'operation.invoked') {
@@ -37,7 +39,7 @@ const knowledgeFold: TraceFold<Readonly<Record<string, Knowledge>>> = {
     }
     if (event.type !== 'message.delivered' || event.to === LEARNER) return proposers
     const known = proposers[event.to] ?? NOTHING
-    const after = afterReceiving(known, event.from, event.message as PaxosMessage)
+    const after = afterReceiving(known, event.from, event.message)
     return after === known ? proposers : withKey(proposers, event.to, after)
   },
 }
@@ -58,11 +60,11 @@ function withVote(known: Knowledge, voter: string, { ballot, value }: Proposal):
   return { ...known, tallies: put(known.tallies, key, { ballot, value, voters }) }
 }
 
-function reportedBallots({ promises }: Knowledge, ballot: unknown): number[] {
+function reportedBallots({ promises }: Knowledge, ballot: number): number[] {
   return Object.values(lookUp(promises, String(ballot)) ?? {})
 }
 
-function hasTally({ tallies }: Knowledge, value: unknown, isEnough: (tally: Tally) => boolean): boolean {
+function hasTally({ tallies }: Knowledge, value: Value | null, isEnough: (tally: Tally) => boolean): boolean {
   for (const [, tally] of entriesIn(tallies)) if (tally.value === value && isEnough(tally)) return true
   return false
 }
@@ -92,7 +94,7 @@ export const adoptsHighestValue = ({ acceptors }: PaxosSettings) =>
     )
   })
 
-const isResult = (event: TraceEvent): event is OperationCompleted =>
+const isResult = (event: TraceEvent<PaxosTrace>): event is OperationCompleted<PaxosTrace> =>
   event.type === 'operation.completed' && event.outcome === 'ok'
 
 export const returnsChosenValue = ({ acceptors }: PaxosSettings) =>

@@ -2,7 +2,7 @@
 import type { PaxosSettings } from '../../../patterns/paxos/parameters.ts'
 import type { Deadline } from '../../../sim/claim.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
+import type { OperationCompleted, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor } from '../../common/ruleMonitor.ts'
 
 interface OpenRequest {
@@ -11,7 +11,8 @@ interface OpenRequest {
   readonly mayBeRefused: boolean
 }
 
-const isCompletion = (event: TraceEvent): event is OperationCompleted => event.type === 'operation.completed'
+const isCompletion = (event: TraceEvent<TraceTypes>): event is OperationCompleted<TraceTypes> =>
+  event.type === 'operation.completed'
 
 const openRequestsFold: TraceFold<readonly OpenRequest[]> = {
   start: [],

@@ -4,14 +4,9 @@ import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentM
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { PaxosSettings } from '../parameters.ts'
-import {
-  type Accepted,
-  learnedIn,
-  majorityOf,
-  type Proposal,
-  requestedValue,
-  type Value,
-} from '../protocol/messages.ts'
+import { learnedIn } from '../protocol/learner.ts'
+import { majorityOf, type Proposal, requestedValue, type Value } from '../protocol/messages.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
 
 export interface Votes {
   /** For each proposal, the id of each acceptor's Accepted message. */
@@ -20,13 +15,13 @@ export interface Votes {
   readonly chosen: readonly (Proposal & { readonly evidence: readonly number[] })[]
 }
 
-export const isChosen = ({ chosen }: Votes, value: unknown) => chosen.some((proposal) => proposal.value === value)
+export const isChosen = ({ chosen }: Votes, value: Value) => chosen.some((proposal) => proposal.value === value)
 
-export const votesFold = ({ acceptors }: PaxosSettings): TraceFold<Votes> => ({
+export const votesFold = ({ acceptors }: PaxosSettings): TraceFold<Votes, PaxosTrace> => ({
   start: { byProposal: EMPTY, chosen: [] },
   next: (before, event, id) => {
     if (event.type !== 'message.sent' || event.message.type !== 'Accepted') return before
-    const { ballot, value } = event.message as Accepted
+    const { ballot, value } = event.message
     if (isChosen(before, value)) return before
     const key = JSON.stringify([ballot, value])
     const votes = { [event.from]: id, ...lookUp(before.byProposal, key) }
@@ -37,19 +32,19 @@ export const votesFold = ({ acceptors }: PaxosSettings): TraceFold<Votes> => ({
 })
 
 export const agreement = (settings: PaxosSettings): Monitor<unknown> =>
-  exercisedBy<Votes>((_, { chosen }) => chosen.length > 0, {
+  exercisedBy<Votes, PaxosTrace>((_, { chosen }) => chosen.length > 0, {
     ...votesFold(settings),
     judge: ({ chosen }) => violatedBy(chosen.length > 1 ? chosen.flatMap(({ evidence }) => evidence) : null),
   })
 
 /** The value that a proposer returns or that the learner learns in this event, if any. */
-const announcedIn = (event: TraceEvent) =>
-  event.type === 'operation.completed' && event.outcome === 'ok' ? (event.value as Value) : learnedIn(event)
+const announcedIn = (event: TraceEvent<PaxosTrace>) =>
+  event.type === 'operation.completed' && event.outcome === 'ok' ? event.value : learnedIn(event)
 
 export function validity(settings: PaxosSettings): Monitor<unknown> {
   const fold = votesFold(settings)
   const start = { votes: fold.start, proposed: [] as readonly Value[] }
-  const monitor = safetyMonitor(start, (before, event, id, reportViolation) => {
+  const monitor = safetyMonitor<typeof start, PaxosTrace>(start, (before, event, id, reportViolation) => {
     const { proposed } = before
     if (event.type === 'operation.invoked')
       return { ...before, proposed: [...new Set([...proposed, requestedValue(event.client, event.operation)])] }

@@ -6,12 +6,14 @@ import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { isChosen } from '../claims/safety.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { type Ballot, type History, highestReport, historyFold } from '../picture/history.ts'
-import { LEARNER, learnedIn, type PaxosMessage, type Value } from '../protocol/messages.ts'
+import { learnedIn } from '../protocol/learner.ts'
+import { LEARNER, type Proposal, type Value } from '../protocol/messages.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
 
 /** Routine steps are narrated for this many ballots only, so that a long duel plays at full speed. */
 export const NARRATED_BALLOTS = 6
 
-export const captions = (settings: PaxosSettings): Captions<History> =>
+export const captions = (settings: PaxosSettings): Captions<History, PaxosTrace> =>
   captionsFromFold(
     historyFold(settings),
     (event, before, after) =>
@@ -20,12 +22,13 @@ export const captions = (settings: PaxosSettings): Captions<History> =>
       (after.ballotCount <= NARRATED_BALLOTS && describeRoutineEvent(event, before, after)),
   )
 
-export function describeDecisiveEvent(event: TraceEvent, before: History, after: History): Caption | null {
+export function describeDecisiveEvent(event: TraceEvent<PaxosTrace>, before: History, after: History): Caption | null {
   const learned = learnedIn(event)
   if (learned !== null) return describeLearning(learned, after)
   if (event.type !== 'message.sent') return null
-  if (after.votes.chosen !== before.votes.chosen) return describeChoice(event, before)
   const { from, message } = event
+  if (message.type === 'Accepted' && after.votes.chosen !== before.votes.chosen)
+    return describeChoice(from, message, before)
   const forgotten = after.lastAccepted[from]
   if (message.type !== 'Promise' || message.acceptedValue !== null || forgotten === undefined) return null
   const says = {
@@ -35,7 +38,7 @@ export function describeDecisiveEvent(event: TraceEvent, before: History, after:
   return { node: from, says, once: `forgot ${from}`, explains: ['agreement'] }
 }
 
-function describeChoice({ from, message: { ballot, value } }: MessageSent, { votes }: History): Caption {
+function describeChoice(from: string, { ballot, value }: Proposal, { votes }: History): Caption {
   const [first] = votes.chosen
   const says = first
     ? {
@@ -64,9 +67,9 @@ function describeLearning(value: Value, { votes }: History): Caption {
   return { node: LEARNER, says, explains: ['validity'] }
 }
 
-function describeRoutineEvent(event: TraceEvent, before: History, after: History): Caption | null {
+function describeRoutineEvent(event: TraceEvent<PaxosTrace>, before: History, after: History): Caption | null {
   if (event.type === 'message.sent') return describeMessage(event, before, after)
-  if (event.type === 'timer.fired' && event.timer.includes('timeout')) {
+  if (event.type === 'timer.fired' && event.timer === 'timeout') {
     const says = {
       en: `@${event.node} has not heard from a majority in time, so it abandons its ballot.`,
       fr: `@${event.node} n’a pas reçu à temps les réponses d’une majorité : il abandonne son scrutin.`,
@@ -82,7 +85,7 @@ function describeRoutineEvent(event: TraceEvent, before: History, after: History
   return { node: client, says }
 }
 
-function describeRefusal(event: TraceEvent, { requestRate }: PaxosSettings): Caption | null {
+function describeRefusal(event: TraceEvent<PaxosTrace>, { requestRate }: PaxosSettings): Caption | null {
   if (event.type !== 'operation.completed' || event.outcome !== 'fail') return null
   const { client } = event
   const says = {
@@ -93,8 +96,7 @@ function describeRefusal(event: TraceEvent, { requestRate }: PaxosSettings): Cap
   return { node: client, says, ...(requestRate > 0 && { once: `busy ${client}` }) }
 }
 
-function describeMessage({ from, message: sent }: MessageSent, before: History, after: History): Caption | null {
-  const message = sent as PaxosMessage
+function describeMessage({ from, message }: MessageSent<PaxosTrace>, before: History, after: History): Caption | null {
   const number = message.ballot
   if (after.ballotCount > before.ballotCount) {
     const says = {

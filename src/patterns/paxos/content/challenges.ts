@@ -1,7 +1,10 @@
 // The challenges of Paxos.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { happens, inOrder, LOSS, once, violates } from '../../../pattern-parts/goals.ts'
+import { inOrder, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { PaxosSettings } from '../parameters.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
+
+const { happens } = typedConditions<PaxosTrace>()
 
 /** Two proposals on a slow network. The timeout is too long for either proposer to retry after a loss. */
 const twoProposals = (safeguards: Partial<PaxosSettings>) => ({

@@ -1,10 +1,11 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { acceptorFields } from '../protocol/acceptor.ts'
 import { hasChosen, hasLearned, hasReturned } from './walkthroughs/measurements.ts'
 
 const countHolders = ({ nodes }: RunInstant, value: string | null) =>
-  Object.values(nodes).filter(({ context }) => context.acceptedValue === value).length
+  Object.values(nodes).filter((node) => acceptorFields.of(node).acceptedValue === value).length
 
 /** Proposer 2 has returned this value, and no other is chosen. */
 const endsWith = (value: string) => (end: RunInstant) => hasChosen(1)(end) && hasReturned('p2', value)(end)

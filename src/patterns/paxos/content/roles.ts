@@ -1,16 +1,15 @@
-// The three roles, with the titles of their states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Acceptor, acceptorMachine } from '../protocol/acceptor.ts'
-import { type Learner, learnerMachine } from '../protocol/learner.ts'
-import { type Proposer, proposerMachine } from '../protocol/proposer.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { acceptorFields, acceptorMachine } from '../protocol/acceptor.ts'
+import { learnerFields, learnerMachine } from '../protocol/learner.ts'
+import { proposerFields, proposerMachine } from '../protocol/proposer.ts'
 
 export const roles = {
-  proposer: {
+  proposer: defineRole({
     title: { en: 'Proposer', fr: 'Proposant' },
     kind: 'coordinator',
     machine: proposerMachine,
     client: true,
-    show: ({ ballot }: Proposer) => ({ ballot }),
+    show: proposerFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'au repos' }, tone: 'neutral' },
       preparing: { title: { en: 'phase 1', fr: 'phase 1' }, tone: 'trying' },
@@ -35,11 +34,11 @@ export const roles = {
         tone: 'command',
       },
     },
-  },
-  acceptor: {
+  }),
+  acceptor: defineRole({
     title: { en: 'Acceptor', fr: 'Accepteur' },
     machine: acceptorMachine,
-    show: ({ state }: Acceptor) => state,
+    show: acceptorFields.show,
     states: {
       idle: { title: { en: 'idle', fr: 'au repos' }, tone: 'neutral' },
       promised: { title: { en: 'promised', fr: 'a promis' }, tone: 'calm' },
@@ -74,16 +73,16 @@ export const roles = {
         tone: 'error',
       },
     },
-  },
-  learner: {
+  }),
+  learner: defineRole({
     title: { en: 'Learner', fr: 'Apprenant' },
     machine: learnerMachine,
-    show: ({ learned }: Learner) => ({ learned }),
+    show: learnerFields.show,
     states: {
       waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'neutral' },
       learned: { title: { en: 'learned', fr: 'a appris' }, tone: 'good' },
     },
     fields: { learned: { en: 'Learned value', fr: 'Valeur apprise' } },
     labels: [{ field: 'learned', title: { en: 'value', fr: 'valeur' } }],
-  },
-} satisfies Record<string, Role>
+  }),
+}

@@ -4,6 +4,7 @@ import { countChart } from '../../../pattern-api/defaultCharts.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { LEARNER } from '../protocol/messages.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
 import { historyFold } from './history.ts'
 
 const RESPONSES = [
@@ -27,7 +28,7 @@ export const charts = (settings: PaxosSettings): readonly Chart[] => [
       record('chosen', votes.chosen.length)
     },
   }),
-  countChart({
+  countChart<PaxosTrace>({
     id: 'responses',
     title: { en: 'Acceptor responses', fr: 'Réponses des accepteurs' },
     series: RESPONSES,

@@ -6,15 +6,8 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageDelivered, MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { type Votes, votesFold } from '../claims/safety.ts'
 import type { PaxosSettings } from '../parameters.ts'
-import {
-  type Accepted,
-  LEARNER,
-  majorityOf,
-  type PaxosMessage,
-  type Promised,
-  requestedValue,
-  type Value,
-} from '../protocol/messages.ts'
+import { type Accepted, LEARNER, majorityOf, type Promised, requestedValue, type Value } from '../protocol/messages.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
 
 /** A response, with the acceptor that sent it. */
 export type From<Message> = Message & { readonly from: string }
@@ -61,7 +54,7 @@ export function highestReport({ promises }: Ballot): From<Promised> | undefined 
   return reports.toSorted((a, b) => b.acceptedBallot - a.acceptedBallot)[0]
 }
 
-export function historyFold(settings: PaxosSettings): TraceFold<History> {
+export function historyFold(settings: PaxosSettings): TraceFold<History, PaxosTrace> {
   const fold = votesFold(settings)
   return {
     start: {
@@ -81,7 +74,7 @@ export function historyFold(settings: PaxosSettings): TraceFold<History> {
   }
 }
 
-function applyEvent(history: History, event: TraceEvent, settings: PaxosSettings): History {
+function applyEvent(history: History, event: TraceEvent<PaxosTrace>, settings: PaxosSettings): History {
   const { requests } = history
   switch (event.type) {
     case 'operation.invoked': {
@@ -94,7 +87,7 @@ function applyEvent(history: History, event: TraceEvent, settings: PaxosSettings
     case 'operation.completed':
       if (requests[event.client]?.id !== event.id) return history
       return event.outcome === 'ok'
-        ? updateRequest(history, event.client, { result: event.value as Value })
+        ? updateRequest(history, event.client, { result: event.value })
         : { ...history, requests: withoutKey(requests, event.client) }
     case 'node.state':
       return event.state === 'backingOff' ? updateBallot(history, event.node, { isAbandoned: true }) : history
@@ -110,8 +103,7 @@ function applyEvent(history: History, event: TraceEvent, settings: PaxosSettings
   }
 }
 
-function afterSending(history: History, { from, message: sent }: MessageSent): History {
-  const message = sent as PaxosMessage
+function afterSending(history: History, { from, message }: MessageSent<PaxosTrace>): History {
   if (message.type === 'Prepare' && startsBallot(history, from, message.ballot)) {
     const ballot = { number: message.ballot, promises: [], votes: [], value: null, isAbandoned: false }
     const lastPrepared = withKey(history.lastPrepared, from, message.ballot)
@@ -127,9 +119,8 @@ function startsBallot({ lastPrepared, requests }: History, proposer: string, num
   return lastPrepared[proposer] !== number || requests[proposer]?.ballot === null
 }
 
-function countAtProposer(history: History, event: MessageDelivered, { acceptors }: PaxosSettings): History {
-  const { from, to } = event
-  const message = event.message as PaxosMessage
+function countAtProposer(history: History, event: MessageDelivered<PaxosTrace>, { acceptors }: PaxosSettings): History {
+  const { from, to, message } = event
   const ballot = history.requests[to]?.ballot
   if (ballot?.number !== message.ballot || ballot.isAbandoned) return history
   if (message.type === 'Promise')
@@ -138,10 +129,14 @@ function countAtProposer(history: History, event: MessageDelivered, { acceptors 
   return updateBallot(history, to, { votes: withResponse(ballot.votes, { ...message, from }, acceptors) })
 }
 
-function countAtLearner(history: History, { from, message }: MessageDelivered, settings: PaxosSettings): History {
+function countAtLearner(
+  history: History,
+  { from, message }: MessageDelivered<PaxosTrace>,
+  settings: PaxosSettings,
+): History {
   const { tallies, bestTally } = history
-  if (bestTally.length >= majorityOf(settings.acceptors)) return history
-  const vote = { ...(message as Accepted), from }
+  if (message.type !== 'Accepted' || bestTally.length >= majorityOf(settings.acceptors)) return history
+  const vote = { ...message, from }
   const key = JSON.stringify(settings.countPerBallot ? vote.ballot : vote.value)
   const tally = withResponse(tallies[key] ?? [], vote, settings.acceptors)
   const isBest = settings.countPerBallot ? tally.length >= bestTally.length : tally.length > bestTally.length

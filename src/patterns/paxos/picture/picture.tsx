@@ -17,7 +17,8 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { isChosen } from '../claims/safety.ts'
 import { roles } from '../content/roles.ts'
 import type { PaxosSettings } from '../parameters.ts'
-import { LEARNER, majorityOf, type PaxosMessage } from '../protocol/messages.ts'
+import { LEARNER, majorityOf } from '../protocol/messages.ts'
+import { type PaxosTrace, timers } from '../protocol/trace.ts'
 import { createAbbreviator } from './abbreviations.ts'
 import { describe } from './describe.ts'
 import { type History, highestReport, historyFold, type Request } from './history.ts'
@@ -68,15 +69,16 @@ function proposerNote({ snapshot, folded, lang }: Props, id: string): Remark | u
 }
 
 function proposer(props: Props, id: string): Part {
-  const { state, timers } = props.snapshot.nodes[id] ?? {}
+  const snapshot = props.snapshot.nodes[id]
+  const timer = timers.running(snapshot, 'timeout') ?? timers.running(snapshot, 'backoff')
   const request = props.folded.requests[id]
   const ballot = request?.ballot
   const { kept, dropped } = request ? valuesOf(props, request) : {}
   const number = ballot ? { ...ballotToken(props, id, ballot.number), isFaded: ballot.isAbandoned } : undefined
   const body = node(id, {
-    holds: padded(row([slot('ballot', number, timers?.timeout ?? timers?.backoff), slot('value', kept)])),
+    holds: padded(row([slot('ballot', number, timer), slot('value', kept)])),
     note: proposerNote(props, id),
-    tone: state === 'backingOff' ? 'warning' : 'neutral',
+    tone: snapshot?.state === 'backingOff' ? 'warning' : 'neutral',
     labelsAt: 'below',
   })
   const setAside = named(id, shownIf(dropped !== undefined, slot('value', dropped && { ...dropped, isFaded: true })))
@@ -145,8 +147,7 @@ function linkOf(props: Props, a: string, b: string): Link {
   return hasPromised ? { a, b, share: MAJORITY_BAND, colour: BALLOT_COLOUR } : { a, b }
 }
 
-function messageLook(props: Props & Form, { message: sent, from, to }: Flight): MessageLook {
-  const message = sent as PaxosMessage
+function messageLook(props: Props & Form, { message, from, to }: Flight<PaxosTrace>): MessageLook {
   const label = message.type
   switch (message.type) {
     case 'Prepare':
@@ -169,7 +170,7 @@ function messageLook(props: Props & Form, { message: sent, from, to }: Flight): 
 }
 
 /** The first two proposers face each other across the acceptors, so that their messages never cross. */
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<PaxosTrace> {
   const { settings, topology, hidden, lang, isTall } = props
   const proposers = ids('p', settings.proposers)
   const hasProposers = proposers.some((id) => !hidden.includes(id))
@@ -187,4 +188,4 @@ function scene(props: Props & Form): Scene {
   }
 }
 
-export const picture: Picture<History, PaxosSettings> = { fold: historyFold, scene, describe }
+export const picture: Picture<History, PaxosSettings, PaxosTrace> = { fold: historyFold, scene, describe }

@@ -4,11 +4,12 @@ import type { Token } from '../../../drawing/canvas/token.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { type Accepted, LEARNER, type Promised, type Proposal, type Value } from '../protocol/messages.ts'
+import type { PaxosTrace } from '../protocol/trace.ts'
 import { createAbbreviator } from './abbreviations.ts'
 import type { From, History } from './history.ts'
 import { TEXTS } from './texts.ts'
 
-export type Props = SceneProps<History, PaxosSettings>
+export type Props = SceneProps<History, PaxosSettings, PaxosTrace>
 
 /** Phase 1 is drawn in grey, so that only values have a colour. */
 export const BALLOT_COLOUR = textColour('soft')

@@ -1,30 +1,28 @@
 // The acceptor of "Paxos Made Simple". It applies one rule to every request, so it is a reducer.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { PaxosSettings } from '../parameters.ts'
-import {
-  type Accept,
-  type Accepted,
-  type LastAccepted,
-  LEARNER,
-  type Nack,
-  type Prepare,
-  type Promised,
-} from './messages.ts'
+import { type Accept, type LastAccepted, LEARNER, type Prepare } from './messages.ts'
+import { send } from './trace.ts'
 
 export type AcceptorState = { readonly promised: number } & LastAccepted
 type Request = Received<Prepare | Accept>
 
-export interface Acceptor {
+interface Acceptor {
   readonly isPersistent: boolean
   readonly state: AcceptorState
 }
 
 export const BLANK: AcceptorState = { promised: 0, acceptedBallot: 0, acceptedValue: null }
 
-const { send } = typedEffects<Promised | Accepted | Nack, never>()
+export const acceptorFields = shownFields(({ state }: Acceptor) => state)
+
+export const STATE_KEY = 'state'
+export const stateRecord = diskRecords<AcceptorState>((key) => key === STATE_KEY)
 
 /**
  * Rejects a ballot below the promised one (§2.2). Otherwise, the new state reaches the disk before the response leaves
@@ -41,14 +39,17 @@ function respond(
 ): HandlerResult<Acceptor> {
   if (ballot < promised) return { effects: [send(from, { type: 'Nack', ballot, promised })] }
   const state = { ...accepted, promised: ballot }
-  return { update: { state }, effects: isPersistent ? [write('state', state), SYNC, response] : [response] }
+  return {
+    update: { state },
+    effects: isPersistent ? [stateRecord.write(STATE_KEY, state), SYNC, response] : [response],
+  }
 }
 
 export const acceptorMachine = reducerMachine<Acceptor, Request, PaxosSettings>({
   id: 'acceptor',
   start: ({ settings, disk }) => ({
     isPersistent: settings.persistAcceptor,
-    state: (disk.state as AcceptorState | null) ?? BLANK,
+    state: stateRecord.read(STATE_KEY, disk[STATE_KEY]) ?? BLANK,
   }),
   on: {
     // Phase 1b (§2.2): promise, and report the last accepted proposal.

@@ -1,7 +1,3 @@
-// The vocabulary of single-decree Paxos (Lamport, "Paxos Made Simple", 2001): values, ballots and messages.
-// Simplified: Multi-Paxos, leaders and reconfiguration are left out, and each node plays only one role.
-import type { Operation, TraceEvent } from '../../../sim/trace.ts'
-
 export type Value = string | number | boolean
 
 /** The paper calls this pair a proposal, and the ballot its proposal number. */
@@ -17,6 +13,9 @@ export type Accepted = { readonly type: 'Accepted' } & Proposal
 export type Nack = { readonly type: 'Nack'; readonly ballot: number; readonly promised: number }
 export type PaxosMessage = Prepare | Promised | Accept | Accepted | Nack
 
+/** The operation that asks a proposer to get a value chosen. */
+export type Propose = { readonly type: 'propose'; readonly value?: Value }
+
 export const LEARNER = 'learner'
 
 /** The number in the id of a proposer or an acceptor: 2 for `p2`. */
@@ -29,9 +28,5 @@ export const roundOf = (ballot: number) => Math.floor(ballot / 10)
 export const majorityOf = (acceptors: number) => Math.floor(acceptors / 2) + 1
 
 /** A request without a value proposes A at the first proposer, B at the second and C at the third. */
-export const requestedValue = (proposer: string, { value }: Operation) =>
-  (value ?? 'ABC'.charAt(numberOf(proposer) - 1)) as Value
-
-/** The value that the learner writes to its disk in this event, if any. */
-export const learnedIn = (event: TraceEvent) =>
-  event.type === 'disk.written' && event.node === LEARNER ? (event.value as Value) : null
+export const requestedValue = (proposer: string, { value }: Propose): Value =>
+  value ?? 'ABC'.charAt(numberOf(proposer) - 1)

@@ -4,16 +4,19 @@
 // request runs both phases.
 import { setup } from 'xstate'
 import { type Backoff, backoffMs } from '../../../pattern-parts/algorithms/retryPolicy.ts'
-import { complete, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Invoked, type Received } from '../../../sim/node.ts'
 import type { PaxosSettings } from '../parameters.ts'
-import type { Accept, Accepted, Nack, Prepare, Promised, Value } from './messages.ts'
-import { ballotOf, majorityOf, requestedValue, roundOf } from './messages.ts'
+import type { Accepted, Nack, Promised, Value } from './messages.ts'
+import { ballotOf, majorityOf, type Propose, requestedValue, roundOf } from './messages.ts'
+import { complete, type Delay, send } from './trace.ts'
 
-export interface Proposer {
+interface Proposer {
   readonly id: string
   readonly settings: PaxosSettings
   readonly acceptors: readonly string[]
@@ -28,11 +31,15 @@ export interface Proposer {
   readonly responders: readonly string[]
 }
 
-type ProposerEvent = Invoked | Received<Promised | Accepted | Nack>
+type ProposerEvent = Invoked<Propose> | Received<Promised | Accepted | Nack>
 
 const BACKOFF: Backoff = { baseMs: 100, capMs: 1000, jitter: 'full' }
 
-const { send } = typedEffects<Prepare | Accept, never>()
+export const proposerFields = shownFields(({ ballot }: Proposer) => ({ ballot }))
+
+const ROUND_KEY = 'round'
+const roundRecord = diskRecords<number>()
+
 const toAction = handlerActions<Proposer>()
 
 /** Phase 2a (§2.2): the value must be that of the highest-numbered proposal reported, if there is one. */
@@ -40,10 +47,10 @@ const valueToPropose = ({ settings, reported, request }: Proposer) =>
   (settings.adoptValue ? reported?.acceptedValue : null) ?? request.value
 
 const actions = {
-  storeRequest: toAction(({ id: proposer }, { id, operation }: Invoked) => ({
+  storeRequest: toAction(({ id: proposer }, { id, operation }: Invoked<Propose>) => ({
     update: { request: { id, value: requestedValue(proposer, operation), attempts: 0 } },
   })),
-  refuseRequest: toAction((_, { id }: Invoked) => ({ effects: [complete(id, 'fail')] })),
+  refuseRequest: toAction((_, { id }: Invoked<Propose>) => ({ effects: [complete(id, 'fail')] })),
   // Phase 1a (§2.2). The round goes to disk first, so that no ballot is reused after a restart (§2.5).
   sendPrepare: toAction(({ id, acceptors, request, round: lastRound }) => {
     const round = lastRound + 1
@@ -56,7 +63,7 @@ const actions = {
         reported: null,
         responders: [],
       },
-      effects: [write('round', round), SYNC, send(acceptors, { type: 'Prepare', ballot })],
+      effects: [roundRecord.write(ROUND_KEY, round), SYNC, send(acceptors, { type: 'Prepare', ballot })],
     }
   }),
   countResponse: toAction(({ responders }, { from }: Received<Promised | Accepted>) => ({
@@ -81,6 +88,12 @@ const isCurrent = ({ ballot }: Proposer, event: ProposerEvent) => 'message' in e
 const isNew = (context: Proposer, event: ProposerEvent) =>
   isCurrent(context, event) && 'from' in event && !context.responders.includes(event.from)
 
+const delays: Record<Delay, (args: { context: Proposer; event: ProposerEvent }) => number> = {
+  timeout: ({ context }) => context.settings.timeout,
+  // §2.4 ends duels by electing one proposer. Random delays do it without an election.
+  backoff: ({ context, event }) => backoffMs(BACKOFF, context.request.attempts, 0, event.random),
+}
+
 const base = setup({
   types: {} as { context: Proposer; events: ProposerEvent; input: NodeInput<PaxosSettings> },
   actions: effects,
@@ -91,11 +104,7 @@ const base = setup({
       isNew(context, event) && context.responders.length + 1 >= majorityOf(context.acceptors.length),
     backoffOff: ({ context }) => !context.settings.randomBackoff,
   },
-  delays: {
-    timeout: ({ context }) => context.settings.timeout,
-    // §2.4 ends duels by electing one proposer. Random delays do it without an election.
-    backoff: ({ context, event }) => backoffMs(BACKOFF, context.request.attempts, 0, event.random),
-  },
+  delays,
 })
 
 const ABANDON_BALLOT = { guard: 'currentBallot', target: 'backingOff', actions: 'noteRound' } as const
@@ -106,7 +115,7 @@ export const proposerMachine = base.extend({ actions }).createMachine({
     id,
     settings,
     acceptors: idsOf(nodes, 'acceptor'),
-    round: Number(disk.round ?? 0),
+    round: roundRecord.read(ROUND_KEY, disk[ROUND_KEY]) ?? 0,
     ballot: 0,
     request: { id: 0, value: '', attempts: 0 },
     reported: null,

@@ -1,10 +1,12 @@
 // Two proposers keep preempting each other, until randomized backoff lets one of them finish.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { PaxosSettings } from '../../parameters.ts'
+import { acceptorFields } from '../../protocol/acceptor.ts'
+import type { PaxosTrace } from '../../protocol/trace.ts'
 import { DUEL } from '../situations.ts'
 import { firstBackoffMs, hasChosen, hasLearned, hasPromised, hasReturned } from './measurements.ts'
 
-export const duelingProposers: Walkthrough<PaxosSettings> = {
+export const duelingProposers: Walkthrough<PaxosSettings, PaxosTrace> = {
   id: 'dueling-proposers',
   title: { en: 'What if two proposers compete?', fr: 'Et si deux proposants sont en concurrence ?' },
   minutes: 3,
@@ -42,7 +44,7 @@ export const duelingProposers: Walkthrough<PaxosSettings> = {
               en: 'It has since promised to reject any ballot lower than 12.',
               fr: 'Il a promis depuis de refuser tout scrutin de numéro inférieur à 12.',
             },
-            right: (now) => now.nodes.a1?.context.acceptedValue === null,
+            right: (now) => acceptorFields.of(now.nodes.a1).acceptedValue === null,
           },
           {
             says: { en: 'Hold A until ballot 12 has ended', fr: 'Garder A en attente jusqu’à la fin du 12' },
@@ -58,7 +60,7 @@ export const duelingProposers: Walkthrough<PaxosSettings> = {
               en: 'An acceptor only compares ballot numbers. It has just told @p2 that it has no value, and that must stay true.',
               fr: 'Un accepteur ne compare que les numéros. Il vient d’annoncer à @p2 qu’il n’a aucune valeur, et cela doit rester vrai.',
             },
-            right: (now) => now.nodes.a1?.context.acceptedValue === 'A',
+            right: (now) => acceptorFields.of(now.nodes.a1).acceptedValue === 'A',
           },
         ],
       },
@@ -150,7 +152,10 @@ export const duelingProposers: Walkthrough<PaxosSettings> = {
         en: 'After {ballots} ballots, no value has been chosen. This is a **livelock**.',
         fr: 'Après {ballots} scrutins, il n’y a toujours pas de valeur choisie. C’est un **livelock**.',
       },
-      numbers: (now) => ({ ballots: Number(now.metrics.ballots), highest: Number(now.nodes.a1?.context.promised) }),
+      numbers: (now) => ({
+        ballots: Number(now.metrics.ballots),
+        highest: Number(acceptorFields.of(now.nodes.a1).promised),
+      }),
       holds: [(now) => now.claims.termination?.verdict === 'violated'],
     },
     {
@@ -173,7 +178,7 @@ export const duelingProposers: Walkthrough<PaxosSettings> = {
         fr: 'Avec un **backoff aléatoire**, un proposant patiente assez longtemps pour que l’autre termine.',
       },
       numbers: (now) => ({ wait: firstBackoffMs(now) }),
-      holds: [hasReturned('p2', 'B'), (now) => now.nodes.a2?.context.acceptedBallot === 12],
+      holds: [hasReturned('p2', 'B'), (now) => acceptorFields.of(now.nodes.a2).acceptedBallot === 12],
     },
   ],
   limits: {
