@@ -1,7 +1,8 @@
 // Tracks the single record on each node's disk as the trace unfolds, for monitors that check what the replicas have
 // stored.
 
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import type { DiskRecords } from '../node/diskRecords.ts'
 import { withKey } from '../node/records.ts'
 
 interface NodeRecord<Value> {
@@ -22,7 +23,8 @@ export type StoredRecords<Value> = Readonly<Record<string, NodeRecord<Value>>>
  */
 export function followRecords<Value>(
   before: StoredRecords<Value>,
-  event: TraceEvent,
+  event: TraceEvent<TraceTypes>,
+  records: DiskRecords<NoInfer<Value> | null>,
   blank: Value,
 ): StoredRecords<Value> {
   const update = (node: string, change: (record: NodeRecord<Value>) => Partial<NodeRecord<Value>>) => {
@@ -32,7 +34,7 @@ export function followRecords<Value>(
   }
   switch (event.type) {
     case 'disk.written':
-      return update(event.node, () => ({ buffered: event.value as Value }))
+      return update(event.node, () => ({ buffered: records.writtenBy(event) ?? blank }))
     case 'disk.synced':
       return update(event.node, ({ buffered }) => ({ current: buffered, isWiped: false }))
     case 'disk.lost':

@@ -2,7 +2,6 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { linkFactory } from '../../pattern-parts/topologies.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
 import { describeRecord } from './claims/evidence.ts'
@@ -15,6 +14,7 @@ import { situations } from './content/situations.ts'
 import { conflictsAndTombstones } from './content/walkthroughs/conflictsAndTombstones.ts'
 import { parameters, warnings } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
+import type { ListOperation } from './protocol/trace.ts'
 
 /** Words that are the same in both languages. */
 const ITEMS = ['oranges', 'melons', 'biscuits', 'pizzas']
@@ -78,8 +78,10 @@ export default definePattern({
     next: (random, count) => {
       const client = DEVICES[random.int(0, DEVICES.length - 1)] as string
       const key = ITEMS[random.int(0, ITEMS.length - 1)] as string
-      const put: Operation = { type: 'put', key, value: 1 + (count % 9) }
-      return { client, operation: random.chance(60) ? put : { type: 'delete', key } }
+      const operation: ListOperation = random.chance(60)
+        ? { type: 'put', key, value: 1 + (count % 9) }
+        : { type: 'delete', key }
+      return { client, operation }
     },
   }),
   topology: (settings) => ({

@@ -2,7 +2,6 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { linkFactory, mesh } from '../../pattern-parts/topologies.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { withDe } from '../../text/grammar.ts'
 import { nodeName, properName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -17,6 +16,7 @@ import { parameters } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
 import { CLIENTS, citiesOf } from './protocol/cities.ts'
 import { RESERVED_KEYS } from './protocol/leader.ts'
+import type { ProductOperation } from './protocol/trace.ts'
 
 const PRODUCT_NAMES = ['Shoes', 'Red shoes', 'Warm shoes', 'Boots']
 
@@ -67,7 +67,7 @@ export default definePattern({
     },
   },
   workload: (settings) => ({
-    next: (random): { client: string; operation: Operation } => ({
+    next: (random): { client: string; operation: ProductOperation } => ({
       client: CLIENTS[random.int(0, settings.cities - 1)] as string,
       operation: random.chance(30)
         ? { type: 'put', key: 'name', value: PRODUCT_NAMES[random.int(0, PRODUCT_NAMES.length - 1)] as string }

@@ -4,7 +4,7 @@ import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { merge } from '../../../sim/merge.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import { isSending, type TraceEvent } from '../../../sim/trace.ts'
+import { isSending, type TraceEvent, type TraceTypes } from '../../../sim/trace.ts'
 import { isDeleted, mergeVectors, type Vector } from '../protocol/versions.ts'
 import { changedKeys, includes, originOf, type Replicas, replicas, storedOn } from './replicas.ts'
 
@@ -29,7 +29,7 @@ function mergeDeletions(mine: Deletions = {}, added: Deletions): Deletions {
   return merge(mine, merged)
 }
 
-function followResponses(state: DeletionState, event: TraceEvent, id: number): DeletionState {
+function followResponses(state: DeletionState, event: TraceEvent<TraceTypes>, id: number): DeletionState {
   if (isSending(event) && event.from === 'server')
     return { ...state, inFlight: state.inFlight.set(event.id, state.deletions.server ?? {}) }
   if (event.type !== 'message.delivered' && event.type !== 'message.dropped') return state

@@ -6,7 +6,8 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import { sharedFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { EMPTY_LIST, listRecord, type StoredList } from '../protocol/storedList.ts'
 import { type Entries, mergeVectors, type Vector, type Version, type Versions, valuesOf } from '../protocol/versions.ts'
 
 /** The `n`-th change that `device` made to an entry. `history` counts the changes it follows, itself included. */
@@ -24,15 +25,14 @@ interface Entry {
 }
 
 export interface Replicas {
-  readonly disks: StoredRecords<{ readonly entries: Entries }>
+  readonly disks: StoredRecords<StoredList>
   readonly origins: PersistentMap<Origin>
   readonly entries: Readonly<Record<string, Entry>>
 }
 
 export const DEVICES = ['laptop', 'tablet', 'phone']
-const BLANK = { entries: {} }
 
-export const storedOn = ({ disks }: Replicas, node: string): Entries => (disks[node]?.current ?? BLANK).entries
+export const storedOn = ({ disks }: Replicas, node: string): Entries => (disks[node]?.current ?? EMPTY_LIST).entries
 
 const textByVersion = new WeakMap<Version, string>()
 
@@ -62,8 +62,8 @@ export const replicas = sharedFold<Replicas>({
   next: (before, event, id) => ('node' in event && event.node ? nextReplicas(before, event.node, event, id) : before),
 })
 
-function nextReplicas(before: Replicas, node: string, event: TraceEvent, id: number): Replicas {
-  const disks = followRecords(before.disks, event, BLANK)
+function nextReplicas(before: Replicas, node: string, event: TraceEvent<TraceTypes>, id: number): Replicas {
+  const disks = followRecords(before.disks, event, listRecord, EMPTY_LIST)
   if (disks === before.disks) return before
   const after = { ...before, disks }
   return changedKeys(before, after, node).reduce(

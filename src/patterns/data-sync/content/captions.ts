@@ -6,7 +6,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
 import { historyFold, type Milestone } from '../picture/history.ts'
-import type { Entries } from '../protocol/versions.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
 
 function describe({ kind, node, key }: Milestone): LocalizedText {
   const en = `“${key}”`
@@ -60,7 +60,7 @@ const milestones = captionsFromFold(historyFold, (_, before, after) => {
   return milestone && { node: milestone.node, says: describe(milestone) }
 })
 
-const statesFold: TraceFold<Readonly<Record<string, string>>> = {
+const statesFold: TraceFold<Readonly<Record<string, string>>, SyncTrace> = {
   start: {},
   next: (states, event) => (event.type === 'node.state' ? { ...states, [event.node]: event.state } : states),
 }
@@ -70,7 +70,7 @@ function reconnections(variant: string): Captions {
   return captionsFromFold(statesFold, (event, states) => {
     if (event.type !== 'message.delivered' || states[event.from] !== 'offline') return null
     const { from, message } = event
-    const versions = Object.values(message.entries as Entries).flat()
+    const versions = Object.values(message.entries).flat()
     if (versions.every(({ place }) => place !== null)) return null
     const upload =
       variant === 'incremental'

@@ -1,12 +1,14 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
 import { everyDeviceHas, onlyPhoneHasOranges, recordOn, returnsAfterEveryPurge } from './walkthroughs/measurements.ts'
 
 const hasBothChanges = (end: RunInstant) => everyDeviceHas('oranges', 4)(end) && everyDeviceHas('pizzas', 3)(end)
 const countSent = ({ metrics }: RunInstant) => Number(metrics.versionsSent)
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<SyncTrace> = [
   [
     { says: 'to the server, and on to the other two devices', holds: everyDeviceHas('oranges', 2) },
     {

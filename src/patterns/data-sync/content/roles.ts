@@ -1,14 +1,14 @@
 // The roles, with the titles of their states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Device, deviceMachine } from '../protocol/device.ts'
-import { type Server, serverMachine } from '../protocol/server.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { deviceFields, deviceMachine } from '../protocol/device.ts'
+import { serverFields, serverMachine } from '../protocol/server.ts'
 
-const device: Role = {
+const device = defineRole({
   title: { en: 'Device', fr: 'Appareil' },
   kind: 'device',
   machine: deviceMachine,
   client: true,
-  show: ({ copy: { entries, place } }: Device) => ({ entries, place }),
+  show: deviceFields.show,
   states: {
     agreed: { title: { en: 'online', fr: 'en ligne' }, tone: 'good' },
     conflict: { title: { en: 'in conflict', fr: 'en conflit' }, tone: 'warning' },
@@ -28,12 +28,12 @@ const device: Role = {
       tone: 'request',
     },
   },
-}
+})
 
-const server: Role = {
+const server = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
-  show: ({ entries, place, forgotten }: Server) => ({ entries, place, forgotten }),
+  show: serverFields.show,
   states: {
     agreed: { title: { en: 'no conflict', fr: 'aucun conflit' }, tone: 'good' },
     conflict: { title: { en: 'unresolved conflict', fr: 'conflit non résolu' }, tone: 'warning' },
@@ -56,6 +56,6 @@ const server: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { device, server }

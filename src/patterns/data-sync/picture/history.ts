@@ -2,15 +2,18 @@
 // picture and the captions use it.
 
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { DiskKeys, TraceEvent } from '../../../sim/trace.ts'
+import type { DiskKeys, NodeContext } from '../../../sim/trace.ts'
 import { DAY_US } from '../parameters.ts'
+import { isFreshCopy } from '../protocol/messages.ts'
+import { EMPTY_LIST, listFields } from '../protocol/storedList.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
 import {
   compareVectors,
   countVersions,
-  type Entries,
   isDeleted,
   type Vector,
   type Version,
@@ -53,12 +56,7 @@ interface Tombstone extends Pick<Version, 'knew' | 'place'> {
   readonly node: string
 }
 
-interface Copy {
-  readonly entries: Entries
-  readonly place: number
-}
-
-const EMPTY_COPY: Copy = { entries: {}, place: 0 }
+type Copy = FieldsOf<typeof listFields>
 
 export interface History {
   /** What each running node has in memory. */
@@ -85,16 +83,16 @@ export const versionsOn = ({ items }: History, node: string, key: string): Versi
 const withMilestones = (history: History, added: readonly Milestone[]): History =>
   added.length === 0 ? history : { ...history, milestones: [...history.milestones, ...added].slice(-MAX_MILESTONES) }
 
-export const historyFold: TraceFold<History> = {
+export const historyFold: TraceFold<History, SyncTrace> = {
   start: { nodes: {}, items: {}, tombstones: {}, keys: [], writes: {}, versionsSent: 0, milestones: [] },
   next(history, event) {
     switch (event.type) {
       case 'node.context':
         return recordCopy(history, event)
       case 'message.sent':
-        return { ...history, versionsSent: history.versionsSent + countVersions(event.message.entries as Entries) }
+        return { ...history, versionsSent: history.versionsSent + countVersions(event.message.entries) }
       case 'message.delivered':
-        return event.message.whole ? withMilestones(history, [{ kind: 'freshCopy', node: event.to }]) : history
+        return isFreshCopy(event.message) ? withMilestones(history, [{ kind: 'freshCopy', node: event.to }]) : history
       case 'node.crashed':
         return { ...history, nodes: withoutKey(history.nodes, event.node) }
       case 'disk.synced':
@@ -105,9 +103,10 @@ export const historyFold: TraceFold<History> = {
   },
 }
 
-function recordCopy(before: History, { t, node, changes }: Extract<TraceEvent, { type: 'node.context' }>): History {
+function recordCopy(before: History, event: NodeContext): History {
+  const { t, node } = event
   const previous = before.nodes[node]
-  const copy = { ...(previous ?? EMPTY_COPY), ...(changes as Partial<Copy>) }
+  const copy = { ...(previous ?? EMPTY_LIST), ...listFields.changedBy(event) }
   const items = { ...before.items }
   const milestones: Milestone[] = []
   let { keys, writes } = before

@@ -4,13 +4,14 @@ import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { replicas, storedOn } from '../claims/replicas.ts'
-import { countVersions, type Entries, isConflicting, isDeleted } from '../protocol/versions.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
+import { countVersions, isConflicting, isDeleted } from '../protocol/versions.ts'
 
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<SyncTrace>>): Metrics {
   let versionsSent = 0
   function* counted() {
     for (const event of trace) {
-      if (event.type === 'message.sent') versionsSent += countVersions(event.message.entries as Entries)
+      if (event.type === 'message.sent') versionsSent += countVersions(event.message.entries)
       yield event
     }
   }

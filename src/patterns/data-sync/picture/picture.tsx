@@ -1,5 +1,6 @@
 // Three devices and the server each hold a copy of the list. The devices' copies are aligned, so that one that differs
 // stands out, and each sync travels as the items that it carries.
+
 import { column, fan, flow, row } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { centred, named, stretched, withStraightLinks } from '../../../drawing/layout/wrappers.ts'
@@ -11,6 +12,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { withDecimalComma } from '../../../text/punctuation.ts'
 import { DEVICES } from '../claims/replicas.ts'
 import { DAY_US, type SyncSettings } from '../parameters.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
 import { type History, historyFold, versionsOn } from './history.ts'
 import { list, MAX_ITEMS, shownKeys } from './list.ts'
 import { dayOf, describeVersion, messageLook, type Props } from './tokens.ts'
@@ -77,7 +79,7 @@ function counters(props: Props): Part {
   return centred(row([!hidden.includes('day') && day, !hidden.includes('sent') && sent]))
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<SyncTrace> {
   const devices = DEVICES.map((id) => replica(props, id))
   // The server's note is under it, so the counters go above it unless the links are there.
   const server = props.isTall
@@ -103,4 +105,4 @@ function describe(props: Props): string {
   return `${copies.join('. ')}. ${formatSent(props)}, ${formatDay(props)}.`
 }
 
-export const picture: Picture<History, SyncSettings> = { fold: () => historyFold, scene, describe }
+export const picture: Picture<History, SyncSettings, SyncTrace> = { fold: () => historyFold, scene, describe }

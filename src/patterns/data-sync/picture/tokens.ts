@@ -1,5 +1,6 @@
 // The tokens that stand for an item's versions, in a copy of the list and in a sync. A value is a cell in the colour of
 // the write that produced it, so copies that agree look alike. It shows its item's icon, which a tombstone crosses out.
+
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
 import { valueToken } from '../../../drawing/parts/values.ts'
@@ -9,10 +10,12 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { DEVICES } from '../claims/replicas.ts'
 import { DAY_US, type SyncSettings } from '../parameters.ts'
-import { compareVectors, type Entries, type Version, type Versions } from '../protocol/versions.ts'
+import { isFreshCopy } from '../protocol/messages.ts'
+import type { SyncTrace } from '../protocol/trace.ts'
+import { compareVectors, type Version, type Versions } from '../protocol/versions.ts'
 import { type History, versionsOn } from './history.ts'
 
-export type Props = SceneProps<History, SyncSettings>
+export type Props = SceneProps<History, SyncSettings, SyncTrace>
 
 const TEXTS = {
   vector: { en: 'version vector', fr: 'vecteur de versions' },
@@ -88,9 +91,9 @@ function withoutValue(token: Token): Token {
  * A sync travels as the versions that it carries. In an upload, those that the server already has are faded. A response
  * repeats the device's own writes to confirm them, which is not worth following.
  */
-export function messageLook(props: Props, { message, to }: Flight): MessageLook {
+export function messageLook(props: Props, { message, to }: Flight<SyncTrace>): MessageLook {
   const { folded, lang } = props
-  const entries = message.entries as Entries
+  const { entries } = message
   const keys = Object.keys(folded.items).filter((key) => Object.hasOwn(entries, key))
   const items = keys.map((key) => {
     const versions = (entries[key] ?? []).toSorted((a, b) => a.at - b.at)
@@ -98,10 +101,10 @@ export function messageLook(props: Props, { message, to }: Flight): MessageLook 
       ...versionToken(props, to, key, version, versions),
       isFaded: versionsOn(folded, to, key).some((stored) => isSameWrite(stored, version)),
     }))
-    return to === 'server' || message.whole ? tokens : tokens.filter(({ isFaded }) => !isFaded)
+    return to === 'server' || isFreshCopy(message) ? tokens : tokens.filter(({ isFaded }) => !isFaded)
   })
   const cargo = items.flat()
-  if (cargo.length === 0) return message.whole ? { label: TEXTS.freshCopy[lang] } : { isMinor: true }
+  if (cargo.length === 0) return isFreshCopy(message) ? { label: TEXTS.freshCopy[lang] } : { isMinor: true }
   const isOneItem = items.filter((tokens) => tokens.length > 0).length === 1
   return isOneItem ? { cargo, isLarge: true } : { cargo: cargo.map(withoutValue) }
 }

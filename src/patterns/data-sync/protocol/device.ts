@@ -3,36 +3,38 @@
 // Each request carries a sync token, as in Google's Calendar API. That API rejects an expired token, and the client starts
 // again. Here the server sends its whole list immediately, and the device keeps only its own unsent writes.
 // Simplified: whole items are sent, whereas real systems compare their versions first.
+
 import { setup } from 'xstate'
-import { complete, type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { complete, type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf, maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Invoked, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Invoked, type Received } from '../../../sim/node.ts'
 import type { SyncSettings } from '../parameters.ts'
 import { type LocalCopy, unconfirmedEntries, withResponse, withWrite } from './localCopy.ts'
-import type { SyncRequest, SyncResponse } from './messages.ts'
+import type { SyncResponse } from './messages.ts'
+import { EMPTY_LIST, LIST_KEY, listFields, listRecord } from './storedList.ts'
+import { type ListOperation, type SyncTimer, send, startTimer } from './trace.ts'
 import { hasConflict, scanCost, valuesOf } from './versions.ts'
 
-export interface Device {
+interface Device {
   readonly node: Omit<NodeInput<SyncSettings>, 'disk'>
   readonly copy: LocalCopy
   /** True from a sync request until the next response. */
   readonly isAwaitingResponse: boolean
 }
 
-/** The time for the next sync. While a request is unanswered, this timer is also its timeout. */
-type SyncTimer = Signal<'compare'>
-type DeviceEvent = Received<SyncResponse> | Invoked | SyncTimer
+export const deviceFields = shownFields(({ copy }: Device) => listFields.show(copy))
+
+type DeviceEvent = Received<SyncResponse> | Invoked<ListOperation> | SyncTimer
 type Result = HandlerResult<Device>
 
-const { send, startTimer } = typedEffects<SyncRequest, SyncTimer>()
-
-const persist = (copy: LocalCopy): readonly Effect[] => [write('list', copy), SYNC]
+const persist = (copy: LocalCopy): readonly Effect[] => [listRecord.write(LIST_KEY, copy), SYNC]
 
 function initialContext({ disk, ...node }: NodeInput<SyncSettings>): Device {
-  const { entries = {}, knows = {}, place = 0 } = (disk.list ?? {}) as Partial<LocalCopy>
+  const { entries, knows, place } = listRecord.read(LIST_KEY, disk[LIST_KEY]) ?? EMPTY_LIST
   return { node, copy: { entries, knows, place }, isAwaitingResponse: false }
 }
 
@@ -71,7 +73,7 @@ function mergeChanges(device: Device, event: DeviceEvent): Result {
   }
 }
 
-function runLocally(device: Device, event: Invoked): Result {
+function runLocally(device: Device, event: Invoked<ListOperation>): Result {
   const { id, operation } = event
   const { entries } = device.copy
   if (operation.type === 'list') return { effects: [complete(id, 'ok', { ...scanCost(entries) })] }

@@ -20,3 +20,5 @@ export type SyncResponse = {
   readonly knows: Vector
   readonly entries: Entries
 }
+
+export const isFreshCopy = (message: SyncRequest | SyncResponse) => message.type === 'changes' && message.whole

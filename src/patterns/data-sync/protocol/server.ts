@@ -1,11 +1,14 @@
 // The server merges the devices' writes, numbers them in order of arrival, and sends each device what it lacks. It purges
 // tombstones after a grace period, like Cassandra's `gc_grace_seconds`.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Received } from '../../../sim/node.ts'
 import { DAY_MS, type SyncSettings } from '../parameters.ts'
 import type { SyncRequest, SyncResponse } from './messages.ts'
+import { EMPTY_LIST, LIST_KEY, listFields, listRecord } from './storedList.ts'
+import { type PurgeTimer, send, startTimer } from './trace.ts'
 import {
   addVersion,
   compareVectors,
@@ -28,15 +31,18 @@ type Stored = {
   readonly knows: Vector
 }
 
-export interface Server extends Stored {
+interface Server extends Stored {
   readonly settings: SyncSettings
   readonly variant: string
 }
 
-const { send, startTimer } = typedEffects<SyncResponse, Signal<'newDay'>>()
+export const serverFields = shownFields((server: Server) => ({
+  ...listFields.show(server),
+  forgotten: server.forgotten,
+}))
 
 const persist = ({ entries, place, forgotten, knows }: Stored): readonly Effect[] => [
-  write('list', { entries, place, forgotten, knows }),
+  listRecord.write(LIST_KEY, { entries, place, forgotten, knows }),
   SYNC,
 ]
 
@@ -90,7 +96,7 @@ function sync(server: Server, { message, from, now: came }: Received<SyncRequest
 /** Purges expired tombstones, except those that are part of a conflict. */
 function purgeTombstones(
   { entries, place, knows, settings, ...server }: Server,
-  { now: today }: Signal<'newDay'>,
+  { now: today }: PurgeTimer,
 ): HandlerResult<Server> {
   const nextPurge = startTimer(DAY_MS, 'newDay')
   const oldest = today - settings.graceTime * DAY_MS
@@ -107,10 +113,10 @@ function purgeTombstones(
   return { update: stored, effects: [...persist(stored), nextPurge] }
 }
 
-export const serverMachine = reducerMachine<Server, Received<SyncRequest> | Signal<'newDay'>, SyncSettings>({
+export const serverMachine = reducerMachine<Server, Received<SyncRequest> | PurgeTimer, SyncSettings>({
   id: 'server',
   start: ({ disk, settings, variant }) => {
-    const { entries = {}, place = 0, forgotten = 0, knows = {} } = (disk.list ?? {}) as Partial<Stored>
+    const { entries, place, forgotten = 0, knows } = listRecord.read(LIST_KEY, disk[LIST_KEY]) ?? EMPTY_LIST
     return { settings, variant, entries, place, forgotten, knows }
   },
   onStart: () => [startTimer(DAY_MS, 'newDay')],

@@ -6,7 +6,8 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
-import { followUpdates } from './lostUpdates.ts'
+import { isReplication, type MultiLeaderTrace } from '../protocol/trace.ts'
+import { followUpdates, type Updates } from './lostUpdates.ts'
 import { followViews } from './replicas.ts'
 
 /** An allowance for a leader's disk writes, which delay its next message (ms). */
@@ -57,7 +58,7 @@ export const claims: readonly Claim<MultiLeaderSettings>[] = [
     promised: ({ conflict, ownRows }) => (conflict === 'manual' || conflict === 'versionVector') && ownRows,
     monitor: ({ conflict, ownRows }) => {
       const updates = followUpdates(conflict, ownRows)
-      const monitor = safetyMonitor(updates.start, (before, event, id, broken) => {
+      const monitor = safetyMonitor<Updates, MultiLeaderTrace>(updates.start, (before, event, id, broken) => {
         const after = updates.next(before, event, id)
         if (after.lostCount > 0) broken(id)
         return after
@@ -65,7 +66,7 @@ export const claims: readonly Claim<MultiLeaderSettings>[] = [
       // Tested when one city's updates reach another that has updated the same key, or when a city recovers saved data.
       return exercisedBy((event, { state }) => {
         if (event.type === 'node.restarted') return state.saved.length > 0 && !event.node.startsWith('client')
-        return state.isContended && event.type === 'message.delivered' && 'product' in event.message
+        return state.isContended && event.type === 'message.delivered' && isReplication(event.message)
       }, monitor)
     },
   },

@@ -1,9 +1,11 @@
 // Finds the updates that a city saved and that were then lost, from the requests it handled, its disk and the messages between
 // cities. What a city itself lists as forgotten is not used: it misses everything that disappears with a disk.
+
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { type ConflictResolution, LIKES_KEY, type Product, visibleVersions } from '../protocol/product.ts'
+import { isReplication, type MultiLeaderTrace, type Replication, type SiteMessage } from '../protocol/trace.ts'
 import { type CityDisks, followDisks, productOn } from './replicas.ts'
 
 /** An update that must remain visible: a value, a tag, the removal of a tag, or a city's count of likes or unlikes. */
@@ -15,8 +17,8 @@ type Saved =
 export interface Updates {
   readonly disks: CityDisks
   /** Messages to cities: in flight by message id, then by city and delivery event until the city has stored a later one. */
-  readonly inFlight: SortedMap<Message>
-  readonly inboxes: Readonly<Record<string, SortedMap<Message>>>
+  readonly inFlight: SortedMap<SiteMessage>
+  readonly inboxes: Readonly<Record<string, SortedMap<SiteMessage>>>
   /** The requests that have been saved, by operation id. The network may deliver one twice. */
   readonly requests: SortedMap<true>
   readonly saved: readonly Saved[]
@@ -28,17 +30,22 @@ export interface Updates {
   readonly isContended: boolean
 }
 
-const productIn = (message: Message | undefined) => message?.product as Product | undefined
+const productIn = (message: SiteMessage | undefined) =>
+  message && isReplication(message) ? message.product : undefined
 
-export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean): TraceFold<Updates> {
+export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean): TraceFold<Updates, MultiLeaderTrace> {
   const visible = (product: Product, key: string) =>
     visibleVersions(product.values[key] ?? [], conflict).map(({ op }) => op)
 
   /** Records the update that `city` has just stored. The values that it displayed are overwritten knowingly. */
-  function save(state: Updates, city: string, before: Product, request: Message | undefined): Updates {
-    const call = Number(request?.call)
-    const isNew = !request || !state.requests.has(call)
-    const requests = request ? state.requests.set(call, true) : state.requests
+  function save(
+    state: Updates,
+    city: string,
+    before: Product,
+    request: Exclude<SiteMessage, Replication> | undefined,
+  ): Updates {
+    const isNew = !request || !state.requests.has(request.call)
+    const requests = request ? state.requests.set(request.call, true) : state.requests
     const withSaved = (item: string, kept: readonly Saved[], added: readonly Saved[]): Updates => ({
       ...state,
       requests,
@@ -61,6 +68,7 @@ export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean)
       const key = Object.keys(after.values).find((one) => after.values[one] !== before.values[one])
       return key === undefined ? state : overwrite(key, visible(after, key))
     }
+    const { call } = request
     if (request.type === 'put') return overwrite(String(request.key), [call])
     if (request.type === 'tag') return withSaved('tags', state.saved, [{ kind: 'added', op: String(call) }])
     if (request.type === 'untag') {
@@ -90,12 +98,13 @@ export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean)
     const message = inbox.get(cause)
     while ((inbox.first()?.key ?? Number.POSITIVE_INFINITY) <= cause) inbox = inbox.shift()
     const received = productIn(message)
+    const request = message && !isReplication(message) ? message : undefined
     const handled = { ...state, inboxes: { ...state.inboxes, [city]: inbox } }
-    const next = received ? handled : save(handled, city, before, message)
+    const next = received ? handled : save(handled, city, before, request)
     const after = productOn(state.disks, city)
     const saved = next.saved.filter((one) => {
       if (one.kind !== 'value' || visible(after, one.key).includes(one.op)) return true
-      const isOffered = received ? received.values[one.key]?.some(({ op }) => op === one.op) : message?.call === one.op
+      const isOffered = received ? received.values[one.key]?.some(({ op }) => op === one.op) : request?.call === one.op
       return !isOffered && !visible(before, one.key).includes(one.op)
     })
     return { ...next, saved, lostCount: next.lostCount + next.saved.length - saved.length }
@@ -125,7 +134,7 @@ export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean)
   }
 }
 
-function followMessages(state: Updates, event: TraceEvent, id: number): Updates {
+function followMessages(state: Updates, event: TraceEvent<MultiLeaderTrace>, id: number): Updates {
   switch (event.type) {
     case 'message.sent':
     case 'message.duplicated':

@@ -3,7 +3,8 @@
 import { followRecords, type StoredRecords } from '../../../pattern-parts/claims/storedRecord.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { productRecord, type StoredProduct } from '../protocol/leader.ts'
 import {
   type ConflictResolution,
   counterValue,
@@ -13,11 +14,12 @@ import {
   visibleVersions,
 } from '../protocol/product.ts'
 
-export type CityDisks = StoredRecords<{ readonly product: Product }>
+export type CityDisks = StoredRecords<StoredProduct>
 
-const BLANK = { product: EMPTY }
+const BLANK: StoredProduct = { product: EMPTY, written: {}, done: [] }
 
-export const followDisks = (disks: CityDisks, event: TraceEvent): CityDisks => followRecords(disks, event, BLANK)
+export const followDisks = (disks: CityDisks, event: TraceEvent<TraceTypes>): CityDisks =>
+  followRecords(disks, event, productRecord, BLANK)
 
 export const productOn = (disks: CityDisks, city: string): Product => (disks[city]?.current ?? BLANK).product
 

@@ -1,6 +1,6 @@
 // Captions for concurrent writes, for a lost update, for a conflict that leaves siblings, and for a tag's tombstone.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { Json } from '../../../sim/json.ts'
@@ -10,7 +10,8 @@ import { NNBSP } from '../../../text/punctuation.ts'
 import { productOn } from '../claims/replicas.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { sitesFold } from '../picture/sites.ts'
-import { LIKES_KEY } from '../protocol/product.ts'
+import { leaderFields } from '../protocol/leader.ts'
+import { type ConflictResolution, LIKES_KEY } from '../protocol/product.ts'
 
 /** By operation id. */
 type LostValues = Readonly<Record<string, Json>>
@@ -18,10 +19,10 @@ type LostValues = Readonly<Record<string, Json>>
 /** By leader, the values that it lists as lost. */
 const lostValuesFold: TraceFold<Readonly<Record<string, LostValues>>> = {
   start: {},
-  next: (before, event) =>
-    event.type === 'node.context' && event.changes.forgotten
-      ? { ...before, [event.node]: event.changes.forgotten as LostValues }
-      : before,
+  next(before, event) {
+    const { forgotten } = leaderFields.changedBy(event)
+    return event.type === 'node.context' && forgotten ? { ...before, [event.node]: forgotten } : before
+  },
 }
 
 const concurrentWrites = captionsFromFold(sitesFold, (_, before, after) => {
@@ -59,40 +60,50 @@ const earlyRemovals = captionsFromFold(sitesFold, (event, before, after) => {
 })
 
 export const captions = (settings: MultiLeaderSettings): Captions =>
-  combineCaptions(resolutions(settings), combineCaptions(earlyRemovals, concurrentWrites))
+  combineCaptions(resolutions(settings), earlyRemovals, concurrentWrites)
 
 function resolutions({ conflict }: MultiLeaderSettings): Captions {
   return captionsFromFold(lostValuesFold, (event, before, after) => {
     if (event.type !== 'node.context') return null
-    const { node, changes } = event
+    const { node } = event
     const lost = Object.entries(after[node] ?? {}).find(([op]) => !Object.hasOwn(before[node] ?? {}, op))
-    if (lost) {
-      const [op, value] = lost
-      // A plain like counter always uses last write wins.
-      const winner =
-        conflict === 'fww' && typeof value !== 'number'
-          ? { en: 'an earlier', fr: 'plus ancien' }
-          : { en: 'a later', fr: 'plus récent' }
-      const says = {
-        en: `@${node} discards the saved value “${value}”, because another write has ${winner.en} timestamp.`,
-        fr: `@${node} écarte la valeur enregistrée « ${value} », car une autre écriture a un horodatage ${winner.fr}.`,
-      }
-      return { node, once: `lost ${op}`, says }
-    }
-    const [field, values] = Object.entries(changes).find(([, value]) => Array.isArray(value) && value.length > 1) ?? []
-    if (field === 'tags' || !Array.isArray(values)) return null
-    const quoted = {
-      en: enFormat.list(values.map((value) => `“${value}”`)),
-      fr: frFormat.list(values.map((value) => `«\u202f${value}\u202f»`)),
-    }
-    const outcome =
-      conflict === 'manual'
-        ? { en: 'Someone has to choose between them', fr: 'Il faut choisir entre ces versions' }
-        : { en: 'They are kept as siblings', fr: 'Ces versions sont toutes conservées' }
-    const says = {
-      en: `@${node} detects that ${quoted.en} are concurrent writes. ${outcome.en}.`,
-      fr: `@${node} détecte que ${quoted.fr} sont des écritures concurrentes. ${outcome.fr}.`,
-    }
-    return { node, once: `siblings ${values.join()}`, says }
+    if (lost) return lostValueCaption(node, lost, conflict)
+    const siblings = siblingsIn(leaderFields.changedBy(event))
+    return siblings && siblingsCaption(node, siblings, conflict)
   })
+}
+
+/** The values of the first key that has several. The tags are a list too, but not a conflict. */
+function siblingsIn(changes: Readonly<Record<string, Json>>): readonly Json[] | null {
+  const [field, values] = Object.entries(changes).find(([, value]) => Array.isArray(value) && value.length > 1) ?? []
+  return field !== leaderFields.name('tags') && Array.isArray(values) ? values : null
+}
+
+function lostValueCaption(node: string, [op, value]: readonly [string, Json], conflict: ConflictResolution): Caption {
+  // A plain like counter always uses last write wins.
+  const winner =
+    conflict === 'fww' && typeof value !== 'number'
+      ? { en: 'an earlier', fr: 'plus ancien' }
+      : { en: 'a later', fr: 'plus récent' }
+  const says = {
+    en: `@${node} discards the saved value “${value}”, because another write has ${winner.en} timestamp.`,
+    fr: `@${node} écarte la valeur enregistrée « ${value} », car une autre écriture a un horodatage ${winner.fr}.`,
+  }
+  return { node, once: `lost ${op}`, says }
+}
+
+function siblingsCaption(node: string, values: readonly Json[], conflict: ConflictResolution): Caption {
+  const quoted = {
+    en: enFormat.list(values.map((value) => `“${value}”`)),
+    fr: frFormat.list(values.map((value) => `«\u202f${value}\u202f»`)),
+  }
+  const outcome =
+    conflict === 'manual'
+      ? { en: 'Someone has to choose between them', fr: 'Il faut choisir entre ces versions' }
+      : { en: 'They are kept as siblings', fr: 'Ces versions sont toutes conservées' }
+  const says = {
+    en: `@${node} detects that ${quoted.en} are concurrent writes. ${outcome.en}.`,
+    fr: `@${node} détecte que ${quoted.fr} sont des écritures concurrentes. ${outcome.fr}.`,
+  }
+  return { node, once: `siblings ${values.join()}`, says }
 }

@@ -1,14 +1,15 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
-import { leaderMachine, showLeader } from '../protocol/leader.ts'
+import { leaderFields, leaderMachine } from '../protocol/leader.ts'
+import type { MultiLeaderTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<MultiLeaderSettings>({
+const client = createClientRole<MultiLeaderSettings, MultiLeaderTrace>({
   buildRequest: ({ type, key = 'name', value = null }, { id, settings }) => ({
     to: citiesOf(settings)[CLIENTS.indexOf(id)] as string,
     // A deletion is a write of null.
@@ -58,11 +59,11 @@ function keepTitle(value: Json): LocalizedText {
   return { en: `Keep “${value}”`, fr: `Garder « ${value} »` }
 }
 
-const leader: Role = {
+const leader = defineRole({
   title: { en: 'Leader', fr: 'Leader' },
   kind: 'database',
   machine: leaderMachine,
-  show: showLeader,
+  show: leaderFields.show,
   states: {
     settled: { title: { en: 'leader', fr: 'leader' }, tone: 'leading' },
     undecided: { title: { en: 'in conflict', fr: 'en conflit' }, tone: 'warning' },
@@ -84,8 +85,10 @@ const leader: Role = {
     keepOwn: { en: 'Keep this site’s version', fr: 'Garder la version de ce site' },
     keepOther: { en: 'Keep the other version', fr: 'Garder l’autre version' },
   },
-  actionTitles: ({ choices }) =>
-    Object.fromEntries(Object.entries(choices ?? {}).map(([action, value]) => [action, keepTitle(value)])),
+  actionTitles: (fields) =>
+    Object.fromEntries(
+      Object.entries(leaderFields.read(fields).choices ?? {}).map(([action, value]) => [action, keepTitle(value)]),
+    ),
   messages: {
     saved: {
       name: { en: 'a confirmation', fr: 'une confirmation' },
@@ -122,6 +125,6 @@ const leader: Role = {
       tone: 'probe',
     },
   },
-}
+})
 
 export const roles = { client, city: leader }

@@ -5,9 +5,10 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { followUpdates } from '../claims/lostUpdates.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
+import type { MultiLeaderTrace } from '../protocol/trace.ts'
 
 export function metrics(
-  trace: Iterable<TraceEvent>,
+  trace: Iterable<TraceEvent<MultiLeaderTrace>>,
   _untilUs: number,
   { conflict, ownRows }: MultiLeaderSettings,
 ): Metrics {

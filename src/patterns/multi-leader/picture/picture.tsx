@@ -1,5 +1,6 @@
 // The leaders face each other, each above its user. A write lands in its own leader, then crosses the link to the other.
 // There it replaces a value, settles beside it as a sibling, or falls out.
+
 import { column, row } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
 import { named, stretched } from '../../../drawing/layout/wrappers.ts'
@@ -12,6 +13,7 @@ import { productOn } from '../claims/replicas.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
 import { LIKES_KEY } from '../protocol/product.ts'
+import type { MultiLeaderTrace } from '../protocol/trace.ts'
 import { describeTags, leader } from './leader.ts'
 import { discardedAt, likesAt, type Props, type Sites, sitesFold, versionsAt } from './sites.ts'
 import { describeLikes, describeWrite, formatValue, isPair, messageLook } from './tokens.ts'
@@ -45,9 +47,12 @@ function site(props: Props & Form, city: string, index: number): Part {
 
 const farApart = (sites: readonly Part[]) => stretched(STRETCH, row(sites, { gap: 'link' }))
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<MultiLeaderTrace> {
   const cities = citiesOf(props.settings)
-  const common: Omit<Scene, 'content'> = { message: (flight) => messageLook(props, flight), neverTurns: true }
+  const common: Omit<Scene<MultiLeaderTrace>, 'content'> = {
+    message: (flight) => messageLook(props, flight),
+    neverTurns: true,
+  }
   if (isPair(props)) return { ...common, content: farApart(cities.map((id, index) => site(props, id, index))) }
   // More sites need the users' room.
   const leaders = cities.map((id) => leader(props, id))
@@ -73,7 +78,7 @@ function describeSite(props: Props, city: string): string {
     .join(', ')
 }
 
-export const picture: Picture<Sites, MultiLeaderSettings> = {
+export const picture: Picture<Sites, MultiLeaderSettings, MultiLeaderTrace> = {
   fold: () => sitesFold,
   scene,
   describe: (props) =>

@@ -1,13 +1,16 @@
 // The picture's fold: what each leader stores, and the write that it has just discarded.
+
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { Version, Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { MessageSent, NodeContext } from '../../../sim/trace.ts'
 import { type CityDisks, followDisks, productOn } from '../claims/replicas.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
+import { leaderFields } from '../protocol/leader.ts'
 import { counterValue, LIKES_KEY, type Product, visibleVersions } from '../protocol/product.ts'
+import type { MultiLeaderTrace } from '../protocol/trace.ts'
 
 export interface Write extends Version {
   readonly key: string
@@ -27,7 +30,7 @@ export interface Sites {
   readonly discarded: Readonly<Record<string, readonly number[]>>
 }
 
-export type Props = SceneProps<Sites, MultiLeaderSettings>
+export type Props = SceneProps<Sites, MultiLeaderSettings, MultiLeaderTrace>
 
 const MAX_WRITES = 100
 
@@ -35,7 +38,7 @@ export function writesIn({ values }: Product): Write[] {
   return Object.entries(values).flatMap(([key, versions]) => versions.map((version) => ({ ...version, key })))
 }
 
-export const sitesFold: TraceFold<Sites> = {
+export const sitesFold: TraceFold<Sites, MultiLeaderTrace> = {
   start: { disks: {}, writes: [], values: [], key: 'name', lost: {}, discarded: {} },
   next(before, event) {
     if (event.type === 'node.context') return withLosses(before, event)
@@ -45,18 +48,20 @@ export const sitesFold: TraceFold<Sites> = {
   },
 }
 
-function withWrite(sites: Sites, { message }: Extract<TraceEvent, { type: 'message.sent' }>): Sites {
+function withWrite(sites: Sites, { message }: MessageSent<MultiLeaderTrace>): Sites {
   if (message.type === 'put') {
-    const value = message.value ?? null
+    const { value } = message
     const values = sites.values.includes(value) ? sites.values : [...sites.values, value]
     return { ...sites, values, key: String(message.key) }
   }
-  const [write] = message.type === 'change' ? writesIn(message.product as Product) : []
+  const [write] = message.type === 'change' ? writesIn(message.product) : []
   if (!write || sites.writes.some(({ op }) => op === write.op)) return sites
   return { ...sites, writes: [...sites.writes, write].slice(-MAX_WRITES) }
 }
 
-function withLosses(sites: Sites, { node, changes }: Extract<TraceEvent, { type: 'node.context' }>): Sites {
+function withLosses(sites: Sites, event: NodeContext): Sites {
+  const { node } = event
+  const changes = leaderFields.changedBy(event)
   const before = sites.discarded[node] ?? []
   if (before.length === 0 && !changes.forgotten) return sites
   const known = sites.lost[node] ?? []

@@ -1,5 +1,6 @@
 // The tokens that stand for the product's data, in a leader and on their way to it. A written value is a cell with its
 // first word and its timestamp or version vector. An entry of the CRDT counter is a disc, in the colour of its site.
+
 import { truncateText } from '../../../drawing/canvas/primitives.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { Form } from '../../../drawing/layout/part.ts'
@@ -16,6 +17,7 @@ import { NNBSP } from '../../../text/punctuation.ts'
 import { productOn } from '../claims/replicas.ts'
 import { citiesOf } from '../protocol/cities.ts'
 import { type Counter, counterValue, LIKES_KEY, type Product } from '../protocol/product.ts'
+import { isReplication, type MultiLeaderTrace } from '../protocol/trace.ts'
 import { type Props, type Write, writesIn } from './sites.ts'
 
 const TEXTS = {
@@ -125,13 +127,13 @@ function newsFor({ folded }: Props, city: string, { values, likes }: Product): P
   return { ...stored, values: Object.fromEntries(unseen), likes: Object.fromEntries(higher) }
 }
 
-export function messageLook(props: Props & Form, { message, to }: Flight): MessageLook {
+export function messageLook(props: Props & Form, { message, to }: Flight<MultiLeaderTrace>): MessageLook {
   if (message.type === 'put') {
-    const token = cellOf(props, to, Number(message.call), message.value ?? null)
+    const token = cellOf(props, to, message.call, message.value)
     return { colour: token.colour, cargo: [token] }
   }
-  if (message.type !== 'change' && message.type !== 'all') return {}
-  const sent = message.product as Product
+  if (!isReplication(message)) return {}
+  const sent = message.product
   if (message.type === 'change') {
     const [tag] = Object.values(sent.tags.added)
     if (tag !== undefined || Object.keys(sent.tags.removed).length > 0) return { ...tagLook(tag), isLarge: true }

@@ -3,9 +3,11 @@
 // Simplified: real databases first work out what differs, and eventually discard tombstones.
 
 import { contextOfVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
-import { mapValues } from '../../../pattern-parts/node/records.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
+import { mapValues, ownValue } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import { hasSameJson, type Json } from '../../../sim/json.ts'
 import { merge } from '../../../sim/merge.ts'
@@ -22,6 +24,7 @@ import {
   visibleTags,
   visibleVersions,
 } from './product.ts'
+import { type AntiEntropyTimer, type Replication, type Request, send, startTimer, type WriteRequest } from './trace.ts'
 
 interface Leader {
   readonly node: Omit<NodeInput<MultiLeaderSettings>, 'disk'>
@@ -36,16 +39,16 @@ interface Leader {
   readonly forgotten: Readonly<Record<number, Json>>
 }
 
-type Request<Type> = { readonly type: Type; readonly call: number; readonly key: string; readonly value: Json }
-type WriteRequest = Request<'put' | 'like' | 'unlike' | 'tag' | 'untag'>
-type Reply = { readonly type: 'saved' | 'undecided' | 'value'; readonly call: number; readonly value?: Json }
-/** `change` carries one update, and `all` the whole product. */
-type Replication = { readonly type: 'change' | 'all'; readonly product: Product }
 type Choice = Signal<'keepOwn'> | Signal<'keepOther'>
-type LeaderEvent = Received<WriteRequest | Request<'get'> | Replication> | Signal<'compare'> | Choice
+type LeaderEvent = Received<Request | Replication> | AntiEntropyTimer | Choice
 type Update = Partial<Product>
 
-const { send, startTimer } = typedEffects<Reply | Replication, Signal<'compare'>>()
+export type StoredProduct = Pick<Leader, 'product' | 'written' | 'done'>
+
+export const PRODUCT_KEY = 'known'
+
+/** A corrupted record reads as null. */
+export const productRecord = diskRecords<StoredProduct | null>()
 
 const MAX_DONE = 100
 /** How many lost values a leader displays. */
@@ -66,7 +69,7 @@ function newVersion({ node, product, written }: Leader, key: string, value: Json
 
 /** The update that each type of request makes. */
 const UPDATES: Readonly<Record<WriteRequest['type'], (leader: Leader, request: Received<WriteRequest>) => Update>> = {
-  put: (leader, { message: { key, value, call }, now }) => newVersion(leader, key, value, call, now),
+  put: (leader, { message: { key, value, call }, now }) => newVersion(leader, String(key), value, call, now),
   like: (leader, request) => countLike(leader, request, 1, 0),
   unlike: (leader, request) => countLike(leader, request, 0, 1),
   tag: (_, { message }) => ({ tags: { added: { [message.call]: String(message.value) }, removed: {} } }),
@@ -101,7 +104,7 @@ function mergeAndPersist(
   const { product, lost } = mergeProducts(leader.product, { ...EMPTY, ...update }, leader.conflict)
   return {
     update: { product, written, done, forgotten: withLost(leader.forgotten, lost) },
-    effects: [write('known', { product, written, done }), SYNC],
+    effects: [productRecord.write(PRODUCT_KEY, { product, written, done }), SYNC],
   }
 }
 
@@ -128,7 +131,7 @@ function handleWrite(leader: Leader, request: Received<WriteRequest>): HandlerRe
   const { type, from, message } = request
   const { key, call } = message
   if (leader.done.includes(call)) return {}
-  if (type === 'put' && leader.conflict === 'manual' && conflictedKeys(leader).includes(key))
+  if (type === 'put' && leader.conflict === 'manual' && conflictedKeys(leader).some((other) => other === key))
     return { effects: [send(from, { type: 'undecided', call })] }
   const update = UPDATES[type](leader, request)
   return commitUpdate(leader, call, update, [send(from, { type: 'saved', call })])
@@ -163,7 +166,7 @@ function handleReplication(leader: Leader, { message }: Received<Replication>): 
 }
 
 function read(leader: Leader, key: string): Json {
-  if (RESERVED_KEYS.includes(key)) return showLeader(leader)[key] ?? null
+  if (RESERVED_KEYS.includes(key)) return ownValue<Json>(leaderFields.show(leader), key) ?? null
   const values = versionsAt(leader, key).map(({ value }) => value)
   return values.length > 1 ? values : (values[0] ?? null)
 }
@@ -183,7 +186,7 @@ export const leaderMachine = reducerMachine<Leader, LeaderEvent, MultiLeaderSett
     written: {},
     done: [],
     forgotten: {},
-    ...(disk.known as Partial<Leader> | undefined),
+    ...productRecord.read(PRODUCT_KEY, disk[PRODUCT_KEY]),
   }),
   onStart: scheduleAntiEntropy,
   on: {
@@ -193,7 +196,7 @@ export const leaderMachine = reducerMachine<Leader, LeaderEvent, MultiLeaderSett
     tag: handleWrite,
     untag: handleWrite,
     get: (leader, { from, message: { call, key } }) => ({
-      effects: [send(from, { type: 'value', call, value: read(leader, key) })],
+      effects: [send(from, { type: 'value', call, value: read(leader, String(key)) })],
     }),
     change: handleReplication,
     all: handleReplication,
@@ -212,8 +215,20 @@ export const leaderMachine = reducerMachine<Leader, LeaderEvent, MultiLeaderSett
 /** Keys that `put` may not write, because they are displayed fields with their own merge rules. */
 export const RESERVED_KEYS: readonly string[] = [LIKES_KEY, 'rows', 'tags', 'writtenAt', 'forgotten', 'choices']
 
-/** The displayed fields. Each key lists its value, or all its siblings. */
-export function showLeader(leader: Leader): Readonly<Record<string, Json>> {
+type LeaderFields = {
+  /** The name, or all its siblings. Any other key that a user writes has such a field too. */
+  readonly name?: readonly Json[]
+  /** The timestamp of the name, in µs. */
+  readonly writtenAt: number | null
+  readonly likes: Json
+  /** With the CRDT counter, the likes by city. */
+  readonly rows?: Readonly<Record<string, number>>
+  readonly tags: readonly string[]
+  readonly forgotten: Leader['forgotten']
+  readonly choices: ReturnType<typeof choicesOf>
+}
+
+export const leaderFields = shownFields((leader: Leader): LeaderFields => {
   const { product, node, forgotten } = leader
   const [name] = versionsAt(leader, 'name')
   const values = mapValues(product.values, (_, key) => versionsAt(leader, key).map(({ value }) => value))
@@ -227,4 +242,4 @@ export function showLeader(leader: Leader): Readonly<Record<string, Json>> {
     forgotten,
     choices: choicesOf(leader),
   })
-}
+})

@@ -1,6 +1,8 @@
 // A story about a shopping list on three devices: concurrent writes, tombstones, and two ways for a deleted item to return.
+
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { SyncSettings } from '../../parameters.ts'
+import type { SyncTrace } from '../../protocol/trace.ts'
 import { SCRIPTED } from '../situations.ts'
 import { everyDeviceHas, onlyPhoneHasOranges, recordOn, returnsAfterEveryPurge, valuesOn } from './measurements.ts'
 
@@ -24,7 +26,7 @@ const phoneReturnsAt = (ms: number) => [
   'ask laptop delete key=oranges at 2300ms',
 ]
 
-export const conflictsAndTombstones: Walkthrough<SyncSettings> = {
+export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
   id: 'deleted-and-back-again',
   title: { en: 'Conflicts and deletions while offline', fr: 'Conflits et suppressions hors ligne' },
   minutes: 5,

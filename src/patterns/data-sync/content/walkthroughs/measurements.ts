@@ -1,11 +1,13 @@
 // What the story and the lesson's figures measure in a run.
+
 import type { RunInstant } from '../../../../pattern-api/walkthrough.ts'
 import { DEVICES } from '../../claims/replicas.ts'
 import { historyFold } from '../../picture/history.ts'
-import { type Entries, isDeleted, valuesOf } from '../../protocol/versions.ts'
+import { listFields } from '../../protocol/storedList.ts'
+import type { SyncTrace } from '../../protocol/trace.ts'
+import { isDeleted, valuesOf } from '../../protocol/versions.ts'
 
-const versionsOn = ({ nodes }: RunInstant, node: string, key: string) =>
-  ((nodes[node]?.context.entries ?? {}) as Entries)[key] ?? []
+const versionsOn = ({ nodes }: RunInstant, node: string, key: string) => listFields.of(nodes[node]).entries?.[key] ?? []
 
 export const valuesOn = (now: RunInstant, node: string, key = 'oranges') => valuesOf(versionsOn(now, node, key))
 
@@ -26,7 +28,7 @@ export function recordOn(now: RunInstant, node: string): 'nothing' | 'tombstone'
 }
 
 /** True if the oranges have come back to the server, at a time when no node had their tombstone any more. */
-export function returnsAfterEveryPurge({ trace }: RunInstant): boolean {
+export function returnsAfterEveryPurge({ trace }: RunInstant<SyncTrace>): boolean {
   let history = historyFold.start
   for (const [id, event] of [...trace].entries()) {
     history = historyFold.next(history, event, id)
