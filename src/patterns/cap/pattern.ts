@@ -3,7 +3,6 @@
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { takesNumber } from '../../pattern-parts/takesNumber.ts'
 import { linkFactory, mesh } from '../../pattern-parts/topologies.ts'
-import type { Operation } from '../../sim/trace.ts'
 import { properName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
@@ -14,9 +13,10 @@ import { situations } from './content/situations.ts'
 import { consistencyOrAvailability } from './content/walkthroughs/consistencyOrAvailability.ts'
 import { atmsOf, parameters, warnings } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
+import type { AccountOperation } from './protocol/account.ts'
 
 /** The workload cycles through a read, a withdrawal and a deposit. */
-function nthOperation(count: number): Operation {
+function nthOperation(count: number): AccountOperation {
   return count % 3 === 0 ? { type: 'balance' } : { type: count % 3 === 1 ? 'withdraw' : 'deposit', amount: 50 }
 }
 

@@ -17,6 +17,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { atmsOf, type CapSettings } from '../parameters.ts'
+import type { CapTrace } from '../protocol/trace.ts'
 import { historyFold, type RequestHistory } from './history.ts'
 
 const HARMLESS: readonly InterventionKind[] = ['ask', 'heal', 'restart']
@@ -36,8 +37,8 @@ interface Availability {
   readonly failed: readonly string[]
 }
 
-const FAILURES: readonly TraceEvent['type'][] = ['node.crashed', 'node.paused']
-const RECOVERIES: readonly TraceEvent['type'][] = ['node.restarted', 'node.resumed']
+const FAILURES: readonly TraceEvent<CapTrace>['type'][] = ['node.crashed', 'node.paused']
+const RECOVERIES: readonly TraceEvent<CapTrace>['type'][] = ['node.restarted', 'node.resumed']
 
 function availabilityMonitor(settings: CapSettings): Monitor<Availability> {
   return {
@@ -89,7 +90,7 @@ export const claims: readonly Claim<CapSettings>[] = [
     counterexample: 'both-go-on',
     promised: ({ majority }, variant) => variant === 'ca' || (variant === 'cp' && majority),
     monitor: (settings) =>
-      exercisedBy<RequestHistory>((event) => event.type === 'operation.completed' && event.outcome === 'ok', {
+      exercisedBy<RequestHistory, CapTrace>((event) => event.type === 'operation.completed' && event.outcome === 'ok', {
         ...historyFold(atmsOf(settings)),
         judge: ({ proof, undecided }) =>
           proof ? violatedBy(proof) : undecided ? { verdict: 'held', undecided } : HELD,

@@ -6,8 +6,9 @@ import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { createDisturbanceTracker, type Disturbance, UNDISTURBED } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Operation, TraceEvent } from '../../../sim/trace.ts'
-import { type AtmResponse, changeOf, INITIAL_BALANCE } from '../protocol/account.ts'
+import type { OperationCompleted, OperationInvoked } from '../../../sim/trace.ts'
+import { type AccountOperation, type AtmResponse, changeOf, INITIAL_BALANCE } from '../protocol/account.ts'
+import type { CapTrace } from '../protocol/trace.ts'
 import type { Order, Request } from './orderSearch.ts'
 import { EMPTY_ORDER, explain, restartAfter, type SearchLimits, withInvoked } from './orders.ts'
 
@@ -20,7 +21,7 @@ type Result = 'pending' | 'correct' | 'wrong' | 'unavailable'
 /** The latest request at an ATM. */
 export interface LastRequest {
   readonly call: number
-  readonly operation: Operation
+  readonly operation: AccountOperation
   readonly answer: AtmResponse | null
   readonly result: Result
   /** True if it paid out money that the account did not have. */
@@ -58,7 +59,7 @@ const AFTER_UNDECIDED: SearchLimits = { budget: 500, depth: 32 }
 
 const trackFaults = createDisturbanceTracker({ harmless: [] })
 
-export function historyFold(machines: readonly string[]): TraceFold<RequestHistory> {
+export function historyFold(machines: readonly string[]): TraceFold<RequestHistory, CapTrace> {
   const start: RequestHistory = {
     disturbance: UNDISTURBED,
     sides: [machines],
@@ -108,7 +109,7 @@ function sidesOf(machines: readonly string[], { faults }: Disturbance): readonly
 
 function recordInvocation(
   before: RequestHistory,
-  { client, id: call, operation }: Extract<TraceEvent, { type: 'operation.invoked' }>,
+  { client, id: call, operation }: OperationInvoked<CapTrace>,
   id: number,
 ): RequestHistory {
   const request = { call, change: changeOf(operation), invoked: id, machine: client }
@@ -120,15 +121,11 @@ function recordInvocation(
   }
 }
 
-function recordCompletion(
-  before: RequestHistory,
-  event: Extract<TraceEvent, { type: 'operation.completed' }>,
-  id: number,
-): RequestHistory {
+function recordCompletion(before: RequestHistory, event: OperationCompleted<CapTrace>, id: number): RequestHistory {
   const request = before.open.get(event.id)
   if (!request) return before
   const { machine, call } = request
-  const answer = event.outcome === 'ok' ? (event.value as AtmResponse) : null
+  const answer = event.outcome === 'ok' ? event.value : null
   const checked = event.outcome === 'unknown' ? before : check(before, request, answer, id)
   const result = !answer ? 'unavailable' : checked.wrong > before.wrong ? 'wrong' : 'correct'
   const last = before.last[machine]

@@ -5,7 +5,7 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { pick, randomStream } from '../../../sim/random.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import pattern from '../pattern.ts'
-import { changeOf, INITIAL_BALANCE, respondTo } from '../protocol/account.ts'
+import { type AccountOperation, changeOf, INITIAL_BALANCE, respondTo } from '../protocol/account.ts'
 import { historyFold } from './history.ts'
 
 const judge = (trace: readonly TraceEvent[]) => foldTrace(historyFold([...'abcde']), trace)
@@ -19,7 +19,7 @@ function nearlyCorrectHistory(seed: number): TraceEvent[] {
   const events = Array.from({ length: 12 }, (_, id): TraceEvent[] => {
     const client = pick(random, ['a', 'b'])
     const t = 100 + 10 * id
-    const operation = { type: pick(random, ['balance', 'withdraw', 'deposit']), amount: pick(random, amounts) }
+    const operation = { type: pick(random, ['balance', 'withdraw', 'deposit'] as const), amount: pick(random, amounts) }
     const outcome = pick(random, ['ok', 'ok', 'ok', 'ok', 'unknown', 'fail'] as const)
     const { done, left } = respondTo(balance, changeOf(operation))
     if (random.chance({ ok: 100, unknown: 60, fail: 15 }[outcome])) balance = left
@@ -38,7 +38,7 @@ test('the account checker agrees with an exhaustive search', () => {
     const expected = searchLinearization(orderedCalls(trace), {
       initial: INITIAL_BALANCE,
       apply: (balance, { operation, outcome, value }) => {
-        const answer = respondTo(Number(balance), changeOf(operation))
+        const answer = respondTo(Number(balance), changeOf(operation as AccountOperation))
         return outcome !== 'ok' || JSON.stringify(answer) === JSON.stringify(value) ? answer.left : undefined
       },
     })

@@ -1,8 +1,10 @@
 // What the lesson says about its figures.
+
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { atmFields } from '../protocol/atm.ts'
 
-const balanceAt = ({ nodes }: RunInstant, atm: string) => Number(nodes[atm]?.context.balance)
+const balanceAt = ({ nodes }: RunInstant, atm: string) => Number(atmFields.of(nodes[atm]).balance)
 
 const bothShow = (end: RunInstant, euros: number) => balanceAt(end, 'a') === euros && balanceAt(end, 'b') === euros
 

@@ -1,15 +1,14 @@
 // The display text of the ATM role. Customers use an ATM directly, so it is both a client and a server.
-import type { Role } from '../../../pattern-api/role.ts'
-import { balanceOf } from '../protocol/account.ts'
-import { type Atm, atmMachine } from '../protocol/atm.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { atmFields, atmMachine } from '../protocol/atm.ts'
 
-const atm: Role = {
+const atm = defineRole({
   title: { en: 'ATM', fr: 'Distributeur' },
   kind: 'server',
   machine: atmMachine,
   client: true,
   syncMs: 0,
-  show: ({ durable }: Atm) => ({ balance: balanceOf(durable.account) }),
+  show: atmFields.show,
   states: {
     idle: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
     asking: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -58,6 +57,6 @@ const atm: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 export const roles = { machine: atm }

@@ -1,5 +1,6 @@
 // The ATMs, each with its balance and its customers. During a partition, either the balances drift apart or one side
 // turns its customers away. If there is no primary, each ATM also shows the votes for its latest request.
+
 import { range, sum } from 'd3-array'
 import type { Side } from '../../../drawing/canvas/geometry.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
@@ -18,8 +19,10 @@ import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { LastRequest } from '../claims/history.ts'
 import { atmsOf, type CapSettings } from '../parameters.ts'
-import { type Account, balanceOf, changeOf } from '../protocol/account.ts'
+import { balanceOf, changeOf } from '../protocol/account.ts'
+import { atmFields } from '../protocol/atm.ts'
 import { isQuorum, votesOf } from '../protocol/quorum.ts'
+import type { CapTrace } from '../protocol/trace.ts'
 import { counter } from './counter.ts'
 import { type Bank, bankFold, type Props, versionOf } from './visits.ts'
 
@@ -66,8 +69,7 @@ function remarkOn({ result, answer, operation, overdraws }: LastRequest, lang: L
 
 /** A crashed ATM shows no balance. */
 function balanceAt({ snapshot }: Props, id: string): number | undefined {
-  const balance = snapshot.nodes[id]?.context.balance
-  return typeof balance === 'number' ? balance : undefined
+  return atmFields.of(snapshot.nodes[id]).balance
 }
 
 /** A small cell has no room for the currency. */
@@ -151,15 +153,15 @@ function cluster(props: Props & Form): Part {
   )
 }
 
-function messageLook(props: Props, { message, from, to }: Flight): MessageLook {
+function messageLook(props: Props, { message, from, to }: Flight<CapTrace>): MessageLook {
   if (message.type === 'ask' || message.type === 'taken') return {}
   if (message.type === 'copy') return voteToken(from, to)
   if (!message.account) return { shape: 'answer', isMinor: true }
-  const token = balanceToken(props, to, balanceOf(message.account as Account), true)
+  const token = balanceToken(props, to, balanceOf(message.account), true)
   return { ...token, isLarge: props.settings.machines <= MAX_ATMS_WITH_LARGE_UPDATES }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<CapTrace> {
   const { folded, settings, lang, hidden, isTall } = props
   const { trueBalance } = folded.history
   const truth = figure('true-balance', {
@@ -203,4 +205,4 @@ function describe(props: Props): string {
   return [...atms, truth].join('. ')
 }
 
-export const picture: Picture<Bank, CapSettings> = { fold: bankFold, scene, describe }
+export const picture: Picture<Bank, CapSettings, CapTrace> = { fold: bankFold, scene, describe }

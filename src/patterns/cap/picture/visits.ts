@@ -1,10 +1,13 @@
 // The picture's fold. To the checked history, it adds each ATM's latest requests and votes, and a number for each balance.
+
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { MessageDelivered, MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { historyFold, type LastRequest, type RequestHistory } from '../claims/history.ts'
 import { atmsOf, type CapSettings } from '../parameters.ts'
 import { INITIAL_BALANCE } from '../protocol/account.ts'
+import { atmFields } from '../protocol/atm.ts'
+import type { CapTrace } from '../protocol/trace.ts'
 
 /** One customer's request. Its times are in µs. */
 export interface Visit {
@@ -16,7 +19,7 @@ export interface Visit {
 
 /** An ATM's latest round of voting. */
 interface Round {
-  readonly ballot: unknown
+  readonly ballot: number
   /** The ATMs whose votes it has received, starting with itself. */
   readonly voters: readonly string[]
 }
@@ -30,19 +33,19 @@ export interface Bank {
   readonly balances: readonly { readonly euros: number; readonly version: number }[]
 }
 
-export type Props = SceneProps<Bank, CapSettings>
+export type Props = SceneProps<Bank, CapSettings, CapTrace>
 
 const MAX_VISITS = 20
 const MAX_BALANCES = 30
 
-export function bankFold(settings: CapSettings): TraceFold<Bank> {
+export function bankFold(settings: CapSettings): TraceFold<Bank, CapTrace> {
   const fold = historyFold(atmsOf(settings))
   return {
     start: { history: fold.start, visits: {}, rounds: {}, balances: [{ euros: INITIAL_BALANCE, version: 1 }] },
     next: (before, event, id) => {
       const history = fold.next(before.history, event, id)
       const bank = history === before.history ? before : { ...before, history }
-      if (event.type === 'node.context') return withBalance(bank, event.changes.balance)
+      if (event.type === 'node.context') return withBalance(bank, atmFields.changedBy(event).balance)
       if (event.type === 'message.sent' || event.type === 'message.delivered') return withVote(bank, event)
       return withVisit(bank, event, history.wrong > before.history.wrong)
     },
@@ -54,13 +57,13 @@ export function versionOf({ balances }: Bank, balance: number): number {
   return balances.find(({ euros }) => euros === balance)?.version ?? 0
 }
 
-function withBalance(bank: Bank, euros: unknown): Bank {
-  if (typeof euros !== 'number' || versionOf(bank, euros) > 0) return bank
+function withBalance(bank: Bank, euros: number | undefined): Bank {
+  if (euros === undefined || versionOf(bank, euros) > 0) return bank
   const version = (bank.balances.at(-1)?.version ?? 0) + 1
   return { ...bank, balances: [...bank.balances, { euros, version }].slice(-MAX_BALANCES) }
 }
 
-type MessageEvent = Extract<TraceEvent, { type: 'message.sent' | 'message.delivered' }>
+type MessageEvent = MessageSent<CapTrace> | MessageDelivered<CapTrace>
 
 function withVote(bank: Bank, { type, from, to, message }: MessageEvent): Bank {
   const replace = (atm: string, voters: readonly string[]) => ({
@@ -73,7 +76,7 @@ function withVote(bank: Bank, { type, from, to, message }: MessageEvent): Bank {
   return replace(to, [...round.voters, from])
 }
 
-function withVisit(bank: Bank, event: TraceEvent, isWrong: boolean): Bank {
+function withVisit(bank: Bank, event: TraceEvent<CapTrace>, isWrong: boolean): Bank {
   if (event.type !== 'operation.invoked' && event.type !== 'operation.completed') return bank
   const { client, id: call, t } = event
   const earlier = bank.visits[client] ?? []

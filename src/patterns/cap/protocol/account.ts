@@ -1,7 +1,6 @@
 // The account is a counter with one entry per ATM. Only that ATM's requests change an entry, so diverged copies can be
 // merged without counting anything twice (the PN-Counter in Shapiro, Preguiça, Baquero and Zawirski, A comprehensive
 // study of convergent and commutative replicated data types, 2011, §3.1.3).
-import type { Operation } from '../../../sim/trace.ts'
 
 /** In €. */
 export const INITIAL_BALANCE = 100
@@ -28,10 +27,16 @@ export type BalanceChange = {
   readonly change: number
 }
 
+/** `amount` is in €. */
+export type AccountOperation =
+  | { readonly type: 'withdraw' | 'deposit'; readonly amount?: number }
+  | { readonly type: 'balance' }
+
 /** The amount (€) that an operation adds to the balance if it is accepted. */
-export function changeOf({ type, amount = 100 }: Operation): number {
-  const euros = Number(amount)
-  return { withdraw: -euros, deposit: euros }[type] ?? 0
+export function changeOf(operation: AccountOperation): number {
+  if (operation.type === 'balance') return 0
+  const { type, amount = 100 } = operation
+  return type === 'withdraw' ? -amount : amount
 }
 
 export function balanceOf(account: Account): number {

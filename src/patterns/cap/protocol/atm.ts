@@ -7,23 +7,19 @@
 // Without a quorum, a request times out in `cp`, and is retried forever in `ca`.
 // Simplified: disk writes take no time, and a withdrawal that is applied after its timeout is not refunded.
 
-import {
-  complete,
-  type Effect,
-  SYNC,
-  type TimerFired,
-  typedEffects,
-  write,
-} from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Invoked, Received, Signal } from '../../../sim/node.ts'
+import type { Invoked, Received } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { CapSettings } from '../parameters.ts'
 import {
   type Account,
+  type AccountOperation,
   applyChange,
   type BalanceChange,
   balanceOf,
@@ -32,6 +28,7 @@ import {
   respondTo,
 } from './account.ts'
 import { isQuorum, votesOf } from './quorum.ts'
+import { type AtmMessage, cancelTimer, complete, send, startTimer, type Timer } from './trace.ts'
 
 /** The replica, the ballot with which it was accepted (`number`), and the highest ballot promised (`agreed`). */
 type DurableState = {
@@ -56,7 +53,7 @@ interface PendingRequest extends BalanceChange {
   readonly mayBeApplied: boolean
 }
 
-export interface Atm extends OpenCalls<PendingRequest> {
+interface Atm extends OpenCalls<PendingRequest> {
   readonly node: Omit<NodeInput<CapSettings>, 'disk'>
   readonly others: readonly string[]
   readonly votes: Readonly<Record<string, number>>
@@ -68,17 +65,10 @@ export interface Atm extends OpenCalls<PendingRequest> {
   readonly unacknowledged: readonly string[]
 }
 
-// `number` is the ballot, and `booked` is the ballot with which the enclosed account was accepted.
-type Prepare = { readonly type: 'ask'; readonly number: number } & BalanceChange
-type Copy = { readonly account: Account; readonly booked: number }
-type Promised = { readonly type: 'copy'; readonly number: number } & Copy
-type Accept = { readonly type: 'book'; readonly number: number; readonly account: Account }
-type Accepted = { readonly type: 'booked'; readonly number: number } & Partial<Copy>
-type Rejected = { readonly type: 'taken'; readonly number: number; readonly agreed: number }
-type AtmMessage = Prepare | Promised | Accept | Accepted | Rejected
-type Timer = Signal<'again'> | TimerFired<'patience'>
+export const atmFields = shownFields(({ durable }: Atm) => ({ balance: balanceOf(durable.account) }))
 
-const { send, startTimer, cancelTimer } = typedEffects<AtmMessage, Timer>()
+/** A corrupted record reads as null. */
+const durableRecord = diskRecords<DurableState | null>()
 
 /** The longest wait before a round or an update is retried, in ms. */
 const RETRY_MS = 300
@@ -88,7 +78,7 @@ const decidesAlone = ({ node, primary }: Atm) => node.variant === 'ap' || primar
 /** Replicas that may diverge have to be merged. Otherwise, a later copy contains every earlier one. */
 const mayDiverge = ({ node }: Atm) => node.variant === 'ap' || !node.settings.majority
 
-const persist = (durable: DurableState): readonly Effect[] => [write('kept', durable), SYNC]
+const persist = (durable: DurableState): readonly Effect[] => [durableRecord.write('kept', durable), SYNC]
 
 const sendAccount = (to: readonly string[], { account, number }: DurableState) =>
   send(to, { type: 'book', number, account })
@@ -159,7 +149,7 @@ const backOff = (random: number) => ({
   effects: [startTimer(between(random, 10, RETRY_MS), 'again')],
 })
 
-export const atmMachine = reducerMachine<Atm, Received<AtmMessage> | Invoked | Timer, CapSettings>({
+export const atmMachine = reducerMachine<Atm, Received<AtmMessage> | Invoked<AccountOperation> | Timer, CapSettings>({
   id: 'machine',
   start: ({ disk, ...node }) => {
     const atms = node.nodes.map(({ id }) => id)
@@ -175,8 +165,7 @@ export const atmMachine = reducerMachine<Atm, Received<AtmMessage> | Invoked | T
       open: SortedMap.EMPTY,
       round: null,
       unacknowledged: mustResend ? others : [],
-      // A corrupted record reads as null.
-      durable: (disk.kept as DurableState | null | undefined) ?? { account: {}, number: 0, agreed: 0 },
+      durable: durableRecord.read('kept', disk.kept) ?? { account: {}, number: 0, agreed: 0 },
     }
   },
   onStart: ({ unacknowledged }) => (unacknowledged.length > 0 ? [startTimer(RETRY_MS, 'again')] : []),

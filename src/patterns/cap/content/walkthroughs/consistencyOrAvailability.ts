@@ -1,6 +1,8 @@
 // A story about two ATMs and a partition. It goes on to a quorum of five ATMs, and to the trade-off without a partition.
+
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { CapSettings } from '../../parameters.ts'
+import { atmFields } from '../../protocol/atm.ts'
 import { DOUBLE_WITHDRAWAL, MINORITY_AND_MAJORITY, READ_DURING_REPLICATION, SCRIPTED } from '../situations.ts'
 
 export const consistencyOrAvailability: Walkthrough<CapSettings> = {
@@ -63,7 +65,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
               en: 'Its replica does say €100, but @b checks with the primary before every response.',
               fr: 'Son réplica indique bien 100 €, mais @b consulte le primaire avant chaque réponse.',
             },
-            right: (now) => now.nodes.b?.context.balance === 0,
+            right: (now) => atmFields.of(now.nodes.b).balance === 0,
           },
           {
             says: { en: 'It says the account is empty', fr: 'Il annonce un compte vide' },
@@ -143,7 +145,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
               en: 'The two numbers are equal, but each replica has counted a different withdrawal. Both must be counted.',
               fr: 'Les deux nombres sont égaux, mais chaque réplica a compté un retrait différent. Il faut compter les deux.',
             },
-            right: ({ nodes }) => nodes.a?.context.balance === 0 && nodes.b?.context.balance === 0,
+            right: ({ nodes }) => atmFields.of(nodes.a).balance === 0 && atmFields.of(nodes.b).balance === 0,
           },
           {
             says: { en: '−€100 on both', fr: '−100 € tous les deux' },
@@ -151,7 +153,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
               en: 'Each replica learns of the other withdrawal, and subtracts it too.',
               fr: 'Chaque réplica apprend l’autre retrait, et le déduit à son tour.',
             },
-            right: ({ nodes }) => nodes.a?.context.balance === -100 && nodes.b?.context.balance === -100,
+            right: ({ nodes }) => atmFields.of(nodes.a).balance === -100 && atmFields.of(nodes.b).balance === -100,
           },
           {
             says: { en: '€0 in @a, −€100 in @b', fr: '0 € à @a, −100 € à @b' },
@@ -159,7 +161,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
               en: 'There is only one account. Whichever ATM paid second, both replicas must end up with the same balance.',
               fr: 'Il n’y a qu’un compte. Peu importe qui a payé en second : les deux réplicas doivent finir avec le même solde.',
             },
-            right: ({ nodes }) => nodes.a?.context.balance !== nodes.b?.context.balance,
+            right: ({ nodes }) => atmFields.of(nodes.a).balance !== atmFields.of(nodes.b).balance,
           },
         ],
       },
@@ -181,7 +183,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
         en: 'After **reconciliation**, both replicas show that the account is overdrawn.',
         fr: 'Après la **réconciliation**, les deux réplicas indiquent que le compte est à découvert.',
       },
-      holds: [({ nodes }) => nodes.a?.context.balance === -100 && nodes.b?.context.balance === -100],
+      holds: [({ nodes }) => atmFields.of(nodes.a).balance === -100 && atmFields.of(nodes.b).balance === -100],
       question: {
         asks: {
           en: 'Now take five ATMs with no primary, and put consistency first. A partition separates two of them from the other three. Which side can safely pay out?',
@@ -194,7 +196,7 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
               en: 'Only one side can have more than half of the ATMs, so only one side will pay out.',
               fr: 'Un seul côté peut réunir plus de la moitié des distributeurs : un seul côté paiera donc.',
             },
-            right: (now) => now.metrics.ok === 1 && now.nodes.c?.context.balance === 0,
+            right: (now) => now.metrics.ok === 1 && atmFields.of(now.nodes.c).balance === 0,
           },
           {
             says: { en: 'Both sides', fr: 'Les deux côtés' },
