@@ -5,7 +5,8 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { Intervention, InterventionKind } from '../../../sim/intervention.ts'
 import { BROADCAST_VARIANTS, type ClockSettings } from '../parameters.ts'
-import { type Delivery, deliveriesFold, newDelivery } from './deliveries.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
+import { type Deliveries, type Delivery, deliveriesFold, newDelivery } from './deliveries.ts'
 
 const DELIVERY_WITHIN_MS = 2000
 
@@ -30,7 +31,7 @@ const everyDelivery =
   (evidenceOf: (delivery: Delivery) => readonly number[] | undefined, exercises: (delivery: Delivery) => boolean) =>
   (settings: ClockSettings) => {
     const { start, next } = deliveriesFold(settings)
-    const monitor = safetyMonitor(start, (before, event, id, reportViolation) => {
+    const monitor = safetyMonitor<Deliveries, ClockTrace>(start, (before, event, id, reportViolation) => {
       const after = next(before, event, id)
       const delivery = newDelivery(before, after)
       const evidence = delivery && evidenceOf(delivery)

@@ -6,7 +6,9 @@ import { EMPTY, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { ClockSettings } from '../parameters.ts'
+import { deliveryRecord } from '../protocol/member.ts'
 import type { Broadcast } from '../protocol/orderings.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
 import { type UsedNames, unusedName } from './names.ts'
 
 type ByNode<T> = Readonly<Record<string, T>>
@@ -71,7 +73,7 @@ function addDelivery(state: Deliveries, earlier: Tracked, node: string, id: numb
   return { ...state, broadcasts, undelivered, causes: addCause(state, node, message), lastInCommon, latest }
 }
 
-export function deliveriesFold({ nodes: groupSize }: ClockSettings): TraceFold<Deliveries> {
+export function deliveriesFold({ nodes: groupSize }: ClockSettings): TraceFold<Deliveries, ClockTrace> {
   return {
     start: {
       broadcasts: SortedMap.EMPTY,
@@ -83,13 +85,14 @@ export function deliveriesFold({ nodes: groupSize }: ClockSettings): TraceFold<D
     },
     next: (state, event, traceId) => {
       if (event.type === 'disk.written') {
-        const message = state.broadcasts.get((event.value as { id: number }).id)
+        const delivered = deliveryRecord.writtenBy(event)
+        const message = delivered && state.broadcasts.get(delivered.id)
         // A restarted node may deliver a duplicate again. Only its first delivery counts.
         const isFirst = message && !(event.node in message.deliveries)
         return isFirst ? addDelivery(state, message, event.node, traceId, groupSize) : state
       }
       if (event.type !== 'message.sent' || event.message.type !== 'Broadcast') return state
-      const { id, origin, value } = event.message as Broadcast
+      const { id, origin, value } = event.message
       if (state.broadcasts.has(id)) return state
       const label = unusedName(state.labels, value)
       const message = { id, origin, label, causes: Object.values(state.causes[origin] ?? {}), deliveries: {} }

@@ -1,7 +1,9 @@
 // What the disk records mean, for the evidence of a violation.
-import { fieldsOf, type RecordDescriber } from '../../../pattern-api/evidence.ts'
+
+import type { RecordDescriber } from '../../../pattern-api/evidence.ts'
+import { deliveryRecord } from '../protocol/member.ts'
 
 export const describeRecord: RecordDescriber = (key, value) => {
-  const message = fieldsOf(value).value
-  return key === 'delivery' ? { en: `delivers ${message}`, fr: `livre ${message}` } : null
+  const message = deliveryRecord.read(key, value)
+  return message ? { en: `delivers ${message.value}`, fr: `livre ${message.value}` } : null
 }

@@ -3,8 +3,9 @@
 
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { type ClockSettings, nodesOf } from '../parameters.ts'
+import { clockRecord } from '../protocol/process.ts'
 import { increment, isSmaller, merge, type Timestamp, type Vector, zeroVector } from '../protocol/timestamps.ts'
 import { nameAt } from './names.ts'
 
@@ -39,7 +40,7 @@ export interface History {
 export function historyFold(settings: ClockSettings, variant: string): TraceFold<History> {
   const nodes = nodesOf(settings)
 
-  function addEvent(history: History, lane: number, { t, cause: id = 0 }: TraceEvent): History {
+  function addEvent(history: History, lane: number, { t, cause: id = 0 }: TraceEvent<TraceTypes>): History {
     const events = history.lanes[lane] as SortedMap<ClockEvent>
     const send = history.arrivals.get(id)
     const own = events.last()?.value.past ?? zeroVector(nodes.length)
@@ -64,7 +65,7 @@ export function historyFold(settings: ClockSettings, variant: string): TraceFold
           return { ...history, arrivals: arrivals.set(id, sends.get(event.id)) }
         case 'disk.written': {
           const lane = nodes.indexOf(event.node)
-          const after = { ...history, written: written.with(lane, event.value as Timestamp) }
+          const after = { ...history, written: written.with(lane, clockRecord.writtenBy(event) ?? 0) }
           // With a logical clock, the event counts only once it is synced, because a crash could still undo it.
           return variant === 'wallClock' ? addEvent(after, lane, event) : after
         }

@@ -4,7 +4,7 @@ import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Deliveries, type Delivery, deliveriesFold, findMissingCause, newDelivery } from '../claims/deliveries.ts'
 import type { ClockSettings } from '../parameters.ts'
-import type { Broadcast } from '../protocol/orderings.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
 
 interface CaptionState {
   readonly deliveries: Deliveries
@@ -12,7 +12,7 @@ interface CaptionState {
   readonly anomalyAt: number
 }
 
-export function broadcastCaptions(settings: ClockSettings, variant: string): Captions<CaptionState> {
+export function broadcastCaptions(settings: ClockSettings, variant: string): Captions<CaptionState, ClockTrace> {
   const fold = deliveriesFold(settings)
   const isTotal = variant === 'totalOrderBroadcast'
   return {
@@ -68,9 +68,13 @@ function describeDelivery({ node, message }: Delivery, isTotal: boolean): Captio
   return node !== origin && causes.length > 0 && { node, says }
 }
 
-function describeMessage(event: TraceEvent, deliveries: Deliveries, waitsForCauses: boolean): Caption | undefined {
+function describeMessage(
+  event: TraceEvent<ClockTrace>,
+  deliveries: Deliveries,
+  waitsForCauses: boolean,
+): Caption | undefined {
   if (!('message' in event) || event.message.type !== 'Broadcast') return undefined
-  const message = deliveries.broadcasts.get((event.message as Broadcast).id)
+  const message = deliveries.broadcasts.get(event.message.id)
   if (!message) return undefined
   const { label } = message
   const { from, to } = event

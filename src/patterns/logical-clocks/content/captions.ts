@@ -5,18 +5,19 @@ import { failureCaptions } from '../../../pattern-parts/views/failureCaptions.ts
 import { combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { OperationInvoked } from '../../../sim/trace.ts'
 import { type ClockSettings, isBroadcast } from '../parameters.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
 import { broadcastCaptions } from './broadcastCaptions.ts'
 import { clockCaptions } from './clockCaptions.ts'
 
 export function captions(settings: ClockSettings, variant: string): Captions {
   const events: Captions = (isBroadcast(variant) ? broadcastCaptions : clockCaptions)(settings, variant)
   return combineCaptions(
-    failureCaptions((request) => ({ says: explainFailure(request, variant) })),
+    failureCaptions<ClockTrace>((request) => ({ says: explainFailure(request, variant) })),
     events,
   )
 }
 
-function explainFailure({ client, operation }: OperationInvoked, variant: string): Caption['says'] {
+function explainFailure({ client, operation }: OperationInvoked<ClockTrace>, variant: string): Caption['says'] {
   if (isBroadcast(variant))
     return {
       en: `@${client} refuses the request, because nodes can only broadcast in this variant.`,

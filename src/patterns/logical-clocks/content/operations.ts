@@ -4,6 +4,7 @@ import { takesArgument } from '../../../pattern-parts/takesArgument.ts'
 import type { OperationForm, Workload } from '../../../sim/model.ts'
 import { nameAt } from '../claims/names.ts'
 import { type ClockSettings, isBroadcast, nodesOf } from '../parameters.ts'
+import type { ClockOperation } from '../protocol/trace.ts'
 
 export const operations: Readonly<Record<string, OperationForm>> = {
   local: {
@@ -32,7 +33,7 @@ const LOCAL_PERCENT = 35
 export function workload(settings: ClockSettings, variant: string): Workload {
   const nodes = nodesOf(settings)
   return {
-    next: (random, count): ReturnType<Workload['next']> => {
+    next: (random, count): { client: string; operation: ClockOperation } => {
       const index = random.int(0, nodes.length - 1)
       const client = nodes[index] as string
       if (isBroadcast(variant)) return { client, operation: { type: 'broadcast', value: nameAt(count) } }

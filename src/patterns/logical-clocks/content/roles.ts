@@ -1,14 +1,14 @@
 // The roles, with the titles of their states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { memberMachine, showMember } from '../protocol/member.ts'
-import { type ProcessContext, processMachine } from '../protocol/process.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
+import { memberFields, memberMachine } from '../protocol/member.ts'
+import { processFields, processMachine } from '../protocol/process.ts'
 
-const process: Role = {
+const process = defineRole({
   title: { en: 'Process', fr: 'Processus' },
   kind: 'peer',
   machine: processMachine,
   client: true,
-  show: ({ clock, timestamps }: ProcessContext) => ({ clock, timestamps }),
+  show: processFields.show,
   states: { running: { title: { en: 'running', fr: 'actif' }, tone: 'calm' } },
   fields: {
     clock: { en: 'Clock', fr: 'Horloge' },
@@ -24,14 +24,14 @@ const process: Role = {
       tone: 'request',
     },
   },
-}
+})
 
-const member: Role = {
+const member = defineRole({
   title: { en: 'Group member', fr: 'Membre du groupe' },
   kind: 'peer',
   machine: memberMachine,
   client: true,
-  show: showMember,
+  show: memberFields.show,
   states: {
     idle: { title: { en: 'queue empty', fr: 'file vide' }, tone: 'calm' },
     holding: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -60,6 +60,6 @@ const member: Role = {
       tone: 'vote',
     },
   },
-}
+})
 
 export const roles = { process, member }

@@ -1,5 +1,6 @@
 // The picture of the broadcast variants. A message travels as a hollow cell, and waits at the tip of its receiver's lane
 // while it is held back. Once delivered, it fills in and stays on the lane, so each lane spells out its delivery order.
+
 import { seriesColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { Form } from '../../../drawing/layout/part.ts'
@@ -12,8 +13,10 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { findMissingCause } from '../claims/deliveries.ts'
 import { type ClockSettings, nodesOf } from '../parameters.ts'
+import { memberFields } from '../protocol/member.ts'
 import { orderingOf } from '../protocol/orderings.ts'
 import { formatTimestamp } from '../protocol/timestamps.ts'
+import type { Ack as AckMessage, ClockTrace } from '../protocol/trace.ts'
 import { axisOf } from './axis.ts'
 import { identifyQueue } from './queues.ts'
 import {
@@ -26,7 +29,7 @@ import {
   type Sent,
 } from './receipts.ts'
 
-type Props = SceneProps<Receipts, ClockSettings>
+type Props = SceneProps<Receipts, ClockSettings, ClockTrace>
 
 const DESCRIBED_DELIVERIES = 5
 /** The first series colour is grey, which would look like a message that does not matter. */
@@ -56,7 +59,7 @@ function stampedNameOf(props: Props, sent: Sent): string {
 const isCrashed = ({ snapshot }: Props, id: string) => snapshot.nodes[id]?.status === 'crashed'
 
 function listOf(props: Props, id: string, field: 'pending' | 'missingAcks'): readonly string[] {
-  return isCrashed(props, id) ? [] : ((props.snapshot.nodes[id]?.context[field] ?? []) as readonly string[])
+  return memberFields.of(props.snapshot.nodes[id])[field] ?? []
 }
 
 function queueOf(props: Props, id: string): Sent[] {
@@ -122,16 +125,17 @@ function toAckArrows({ id, from, to, confirmed, sent, arrived }: Ack): LaneArrow
 }
 
 /** An ack has the colour of the message that it confirms. It is left out if nothing can use it. */
-function ackLook(props: Props, { id, message: ack, to }: Flight): LaneMessage | null {
+function ackLook(props: Props, { id, to }: Flight<ClockTrace>, ack: AckMessage): LaneMessage | null {
   if (!props.settings.holdBack || isCrashed(props, to)) return null
   const confirmed = findConfirmed(props.folded, ack)
   return { key: `ack ${id}`, shape: 'tick', colour: confirmed && colourOf(confirmed), isMinor: true }
 }
 
-function messageLook(props: Props, flight: Flight): LaneMessage | null {
+function messageLook(props: Props, flight: Flight<ClockTrace>): LaneMessage | null {
   const { message, to } = flight
-  if (message.type === 'Ack') return ackLook(props, flight)
-  const sent = sentOf(props, { id: Number(message.id) })
+  if (message.type === 'Ack') return ackLook(props, flight, message)
+  if (message.type !== 'Broadcast') return null
+  const sent = sentOf(props, message)
   return { ...copyOf(sent, to), text: stampedNameOf(props, sent), isHollow: true, parts: [partOf(sent)] }
 }
 
@@ -146,7 +150,7 @@ function scene(props: Props & Form): Scene {
       ...folded.receipts.filter((receipt) => receipt.node !== receipt.sent.message.origin).map(toArrow),
       ...(settings.holdBack ? folded.acks.flatMap(toAckArrows) : []),
     ],
-    message: (flight) => messageLook(props, flight),
+    message: (flight: Flight<ClockTrace>) => messageLook(props, flight),
     hasLinks: true,
   })
   return { content, links: linksBetweenLanes(topology) }
@@ -170,4 +174,4 @@ function describe(props: Props): string {
   return sentences.map((sentence) => sentence[props.lang]).join('. ')
 }
 
-export const broadcastPicture: Picture<Receipts, ClockSettings> = { fold: receiptsFold, scene, describe }
+export const broadcastPicture: Picture<Receipts, ClockSettings, ClockTrace> = { fold: receiptsFold, scene, describe }

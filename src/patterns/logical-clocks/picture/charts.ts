@@ -1,8 +1,10 @@
 // The chart of each variant: the clocks, or the lengths of the hold-back queues.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { fieldPerNodeChart } from '../../../pattern-api/defaultCharts.ts'
+import type { Json } from '../../../sim/json.ts'
 import { type ClockSettings, isBroadcast, nodesOf } from '../parameters.ts'
-import type { Timestamp } from '../protocol/timestamps.ts'
+import { memberFields } from '../protocol/member.ts'
+import { processFields } from '../protocol/process.ts'
 
 function clockChart(settings: ClockSettings, variant: string): Chart {
   const title =
@@ -10,13 +12,13 @@ function clockChart(settings: ClockSettings, variant: string): Chart {
       ? { en: 'Sum of each node’s vector', fr: 'Somme du vecteur de chaque nœud' }
       : { en: 'Latest timestamp of each node', fr: 'Dernière estampille de chaque nœud' }
   const description = { id: 'clocks', title, ...(variant === 'wallClock' && { unit: 'ms' as const }) }
-  const sum = (clock: unknown) => [clock as Timestamp].flat().reduce((total, count) => total + count, 0)
-  return fieldPerNodeChart(nodesOf(settings), 'clock', description, sum)
+  const sum = (clock: Json) => [clock].flat().reduce((total: number, count) => total + Number(count), 0)
+  return fieldPerNodeChart(nodesOf(settings), processFields.name('clock'), description, sum)
 }
 
 function queueChart(settings: ClockSettings): Chart {
   const title = { en: 'Messages held back', fr: 'Messages retenus' }
-  return fieldPerNodeChart(nodesOf(settings), 'queueLength', { id: 'queues', title })
+  return fieldPerNodeChart(nodesOf(settings), memberFields.name('queueLength'), { id: 'queues', title })
 }
 
 export function charts(settings: ClockSettings, variant: string): readonly Chart[] {

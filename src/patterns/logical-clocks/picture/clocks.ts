@@ -1,6 +1,7 @@
 // The picture of the clock variants. Each event shows its timestamp, which rides on the message that the event sends.
 // The causal past and future of one event are shaded: the one that is selected, or else the latest.
 // A note on that event shows the rule that gave it its Lamport timestamp, or the rule's limit.
+
 import { messageColour, seriesColour, toneColour } from '../../../drawing/canvas/style.ts'
 import { row } from '../../../drawing/layout/lines.ts'
 import type { Form, Part } from '../../../drawing/layout/part.ts'
@@ -11,14 +12,16 @@ import { lanes, linksBetweenLanes } from '../../../drawing/parts/lanes/lanes.ts'
 import { node } from '../../../drawing/parts/node.ts'
 import { label } from '../../../drawing/parts/text.ts'
 import type { Picture, Scene, SelectablePart } from '../../../drawing/picture.ts'
+import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { type ClockEvent, eventName, findEarlier, happenedBefore, seemOrdered } from '../claims/history.ts'
 import { type ClockSettings, nodesOf } from '../parameters.ts'
-import { formatTimestamp, increment, merge, type Timestamp, zeroVector } from '../protocol/timestamps.ts'
+import { formatTimestamp, increment, merge, zeroVector } from '../protocol/timestamps.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
 import { axisOf } from './axis.ts'
 import { type Arrival, type RecentEvents, recentEventsFold, type ShownEvent } from './recentEvents.ts'
 
-type Props = SceneProps<RecentEvents, ClockSettings>
+type Props = SceneProps<RecentEvents, ClockSettings, ClockTrace>
 
 type Relation = 'reference' | 'past' | 'future' | 'concurrent'
 
@@ -162,11 +165,11 @@ function scene(props: Props & Form): Scene {
     events: reference ? folded.events.map((event) => toLaneEvent(props, event, relationOf(event, reference))) : [],
     arrows: folded.arrivals.map((arrival) => toArrow(props, arrival)),
     regions: reference ? regionsAround(props, reference) : [],
-    message: ({ id, message }) => ({
+    message: ({ id, message }: Flight<ClockTrace>) => ({
       key: `timestamp ${id}`,
       shape: 'cell',
       colour: messageColour('command'),
-      text: formatTimestamp(message.timestamp as Timestamp, variant),
+      text: formatTimestamp(message.timestamp, variant),
     }),
     heading: heading(props, reference),
     hasLinks: true,
@@ -208,7 +211,7 @@ function describe(props: Props): string {
     .join('. ')
 }
 
-export const clockPicture: Picture<RecentEvents, ClockSettings> = {
+export const clockPicture: Picture<RecentEvents, ClockSettings, ClockTrace> = {
   fold: recentEventsFold,
   scene,
   describe,

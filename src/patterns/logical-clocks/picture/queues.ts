@@ -3,7 +3,9 @@
 import { withKey } from '../../../pattern-parts/node/records.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import { deliveryRecord } from '../protocol/member.ts'
 import type { Broadcast, Ordering } from '../protocol/orderings.ts'
+import type { ClockTrace } from '../protocol/trace.ts'
 
 interface Inbox {
   /** The broadcasts that the node has sent or received and has yet to deliver, by id. */
@@ -17,17 +19,18 @@ export type Inboxes = Readonly<Record<string, Inbox>>
 
 const EMPTY_INBOX: Inbox = { waiting: SortedMap.EMPTY, delivered: SortedMap.EMPTY }
 
-export function nextInboxes(inboxes: Inboxes, event: TraceEvent): Inboxes {
+export function nextInboxes(inboxes: Inboxes, event: TraceEvent<ClockTrace>): Inboxes {
   if (event.type === 'node.crashed') return withKey(inboxes, event.node, EMPTY_INBOX)
-  if (event.type === 'disk.written') {
+  const delivery = deliveryRecord.writtenBy(event)
+  if (event.type === 'disk.written' && delivery) {
     const { waiting, delivered } = inboxes[event.node] ?? EMPTY_INBOX
-    const { id } = event.value as Pick<Broadcast, 'id'>
+    const { id } = delivery
     return withKey(inboxes, event.node, { waiting: waiting.delete(id), delivered: delivered.set(id, true) })
   }
   if ((event.type !== 'message.sent' && event.type !== 'message.delivered') || event.message.type !== 'Broadcast')
     return inboxes
   const node = event.type === 'message.sent' ? event.from : event.to
-  const message = event.message as Broadcast
+  const { message } = event
   const { waiting, delivered } = inboxes[node] ?? EMPTY_INBOX
   if (delivered.has(message.id)) return inboxes
   return withKey(inboxes, node, { waiting: waiting.set(message.id, message), delivered })

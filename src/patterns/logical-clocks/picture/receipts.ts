@@ -3,11 +3,12 @@
 import { EMPTY, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Deliveries, type Delivery, deliveriesFold, newDelivery } from '../claims/deliveries.ts'
 import { shortNameOf, type UsedNames } from '../claims/names.ts'
 import type { ClockSettings } from '../parameters.ts'
 import type { Broadcast } from '../protocol/orderings.ts'
+import type { Ack as AckMessage, ClockTrace } from '../protocol/trace.ts'
 import { type Inboxes, nextInboxes } from './queues.ts'
 
 export interface Sent {
@@ -67,8 +68,12 @@ function endWaits(state: Receipts, leftAt: number, isOver: (receipt: Receipt) =>
   return { ...state, receipts: state.receipts.map((receipt) => (isOver(receipt) ? { leftAt, ...receipt } : receipt)) }
 }
 
-function followAck(state: Receipts, event: Extract<TraceEvent, { readonly message: unknown }>): Receipts {
-  const { id, t, message } = event
+function followAck(
+  state: Receipts,
+  event: Extract<TraceEvent<ClockTrace>, { readonly message: unknown }>,
+  message: AckMessage,
+): Receipts {
+  const { id, t } = event
   if (event.type === 'message.delivered')
     return { ...state, acks: state.acks.map((ack) => (ack.id === id ? { ...ack, arrived: t } : ack)) }
   const confirmed = findConfirmed(state, message)
@@ -76,18 +81,19 @@ function followAck(state: Receipts, event: Extract<TraceEvent, { readonly messag
   return { ...state, acks: [...state.acks, { id, from: event.from, to: event.to, confirmed, sent: t }].slice(-KEPT) }
 }
 
-export function findConfirmed({ receipts }: Receipts, ack: Message): Sent | undefined {
+export function findConfirmed({ receipts }: Receipts, ack: AckMessage): Sent | undefined {
   return receipts.findLast(
     ({ sent: { message } }) => message.origin === ack.origin && message.timestamp === ack.timestamp,
   )?.sent
 }
 
-function followMessages(state: Receipts, event: TraceEvent): Receipts {
+function followMessages(state: Receipts, event: TraceEvent<ClockTrace>): Receipts {
   const { t } = event
   if (event.type === 'node.crashed') return endWaits(state, t, ({ node }) => node === event.node)
-  if ('message' in event && event.message.type === 'Ack') return followAck(state, event)
-  if (!('message' in event) || event.message.type !== 'Broadcast') return state
-  const message = event.message as Broadcast
+  if (!('message' in event)) return state
+  const { message } = event
+  if (message.type === 'Ack') return followAck(state, event, message)
+  if (message.type !== 'Broadcast') return state
   const known = state.sent.get(message.id)
   if (known) return event.type === 'message.delivered' ? addReceipt(state, event.to, known, t) : state
   const sent = { message, name: shortNameOf(message.value, state.names), position: state.sent.size, t }
@@ -100,7 +106,7 @@ function addDelivery(state: Receipts, delivery: Delivery, t: number): Receipts {
   return { ...endWaits(state, t, isDelivered), delivered: [...state.delivered, { ...delivery, t }].slice(-KEPT) }
 }
 
-export function receiptsFold(settings: ClockSettings): TraceFold<Receipts> {
+export function receiptsFold(settings: ClockSettings): TraceFold<Receipts, ClockTrace> {
   const fold = deliveriesFold(settings)
   return {
     start: {

@@ -2,18 +2,18 @@
 // decides when to deliver it. A delivery is a write to disk, which stands for the application.
 // Simplified: nothing is retransmitted, the group never changes, and a restarted member has forgotten everything.
 
-import { complete, type Effect, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, inOrder, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import { type ClockSettings, nodesOf } from '../parameters.ts'
 import { type Broadcast, type Ordering, orderingOf } from './orderings.ts'
 import { increment, type Timestamp } from './timestamps.ts'
+import { type Ack, type ClockOperation, complete, send } from './trace.ts'
 
-/** Names the broadcast that it acknowledges. */
-type Ack = { readonly type: 'Ack'; readonly origin: string; readonly timestamp: Timestamp }
-
-const { send } = typedEffects<Broadcast | Ack, never>()
+export const deliveryRecord = diskRecords<Pick<Broadcast, 'id' | 'origin' | 'value'>>((key) => key === 'delivery')
 
 interface MemberContext {
   readonly self: string
@@ -56,7 +56,7 @@ function deliverReady(context: MemberContext): Result {
     queue = queue.filter((message) => message !== next)
     clock = ordering.afterDelivery(clock, next)
     delivered = [...delivered, next.value].slice(-SHOWN_VALUES)
-    effects.push(write('delivery', { id: next.id, origin: next.origin, value: next.value }))
+    effects.push(deliveryRecord.write('delivery', { id: next.id, origin: next.origin, value: next.value }))
   }
 }
 
@@ -70,7 +70,7 @@ function enqueue(context: MemberContext, message: Broadcast, effects: readonly E
   return inOrder(context, { update, effects }, deliverReady)
 }
 
-function broadcast(context: MemberContext, { id, operation }: Invoked): Result {
+function broadcast(context: MemberContext, { id, operation }: Invoked<ClockOperation>): Result {
   if (operation.type !== 'broadcast') return { effects: [complete(id, 'fail')] }
   const timestamp = increment(context.clock, context.index)
   const message = { type: 'Broadcast', origin: context.self, timestamp, value: String(operation.value), id } as const
@@ -84,7 +84,11 @@ function receive(context: MemberContext, { message }: Received<Broadcast>): Resu
   return enqueue(context, message, context.ordering.usesAcks ? [ack] : [])
 }
 
-export const memberMachine = reducerMachine<MemberContext, Invoked | Received<Broadcast | Ack>, ClockSettings>({
+export const memberMachine = reducerMachine<
+  MemberContext,
+  Invoked<ClockOperation> | Received<Broadcast | Ack>,
+  ClockSettings
+>({
   id: 'member',
   start: ({ id, settings, variant }) => {
     const nodes = nodesOf(settings)
@@ -113,9 +117,9 @@ export const memberMachine = reducerMachine<MemberContext, Invoked | Received<Br
   },
 })
 
-export function showMember(context: MemberContext) {
+export const memberFields = shownFields((context: MemberContext) => {
   const { clock, delivered, queue, ordering } = context
   const pending = queue.slice(0, SHOWN_VALUES).map(({ value }) => value)
   const acks = ordering.usesAcks && { missingAcks: queue[0] ? missingAcks(context, queue[0]) : [] }
   return { clock, delivered, pending, queueLength: queue.length, ...acks }
-}
+})

@@ -1,7 +1,9 @@
 // A story about timestamps: wall clocks and their skew, Lamport clocks, concurrent events and vector clocks.
 // The picture shades the causal past of the first of a step's `parts`.
+
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ClockSettings } from '../../parameters.ts'
+import { processFields } from '../../protocol/process.ts'
 import { EXACT } from '../situations.ts'
 import { hasTimestamps } from './conditions.ts'
 
@@ -149,7 +151,7 @@ export const orderingEvents: Walkthrough<ClockSettings> = {
         en: 'A **vector clock** has a separate counter for each node.',
         fr: 'Une **horloge vectorielle** contient un compteur pour chaque nœud.',
       },
-      holds: [(now) => String(now.nodes.n1?.context.clock) === '2,2,0'],
+      holds: [(now) => String(processFields.of(now.nodes.n1).clock) === '2,2,0'],
       question: {
         asks: {
           en: 'As before, @n3 is about to record its first event, E, well after D. Which timestamp will E get?',
