@@ -1,10 +1,11 @@
 // Judges a storage by its messages alone. The scenes crash it to find out what it has really saved.
+
 import type { SplitBrainSettings } from '../../patterns/split-brain/parameters.ts'
+import type { SplitBrainTrace } from '../../patterns/split-brain/protocol/trace.ts'
 import type { Monitor } from '../../sim/claim.ts'
-import type { MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
 import { answersRequests, REPLY_MS } from '../common/answersRequests.ts'
 import { ruleMonitor } from '../common/ruleMonitor.ts'
-import { sentBy } from '../common/sentBy.ts'
 import { NON_STALLING_FAULTS } from '../common/toleratedFaults.ts'
 import type { ExerciseClaim } from '../exercise.ts'
 import {
@@ -14,8 +15,11 @@ import {
   isRequest,
   isStale,
   matchingRequest,
+  type ReplyEvent,
+  type RequestEvent,
   replyKey,
   requestKey,
+  sentBy,
 } from './exchanges.ts'
 
 const isReply = sentBy('storage', 'told', 'written', 'refused')
@@ -23,8 +27,8 @@ const isReply = sentBy('storage', 'told', 'written', 'refused')
 const isRejection = sentBy('storage', 'refused')
 
 /** Tested when a stale request of one of these types arrives, and violated if the storage accepts one. */
-function fences(...types: readonly string[]): Monitor<unknown> {
-  const isRelevant = (event: TraceEvent): event is MessageDelivered | MessageSent =>
+function fences(...types: readonly RequestEvent['message']['type'][]): Monitor<unknown> {
+  const isRelevant = (event: TraceEvent<SplitBrainTrace>): event is RequestEvent | ReplyEvent =>
     isRequest(event) || isAcceptance(event)
   return ruleMonitor(exchangesFold, isRelevant, (event, exchanges) => {
     const request = event.type === 'message.delivered' ? event.message : answeredRequest(event, exchanges)
@@ -74,7 +78,7 @@ export const claims: readonly ExerciseClaim<SplitBrainSettings>[] = [
     ...ASSUMPTIONS,
     monitor: () =>
       ruleMonitor(exchangesFold, isRejection, ({ message }, { accepted, received }) => {
-        const token = Number(message.token)
+        const { token } = message
         return token >= accepted.token && token <= received.token
       }),
   },
@@ -125,7 +129,7 @@ export const claims: readonly ExerciseClaim<SplitBrainSettings>[] = [
     monitor: () =>
       ruleMonitor(exchangesFold, isRejection, (rejection, exchanges) => {
         const request = answeredRequest(rejection, exchanges)
-        return request ? Number(request.token) < exchanges.received.token : null
+        return request ? request.token < exchanges.received.token : null
       }),
   },
   {
@@ -143,10 +147,10 @@ export const claims: readonly ExerciseClaim<SplitBrainSettings>[] = [
     ...ASSUMPTIONS,
     monitor: () =>
       ruleMonitor(exchangesFold, sentBy('storage', 'told'), ({ message }, { accepted, received }) => {
-        const sold = Number(message.sold)
+        const { sold, token } = message
         if (sold < accepted.sold || sold > received.sold) return false
         // The count is put to the test when it passes from one leader to the next.
-        return sold > 0 && Number(message.token) > accepted.token ? true : null
+        return sold > 0 && token > accepted.token ? true : null
       }),
   },
   {
@@ -169,6 +173,11 @@ export const claims: readonly ExerciseClaim<SplitBrainSettings>[] = [
     promised: (_settings, _variant, interventions) =>
       !interventions.some((fault) => fault.kind === 'pause' && fault.node === 'storage'),
     monitor: () =>
-      answersRequests({ isServer: (node) => node === 'storage', withinMs: REPLY_MS, requestKey, replyKey }),
+      answersRequests<undefined, SplitBrainTrace>({
+        isServer: (node) => node === 'storage',
+        withinMs: REPLY_MS,
+        requestKey,
+        replyKey,
+      }),
   },
 ]

@@ -1,9 +1,18 @@
 // A fold that works out, from messages alone, which token and which ticket count a correct storage may hold.
+
 import { withKey } from '../../pattern-parts/node/records.ts'
+import type { Read, Refused, Write } from '../../patterns/split-brain/protocol/messages.ts'
+import type { SplitBrainTrace, StorageReply } from '../../patterns/split-brain/protocol/trace.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import type { Message, MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
-import { sentBy } from '../common/sentBy.ts'
+import type { MessageDelivered, MessageSent, TraceEvent } from '../../sim/trace.ts'
+import { sendingTests } from '../common/sentBy.ts'
+
+type Request = Read | Write
+export type RequestEvent = MessageDelivered<SplitBrainTrace> & { readonly message: Request }
+export type ReplyEvent = MessageSent<SplitBrainTrace> & { readonly message: StorageReply }
+
+export const { sentBy } = sendingTests<SplitBrainTrace>()
 
 /** The highest token and the highest ticket count in a set of requests. */
 interface Highest {
@@ -15,9 +24,9 @@ interface Highest {
  * A crash can come between a save and its reply, so a correct storage holds values between `accepted` and `received`.
  */
 export interface Exchanges {
-  readonly requests: PersistentMap<Message>
+  readonly requests: PersistentMap<Request>
   /** By server, its last request. */
-  readonly latest: Readonly<Record<string, Message>>
+  readonly latest: Readonly<Record<string, Request>>
   /** Leaves out the stale requests, unless the storage has accepted them. */
   readonly received: Highest
   readonly accepted: Highest
@@ -25,29 +34,31 @@ export interface Exchanges {
 
 const NONE: Highest = { token: 0, sold: 0 }
 
-const raise = (highest: Highest, { token, sold }: Message): Highest => ({
-  token: Math.max(highest.token, Number(token)),
-  sold: Math.max(highest.sold, Number(sold ?? 0)),
+const raise = (highest: Highest, request: Request): Highest => ({
+  token: Math.max(highest.token, request.token),
+  sold: Math.max(highest.sold, request.type === 'write' ? request.sold : 0),
 })
 
-const keyOf = (server: string, ...fields: readonly unknown[]) => [server, ...fields].join(' ')
+const keyOf = (server: string, token: number, write?: Pick<Refused, 'call' | 'sold'>) =>
+  [server, token, write?.call, write?.sold].join(' ')
 
-export const requestKey = ({ from, message }: MessageDelivered) =>
-  keyOf(from, message.token, message.call, message.sold)
+export const requestKey = ({ from, message }: RequestEvent) =>
+  keyOf(from, message.token, message.type === 'write' ? message : undefined)
 
-export function replyKey({ to, message: { type, token, was, call, sold } }: MessageSent): string {
-  return type === 'told' ? keyOf(to, token, null, null) : keyOf(to, was ?? token, call, sold)
+export function replyKey({ to, message }: ReplyEvent): string {
+  if (message.type === 'told') return keyOf(to, message.token)
+  return keyOf(to, message.type === 'refused' ? (message.was ?? message.token) : message.token, message)
 }
 
-export function isRequest(event: TraceEvent): event is MessageDelivered {
+export function isRequest(event: TraceEvent<SplitBrainTrace>): event is RequestEvent {
   return event.type === 'message.delivered' && event.to === 'storage'
 }
 
 export const isAcceptance = sentBy('storage', 'told', 'written')
 
-export const isStale = ({ token }: Message, { accepted }: Exchanges) => Number(token) < accepted.token
+export const isStale = ({ token }: Request, { accepted }: Exchanges) => token < accepted.token
 
-export function matchingRequest(reply: MessageSent, { requests }: Exchanges): Message | undefined {
+export function matchingRequest(reply: ReplyEvent, { requests }: Exchanges): Request | undefined {
   return lookUp(requests, replyKey(reply))
 }
 
@@ -55,11 +66,11 @@ export function matchingRequest(reply: MessageSent, { requests }: Exchanges): Me
  * A reply that matches no request is taken to answer its recipient's last one. A wrong field then neither hides a
  * stale request that was accepted, nor passes for one.
  */
-export function answeredRequest(reply: MessageSent, exchanges: Exchanges): Message | undefined {
+export function answeredRequest(reply: ReplyEvent, exchanges: Exchanges): Request | undefined {
   return matchingRequest(reply, exchanges) ?? exchanges.latest[reply.to]
 }
 
-export const exchangesFold: TraceFold<Exchanges> = {
+export const exchangesFold: TraceFold<Exchanges, SplitBrainTrace> = {
   start: { requests: EMPTY, latest: {}, received: NONE, accepted: NONE },
   next: (before, event) => {
     if (isRequest(event))

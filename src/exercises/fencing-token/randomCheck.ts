@@ -1,16 +1,18 @@
 // Leader after leader is cut off from the lock service while its requests are held up, so that they reach the storage
 // during later terms. The storage may crash just after a reply.
+
 import type { SplitBrainSettings } from '../../patterns/split-brain/parameters.ts'
+import type { SplitBrainTrace } from '../../patterns/split-brain/protocol/trace.ts'
 import { pick, type Random } from '../../sim/random.ts'
-import { sentBy } from '../common/sentBy.ts'
 import type { AimedFault, RandomCheck } from '../exercise.ts'
+import { sentBy } from './exchanges.ts'
 
 const TERMS = 4
 
 const isGrant = sentBy('lock', 'granted')
 
 /** Aims at the next server that is granted a new token. */
-function deposeLeader(random: Random, lease: number): AimedFault {
+function deposeLeader(random: Random, lease: number): AimedFault<SplitBrainTrace> {
   const cutMs = random.int(1, lease)
   const healMs = cutMs + random.int(lease, 2 * lease)
   // A delay that starts immediately holds up the leader's read, and a later one holds up its writes.
@@ -31,8 +33,8 @@ function deposeLeader(random: Random, lease: number): AimedFault {
 }
 
 /** Aims at the next reply of one type. The crash comes before a disk sync that began with the reply could finish. */
-function crashStorage(random: Random): AimedFault {
-  const isTarget = sentBy('storage', pick(random, ['told', 'written']))
+function crashStorage(random: Random): AimedFault<SplitBrainTrace> {
+  const isTarget = sentBy('storage', pick(random, ['told', 'written'] as const))
   const outageMs = random.int(5, 200)
   return {
     linesFor: (event, { after }) =>

@@ -1,5 +1,7 @@
 // n1 leads first. Once it stops renewing its lease, n2 takes over within one lease duration.
+
 import type { SplitBrainSettings } from '../../patterns/split-brain/parameters.ts'
+import type { SplitBrainTrace } from '../../patterns/split-brain/protocol/trace.ts'
 import { crashAfter } from '../common/crashAfter.ts'
 import type { Exercise } from '../exercise.ts'
 
@@ -65,7 +67,7 @@ export const scenes: Exercise<SplitBrainSettings>['scenes'] = [
     untilMs: 3000,
     interventions: [...LATE_WRITES, ...sales('n2', 2600)],
     aimedFaults: [
-      crashAfter(
+      crashAfter<SplitBrainTrace>(
         'storage',
         (event) => event.type === 'message.sent' && event.message.type === 'told' && event.to === 'n2',
         {
@@ -81,7 +83,7 @@ export const scenes: Exercise<SplitBrainSettings>['scenes'] = [
     untilMs: 3000,
     interventions: [...sales('n1', 300, 600), 'crash n1 at 1.1s', ...sales('n2', 2600)],
     aimedFaults: [
-      crashAfter(
+      crashAfter<SplitBrainTrace>(
         'storage',
         (event) => event.type === 'message.sent' && event.message.type === 'written' && event.message.sold === 2,
         {

@@ -1,7 +1,8 @@
 // The claims: the storage rejects stale leaders, and tokens only increase.
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
-import { historyFold, termStartedBy, writeSettledBy } from './history.ts'
+import type { SplitBrainTrace } from '../protocol/trace.ts'
+import { historyFold, termStartedBy, type WriteHistory, writeSettledBy } from './history.ts'
 
 const { start, next } = historyFold
 
@@ -24,7 +25,7 @@ export const claims: readonly Claim<SplitBrainSettings>[] = [
     monitor: () =>
       exercisedBy(
         (_, { state }) => state.counts.refused > 0,
-        safetyMonitor(start, (writes, event, id, broken) => {
+        safetyMonitor<WriteHistory, SplitBrainTrace>(start, (writes, event, id, broken) => {
           if (writeSettledBy(event, writes)?.outcome === 'stale') broken(writes.current.id, id)
           return next(writes, event, id)
         }),
@@ -48,7 +49,7 @@ export const claims: readonly Claim<SplitBrainSettings>[] = [
     monitor: () =>
       exercisedBy(
         (_, { state }) => state.leaders.length > 1,
-        safetyMonitor(start, (writes, event, id, broken) => {
+        safetyMonitor<WriteHistory, SplitBrainTrace>(start, (writes, event, id, broken) => {
           const now = termStartedBy(event, id)
           const before =
             now &&

@@ -1,11 +1,11 @@
 // A fold that tracks the leaders' terms and the outcome of each write to the storage. The claims, captions, metrics
 // and picture all derive from it.
 
-import type { Json } from '../../../sim/json.ts'
 import { merge } from '../../../sim/merge.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
-import { type Ledger, sumOf } from '../protocol/storage.ts'
+import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import { type Ledger, ledgerRecords, storageFields, sumOf } from '../protocol/storage.ts'
+import type { SplitBrainTrace, StorageReply } from '../protocol/trace.ts'
 
 /** A leader's term: its server, its token and the trace event that revealed it. */
 interface Term {
@@ -39,7 +39,7 @@ export interface WriteHistory {
 
 const NO_TERM: Term = { node: '', token: 0, id: 0 }
 
-export const historyFold: TraceFold<WriteHistory> = {
+export const historyFold: TraceFold<WriteHistory, SplitBrainTrace> = {
   start: {
     leaders: [],
     recorded: {},
@@ -51,18 +51,19 @@ export const historyFold: TraceFold<WriteHistory> = {
     counts: { taken: 0, stale: 0, refused: 0 },
   },
   next: (before, event, id) => {
-    if (event.type === 'disk.written' && event.node === 'storage' && event.key === 'kept')
-      return { ...before, written: (event.value as Ledger).by }
+    const ledger = ledgerRecords.writtenBy(event)
+    if (ledger) return { ...before, written: ledger.by }
     if (event.type === 'node.crashed' && event.node === 'storage') return { ...before, written: {} }
-    if (event.type === 'node.context' && event.node === 'storage') return afterCount(before, event.changes.sold)
+    if (event.type === 'node.context' && event.node === 'storage')
+      return afterCount(before, storageFields.changedBy(event).sold)
     const leader = termStartedBy(event, id)
     if (leader) {
       const isKnown = before.leaders.some(({ node, token }) => node === leader.node && token === leader.token)
       return isKnown ? before : { ...before, leaders: [...before.leaders, leader] }
     }
-    if (event.type !== 'message.sent' || event.from !== 'storage') return before
+    if (!isStorageReply(event)) return before
     const write = writeSettledBy(event, before)
-    const token = Number(event.message.token)
+    const { token } = event.message
     return {
       ...afterCount(before),
       current: event.message.type === 'told' ? newerOf(before, { node: event.to, token, id }) : before.current,
@@ -73,10 +74,10 @@ export const historyFold: TraceFold<WriteHistory> = {
 }
 
 /** The storage shows its count, and replies, only once its latest write is durable. */
-function afterCount(before: WriteHistory, sold: Json = before.sold): WriteHistory {
+function afterCount(before: WriteHistory, sold = before.sold): WriteHistory {
   const grown = Object.entries(before.written).filter(([term, own]) => own > (before.recorded[term] ?? 0))
   const recorded = merge(before.recorded, Object.fromEntries(grown))
-  return { ...before, recorded, sold: Number(sold), forgotten: Math.max(0, sumOf({ by: recorded }) - Number(sold)) }
+  return { ...before, recorded, sold, forgotten: Math.max(0, sumOf({ by: recorded }) - sold) }
 }
 
 /**
@@ -89,17 +90,26 @@ function newerOf({ leaders, current }: WriteHistory, reader: Term): Term {
 }
 
 /** A term starts with the leader's first read of the storage. */
-export function termStartedBy(event: TraceEvent, id: number): Term | null {
+export function termStartedBy(event: TraceEvent<SplitBrainTrace>, id: number): Term | null {
   if (event.type !== 'message.sent' || event.message.type !== 'read') return null
-  return { node: event.from, token: Number(event.message.token), id }
+  return { node: event.from, token: event.message.token, id }
 }
 
 /** The write that this event answers, with its outcome; null for any other event. */
-export function writeSettledBy(event: TraceEvent, { current }: WriteHistory): Write | null {
-  if (event.type !== 'message.sent' || event.from !== 'storage' || typeof event.message.call !== 'number') return null
-  const { type, call, sold, token, was } = event.message
-  const about = { node: event.to, call: Number(call), sold: Number(sold) }
-  if (type === 'refused') return { token: Number(was), outcome: 'refused', ...about }
-  const isCurrent = event.to === current.node && token === current.token
-  return { token: Number(token), outcome: isCurrent ? 'taken' : 'stale', ...about }
+export function writeSettledBy(event: TraceEvent<SplitBrainTrace>, { current }: WriteHistory): Write | null {
+  if (!isStorageReply(event) || event.message.type === 'told') return null
+  const { to: node, message } = event
+  const { call, token, sold } = message
+  // The refusal of a read has no call.
+  if (typeof call !== 'number') return null
+  if (message.type === 'refused')
+    return { token: message.was ?? token, outcome: 'refused', node, call, sold: sold ?? 0 }
+  const isCurrent = node === current.node && token === current.token
+  return { token, outcome: isCurrent ? 'taken' : 'stale', node, call, sold: message.sold }
+}
+
+function isStorageReply(
+  event: TraceEvent<SplitBrainTrace>,
+): event is MessageSent<SplitBrainTrace> & { readonly message: StorageReply } {
+  return event.type === 'message.sent' && event.from === 'storage'
 }

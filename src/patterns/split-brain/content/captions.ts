@@ -1,9 +1,11 @@
 // Captions for new leaders, and for the stale writes that the storage rejects or accepts.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { historyFold, writeSettledBy } from '../claims/history.ts'
+import { historyFold, type WriteHistory, writeSettledBy } from '../claims/history.ts'
+import type { SplitBrainTrace } from '../protocol/trace.ts'
 
 /** Why a server becomes leader, by variant. */
 const REASONS: Readonly<Record<string, LocalizedText>> = {
@@ -14,18 +16,30 @@ const REASONS: Readonly<Record<string, LocalizedText>> = {
 }
 
 export function captions(_: unknown, variant: string): Captions {
-  return captionsFromFold(historyFold, (event, before, after) => {
-    const term = after.leaders.at(-1)
-    if (before.forgotten > 0 && after.forgotten === 0) return { node: 'storage', says: COUNT_REPAIRED }
-    // The initial leader needs no caption.
-    if (term && after.leaders.length > Math.max(1, before.leaders.length))
-      return { node: term.node, says: newLeader(term.node, term.token, REASONS[variant]) }
-    const write = writeSettledBy(event, before)
-    if (!write || write.outcome === 'taken') return null
-    const { node, token, sold, outcome } = write
-    if (outcome === 'refused') return { node: 'storage', says: rejected(node, token, before.highest.token) }
-    return { node: 'storage', once: `stale ${token}`, says: overwritten(node, sold) }
-  })
+  return captionsFromFold(
+    historyFold,
+    (event, before, after) =>
+      repairCaption(before, after) ?? takeoverCaption(before, after, variant) ?? staleWriteCaption(event, before),
+  )
+}
+
+function repairCaption(before: WriteHistory, after: WriteHistory): Caption | null {
+  return before.forgotten > 0 && after.forgotten === 0 ? { node: 'storage', says: COUNT_REPAIRED } : null
+}
+
+/** The initial leader needs no caption. */
+function takeoverCaption(before: WriteHistory, after: WriteHistory, variant: string): Caption | null {
+  const term = after.leaders.at(-1)
+  if (!term || after.leaders.length <= Math.max(1, before.leaders.length)) return null
+  return { node: term.node, says: newLeader(term.node, term.token, REASONS[variant]) }
+}
+
+function staleWriteCaption(event: TraceEvent<SplitBrainTrace>, before: WriteHistory): Caption | null {
+  const write = writeSettledBy(event, before)
+  if (!write || write.outcome === 'taken') return null
+  const { node, token, sold, outcome } = write
+  if (outcome === 'refused') return { node: 'storage', says: rejected(node, token, before.highest.token) }
+  return { node: 'storage', once: `stale ${token}`, says: overwritten(node, sold) }
 }
 
 const COUNT_REPAIRED: LocalizedText = {

@@ -1,14 +1,16 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import type { Server } from '../protocol/leadership.ts'
-import { type Lock, lockMachine } from '../protocol/lock.ts'
+import type { SplitBrainSettings } from '../parameters.ts'
+import { sellerFields } from '../protocol/leadership.ts'
+import { lockFields, lockMachine } from '../protocol/lock.ts'
 import { serverMachine } from '../protocol/server.ts'
-import { showStorage, storageMachine } from '../protocol/storage.ts'
+import { storageFields, storageMachine } from '../protocol/storage.ts'
+import type { SplitBrainTrace } from '../protocol/trace.ts'
 
-const client = createClientRole({
-  buildRequest: ({ to = 'n1' }) => ({ to: String(to), message: { type: 'sell' } }),
+const client = createClientRole<SplitBrainSettings, SplitBrainTrace>({
+  buildRequest: ({ to = 'n1' }) => ({ to, message: { type: 'sell' } }),
   outcomes: { sold: 'ok', error: 'fail' },
   timeoutMs: () => 20_000,
   messages: {
@@ -20,10 +22,10 @@ const client = createClientRole({
   },
 })
 
-const node: Role = {
+const node = defineRole({
   title: { en: 'Server', fr: 'Serveur' },
   machine: serverMachine,
-  show: ({ token, leader, sold }: Server) => ({ token, leader, sold }),
+  show: sellerFields.show,
   states: {
     follower: { title: { en: 'follower', fr: 'follower' }, tone: 'calm' },
     leader: { title: { en: 'leader', fr: 'leader' }, tone: 'leading' },
@@ -72,13 +74,13 @@ const node: Role = {
       tone: 'error',
     },
   },
-}
+})
 
-const lock: Role = {
+const lock = defineRole({
   title: { en: 'Lock service', fr: 'Service de verrous' },
   kind: 'coordinator',
   machine: lockMachine,
-  show: ({ token, holder }: Lock) => ({ token, holder }),
+  show: lockFields.show,
   states: {
     free: { title: { en: 'free', fr: 'libre' }, tone: 'neutral' },
     held: { title: { en: 'granted', fr: 'attribué' }, tone: 'calm' },
@@ -95,13 +97,13 @@ const lock: Role = {
       tone: 'vote',
     },
   },
-}
+})
 
-const storage: Role = {
+const storage = defineRole({
   title: { en: 'Storage', fr: 'Stockage' },
   kind: 'database',
   machine: storageMachine,
-  show: showStorage,
+  show: storageFields.show,
   states: {
     whole: { title: { en: 'count correct', fr: 'total exact' }, tone: 'good' },
     diverged: { title: { en: 'sales lost', fr: 'ventes perdues' }, tone: 'bad' },
@@ -132,6 +134,6 @@ const storage: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 export const roles = { client, node, lock, storage }

@@ -17,10 +17,14 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
+import { sellerFields } from '../protocol/leadership.ts'
+import { lockFields } from '../protocol/lock.ts'
 import { BEFORE_FIRST_TOKEN } from '../protocol/messages.ts'
+import { storageFields } from '../protocol/storage.ts'
+import type { SplitBrainTrace } from '../protocol/trace.ts'
 import { type Sales, salesFold, WRITES_SHOWN } from './sales.ts'
 
-type Props = SceneProps<Sales, SplitBrainSettings>
+type Props = SceneProps<Sales, SplitBrainSettings, SplitBrainTrace>
 
 const TEXTS = {
   lock: { en: 'Lock', fr: 'Verrou' },
@@ -32,12 +36,12 @@ const TEXTS = {
     fr: pluralize('fr', count, 'billet vendu', 'billets vendus'),
   }),
   noCheck: { en: 'no token check', fr: 'jetons non vérifiés' },
-  count: (count: unknown): LocalizedText => ({ en: `count = ${count}`, fr: `total = ${count}` }),
-  leader: (token: unknown): LocalizedText => ({
+  count: (count: number): LocalizedText => ({ en: `count = ${count}`, fr: `total = ${count}` }),
+  leader: (token: number | undefined): LocalizedText => ({
     en: `leader with token ${token}`,
     fr: `leader avec le jeton ${token}`,
   }),
-  accepts: (token: unknown): LocalizedText => ({ en: `accepts tokens ≥ ${token}`, fr: `exige un jeton ≥ ${token}` }),
+  accepts: (token: number): LocalizedText => ({ en: `accepts tokens ≥ ${token}`, fr: `exige un jeton ≥ ${token}` }),
   lost: (count: number): LocalizedText => ({
     en: `${count} ${pluralize('en', count, 'sale', 'sales')} lost`,
     fr: `${count} ${pluralize('fr', count, 'vente perdue', 'ventes perdues')}`,
@@ -45,20 +49,20 @@ const TEXTS = {
 }
 
 /** A fencing token has the same colour on its leader, on its writes and on the padlock. */
-function stamp(key: string, token: unknown): Token {
-  return { key, shape: 'cell', text: String(token), colour: versionColour(Number(token) - BEFORE_FIRST_TOKEN) }
+function stamp(key: string, token: number): Token {
+  return { key, shape: 'cell', text: String(token), colour: versionColour(token - BEFORE_FIRST_TOKEN) }
 }
 
 /** The token of a server that believes it is the leader. */
-function tokenOf({ snapshot }: Props, id: string): unknown {
-  const { state, context } = snapshot.nodes[id] ?? {}
-  return state === 'leader' ? context?.token : undefined
+function tokenOf({ snapshot }: Props, id: string): number | undefined {
+  const server = snapshot.nodes[id]
+  return server?.state === 'leader' ? sellerFields.of(server).token : undefined
 }
 
 /** What the storage shows. It has no token until a leader has contacted it. */
 function storageOf({ snapshot }: Props) {
-  const { token = BEFORE_FIRST_TOKEN, sold = 0, forgotten = 0 } = snapshot.nodes.storage?.context ?? {}
-  return { token: token === BEFORE_FIRST_TOKEN ? undefined : token, sold: Number(sold), lost: Number(forgotten) }
+  const { token = BEFORE_FIRST_TOKEN, sold = 0, forgotten = 0 } = storageFields.of(snapshot.nodes.storage)
+  return { token: token === BEFORE_FIRST_TOKEN ? undefined : token, sold, lost: forgotten }
 }
 
 function server(props: Props & Form, id: string, index: number): Part {
@@ -101,7 +105,7 @@ function storage(props: Props & Form): Part {
 }
 
 function lockService({ snapshot, folded, lang, isTall }: Props & Form): Part {
-  const { holder, token } = snapshot.nodes.lock?.context ?? {}
+  const { holder, token = BEFORE_FIRST_TOKEN } = lockFields.of(snapshot.nodes.lock)
   const lease = timedSlot({
     token: holder ? stamp('lease', token) : undefined,
     countdown: holder ? folded.lease : undefined,
@@ -120,28 +124,29 @@ function linkOf(props: Props, servers: readonly string[], { a, b }: Link): Link 
   return { a, b, look, isArc: true, arcSide: isNeighbour ? 'left' : 'right', arcScale: 0.7 }
 }
 
-function lookOf({ lang }: Props, { message, from }: Flight): MessageLook {
-  const { type, call, token, sold } = message
-  switch (type) {
-    case 'write':
+function lookOf({ lang }: Props, { message, from }: Flight<SplitBrainTrace>): MessageLook {
+  switch (message.type) {
+    case 'write': {
+      const { call, token, sold } = message
       return { ...stamp(`write ${call}`, token), isLarge: true, largeSize: 30, label: TEXTS.count(sold)[lang] }
+    }
     case 'read':
-      return { ...stamp(`read ${token}`, token), isHollow: true }
+      return { ...stamp(`read ${message.token}`, message.token), isHollow: true }
     case 'refused':
       return from === 'storage'
-        ? { key: `write ${call}`, isLarge: true, largeSize: 20, label: TEXTS.rejected[lang] }
+        ? { key: `write ${message.call}`, isLarge: true, largeSize: 20, label: TEXTS.rejected[lang] }
         : { isMinor: true }
     case 'lead':
     case 'granted':
-      return { isMinor: true, colour: stamp('', token).colour }
+      return { isMinor: true, colour: stamp('', message.token).colour }
     case 'told':
       return { isMinor: true }
     default:
-      return { key: `call ${call}` }
+      return { key: `call ${message.call}` }
   }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<SplitBrainTrace> {
   const { topology, variant } = props
   const servers = idsOf(topology.nodes, 'node')
   const shared = fan([variant === 'lease' && lockService(props), storage(props)])
@@ -165,4 +170,4 @@ function describe(props: Props): string {
   ].join('. ')}.`
 }
 
-export const picture: Picture<Sales, SplitBrainSettings> = { fold: salesFold, scene, describe }
+export const picture: Picture<Sales, SplitBrainSettings, SplitBrainTrace> = { fold: salesFold, scene, describe }

@@ -7,6 +7,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { historyFold, type Write, type WriteHistory, writeSettledBy } from '../claims/history.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
+import type { Message, SplitBrainTrace } from '../protocol/trace.ts'
 
 export const WRITES_SHOWN = 4
 
@@ -20,7 +21,7 @@ export interface Sales {
   readonly lease: Countdown | undefined
 }
 
-export const salesFold = ({ lease: leaseMs }: SplitBrainSettings): TraceFold<Sales> => ({
+export const salesFold = ({ lease: leaseMs }: SplitBrainSettings): TraceFold<Sales, SplitBrainTrace> => ({
   start: { history: historyFold.start, inProgress: {}, accepted: [], lease: undefined },
   next: ({ history, inProgress, accepted, lease }, event, id) => {
     const write = writeSettledBy(event, history)
@@ -35,10 +36,23 @@ export const salesFold = ({ lease: leaseMs }: SplitBrainSettings): TraceFold<Sal
   },
 })
 
-function nextInProgress(calls: Sales['inProgress'], event: TraceEvent): Sales['inProgress'] {
+function nextInProgress(calls: Sales['inProgress'], event: TraceEvent<SplitBrainTrace>): Sales['inProgress'] {
   if (event.type === 'node.crashed') return withoutKey(calls, event.node)
   if (event.type === 'message.delivered' && event.message.type === 'sell')
-    return { ...calls, [event.to]: Number(event.message.call) }
-  const isPassedOn = event.type === 'message.sent' && event.from in calls && calls[event.from] === event.message.call
+    return { ...calls, [event.to]: event.message.call }
+  const isPassedOn = event.type === 'message.sent' && event.from in calls && calls[event.from] === saleOf(event.message)
   return isPassedOn ? withoutKey(calls, event.from) : calls
+}
+
+/** The call of the sale that a server's message passes on, if any. */
+function saleOf(message: Message): number | undefined {
+  switch (message.type) {
+    case 'sell':
+    case 'write':
+    case 'sold':
+    case 'error':
+      return message.call
+    default:
+      return undefined
+  }
 }

@@ -6,22 +6,15 @@
 // - A new leader reads with its token before it writes, which fences off its predecessor, as BookKeeper fences a ledger.
 // Simplified: election timeouts are staggered by server number, whereas Raft randomizes them.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
-import {
-  BEFORE_FIRST_TOKEN,
-  type Granted,
-  type Lead,
-  type Read,
-  type Refused,
-  type SaleResult,
-  type Sell,
-  type Write,
-} from './messages.ts'
+import { BEFORE_FIRST_TOKEN, type Granted, type Lead, type Refused } from './messages.ts'
+import { cancelTimer, send, startTimer, tokenRecords } from './trace.ts'
 
 export interface Server {
   readonly self: Omit<NodeInput<SplitBrainSettings>, 'disk'>
@@ -45,14 +38,8 @@ export interface Server {
 }
 
 export type Result = HandlerResult<Server>
-export type Printed = Signal<'printed', { readonly call: number; readonly token: number }>
 
-/** `look` is the election timeout of a follower, and the renewal timer of a leader. */
-export type ServerTimer = Signal<'look'> | Signal<'takeOver'> | Printed
-
-const serverEffects = typedEffects<Lead | Granted | Read | Write | Sell | SaleResult, ServerTimer>()
-const { startTimer, cancelTimer } = serverEffects
-export const { send, work } = serverEffects
+export const sellerFields = shownFields(({ token, leader, sold }: Server) => ({ token, leader, sold }))
 
 export function initialContext({ disk, ...self }: NodeInput<SplitBrainSettings>): Server {
   const servers = idsOf(self.nodes, 'node')
@@ -62,7 +49,7 @@ export function initialContext({ disk, ...self }: NodeInput<SplitBrainSettings>)
     leaseMs: self.settings.lease,
     voters: self.variant === 'lease' ? ['lock'] : servers.filter((id) => id !== self.id),
     needed: { quorum: Math.floor(servers.length / 2), lease: 1 }[self.variant] ?? 0,
-    token: Number(disk.token ?? BEFORE_FIRST_TOKEN),
+    token: tokenRecords.read('token', disk.token) ?? BEFORE_FIRST_TOKEN,
     // Every server knows that the first one is the initial leader.
     leader: self.restarted || self.id === servers[0] ? null : (servers[0] ?? null),
     // A restarted server may have granted a lease that it has forgotten, so it waits for its election timeout.
@@ -80,7 +67,7 @@ function resetElectionTimer({ self, servers, leaseMs }: Server, delayMs = leaseM
   return self.variant === 'manual' ? cancelTimer('look') : startTimer(delayMs + (rank * leaseMs) / 5, 'look')
 }
 
-const saveToken = (token: number): readonly Effect[] => [write('token', token), SYNC]
+const saveToken = (token: number): readonly Effect[] => [tokenRecords.write('token', token), SYNC]
 const readStorage = (token: number) => send('storage', { type: 'read', token })
 
 /** The lowest token of this server's series that exceeds every token it knows. */

@@ -1,13 +1,15 @@
 // The lock service. It grants the lock as a lease, with a new fencing token each time, and the holder renews the lease
 // with that token. Chubby calls the token a sequencer; ZooKeeper's zxid and etcd's revision can serve as one.
 
-import { SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
-import { BEFORE_FIRST_TOKEN, type Granted, type Lead, type Refused } from './messages.ts'
+import { BEFORE_FIRST_TOKEN, type Lead } from './messages.ts'
+import { send, tokenRecords } from './trace.ts'
 
-export interface Lock {
+interface Lock {
   readonly leaseMs: number
   readonly token: number
   readonly holder: string | null
@@ -18,13 +20,13 @@ export interface Lock {
   readonly until: number | null
 }
 
-const { send } = typedEffects<Granted | Refused, never>()
+export const lockFields = shownFields(({ token, holder }: Lock) => ({ token, holder }))
 
 export const lockMachine = reducerMachine<Lock, Received<Lead>, SplitBrainSettings>({
   id: 'lock',
   start: ({ settings, disk, restarted }) => ({
     leaseMs: settings.lease,
-    token: Number(disk.token ?? BEFORE_FIRST_TOKEN),
+    token: tokenRecords.read('token', disk.token) ?? BEFORE_FIRST_TOKEN,
     holder: null,
     until: restarted ? null : 0,
   }),
@@ -42,7 +44,7 @@ export const lockMachine = reducerMachine<Lock, Received<Lead>, SplitBrainSettin
       const next = token + 1
       return {
         update: { token: next, holder: from, until: elapsed + leaseMs },
-        effects: [write('token', next), SYNC, send(from, { type: 'granted', token: next, at })],
+        effects: [tokenRecords.write('token', next), SYNC, send(from, { type: 'granted', token: next, at })],
       }
     },
   },

@@ -1,9 +1,10 @@
 // The messages between the client, the servers, the lock service and the storage.
+import type { Call } from '../../../pattern-parts/roles/messages.ts'
 
 /** The first token is 33, as in Kleppmann's example. */
 export const BEFORE_FIRST_TOKEN = 32
 
-export type Sell = { readonly type: 'sell'; readonly call: number }
+export type Sell = Call<'sell'>
 
 /** Requests or announces leadership. `at` is the sender's clock in ms, which identifies the request. */
 export type Lead = { readonly type: 'lead'; readonly token: number; readonly at: number }
@@ -35,6 +36,4 @@ export type Refused = {
   readonly sold?: number | null
 }
 
-export type SaleResult =
-  | { readonly type: 'sold'; readonly call: number; readonly value: number }
-  | { readonly type: 'error'; readonly call: number }
+export type SaleResult = Call<'sold', { readonly value: number }> | Call<'error'>

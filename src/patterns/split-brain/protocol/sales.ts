@@ -2,8 +2,9 @@
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import type { Received } from '../../../sim/node.ts'
-import { type Printed, type Result, type Server, send, work } from './leadership.ts'
+import type { Result, Server } from './leadership.ts'
 import type { ReadResult, Refused, Sell, Written } from './messages.ts'
+import { type Printed, send, work } from './trace.ts'
 
 const fail = (call: number): Result => ({ effects: [send('client', { type: 'error', call })] })
 

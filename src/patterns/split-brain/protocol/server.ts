@@ -22,7 +22,6 @@ import {
   repeatRead,
   requestLease,
   type Server,
-  type ServerTimer,
   start,
   startGrantedTerm,
   stepDown,
@@ -30,8 +29,9 @@ import {
 } from './leadership.ts'
 import type { Granted, Lead, ReadResult, Refused, Sell, Written } from './messages.ts'
 import { abortSale, canSell, confirmSale, forwardSale, loadCount, rejectSale, startSale, writeSale } from './sales.ts'
+import type { Timer } from './trace.ts'
 
-type ServerEvent = Received<Sell | Lead | Granted | Refused | ReadResult | Written> | ServerTimer
+type ServerEvent = Received<Sell | Lead | Granted | Refused | ReadResult | Written> | Timer
 
 const toAction = handlerActions<Server>()
 

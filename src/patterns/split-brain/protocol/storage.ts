@@ -3,11 +3,14 @@
 // It also counts the sales of each term separately (a G-counter; Shapiro et al. 2011), so the next leader can repair a
 // total that a stale leader has overwritten.
 
-import { SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
-import { BEFORE_FIRST_TOKEN, type Read, type ReadResult, type Refused, type Write, type Written } from './messages.ts'
+import { BEFORE_FIRST_TOKEN, type Read, type ReadResult, type Write, type Written } from './messages.ts'
+import { send } from './trace.ts'
 
 export type Ledger = {
   /** The token of the last accepted request. With fencing, that is the highest one. */
@@ -22,7 +25,7 @@ interface Storage {
   readonly ledger: Ledger
 }
 
-const { send } = typedEffects<ReadResult | Written | Refused, never>()
+export const ledgerRecords = diskRecords<Ledger>((key) => key === 'kept')
 
 export const sumOf = ({ by }: Pick<Ledger, 'by'>) => Object.values(by).reduce((sum, own) => sum + own, 0)
 
@@ -31,7 +34,7 @@ const countForgotten = (ledger: Ledger) => Math.max(0, sumOf(ledger) - ledger.so
 
 const save = (ledger: Ledger, to: string, response: ReadResult | Written): HandlerResult<Storage> => ({
   update: { ledger },
-  effects: [write('kept', ledger), SYNC, send(to, response)],
+  effects: [ledgerRecords.write('kept', ledger), SYNC, send(to, response)],
 })
 
 /** Wraps a handler, so that a request with a stale token is rejected. */
@@ -50,7 +53,7 @@ export const storageMachine = reducerMachine<Storage, Received<Read | Write>, Sp
   id: 'storage',
   start: ({ disk, settings }) => ({
     settings,
-    ledger: (disk.kept as Ledger) ?? { token: BEFORE_FIRST_TOKEN, sold: 0, by: {} },
+    ledger: ledgerRecords.read('kept', disk.kept) ?? { token: BEFORE_FIRST_TOKEN, sold: 0, by: {} },
   }),
   on: {
     read: withFencing<Received<Read>>((ledger, { from, message: { token } }) => {
@@ -71,6 +74,8 @@ export const storageMachine = reducerMachine<Storage, Received<Read | Write>, Sp
   },
 })
 
-export function showStorage({ ledger }: Storage) {
-  return { token: ledger.token, sold: ledger.sold, forgotten: countForgotten(ledger) }
-}
+export const storageFields = shownFields(({ ledger }: Storage) => ({
+  token: ledger.token,
+  sold: ledger.sold,
+  forgotten: countForgotten(ledger),
+}))

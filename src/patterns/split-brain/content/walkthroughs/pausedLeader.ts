@@ -1,6 +1,7 @@
 // A story about a paused leader that overwrites newer sales, the fencing token that stops it, and a network partition.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { SplitBrainSettings } from '../../parameters.ts'
+import { storageFields } from '../../protocol/storage.ts'
 import { DELAYED_WRITE, PAUSED_LEADER, TWO_LEADERS } from '../situations.ts'
 import { leads, sold, tokenOf } from './measurements.ts'
 
@@ -122,7 +123,7 @@ export const pausedLeader: Walkthrough<SplitBrainSettings> = {
         en: 'The **stale leader** overwrites the count, and two sales are lost.',
         fr: 'Le **leader obsolète** écrase le total, et deux ventes sont perdues.',
       },
-      numbers: (now) => ({ sold: sold(now), forgotten: Number(now.nodes.storage?.context.forgotten) }),
+      numbers: (now) => ({ sold: sold(now), forgotten: Number(storageFields.of(now.nodes.storage).forgotten) }),
       nodes: ['n1', 'storage'],
       holds: [(now) => now.claims['no-stale-write-accepted']?.verdict === 'violated'],
       advice: {
