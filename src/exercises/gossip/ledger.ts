@@ -1,12 +1,14 @@
 // A fold that works out which updates each node has seen, which one it holds in memory, and which one it has saved.
+
 import { withKey } from '../../pattern-parts/node/records.ts'
+import { peerFields } from '../../patterns/peer-to-peer/protocol/peer.ts'
+import { type GossipTrace, UPDATE_KEY, updateRecords } from '../../patterns/peer-to-peer/protocol/trace.ts'
 import { isNewer, NO_UPDATE, type Update, updateIn } from '../../patterns/peer-to-peer/protocol/update.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import { type Disks, disksFold, durableRecord } from '../../sim/replay/diskSnapshot.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { targetOfAction } from '../common/operatorAction.ts'
-import { isJsonObject } from '../valueType.ts'
 
 export interface Ledger {
   readonly disks: Disks
@@ -26,16 +28,16 @@ export interface NodeUpdate {
 }
 
 export function savedUpdate({ disks }: Ledger, node: string): Update {
-  const record = durableRecord(disks, node, 'news')
-  return isJsonObject(record) ? updateIn(record) : NO_UPDATE
+  return updateRecords.read(UPDATE_KEY, durableRecord(disks, node, UPDATE_KEY)) ?? NO_UPDATE
 }
 
 export const heldUpdate = ({ held }: Ledger, node: string): Update => held[node] ?? NO_UPDATE
 
 /** If the event changes the update in a node's memory, returns the new one. */
-export function updateHeldAfter(event: TraceEvent, before: Ledger): NodeUpdate | null {
-  if (event.type !== 'node.context' || !('news' in event.changes || 'by' in event.changes)) return null
-  return { node: event.node, update: updateIn({ ...heldUpdate(before, event.node), ...event.changes }) }
+export function updateHeldAfter(event: TraceEvent<GossipTrace>, before: Ledger): NodeUpdate | null {
+  const changes = peerFields.changedBy(event)
+  if (event.type !== 'node.context' || (changes.news ?? changes.by) === undefined) return null
+  return { node: event.node, update: updateIn({ ...heldUpdate(before, event.node), ...changes }) }
 }
 
 export function hasSeen({ seen }: Ledger, node: string, { news, by }: Update): boolean {
@@ -52,7 +54,7 @@ function withPublication(ledger: Ledger, by: string, since: EventRef): Ledger {
   return { ...withSeen(ledger, by, update), ...(isNewer(update, ledger.latest) && { latest: update, since }) }
 }
 
-export const ledgerFold: TraceFold<Ledger> = {
+export const ledgerFold: TraceFold<Ledger, GossipTrace> = {
   start: { disks: disksFold.start, seen: {}, held: {}, crashed: [], latest: NO_UPDATE, since: { t: 0, id: 0 } },
   next: (before, event, id) => {
     const disks = disksFold.next(before.disks, event, id)

@@ -1,7 +1,9 @@
 // The monitors of the updates that the nodes hold, save and send. Those of the rounds are in traffic.ts.
+
 import { finishesInTime } from '../../pattern-parts/claims/finishesInTime.ts'
 import { ids, maxLatencyMs } from '../../pattern-parts/topologies.ts'
 import type { GossipSettings } from '../../patterns/peer-to-peer/parameters.ts'
+import { type GossipTrace, updateRecords } from '../../patterns/peer-to-peer/protocol/trace.ts'
 import { isNewer, type Update, updateIn } from '../../patterns/peer-to-peer/protocol/update.ts'
 import type { Monitor } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
@@ -10,7 +12,6 @@ import type { TraceEvent } from '../../sim/trace.ts'
 import { targetOfAction } from '../common/operatorAction.ts'
 import { backlogDeadlines, deadlineMonitor, ruleMonitor } from '../common/ruleMonitor.ts'
 import { REACTION_US, sendsPromptly } from '../common/sendsPromptly.ts'
-import { isJsonObject } from '../valueType.ts'
 import {
   hasSeen,
   heldUpdate,
@@ -41,17 +42,17 @@ export function everyNodeSavesLatest(settings: GossipSettings): Monitor<unknown>
 }
 
 /** Returns the update that a node sends, writes or takes into memory in this event, if any. */
-function updateUsedIn(event: TraceEvent, before: Ledger): NodeUpdate | null {
+function updateUsedIn(event: TraceEvent<GossipTrace>, before: Ledger): NodeUpdate | null {
   if (event.type === 'message.sent') return { node: event.from, update: updateIn(event.message) }
-  if (event.type === 'disk.written' && isJsonObject(event.value))
-    return { node: event.node, update: updateIn(event.value) }
+  const saved = updateRecords.writtenBy(event)
+  if (event.type === 'disk.written' && saved) return { node: event.node, update: saved }
   return updateHeldAfter(event, before)
 }
 
 /** The template already handles a node's own updates, so only those of other nodes put a rule to the test. */
 const isForeign = ({ node, update }: NodeUpdate) => update.news > 0 && update.by !== node
 
-const isAnyEvent = (_: TraceEvent): _ is TraceEvent => true
+const isAnyEvent = (_: TraceEvent<GossipTrace>): _ is TraceEvent<GossipTrace> => true
 
 export const usesOnlySeenUpdates = ruleMonitor(ledgerFold, isAnyEvent, (event, ledger) => {
   const use = updateUsedIn(event, ledger)
@@ -81,7 +82,7 @@ interface CatchingUp {
 
 interface CatchUpRule {
   /** Returns the update that a node must reach because of this event, if any. */
-  targetOf(event: TraceEvent, before: Ledger): NodeUpdate | null
+  targetOf(event: TraceEvent<GossipTrace>, before: Ledger): NodeUpdate | null
   /** Returns the update that the node has reached so far. */
   reachedBy(ledger: Ledger, node: string): Update
   isTestedBy?(target: NodeUpdate): boolean
@@ -89,7 +90,7 @@ interface CatchUpRule {
 
 /** A monitor that requires a node to reach an update, or a newer one, immediately, unless it crashes first. */
 function catchesUp({ targetOf, reachedBy, isTestedBy = () => true }: CatchUpRule): Monitor<unknown> {
-  const fold: TraceFold<CatchingUp> = {
+  const fold: TraceFold<CatchingUp, GossipTrace> = {
     start: { ledger: ledgerFold.start, open: [], isTested: false },
     next: (before, event, id) => {
       const ledger = ledgerFold.next(before.ledger, event, id)

@@ -1,14 +1,16 @@
 // The monitors of the messages that the nodes send, whatever updates these carry. A call is an `exchange` message.
+
 import { withKey, withoutKey } from '../../pattern-parts/node/records.ts'
 import { ids } from '../../pattern-parts/topologies.ts'
 import type { GossipSettings } from '../../patterns/peer-to-peer/parameters.ts'
 import { neighbourPairs } from '../../patterns/peer-to-peer/protocol/neighbours.ts'
+import type { GossipTrace } from '../../patterns/peer-to-peer/protocol/trace.ts'
 import { exercisedBy, type Monitor } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { deadlineMonitor, dueAfter, ruleMonitor } from '../common/ruleMonitor.ts'
-import { sending } from '../common/sentBy.ts'
+import { sendingTests } from '../common/sentBy.ts'
 
 /** The window over which calls are counted, in rounds. It may hold one call more or less, so that rounds can have jitter. */
 export const WINDOW_ROUNDS = 3
@@ -18,6 +20,8 @@ export const WINDOW_ROUNDS = 3
  * probability below e⁻¹⁵.
  */
 export const CALLS_PER_NEIGHBOUR = 15
+
+const { sending } = sendingTests<GossipTrace>()
 
 const isCall = sending('exchange')
 
@@ -30,7 +34,7 @@ interface Rounds {
 }
 
 /** By running node. */
-const roundsFold: TraceFold<Readonly<Record<string, Rounds>>> = {
+const roundsFold: TraceFold<Readonly<Record<string, Rounds>>, GossipTrace> = {
   start: {},
   next: (before, event, id) => {
     if (event.type === 'node.crashed') return withoutKey(before, event.node)
@@ -66,7 +70,7 @@ export function callsEveryNeighbour({ nodes, neighbours }: GossipSettings): Moni
   const neighboursOf = (node: string) => links.flatMap(([a, b]) => (a === node ? [b] : b === node ? [a] : []))
   const waitsAfterCall = (waits: Waits, from: string, to: string) =>
     Object.fromEntries(neighboursOf(from).map((other) => [other, other === to ? 0 : (waits[from]?.[other] ?? 0) + 1]))
-  const waitsFold: TraceFold<Waits> = {
+  const waitsFold: TraceFold<Waits, GossipTrace> = {
     start: {},
     next: (waits, event) => {
       if (event.type === 'node.crashed') return withoutKey(waits, event.node)
@@ -83,7 +87,7 @@ export function callsEveryNeighbour({ nodes, neighbours }: GossipSettings): Moni
 }
 
 /** The number of unanswered exchanges, by receiver and sender. */
-const unansweredFold: TraceFold<Readonly<Record<string, number>>> = {
+const unansweredFold: TraceFold<Readonly<Record<string, number>>, GossipTrace> = {
   start: {},
   next: (unanswered, event) => {
     const add = (pair: string, change: number) => withKey(unanswered, pair, (unanswered[pair] ?? 0) + change)
@@ -104,7 +108,7 @@ export const answersOnlyCalls = ruleMonitor(
  * rounds, so it earns nothing for the rules that flooding has in common with gossip.
  */
 export function onceRoundsBegin(monitor: Monitor<unknown>): Monitor<unknown> {
-  const withLastTimer: Monitor<{ readonly state: unknown; readonly timer: number }> = {
+  const withLastTimer: Monitor<{ readonly state: unknown; readonly timer: number }, GossipTrace> = {
     start: { state: monitor.start, timer: -1 },
     next: (before, event, id) => {
       const state = monitor.next(before.state, event, id)

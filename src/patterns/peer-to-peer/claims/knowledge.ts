@@ -1,6 +1,7 @@
 // A fold that tracks which nodes have the latest update. The claim uses it directly, and spread.ts builds on it.
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { peerFields } from '../protocol/peer.ts'
 import { isNewer, NO_UPDATE, type Update, updateIn } from '../protocol/update.ts'
 
 interface Known extends Update {
@@ -20,14 +21,15 @@ export interface Knowledge {
 
 export const NO_KNOWLEDGE: Knowledge = { latest: NO_UPDATE, since: { t: 0, id: 0 }, known: {}, informed: 0 }
 
-export function nextKnowledge(before: Knowledge, event: TraceEvent, id: number): Knowledge {
+export function nextKnowledge(before: Knowledge, event: TraceEvent<TraceTypes>, id: number): Knowledge {
   if (event.type === 'node.context') {
-    const { node, changes, t } = event
+    const { node, t } = event
+    const changes = peerFields.changedBy(event)
     // A learner's node also shows the rest of its memory, which says nothing about its update.
-    if (!['news', 'by', 'from'].some((field) => field in changes)) return before
+    if ((changes.news ?? changes.by ?? changes.from) === undefined) return before
     // `changes` omits unchanged fields, and a different update can have the same version and sender.
     const fields = { ...before.known[node], ...changes }
-    const stored = { ...updateIn(fields), from: String(fields.from) }
+    const stored = { ...updateIn(fields), from: fields.from ?? '' }
     const isNew = isNewer(stored, before.latest)
     const known = { ...before.known, [node]: stored }
     return withInformedCount({ ...before, known, ...(isNew && { latest: stored, since: { t, id } }) })

@@ -1,9 +1,10 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { peerFields } from '../protocol/peer.ts'
 
 const roundsOf = ({ metrics }: RunInstant) => metrics.roundsUntilAllKnow ?? Number.POSITIVE_INFINITY
-const versionOf = ({ nodes }: RunInstant, id: string) => nodes[id]?.context.news
+const versionOf = ({ nodes }: RunInstant, id: string) => peerFields.of(nodes[id]).news
 const countIn = ({ nodes }: RunInstant, state: string) =>
   Object.values(nodes).filter((node) => node.state === state).length
 

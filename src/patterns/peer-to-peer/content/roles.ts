@@ -1,13 +1,14 @@
 // The role, with the titles of its states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Peer, peerMachine } from '../protocol/peer.ts'
 
-const peer: Role = {
+import { defineRole } from '../../../pattern-api/role.ts'
+import { peerFields, peerMachine } from '../protocol/peer.ts'
+
+const peer = defineRole({
   title: { en: 'Peer', fr: 'Pair' },
   kind: 'peer',
   machine: peerMachine,
   actions: { tell: { en: 'Publish an update', fr: 'Publier une mise à jour' } },
-  show: ({ news, by, from }: Peer) => ({ news, by, from }),
+  show: peerFields.show,
   states: {
     unaware: { title: { en: 'uninformed', fr: 'non informé' }, tone: 'neutral' },
     informed: { title: { en: 'informed', fr: 'informé' }, tone: 'good' },
@@ -54,6 +55,6 @@ const peer: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { peer }

@@ -17,11 +17,13 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
 import { isInformed } from '../claims/knowledge.ts'
 import type { GossipSettings } from '../parameters.ts'
+import { peerFields } from '../protocol/peer.ts'
+import type { GossipTrace } from '../protocol/trace.ts'
 import { type Update, updateIn } from '../protocol/update.ts'
 import { growth } from './growth.ts'
 import { type Spread, spreadFold } from './spread.ts'
 
-type Props = SceneProps<Spread, GossipSettings>
+type Props = SceneProps<Spread, GossipSettings, GossipTrace>
 
 const TEXTS = {
   informed: { en: 'informed', fr: 'informés' },
@@ -59,7 +61,10 @@ function colourOf(update: Update, latest: Update): string {
   return versionColour(hasLost ? 0 : update.news)
 }
 
-const receivedAt = (node: NodeSnapshot | undefined) => Math.max(node?.changedAt.news ?? 0, node?.changedAt.by ?? 0)
+function receivedAt(node: NodeSnapshot | undefined): number {
+  const { news = 0, by = 0 } = peerFields.changedAt(node)
+  return Math.max(news, by)
+}
 
 function peerLook({ snapshot, folded, lang }: Props, id: string): PeerLook {
   const { known, latest } = folded.knowledge
@@ -77,7 +82,7 @@ function peerLook({ snapshot, folded, lang }: Props, id: string): PeerLook {
   }
 }
 
-function messageLook({ folded, settings }: Props, { message }: Flight): MessageLook {
+function messageLook({ folded, settings }: Props, { message }: Flight<GossipTrace>): MessageLook {
   const update = updateIn(message)
   const carriesUpdate = update.news > 0 && message.type !== 'ask' && message.type !== 'known'
   if (!carriesUpdate) return { shape: 'request', colour: toneColour('neutral'), isMinor: true, isFaded: true }
@@ -135,7 +140,7 @@ function readouts(props: Props & Form): Part {
   return atNormalSize(centred(column(parts, { gap: 'group', align: 'start' })))
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<GossipTrace> {
   const parts = [centred(crowd((id) => peerLook(props, id))), readouts(props)]
   return {
     content: props.isTall ? column(parts) : row(parts, { gap: 'group' }),
@@ -158,4 +163,4 @@ function describe({ folded, settings, variant, lang }: Props): string {
   return sentences.map((sentence) => `${sentence[lang]}.`).join(' ')
 }
 
-export const picture: Picture<Spread, GossipSettings> = { fold: spreadFold, scene, describe }
+export const picture: Picture<Spread, GossipSettings, GossipTrace> = { fold: spreadFold, scene, describe }

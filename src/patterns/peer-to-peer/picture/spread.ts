@@ -4,10 +4,11 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import { isInformed, type Knowledge, NO_KNOWLEDGE, nextKnowledge } from '../claims/knowledge.ts'
 import type { GossipSettings } from '../parameters.ts'
+import type { GossipTrace, Message } from '../protocol/trace.ts'
 import { uninformedAfterRound } from './theory.ts'
 
 /** Totals since the latest update was published. */
-interface Cost {
+export interface Cost {
   /** The number of rounds in which a node made a call. */
   readonly round: number
   readonly calls: number
@@ -34,7 +35,7 @@ export interface Spread extends Cost {
   readonly completion: Cost | null
 }
 
-const REPLIES = ['answer', 'known']
+const REPLIES: readonly Message['type'][] = ['answer', 'known']
 
 function startRound(before: Spread, interval: number, variant: string): Spread {
   const expectedUninformed = uninformedAfterRound(variant, before.expectedUninformed)
@@ -42,7 +43,7 @@ function startRound(before: Spread, interval: number, variant: string): Spread {
   return { ...before, interval, round: before.round + 1, expectedUninformed, history, roundCalls: 0, deliveries: [] }
 }
 
-export function spreadFold(settings: GossipSettings, variant: string): TraceFold<Spread> {
+export function spreadFold(settings: GossipSettings, variant: string): TraceFold<Spread, GossipTrace> {
   const start: Spread = {
     round: 0,
     calls: 0,
@@ -58,7 +59,7 @@ export function spreadFold(settings: GossipSettings, variant: string): TraceFold
     completion: null,
   }
 
-  function countMessage(before: Spread, { message, t }: MessageSent): Spread {
+  function countMessage(before: Spread, { message, t }: MessageSent<GossipTrace>): Spread {
     if (before.knowledge.latest.news === 0) return before
     const messages = before.messages + 1
     if (REPLIES.includes(message.type)) return { ...before, messages }

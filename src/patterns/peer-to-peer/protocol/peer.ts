@@ -5,15 +5,16 @@
 // Simplified: all rounds start together, so that they can be counted. There is a single value, whereas databases compare
 // all their data. A peer that has nothing newer does not reply to a pull.
 
-import { SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { GossipSettings } from '../parameters.ts'
 import { neighboursOf } from './neighbours.ts'
-import { isNewer, type Update, updateIn } from './update.ts'
+import { type Message, send, startTimer, type Timer, UPDATE_KEY, updateRecords } from './trace.ts'
+import { isNewer, NO_UPDATE, type Update } from './update.ts'
 
-export interface Peer extends Update {
+interface Peer extends Update {
   readonly id: string
   readonly settings: GossipSettings
   readonly variant: string
@@ -26,14 +27,11 @@ export interface Peer extends Update {
   readonly redundantPushes: number
 }
 
-type MessageType = 'news' | 'ask' | 'exchange' | 'answer' | 'known'
-type GossipMessage = { [Type in MessageType]: Update & { readonly type: Type } }[MessageType]
-type Timer = Signal<'first'> | Signal<'round'>
-type PeerEvent = Received<GossipMessage> | Timer | Signal<'tell'>
+export const peerFields = shownFields(({ news, by, from }: Peer) => ({ news, by, from }))
 
-const { send, startTimer } = typedEffects<GossipMessage, Timer>()
+type PeerEvent = Received<Message> | Timer | Signal<'tell'>
 
-const sendUpdate = (to: string | readonly string[], type: MessageType, { news, by }: Update) =>
+const sendUpdate = (to: string | readonly string[], type: Message['type'], { news, by }: Update) =>
   send(to, { type, news, by })
 
 const isRumourMongering = ({ settings, variant }: Peer) => variant === 'push' && !settings.keepTelling
@@ -53,22 +51,25 @@ function gossip(peer: Peer, { random }: Signal<'round'>): HandlerResult<Peer> {
 function store({ variant, neighbours }: Peer, { news, by }: Update, from: string): HandlerResult<Peer> {
   const others = neighbours.filter((neighbour) => neighbour !== from)
   const forward = variant === 'flooding' ? [sendUpdate(others, 'news', { news, by })] : []
-  return { update: { news, by, from, redundantPushes: 0 }, effects: [write('news', { news, by }), SYNC, ...forward] }
+  return {
+    update: { news, by, from, redundantPushes: 0 },
+    effects: [updateRecords.write(UPDATE_KEY, { news, by }), SYNC, ...forward],
+  }
 }
 
 const publish = (peer: Peer) => store(peer, { news: peer.news + 1, by: peer.id }, '')
 
-const storeIfNewer = (peer: Peer, { message, from }: Received<GossipMessage>) =>
+const storeIfNewer = (peer: Peer, { message, from }: Received<Message>) =>
   isNewer(message, peer) ? store(peer, message, from) : {}
 
-const replyIfNewer = (peer: Peer, { message, from }: Received<GossipMessage>) =>
+const replyIfNewer = (peer: Peer, { message, from }: Received<Message>) =>
   isNewer(peer, message) ? { effects: [sendUpdate(from, 'answer', peer)] } : {}
 
 export const peerMachine = reducerMachine<Peer, PeerEvent, GossipSettings>({
   id: 'peer',
   start: ({ id, settings, variant, nodes, disk }) => {
     const neighbours = neighboursOf(id, nodes, settings.neighbours)
-    const saved = updateIn((disk.news ?? {}) as Readonly<Record<string, Json>>)
+    const saved = updateRecords.read(UPDATE_KEY, disk[UPDATE_KEY]) ?? NO_UPDATE
     return { id, settings, variant, neighbours, isOrigin: id === nodes[0]?.id, ...saved, from: '', redundantPushes: 0 }
   },
   onStart: ({ settings, variant, isOrigin }) => [

@@ -1,6 +1,7 @@
 // A story about gossip: push starts well, pull finishes well, and together they tolerate losses and scale.
 import type { Condition, Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { GossipSettings } from '../../parameters.ts'
+import { peerFields } from '../../protocol/peer.ts'
 import { A_THIRD_LOST } from '../situations.ts'
 
 /** All the calls of a round arrive together, and a call and its reply take most of the round. */
@@ -9,7 +10,7 @@ const EXACT = { latency: 400, jitter: 0 }
 const ONE_WAY = { latency: 800, jitter: 0 }
 
 const uninformedNodes = ({ nodes }: Pick<Instant, 'nodes'>) =>
-  Object.keys(nodes).filter((id) => nodes[id]?.context.news !== 1)
+  Object.keys(nodes).filter((id) => peerFields.of(nodes[id]).news !== 1)
 
 const allInformed: Condition = (now) => uninformedNodes(now).length === 0
 
