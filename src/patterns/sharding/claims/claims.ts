@@ -12,6 +12,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ShardingSettings } from '../parameters.ts'
 import { initialKeys } from '../protocol/cluster.ts'
+import type { Request, ShardingTrace } from '../protocol/trace.ts'
 
 interface KeyHistory {
   /** A put or a read has shown that the key exists, and no delete can have taken effect since. */
@@ -26,7 +27,7 @@ interface Existence {
   /** By operation: its invocation (a trace event), and its key's history at that time. */
   readonly open: SortedMap<{
     readonly id: number
-    readonly type: string
+    readonly type: Request['type']
     readonly key: string
     readonly before: KeyHistory
   }>
@@ -39,7 +40,7 @@ function reachabilityMonitor(settings: ShardingSettings) {
   const historyOf = ({ keys }: Existence, key: string) =>
     lookUp(keys, key) ?? { exists: initial.has(key), deletes: 0, openDeletes: 0 }
   const start = { keys: EMPTY, open: SortedMap.EMPTY, isExercised: false }
-  const monitor = safetyMonitor<Existence>(start, (state, event, id, violate) => {
+  const monitor = safetyMonitor<Existence, ShardingTrace>(start, (state, event, id, violate) => {
     if (event.type === 'operation.invoked') {
       const { type } = event.operation
       const key = String(event.operation.key)
@@ -69,7 +70,7 @@ function reachabilityMonitor(settings: ShardingSettings) {
 const MISSING: Json = []
 
 /** Every key is a register. The checker's registers start empty, so a key's initial state is mapped to null. */
-function registers(settings: ShardingSettings): AccessOf {
+function registers(settings: ShardingSettings): AccessOf<ShardingTrace> {
   const initial = new Set(initialKeys(settings))
   return ({ type, key: asked, value: written = null }, read) => {
     const key = String(asked)

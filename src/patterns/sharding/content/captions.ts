@@ -8,19 +8,20 @@ import type { MessageSent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { ShardingSettings } from '../parameters.ts'
 import { isNotFound } from '../picture/metrics.ts'
-import { COORDINATOR, initialKeys, type View, type ViewMessage } from '../protocol/cluster.ts'
+import { COORDINATOR, initialKeys, type View } from '../protocol/cluster.ts'
 import { ownerOf } from '../protocol/placement.ts'
+import { isRequest, type ShardingTrace } from '../protocol/trace.ts'
 
 interface Rebalancing extends View {
   /** When it started, in µs. */
   readonly since: number
 }
 
-const currentRebalancing: TraceFold<Rebalancing | null> = {
+const currentRebalancing: TraceFold<Rebalancing | null, ShardingTrace> = {
   start: null,
   next: (current, event) => {
     if (event.type !== 'message.sent' || event.message.type !== 'view') return current
-    const { now, next } = event.message as ViewMessage
+    const { now, next } = event.message
     return next === null ? null : (current ?? { now, next, since: event.t })
   },
 }
@@ -28,7 +29,7 @@ const currentRebalancing: TraceFold<Rebalancing | null> = {
 export function captions(settings: ShardingSettings): Captions {
   return captionsFromFold(currentRebalancing, (event, before, now) => {
     if (event.type !== 'message.sent') return before !== null && !settings.redirects && isNotFound(event) && NOT_FOUND
-    if (now === before) return captionOfMessage(event, now)
+    if (now === before) return routingCaption(event, now) ?? (now && migrationCaption(event, now))
     return now ? describeStart(now, settings) : before && describeEnd(event.t - before.since)
   })
 }
@@ -52,8 +53,11 @@ const NOT_FOUND: Caption = {
   },
 }
 
-function captionOfMessage({ from, to, message, t }: MessageSent, rebalancing: Rebalancing | null): Caption | null {
-  if (from === 'router' && 'key' in message && !rebalancing) return ROUTING
+function routingCaption(
+  { from, message }: MessageSent<ShardingTrace>,
+  rebalancing: Rebalancing | null,
+): Caption | null {
+  if (from === 'router' && isRequest(message) && !rebalancing) return ROUTING
   if (message.type === 'ASK')
     return {
       node: from,
@@ -66,15 +70,22 @@ function captionOfMessage({ from, to, message, t }: MessageSent, rebalancing: Re
   if (message.type === 'MOVED')
     return {
       node: from,
-      once: `MOVED ${(message.placement as View['now']).view}`,
+      once: `MOVED ${message.placement.view}`,
       says: {
         en: `The rebalancing is over, so @${from} tells the router where every key now lives (MOVED).`,
         fr: `Le rééquilibrage est terminé : @${from} indique au routeur la nouvelle répartition des clés (MOVED).`,
       },
     }
-  const staying = rebalancing?.now.shards.filter((shard) => rebalancing.next?.shards.includes(shard)) ?? []
+  return null
+}
+
+function migrationCaption(
+  { from, to, message, t }: MessageSent<ShardingTrace>,
+  { now, next, since }: Rebalancing,
+): Caption | null {
+  const staying = now.shards.filter((shard) => next?.shards.includes(shard))
   // The first keys leave too soon after the start for another caption to be read.
-  const isUnderWay = rebalancing !== null && t - rebalancing.since > UNDER_WAY_US
+  const isUnderWay = t - since > UNDER_WAY_US
   if (message.type !== 'entry' || !isUnderWay || !staying.includes(from) || !staying.includes(to)) return null
   return {
     node: from,

@@ -1,8 +1,11 @@
 // The challenges, from easiest to hardest.
 
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { ends, NETWORK, sends, times, violates } from '../../../pattern-parts/goals.ts'
+import { ends, NETWORK, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { ShardingSettings } from '../parameters.ts'
+import type { ShardingTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<ShardingTrace>()
 
 export const challenges: readonly Challenge<ShardingSettings>[] = [
   {

@@ -2,14 +2,15 @@
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { Message, ShardingTrace } from '../protocol/trace.ts'
 import { failures, isRebalanced, keysOf, moved } from './walkthroughs/measurements.ts'
 
 const FOUR_SHARDS = ['shard1', 'shard2', 'shard3', 'shard4']
 
-const sent = ({ trace }: RunInstant, type: string) =>
+const sent = ({ trace }: RunInstant<ShardingTrace>, type: Message['type']) =>
   [...trace].flatMap((event) => (event.type === 'message.sent' && event.message.type === type ? event : []))
 const countOf = (nodes: readonly string[]) => new Set(nodes).size
-const donors = (now: RunInstant) => countOf(sent(now, 'entry').map(({ from }) => from))
+const donors = (now: RunInstant<ShardingTrace>) => countOf(sent(now, 'entry').map(({ from }) => from))
 
 /** How many more keys the fullest shard has than the emptiest. */
 function imbalance(now: RunInstant): number {
@@ -17,7 +18,7 @@ function imbalance(now: RunInstant): number {
   return Math.max(...counts) - Math.min(...counts)
 }
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<ShardingTrace> = [
   [
     {
       says: 'the requests spread over all four shards',

@@ -1,16 +1,16 @@
 // The roles (client, router, coordinator and shard): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
-import { createServerRole } from '../../../pattern-parts/roles/server.ts'
-import { merge } from '../../../sim/merge.ts'
+import { createServerRole, SERVER_LABELS } from '../../../pattern-parts/roles/server.ts'
 import type { ShardingSettings } from '../parameters.ts'
-import { type CoordinatorContext, coordinatorMachine } from '../protocol/coordinator.ts'
-import { type RouterContext, routerMachine } from '../protocol/router.ts'
-import { type ShardContext, shardOptions } from '../protocol/shard.ts'
+import { coordinatorFields, coordinatorMachine } from '../protocol/coordinator.ts'
+import { routerFields, routerMachine } from '../protocol/router.ts'
+import { shardFields, shardOptions } from '../protocol/shard.ts'
+import type { ShardingTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<ShardingSettings>({
+const client = createClientRole<ShardingSettings, ShardingTrace>({
   buildRequest: (operation) => ({ to: 'router', message: { ...operation, key: String(operation.key) } }),
   outcomes: { response: 'ok', error: 'fail', noAnswer: 'unknown' },
   timeoutMs: (settings) => 4 * settings.callTimeout,
@@ -33,11 +33,11 @@ const client = createClientRole<ShardingSettings>({
   },
 })
 
-const router: Role = {
+const router = defineRole({
   title: { en: 'Router', fr: 'Routeur' },
   kind: 'router',
   machine: routerMachine,
-  show: (context: RouterContext) => ({ open: context.open.size, shards: context.placement.shards }),
+  show: routerFields.show,
   states: { routing: { title: { en: 'routing', fr: 'routage' }, tone: 'calm' } },
   fields: {
     open: { en: 'Pending requests', fr: 'Requêtes en cours' },
@@ -61,13 +61,13 @@ const router: Role = {
       tone: 'probe',
     },
   },
-}
+})
 
-const coordinator: Role = {
+const coordinator = defineRole({
   title: { en: 'Coordinator', fr: 'Coordinateur' },
   kind: 'coordinator',
   machine: coordinatorMachine,
-  show: ({ view, waiting }: CoordinatorContext) => ({ shards: (view.next ?? view.now).shards, waiting }),
+  show: coordinatorFields.show,
   states: {
     idle: { title: { en: 'stable', fr: 'stable' }, tone: 'calm' },
     moving: { title: { en: 'rebalancing', fr: 'rééquilibrage' }, tone: 'trying' },
@@ -83,7 +83,7 @@ const coordinator: Role = {
       tone: 'command',
     },
   },
-}
+})
 
 const SHARD_MESSAGES: NonNullable<Role['messages']> = {
   ...RESPONSE_STYLES,
@@ -136,17 +136,14 @@ const SHARD_MESSAGES: NonNullable<Role['messages']> = {
 
 const server = createServerRole({ ...shardOptions, messages: SHARD_MESSAGES })
 
-const shard: Role = {
+const shard = defineRole({
   ...server,
   title: { en: 'Shard', fr: 'Shard' },
   kind: 'database',
-  show: (context: ShardContext) =>
-    merge(server.show(context), {
-      keys: Object.values(context.data.entries).filter(({ value }) => value !== null).length,
-    }),
+  show: shardFields.show,
   states: { ...server.states, left: { title: { en: 'left the cluster', fr: 'retiré' }, tone: 'neutral' } },
   fields: { ...server.fields, keys: { en: 'Stored keys', fr: 'Clés stockées' } },
-  labels: [{ field: 'keys', title: { en: 'keys', fr: 'clés' } }, ...(server.labels ?? [])],
-}
+  labels: [{ field: 'keys', title: { en: 'keys', fr: 'clés' } }, ...SERVER_LABELS],
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, router, coordinator, shard }

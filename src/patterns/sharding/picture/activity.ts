@@ -3,8 +3,9 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { ShardingSettings } from '../parameters.ts'
-import { initialKeys, initialPlacement, VIEW_KEY, type ViewMessage } from '../protocol/cluster.ts'
+import { initialKeys, initialPlacement, VIEW_KEY } from '../protocol/cluster.ts'
 import { ownerOf, type Placement } from '../protocol/placement.ts'
+import type { ShardingTrace } from '../protocol/trace.ts'
 import { isNotFound } from './metrics.ts'
 
 export interface Activity {
@@ -19,22 +20,20 @@ export interface Activity {
   readonly failures: number
 }
 
-export function activityFold(settings: ShardingSettings, variant: string): TraceFold<Activity> {
+export function activityFold(settings: ShardingSettings, variant: string): TraceFold<Activity, ShardingTrace> {
   const initial = initialPlacement(settings, variant)
   const keysOf = (shard: string) => initialKeys(settings).filter((key) => ownerOf(initial, key) === shard)
   const places = Object.fromEntries(initial.shards.map((shard) => [shard, keysOf(shard)]))
   return { start: { initial, target: initial, places, moved: [], failures: 0 }, next }
 }
 
-function next(activity: Activity, event: TraceEvent): Activity {
+function next(activity: Activity, event: TraceEvent<ShardingTrace>): Activity {
   if (event.type === 'operation.completed')
     return event.outcome !== 'ok' || isNotFound(event) ? { ...activity, failures: activity.failures + 1 } : activity
-  if (event.type === 'message.sent' && event.message.type === 'view') {
-    const view = event.message as ViewMessage
-    return { ...activity, target: view.next ?? view.now }
-  }
+  if (event.type === 'message.sent' && event.message.type === 'view')
+    return { ...activity, target: event.message.next ?? event.message.now }
   if (event.type === 'message.delivered' && event.message.type === 'entry')
-    return { ...activity, moved: [...new Set([...activity.moved, String(event.message.key)])] }
+    return { ...activity, moved: [...new Set([...activity.moved, event.message.key])] }
   if (event.type === 'disk.erased') {
     const keys = activity.places[event.node] ?? []
     const kept = keys.map((key) => (key !== null && event.keys.includes(key) ? null : key))

@@ -4,6 +4,7 @@ import type { Chart } from '../../../pattern-api/chart.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import { shardName } from '../content/topology.ts'
 import type { ShardingSettings } from '../parameters.ts'
+import { shardFields } from '../protocol/shard.ts'
 
 const TONES = ['calm', 'good', 'warning', 'leading', 'trying', 'waiting', 'bad', 'neutral'] as const
 
@@ -19,8 +20,8 @@ export function keysByShard({ shards }: ShardingSettings): Chart<null> {
     })),
     start: null,
     next: (_, event, record) => {
-      if (event.type === 'node.context' && typeof event.changes.keys === 'number')
-        record(event.node, event.changes.keys)
+      const { keys } = shardFields.changedBy(event)
+      if (event.type === 'node.context' && keys !== undefined) record(event.node, keys)
       if (event.type === 'node.away' || event.type === 'node.crashed') record(event.node, null)
       return null
     },

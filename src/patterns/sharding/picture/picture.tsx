@@ -15,10 +15,12 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { ShardingSettings } from '../parameters.ts'
 import { COORDINATOR, initialKeys } from '../protocol/cluster.ts'
 import { ownerOf } from '../protocol/placement.ts'
+import { shardFields } from '../protocol/shard.ts'
+import { entryRecords, type ShardingTrace } from '../protocol/trace.ts'
 import { type Activity, activityFold } from './activity.ts'
 import { colourOf, keyBar, keyRing, keyToken, numberOf } from './keys.ts'
 
-type Props = SceneProps<Activity, ShardingSettings>
+type Props = SceneProps<Activity, ShardingSettings, ShardingTrace>
 
 const TEXTS = {
   keys: { en: 'Keys per shard', fr: 'Clés par shard' },
@@ -34,19 +36,21 @@ const WIDE = { x: 1.6, y: 1 }
 const shardsOf = ({ topology, hidden }: Props) => idsOf(topology.nodes, 'shard').filter((id) => !hidden.includes(id))
 
 function stores({ snapshot }: Props, shard: string, key: string): boolean {
-  const entry = snapshot.nodes[shard]?.disk[key]?.value as { readonly value: unknown } | null | undefined
+  const entry = entryRecords.read(key, snapshot.nodes[shard]?.disk[key]?.value)
   return (entry?.value ?? null) !== null
 }
 
 /** A migrating key is on two shards for a moment, but is drawn only where it is furthest along. */
 function keysOn(props: Props, shard: string): (Token | null)[] {
   const { folded, snapshot, settings } = props
-  const entries = [...snapshot.flights.values()].filter(({ message }) => message.type === 'entry')
+  const inFlight = [...snapshot.flights.values()].flatMap(({ message }) =>
+    message.type === 'entry' ? message.key : [],
+  )
   return (folded.places[shard] ?? []).map((key) => {
     if (key === null || !stores(props, shard, key)) return null
     const owner = ownerOf(folded.target, key)
     const isLeaving = owner !== shard
-    if (isLeaving && (stores(props, owner, key) || entries.some(({ message }) => message.key === key))) return null
+    if (isLeaving && (stores(props, owner, key) || inFlight.includes(key))) return null
     const isHot = settings.hotKey > 0 && key === initialKeys({ keys: 1 })[0]
     const look = { isHollow: isLeaving, isFaded: !isAlive(snapshot.nodes[shard]?.status) }
     return { ...keyToken(folded, key), ...look, ...(isHot && { shape: 'vote', colour: 'var(--danger)' }) }
@@ -55,8 +59,7 @@ function keysOn(props: Props, shard: string): (Token | null)[] {
 
 function shard(props: Props & Form, id: string, capacity: number): Part {
   const { snapshot, settings, isTall } = props
-  const { status, context } = snapshot.nodes[id] ?? {}
-  const length = isAlive(status) ? Number(context?.queue ?? 0) : 0
+  const length = shardFields.of(snapshot.nodes[id]).queue ?? 0
   const tokens = Array.from({ length }, (_, place): Token => ({ key: `waiting ${id} ${place}`, shape: 'request' }))
   const isCrowded = settings.shards > 4
   return node(id, {
@@ -77,16 +80,29 @@ function figures({ folded: { moved, failures }, lang }: Props, line: typeof row)
   return line([shownIf(moved.length > 0, keys), shownIf(failures > 0, failed)])
 }
 
-function lookOf({ folded, lang }: Props, { message }: Flight): MessageLook | null {
-  const key = `call ${message.call}`
-  if (message.type === 'arrived') return null
-  if (message.type === 'entry') return keyToken(folded, String(message.key))
-  if (message.type === 'ASK' || message.type === 'MOVED') return { key, shape: 'probe', label: TEXTS.redirect[lang] }
-  const isNotFound = message.type === 'response' && message.value === null
-  return isNotFound ? { key, shape: 'error', label: TEXTS.notFound[lang] } : { key, isMinor: true }
+function lookOf({ folded, lang }: Props, { message }: Flight<ShardingTrace>): MessageLook | null {
+  switch (message.type) {
+    case 'entry':
+      return keyToken(folded, message.key)
+    case 'ASK':
+    case 'MOVED':
+      return { key: `call ${message.call}`, shape: 'probe', label: TEXTS.redirect[lang] }
+    case 'arrived':
+    case 'view':
+    case 'done':
+    case 'join':
+    case 'leave':
+    case 'whoHasWhat':
+      return null
+    default: {
+      const key = `call ${message.call}`
+      const isNotFound = message.type === 'response' && message.value === null
+      return isNotFound ? { key, shape: 'error', label: TEXTS.notFound[lang] } : { key, isMinor: true }
+    }
+  }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ShardingTrace> {
   const { folded, settings, variant, isTall } = props
   const shards = shardsOf(props)
   const hasRing = variant === 'consistentHash'
@@ -125,4 +141,4 @@ function describe(props: Props): string {
   return `${TEXTS.keys[lang]}. ${counts.join(', ')}. ${totals}.`
 }
 
-export const picture: Picture<Activity, ShardingSettings> = { fold: activityFold, scene, describe }
+export const picture: Picture<Activity, ShardingSettings, ShardingTrace> = { fold: activityFold, scene, describe }

@@ -22,8 +22,6 @@ export function initialPlacement(
 /** `next` is the target placement during a rebalancing, and null otherwise. */
 export type View = { readonly now: Placement; readonly next: Placement | null }
 
-export type ViewMessage = View & { readonly type: 'view' }
-
 /** Each rebalancing produces two views: one when it starts and one when it ends. */
 export function isNewer({ now, next }: View, than: View): boolean {
   return now.view === than.now.view ? next !== null && than.next === null : now.view > than.now.view

@@ -2,20 +2,16 @@
 // so its failure only stops shards from joining or leaving (as with MongoDB's config servers).
 // Simplified: it is a single node with a disk. A real one is replicated by consensus.
 
-import { type Effect, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { ShardingSettings } from '../parameters.ts'
-import { initialKeys, initialPlacement, resendMs, VIEW_KEY, type View, type ViewMessage } from './cluster.ts'
+import { initialKeys, initialPlacement, resendMs, VIEW_KEY, type View } from './cluster.ts'
 import { rebalance } from './placement.ts'
+import { cancelTimer, type Done, send, startTimer, type ViewRequest, viewRecords } from './trace.ts'
 
-type Done = { readonly type: 'done'; readonly view: number }
-type Request = { readonly type: 'join' } | { readonly type: 'leave' } | { readonly type: 'whoHasWhat' }
-type Timer = Signal<'again'>
-
-const { send, startTimer, cancelTimer } = typedEffects<ViewMessage, Timer>()
-
-export interface CoordinatorContext {
+interface CoordinatorContext {
   readonly settings: ShardingSettings
   readonly view: View
   /** The target membership. Changes requested during a rebalancing wait until it ends. */
@@ -23,6 +19,11 @@ export interface CoordinatorContext {
   /** The shards that are still migrating keys. */
   readonly waiting: readonly string[]
 }
+
+export const coordinatorFields = shownFields(({ view, waiting }: CoordinatorContext) => ({
+  shards: (view.next ?? view.now).shards,
+  waiting,
+}))
 
 const shardsInvolved = ({ now, next }: View) => [...new Set([...now.shards, ...(next?.shards ?? [])])]
 
@@ -45,7 +46,7 @@ function startRebalancing(
     update: { ...context, view: moving, waiting: shardsInvolved(moving) },
     effects: [
       ...effects,
-      write(VIEW_KEY, moving),
+      viewRecords.write(VIEW_KEY, moving),
       SYNC,
       sendView(moving, settings),
       startTimer(resendMs(settings), 'again'),
@@ -62,7 +63,7 @@ function recordDone(context: CoordinatorContext, { from, message }: Received<Don
   const settled = { now: view.next, next: null }
   const effects = [
     cancelTimer('again'),
-    write(VIEW_KEY, settled),
+    viewRecords.write(VIEW_KEY, settled),
     SYNC,
     sendView(settled, settings, shardsInvolved(view)),
   ]
@@ -71,12 +72,12 @@ function recordDone(context: CoordinatorContext, { from, message }: Received<Don
 
 export const coordinatorMachine = reducerMachine<
   CoordinatorContext,
-  Received<Done | Request> | Timer,
+  Received<Done | ViewRequest> | Signal<'again'>,
   ShardingSettings
 >({
   id: 'coordinator',
   start: ({ disk, settings, variant }) => {
-    const view = (disk[VIEW_KEY] as View | undefined | null) ?? { now: initialPlacement(settings, variant), next: null }
+    const view = viewRecords.read(VIEW_KEY, disk[VIEW_KEY]) ?? { now: initialPlacement(settings, variant), next: null }
     return { settings, view, wanted: (view.next ?? view.now).shards, waiting: view.next ? shardsInvolved(view) : [] }
   },
   onStart: ({ view, settings }) =>

@@ -2,22 +2,29 @@
 // redirects. After a timeout, it fetches the placement from the coordinator and retries once if the owner has changed.
 // Simplified: there is one router. In Redis Cluster, every client does its own routing.
 
-import { cancelTimer, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { ShardingSettings } from '../parameters.ts'
-import { COORDINATOR, initialPlacement, type ViewMessage } from './cluster.ts'
+import { COORDINATOR, initialPlacement } from './cluster.ts'
 import { ownerOf, type Placement } from './placement.ts'
+import {
+  type Ask,
+  cancelTimer,
+  type Moved,
+  type Reply,
+  type Request,
+  send,
+  startTimer,
+  type ViewMessage,
+} from './trace.ts'
 
-type Call<Type> = { readonly type: Type; readonly call: number }
-type Request = (Call<'get'> | Call<'put'> | Call<'delete'>) & { readonly key: string }
-type Reply = (Call<'response'> | Call<'error'>) & { readonly value?: Json }
-type Ask = Call<'ASK'> & { readonly to: string; readonly view: number }
-type Moved = Call<'MOVED'> & { readonly placement: Placement }
-type RouterEvent = Received<Request | Reply | Ask | Moved | ViewMessage> | TimerFired<'callTimeout'>
+type ShardReply = Exclude<Reply, { type: 'noAnswer' }>
+type RouterEvent = Received<Request | ShardReply | Ask | Moved | ViewMessage> | TimerFired<'callTimeout'>
 
 interface PendingRequest {
   readonly client: string
@@ -28,12 +35,17 @@ interface PendingRequest {
   readonly hasTimedOut: boolean
 }
 
-export interface RouterContext extends OpenCalls<PendingRequest> {
+interface RouterContext extends OpenCalls<PendingRequest> {
   readonly settings: ShardingSettings
   readonly placement: Placement
   /** The calls that have timed out and are waiting for the coordinator's reply. */
   readonly lookingUp: SortedMap<true>
 }
+
+export const routerFields = shownFields(({ open, placement }: RouterContext) => ({
+  open: open.size,
+  shards: placement.shards,
+}))
 
 /** The same limit as in redis-py. */
 const MAX_REDIRECTS = 16
@@ -61,7 +73,7 @@ function forward(
 function respond(
   context: RouterContext,
   call: number,
-  replyType: string,
+  replyType: Reply['type'],
   value: Json = null,
 ): HandlerResult<RouterContext> {
   const { client = '', hasTimedOut = false } = context.open.get(call) ?? {}
@@ -78,7 +90,7 @@ const route = (context: RouterContext, { message: request, from: client }: Recei
   return forward(context, request.call, { client, request, shard, redirectCount: 0, hasTimedOut: false })
 }
 
-const relayReply = (context: RouterContext, { type, message }: Received<Reply>) =>
+const relayReply = (context: RouterContext, { type, message }: Received<ShardReply>) =>
   respond(context, message.call, type, message.value ?? null)
 
 /** Forwards the request to another shard, under the given view. */
@@ -109,7 +121,7 @@ function applyView(context: RouterContext, { message }: Received<ViewMessage>): 
   })
 }
 
-function handleTimeout(context: RouterContext, { about }: TimerFired): HandlerResult<RouterContext> {
+function handleTimeout(context: RouterContext, { about }: TimerFired<'callTimeout'>): HandlerResult<RouterContext> {
   const open = context.open.get(about)
   if (!open || open.hasTimedOut) return respond(context, about, 'noAnswer')
   return {

@@ -5,29 +5,43 @@
 // Simplified: keys migrate one at a time, and only the sender does any work. There is no replication.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { cancelTimer, type Effect, erase, SYNC, send, startTimer, write } from '../../../pattern-parts/node/effects.ts'
+import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withoutKey } from '../../../pattern-parts/node/records.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { ExtraHandlers, ServerContext, ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Call } from '../../../pattern-parts/roles/messages.ts'
+import {
+  type ExtraHandlers,
+  type ServerContext,
+  type ServerLogic,
+  type ServerOptions,
+  serverFields,
+} from '../../../pattern-parts/roles/server.ts'
+import { merge } from '../../../sim/merge.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
+import type { TraceTypes } from '../../../sim/trace.ts'
 import type { ShardingSettings } from '../parameters.ts'
-import {
-  COORDINATOR,
-  initialKeys,
-  initialPlacement,
-  isNewer,
-  resendMs,
-  VIEW_KEY,
-  type View,
-  type ViewMessage,
-} from './cluster.ts'
+import { COORDINATOR, initialKeys, initialPlacement, isNewer, resendMs, VIEW_KEY, type View } from './cluster.ts'
 import { ownerOf } from './placement.ts'
-
-/** `value` is null for a deleted key. `version` is the id of the request that wrote the entry. */
-type Entry = { readonly value: Json; readonly version: number }
+import {
+  type Arrived,
+  type Ask,
+  cancelTimer,
+  type Entry,
+  entryRecords,
+  isRequest,
+  type Message,
+  type MigratedEntry,
+  type Migration,
+  type Moved,
+  type Reply,
+  type Request,
+  send,
+  startTimer,
+  type ViewMessage,
+  viewRecords,
+} from './trace.ts'
 
 interface Store {
   readonly id: string
@@ -43,8 +57,10 @@ interface Store {
   readonly resendMs: number
 }
 
-/** `view` is the version of the placement that the router used. */
-type Request = Message & { readonly call: number; readonly key: string; readonly view: number; readonly value?: Json }
+/** A shard queues each migration as a `handOver` request to itself, which is never sent. */
+interface ShardTypes extends TraceTypes {
+  readonly message: Message | Call<'handOver', Migration>
+}
 
 /** How long a departing shard keeps redirecting requests after its last key has left. */
 const LINGER_MS = 1000
@@ -53,20 +69,20 @@ const LINGER_MS = 1000
 const MIGRATION_COST = 4
 
 /** Makes an entry durable before any reply is sent. */
-const persist = (key: string, entry: Entry): readonly Effect[] => [write(key, entry), SYNC]
+const persist = (key: string, entry: Entry): readonly Effect[] => [entryRecords.write(key, entry), SYNC]
 
-function start(input: NodeInput): Store {
-  // `ServerLogic` is not typed by the settings.
-  const settings = input.settings as ShardingSettings
-  const { id, disk, restarted, variant } = input
-  const { [VIEW_KEY]: view, ...records } = disk
-  const { now, next } = (view as View | undefined | null) ?? { now: initialPlacement(settings, variant), next: null }
+function start({ id, disk, restarted, variant, settings }: NodeInput<ShardingSettings>): Store {
+  const { now, next } = viewRecords.read(VIEW_KEY, disk[VIEW_KEY]) ?? {
+    now: initialPlacement(settings, variant),
+    next: null,
+  }
   const first = restarted ? [] : initialKeys(settings).filter((key) => ownerOf(now, key) === id)
-  const entries = {
-    ...Object.fromEntries(first.map((key) => [key, { value: 0, version: -1 }])),
+  const saved = Object.entries(disk).flatMap(([key, record]) => {
+    const entry = entryRecords.read(key, record)
     // A corrupt record is treated as missing.
-    ...Object.fromEntries(Object.entries(records).filter(([, entry]) => entry !== null)),
-  } as Store['entries']
+    return entry ? [[key, entry] as const] : []
+  })
+  const entries = Object.fromEntries([...first.map((key) => [key, { value: 0, version: -1 }] as const), ...saved])
   return {
     id,
     redirects: settings.redirects,
@@ -82,8 +98,8 @@ function start(input: NodeInput): Store {
 /** The redirect for a request, or null if this shard should serve it. */
 function redirectFor(
   { id, redirects, view: { now, next }, entries }: Store,
-  { key, view, call }: Request,
-): Message | null {
+  { key, view = 0, call }: Request,
+): Ask | Moved | null {
   if (!redirects) return null
   // A request that follows an ASK already uses the next view.
   const placement = next && view >= next.view ? next : now
@@ -92,12 +108,11 @@ function redirectFor(
   return { type: 'ASK', call, to: ownerOf(next, key), view: next.view }
 }
 
-const storage: ServerLogic<Store> = {
+const storage: ServerLogic<Store, ShardingSettings, ShardTypes> = {
   start,
   process: (store, message) => {
-    const { type, key, value = null, call } = message as Request
-    if (type === 'handOver') {
-      const { version, view } = message as Request as MigratedEntry
+    if (message.type === 'handOver') {
+      const { key, value, version, view } = message
       const fields = { key, value, version, ...store.entries[key], view }
       return {
         data: { ...store, isMigrating: false },
@@ -105,9 +120,11 @@ const storage: ServerLogic<Store> = {
         effects: [startTimer(store.resendMs, 'handOver')],
       }
     }
+    if (!isRequest(message)) return { data: store }
     // The key may have migrated while the request was queued.
-    const redirect = redirectFor(store, message as Request)
+    const redirect = redirectFor(store, message)
     if (redirect) return { data: store, fields: redirect }
+    const { type, key, value = null, call } = message
     const before = store.entries[key]
     // Null means that the key does not exist.
     if (type === 'get') return { data: store, fields: { value: before?.value ?? null } }
@@ -123,7 +140,13 @@ const storage: ServerLogic<Store> = {
   },
 }
 
-export type ShardContext = ServerContext<Store, ShardingSettings>
+type ShardContext = ServerContext<Store, ShardingSettings>
+
+export const shardFields = shownFields((context: ShardContext) =>
+  merge(serverFields.show(context), {
+    keys: Object.values(context.data.entries).filter(({ value }) => value !== null).length,
+  }),
+)
 
 const updateStore = ({ data: store }: ShardContext, change: Partial<Store>) => ({ data: { ...store, ...change } })
 
@@ -143,7 +166,13 @@ function migrateNextKey(
   if (key === undefined)
     return { effects: [send(COORDINATOR, { type: 'done', view: next.view }), startTimer(store.resendMs, 'handOver')] }
   // The server sends the result of a job to its `from`, which here is the key's new owner.
-  const message = { type: 'handOver', call: -1, key, ...(entries[key] as Entry), view: next.view }
+  const message: Call<'handOver', Migration> = {
+    type: 'handOver',
+    call: -1,
+    key,
+    ...(entries[key] as Entry),
+    view: next.view,
+  }
   const job = { ...timer, message, from: ownerOf(next, key), id: -1, fail: false }
   const { update: now, effects = [] } = accept(
     { ...context, settings: { ...settings, queue: Number.POSITIVE_INFINITY } },
@@ -151,8 +180,6 @@ function migrateNextKey(
   )
   return { update: { ...now, ...updateStore(context, { isMigrating: true }) }, effects }
 }
-
-type MigratedEntry = Message & Entry & { readonly key: string; readonly view: number }
 
 function receiveEntry(context: ShardContext, { from, message }: Received<MigratedEntry>): HandlerResult<ShardContext> {
   const { view, entries } = context.data
@@ -170,10 +197,7 @@ function receiveEntry(context: ShardContext, { from, message }: Received<Migrate
 }
 
 /** The new owner has acknowledged the key. Erase it here, unless it was written meanwhile. */
-function releaseKey(
-  context: ShardContext,
-  { message }: Received<Message & { key: string; version: number }>,
-): HandlerResult<ShardContext> {
+function releaseKey(context: ShardContext, { message }: Received<Arrived>): HandlerResult<ShardContext> {
   const { id, view, entries } = context.data
   const { key, version } = message
   const migrateNext = startTimer(context.settings.movePause, 'handOver')
@@ -192,14 +216,14 @@ function applyView(context: ShardContext, { message }: Received<ViewMessage>): H
   const farewell = isMember(id, view) || view.next ? cancelTimer('farewell') : startTimer(LINGER_MS, 'farewell')
   return {
     update: updateStore(context, { view, isDone: false }),
-    effects: [write(VIEW_KEY, view), SYNC, then, farewell],
+    effects: [viewRecords.write(VIEW_KEY, view), SYNC, then, farewell],
   }
 }
 
 /** Repeats the request until it takes effect. Rejoining cancels a departure. */
 const requestMembership = (type: 'join' | 'leave', settings: ShardingSettings) => ({
   effects: [
-    ...['join', 'leave', 'farewell'].map((one) => cancelTimer(one)),
+    ...(['join', 'leave', 'farewell'] as const).map((one) => cancelTimer(one)),
     send(COORDINATOR, { type }),
     startTimer(resendMs(settings), type),
   ],
@@ -228,14 +252,14 @@ const shardHandlers = (accept: AcceptRequest) => {
 
 /** Stores the initial keys, or resumes whatever a crash interrupted. */
 const resume = ({ data: { id, view, entries, isNew }, settings }: ShardContext): readonly Effect[] => [
-  ...(isNew ? [...Object.entries(entries).map(([key, entry]) => write(key, entry)), SYNC] : []),
+  ...(isNew ? [...Object.entries(entries).map(([key, entry]) => entryRecords.write(key, entry)), SYNC] : []),
   ...(view.next ? [startTimer(resendMs(settings), 'handOver')] : []),
   ...(isMember(id, view) ? [] : [startTimer(resendMs(settings), 'join')]),
 ]
 
-const replyWith = (type: string) => ({ get: { type }, put: { type }, delete: { type } })
+const replyWith = (type: Reply['type']) => ({ get: { type }, put: { type }, delete: { type } })
 
-export const shardOptions: ServerOptions<Store, ShardingSettings> = {
+export const shardOptions: ServerOptions<Store, ShardingSettings, ShardTypes> = {
   responses: { ...replyWith('response'), handOver: { type: 'entry' } },
   errors: replyWith('error'),
   durationMs: (settings, random, { type }) =>

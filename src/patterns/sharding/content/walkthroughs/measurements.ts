@@ -2,8 +2,10 @@
 import type { Instant } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import { COORDINATOR } from '../../protocol/cluster.ts'
+import { coordinatorFields } from '../../protocol/coordinator.ts'
+import { shardFields } from '../../protocol/shard.ts'
 
-export const keysOf = ({ nodes }: Pick<Instant, 'nodes'>, shard: string) => Number(nodes[shard]?.context.keys ?? 0)
+export const keysOf = ({ nodes }: Pick<Instant, 'nodes'>, shard: string) => shardFields.of(nodes[shard]).keys ?? 0
 
 /** The number of keys that have moved. A shard only erases keys that it has migrated. */
 export function moved({ trace }: Pick<Instant, 'trace'>): number {
@@ -14,7 +16,7 @@ export function moved({ trace }: Pick<Instant, 'trace'>): number {
 export function isRebalanced({ nodes }: Pick<Instant, 'nodes'>): boolean {
   const coordinator = nodes[COORDINATOR]
   const shards = Object.keys(nodes).filter((id) => id.startsWith('shard'))
-  return coordinator?.state === 'idle' && (coordinator.context.shards as readonly string[]).length === shards.length
+  return coordinator?.state === 'idle' && coordinatorFields.of(coordinator).shards?.length === shards.length
 }
 
 /** The number of requests that failed or timed out between two times. */
