@@ -14,7 +14,9 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { ChordSettings } from '../parameters.ts'
+import { nodeFields } from '../protocol/calls.ts'
 import { INITIAL_MEMBERS, successorAmong } from '../protocol/ring.ts'
+import type { ChordTrace } from '../protocol/trace.ts'
 import { HARMLESS, REPAIR_S } from './monitors.ts'
 import { misdirectedNodes, type RingView, ringFold } from './ringView.ts'
 
@@ -51,8 +53,8 @@ export function findBrokenNode(state: Convergence, settings: ChordSettings): str
   )
 }
 
-function nextSuccessorEvents(events: Convergence['successorEvents'], event: TraceEvent, id: number) {
-  const gainsOne = event.type === 'node.context' && typeof event.changes.successor === 'string'
+function nextSuccessorEvents(events: Convergence['successorEvents'], event: TraceEvent<ChordTrace>, id: number) {
+  const gainsOne = event.type === 'node.context' && Boolean(nodeFields.changedBy(event).successor)
   const hasNone = event.type === 'node.state' && ['joining', 'member.stranded'].includes(event.state)
   return gainsOne || hasNone ? withKey(events, event.node, id) : events
 }
@@ -60,7 +62,7 @@ function nextSuccessorEvents(events: Convergence['successorEvents'], event: Trac
 // A crash, restart, join or leave is tracked through the node's own event, so its intervention can be ignored.
 const trackDisturbance = createDisturbanceTracker({ harmless: [...HARMLESS, 'traffic', 'crash', 'restart', 'do'] })
 
-export const convergenceFold: TraceFold<Convergence> = {
+export const convergenceFold: TraceFold<Convergence, ChordTrace> = {
   start: { ring: ringFold.start, disturbance: UNDISTURBED, notified: {}, successorEvents: {} },
   next: (state, event, id) => {
     const ring = ringFold.next(state.ring, event, id)
@@ -69,7 +71,7 @@ export const convergenceFold: TraceFold<Convergence> = {
     let notified = disturbance.last === state.disturbance.last ? state.notified : {}
     if (event.type === 'message.sent' && event.message.type === 'Notify' && notified[event.from] !== event.to)
       notified = withKey(notified, event.from, event.to)
-    if (event.type === 'node.context' && event.changes.successor === null)
+    if (event.type === 'node.context' && nodeFields.changedBy(event).successor === null)
       notified = withKey(notified, event.node, null)
     const isUnchanged = ring === state.ring && disturbance === state.disturbance && notified === state.notified
     return isUnchanged && successorEvents === state.successorEvents
@@ -78,7 +80,7 @@ export const convergenceFold: TraceFold<Convergence> = {
   },
 }
 
-export function convergenceMonitor(settings: ChordSettings): Monitor<Convergence> {
+export function convergenceMonitor(settings: ChordSettings): Monitor<Convergence, ChordTrace> {
   return {
     ...convergenceFold,
     judge: (state) => {

@@ -6,7 +6,6 @@ import type { Intervention, InterventionKind } from '../../../sim/intervention.t
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { ChordSettings } from '../parameters.ts'
-import { lookupResultOf } from '../protocol/calls.ts'
 import {
   bootstrapOf,
   INITIAL_MEMBERS,
@@ -16,6 +15,7 @@ import {
   ownerAmong,
   successorAmong,
 } from '../protocol/ring.ts'
+import { type ChordTrace, lookupResultOf } from '../protocol/trace.ts'
 
 /** The time that stabilization has to repair the ring. */
 export const REPAIR_S = 5
@@ -64,14 +64,14 @@ interface Lookups {
 
 export const lookupMonitor = exercisedBy(
   (_, { state }) => state.hasJudged,
-  safetyMonitor<Lookups>(
+  safetyMonitor<Lookups, ChordTrace>(
     { live: INITIAL_MEMBERS, settledAt: 0, open: SortedMap.EMPTY, hasJudged: false },
     (state, event, eventId, reportViolation) => {
       const live = nextLiveNodes(state.live, event)
       if (live !== state.live)
         return { ...state, live, settledAt: event.t + REPAIR_S * US_PER_S, open: SortedMap.EMPTY }
       if (event.type === 'operation.invoked' && event.t >= state.settledAt)
-        return { ...state, open: state.open.set(event.id, { key: Number(event.operation.key), eventId }) }
+        return { ...state, open: state.open.set(event.id, { key: event.operation.key, eventId }) }
       if (event.type !== 'operation.completed') return state
       const lookup = state.open.get(event.id)
       const result = lookupResultOf(event)

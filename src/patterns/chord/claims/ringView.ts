@@ -4,8 +4,9 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
-import { type FindSuccessor, lookupResultOf } from '../protocol/calls.ts'
+import { nodeFields } from '../protocol/calls.ts'
 import { INITIAL_MEMBERS, nextLiveNodes, ownerAmong, successorAmong } from '../protocol/ring.ts'
+import { type ChordTrace, type FindSuccessor, lookupResultOf } from '../protocol/trace.ts'
 
 /** A lookup that a user or the workload has started. */
 export interface ObservedLookup {
@@ -30,7 +31,7 @@ export interface RingView {
   readonly ended: ObservedLookup | null
 }
 
-export const ringFold: TraceFold<RingView> = {
+export const ringFold: TraceFold<RingView, ChordTrace> = {
   start: {
     live: INITIAL_MEMBERS,
     joining: [],
@@ -44,10 +45,10 @@ export const ringFold: TraceFold<RingView> = {
   next: nextView,
 }
 
-function nextView(view: RingView, event: TraceEvent): RingView {
+function nextView(view: RingView, event: TraceEvent<ChordTrace>): RingView {
   switch (event.type) {
     case 'node.context': {
-      const successor = event.changes.successor as string | null | undefined
+      const { successor } = nodeFields.changedBy(event)
       if (successor === undefined || successor === view.successors[event.node]) return view
       return { ...view, successors: withKey(view.successors, event.node, successor) }
     }
@@ -57,11 +58,11 @@ function nextView(view: RingView, event: TraceEvent): RingView {
     }
     case 'operation.invoked': {
       const { id, client: origin, operation } = event
-      const latest = { id, origin, key: Number(operation.key), path: [origin], status: 'running' } as const
+      const latest = { id, origin, key: operation.key, path: [origin], status: 'running' } as const
       return { ...view, latest, running: view.running.set(id, latest) }
     }
     case 'message.delivered':
-      return event.message.type === 'FindSuccessor' ? afterHop(view, event.to, event.message as FindSuccessor) : view
+      return event.message.type === 'FindSuccessor' ? afterHop(view, event.to, event.message) : view
     case 'operation.completed':
       return afterLookup(view, event)
     default: {
@@ -72,15 +73,18 @@ function nextView(view: RingView, event: TraceEvent): RingView {
   }
 }
 
-function afterHop(view: RingView, to: string, { purpose, excluded }: FindSuccessor): RingView {
+export function isForLatestLookup({ latest }: RingView, { purpose }: FindSuccessor): boolean {
+  return purpose !== 'join' && 'operation' in purpose && purpose.operation === latest?.id
+}
+
+function afterHop(view: RingView, to: string, request: FindSuccessor): RingView {
   const { latest } = view
-  const isLatest = purpose !== 'join' && 'operation' in purpose && purpose.operation === latest?.id
-  if (!isLatest || latest.status !== 'running') return view
-  const path = [...latest.path.filter((node) => node !== to && !excluded.includes(node)), to]
+  if (latest?.status !== 'running' || !isForLatestLookup(view, request)) return view
+  const path = [...latest.path.filter((node) => node !== to && !request.excluded.includes(node)), to]
   return { ...view, latest: { ...latest, path } }
 }
 
-function afterLookup(view: RingView, event: OperationCompleted): RingView {
+function afterLookup(view: RingView, event: OperationCompleted<ChordTrace>): RingView {
   const lookup = view.running.get(event.id)
   if (!lookup) return view
   const value = lookupResultOf(event)

@@ -1,6 +1,7 @@
 // Captions for the start and the result of a lookup, for every change of successor, and for a ring that fails to converge.
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { type Convergence, convergenceFold, findBrokenNode } from '../claims/convergence.ts'
 import { hopsOf, misdirectedNodes, type ObservedLookup, type RingView, ringsOf } from '../claims/ringView.ts'
@@ -13,16 +14,19 @@ export function captions(settings: ChordSettings): Captions {
       return explainBrokenRing(convergence, settings)
     const after = convergence.ring
     if (event.type === 'node.context' && after !== before) return describeNewSuccessor(event.node, before, after)
-    const { ended, latest } = after
-    if (event.type === 'operation.invoked') return settings.requestRate === 0 && latest && describeLookup(latest)
-    if (!ended || ended === before.ended || !after.live.includes(ended.origin)) return null
-    if (after.joining.includes(ended.origin)) return describeRefusal(ended)
-    const caption = describeLookup(ended)
-    // Under steady traffic, a caption for every lookup would keep the playback slow.
-    return settings.requestRate > 0
-      ? { ...caption, once: `${ended.status} ${ended.status === 'wrong' && ended.result?.owner}` }
-      : caption
+    if (event.type === 'operation.invoked')
+      return settings.requestRate === 0 && after.latest && describeLookup(after.latest)
+    return after.ended !== before.ended && describeEndedLookup(after, settings)
   })
+}
+
+function describeEndedLookup({ ended, live, joining }: RingView, { requestRate }: ChordSettings): Caption | null {
+  if (!ended || !live.includes(ended.origin)) return null
+  if (joining.includes(ended.origin)) return describeRefusal(ended)
+  const caption = describeLookup(ended)
+  if (requestRate === 0) return caption
+  // Under steady traffic, a caption for every lookup would keep the playback slow.
+  return { ...caption, once: `${ended.status} ${ended.status === 'wrong' && ended.result?.owner}` }
 }
 
 function describeRefusal({ origin: node, key }: ObservedLookup): Caption {
@@ -74,21 +78,28 @@ function describeNewSuccessor(node: string, before: RingView, after: RingView): 
     const fr = `Les nœuds forment maintenant ${rings} anneaux distincts, dont chacun se croit responsable de toutes les clés.`
     return { node, says: { en, fr } }
   }
-  const [en, fr] = !previous
-    ? [`@${node} has found its successor, @${successor}.`, `@${node} a trouvé son successeur, @${successor}.`]
-    : isBetween(successor, node, previous)
-      ? [
-          `@${node} discovers a closer successor, @${successor}.`,
-          `@${node} découvre un successeur plus proche, @${successor}.`,
-        ]
-      : [
-          `@${previous} does not respond, so @${node} switches to @${successor}, the next node in its list.`,
-          `@${previous} ne répond pas : @${node} passe à @${successor}, le suivant dans sa liste.`,
-        ]
+  const { en, fr } = describeSwitch(node, previous, successor)
   const isRepaired = misdirectedNodes(after).length === 0
   return {
     node,
     says: isRepaired ? { en: `${en} The ring is repaired.`, fr: `${fr} L’anneau est réparé.` } : { en, fr },
+  }
+}
+
+function describeSwitch(node: string, previous: string | null | undefined, successor: string): LocalizedText {
+  if (!previous)
+    return {
+      en: `@${node} has found its successor, @${successor}.`,
+      fr: `@${node} a trouvé son successeur, @${successor}.`,
+    }
+  if (isBetween(successor, node, previous))
+    return {
+      en: `@${node} discovers a closer successor, @${successor}.`,
+      fr: `@${node} découvre un successeur plus proche, @${successor}.`,
+    }
+  return {
+    en: `@${previous} does not respond, so @${node} switches to @${successor}, the next node in its list.`,
+    fr: `@${previous} ne répond pas : @${node} passe à @${successor}, le suivant dans sa liste.`,
   }
 }
 

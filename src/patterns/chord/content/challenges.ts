@@ -1,8 +1,10 @@
 // The challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { enters, happens, once, violates } from '../../../pattern-parts/goals.ts'
+import { enters, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { ChordSettings } from '../parameters.ts'
-import { lookupResultOf } from '../protocol/calls.ts'
+import { type ChordTrace, lookupResultOf } from '../protocol/trace.ts'
+
+const { happens } = typedConditions<ChordTrace>()
 
 const SETUP = { variant: 'fingerTable', parameters: { requestRate: 0 } }
 

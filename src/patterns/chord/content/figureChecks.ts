@@ -1,15 +1,17 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import type { ChordTrace } from '../protocol/trace.ts'
 import { lastLookup, successorOf } from './walkthroughs/measurements.ts'
 
-const findsN56 = (now: RunInstant, hops: number) => lastLookup(now).returned === 'n56' && lastLookup(now).hops === hops
-const agreesOn = (now: RunInstant, owner: string) =>
+const findsN56 = (now: RunInstant<ChordTrace>, hops: number) =>
+  lastLookup(now).returned === 'n56' && lastLookup(now).hops === hops
+const agreesOn = (now: RunInstant<ChordTrace>, owner: string) =>
   successorOf('n21', now) === owner && lastLookup(now).returned === owner
 const hasHealed = ({ trace }: RunInstant) =>
   [...trace].some((event) => event.type === 'intervention' && event.text.startsWith('heal'))
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<ChordTrace> = [
   [{ says: 'visit seven nodes', holds: (end) => findsN56(end, 7) }],
   [
     { says: 'reach n51 in two hops', holds: (end) => findsN56(end, 2) },

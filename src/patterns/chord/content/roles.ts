@@ -1,17 +1,15 @@
 // How a Chord node is displayed: its states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import type { ChordNode } from '../protocol/calls.ts'
+
+import { defineRole } from '../../../pattern-api/role.ts'
+import { nodeFields } from '../protocol/calls.ts'
 import { chordMachine } from '../protocol/machine.ts'
 
-const node: Role = {
+const node = defineRole({
   title: { en: 'Node', fr: 'Nœud' },
   kind: 'peer',
   machine: chordMachine,
   client: true,
-  show: ({ successors, predecessor, fingers }: ChordNode) => {
-    const successor = successors[0] ?? null
-    return { successor, predecessor, successors, fingers: fingers.length > 0 ? fingers.with(0, successor) : fingers }
-  },
+  show: nodeFields.show,
   states: {
     joining: { title: { en: 'joining', fr: 'en cours d’insertion' }, tone: 'trying' },
     member: { title: { en: 'member', fr: 'membre' }, tone: 'calm' },
@@ -66,6 +64,6 @@ const node: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { node }

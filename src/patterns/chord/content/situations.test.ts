@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest'
 import { testSafeguardsOff } from '../../../../tests/patterns/safeguards.ts'
 import { testSituations } from '../../../../tests/patterns/situations.ts'
-import { captionsOf, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { captionsOf, simulateSituation, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'
-import { lookupResultOf } from '../protocol/calls.ts'
+import { type ChordTrace, lookupResultOf } from '../protocol/trace.ts'
 
 const inSituation = testSituations(pattern)
 testSafeguardsOff(pattern)
@@ -13,7 +13,7 @@ test.each([
   ['finger-lookup', [2, 2, 2, 2, 2]],
   ['linear-lookup', [7, 8, 7, 7, 8]],
 ])('%s: the lookups take %j hops', (id, hops) => {
-  const results = inSituation(id).trace.flatMap((event) => lookupResultOf(event) ?? [])
+  const results = simulateSituation<ChordTrace>(pattern, id).trace.flatMap((event) => lookupResultOf(event) ?? [])
   expect(results.map(({ path }) => path.length - 1)).toEqual(hops)
 })
 

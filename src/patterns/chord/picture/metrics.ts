@@ -3,9 +3,10 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { hopsOf, misdirectedNodes, ringFold, ringsOf } from '../claims/ringView.ts'
+import type { ChordTrace } from '../protocol/trace.ts'
 
 /** `meanHops` covers the lookups that returned a node. `wrongSuccessors` and `rings` describe the end of the run. */
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<ChordTrace>>): Metrics {
   let view = ringFold.start
   let id = 0
   let answered = 0

@@ -17,14 +17,23 @@ import type { Link, MessageLook, Picture, Scene } from '../../../drawing/picture
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
 import { pluralize } from '../../../text/pluralize.ts'
-import { hopsOf, misdirectedNodes, type ObservedLookup, type RingView, ringFold, ringsOf } from '../claims/ringView.ts'
+import {
+  hopsOf,
+  isForLatestLookup,
+  misdirectedNodes,
+  type ObservedLookup,
+  type RingView,
+  ringFold,
+  ringsOf,
+} from '../claims/ringView.ts'
 import { describeLookup } from '../content/captions.ts'
 import type { ChordSettings } from '../parameters.ts'
-import type { FindSuccessor, FindSuccessorReply } from '../protocol/calls.ts'
+import { nodeFields } from '../protocol/calls.ts'
 import { FINGER_OFFSETS, identifierOf, NODES, ownerAmong, successorAmong } from '../protocol/ring.ts'
+import type { ChordTrace } from '../protocol/trace.ts'
 import { KEY_SIZE, nodeSizeOn, type Pointer, pointer, positionOf } from './pointers.ts'
 
-type Props = SceneProps<RingView, ChordSettings>
+type Props = SceneProps<RingView, ChordSettings, ChordTrace>
 
 const TEXTS = {
   hop: { en: 'hop', fr: 'saut' },
@@ -36,13 +45,11 @@ const EXAMPLE = 'n8'
 const SPARE = toneColour('neutral')
 const HOP = { colour: messageColour('request'), look: 'hop' } as const
 
-const listOf = ({ snapshot }: Props, id: string, field: 'fingers' | 'successors') =>
-  (snapshot.nodes[id]?.context[field] ?? []) as readonly (string | null)[]
-
 /** Arrows from a node to those in one of its tables, except for its successor, to which it already points. */
 function spares(props: Props, from: string, field: 'fingers' | 'successors'): Pointer[] {
   const { live, successors } = props.folded
-  const others = [...new Set(listOf(props, from, field))].filter((to) => to !== from && to !== successors[from])
+  const table = nodeFields.of(props.snapshot.nodes[from])[field] ?? []
+  const others = [...new Set(table)].filter((to) => to !== from && to !== successors[from])
   return others.flatMap((to) => (to && live.includes(from) ? { from, to, colour: SPARE, look: 'spare' } : []))
 }
 
@@ -68,15 +75,14 @@ function successorPointers(props: Props): Pointer[] {
   })
 }
 
-function isOfLookup({ folded }: Props, { message }: Flight): boolean {
-  const { purpose } = message as Partial<FindSuccessor>
-  return typeof purpose === 'object' && 'operation' in purpose && purpose.operation === folded.latest?.id
+function isOfLookup({ folded }: Props, { message }: Flight<ChordTrace>): boolean {
+  return message.type === 'FindSuccessor' && isForLatestLookup(folded, message)
 }
 
 /** The reply in which the last node on the route names the key's owner. */
-function isFinalReply({ folded: { latest } }: Props, { from, to, message }: Flight): boolean {
+function isFinalReply({ folded: { latest } }: Props, { from, to, message }: Flight<ChordTrace>): boolean {
   if (latest?.status !== 'running' || message.type !== 'FindSuccessorReply') return false
-  return from === latest.path.at(-1) && to === latest.origin && (message as FindSuccessorReply).owner !== null
+  return from === latest.path.at(-1) && to === latest.origin && message.owner !== null
 }
 
 /**
@@ -92,7 +98,7 @@ function currentHop(props: Props, { origin, path, key }: ObservedLookup): Pointe
       if (isOfLookup(props, flight) && !path.includes(flight.to))
         return { ...hop, to: flight.to, progress: from === origin ? progress : (1 + progress) / 2 }
       if (flight.message.type !== 'FindSuccessorReply' || flight.from !== from || flight.to !== origin) return []
-      const { next } = flight.message as FindSuccessorReply
+      const { next } = flight.message
       return next ? { ...hop, to: next, progress: progress / 2 } : []
     })
     .slice(0, 1)
@@ -194,17 +200,20 @@ function links({ topology, faults, folded: { live } }: Props): Link[] {
  * Of a lookup's messages, only its answer and a lost request are shown. Stabilization would bury a lookup, so it appears
  * beside one only while it has a successor to repair.
  */
-function lookOf(props: Props, flight: Flight): MessageLook | null {
-  const { type, purpose } = flight.message
+function lookOf(props: Props, flight: Flight<ChordTrace>): MessageLook | null {
+  const { message } = flight
+  const { type } = message
   if (isOfLookup(props, flight)) return props.snapshot.lostMessages.some((lost) => lost.flight === flight) ? {} : null
   if (isFinalReply(props, flight)) return { key: 'lookup' }
-  const isJoin = purpose === 'join' || (type === 'FindSuccessorReply' && props.folded.joining.includes(flight.to))
+  const isJoin =
+    (type === 'FindSuccessor' && message.purpose === 'join') ||
+    (type === 'FindSuccessorReply' && props.folded.joining.includes(flight.to))
   const isStabilization = type === 'GetNeighbors' || type === 'Neighbors'
   const showsStabilization = !props.folded.latest || misdirectedNodes(props.folded).length > 0
   return isJoin || (isStabilization && showsStabilization) ? { isMinor: true } : null
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ChordTrace> {
   const ring = identifierRing(props)
   const hops = hopCount(props)
   return {
@@ -220,4 +229,4 @@ function describe({ folded: { latest, live, successors }, lang }: Props): string
   return `${lookup} ${TEXTS.successors[lang]} (${pointers}).`.trim()
 }
 
-export const picture: Picture<RingView, ChordSettings> = { fold: () => ringFold, scene, describe }
+export const picture: Picture<RingView, ChordSettings, ChordTrace> = { fold: () => ringFold, scene, describe }

@@ -1,10 +1,10 @@
-// A node's state, its messages, and the calls that it makes. A call that times out is the only sign of a failure.
+// A node's state and the calls that it makes. A call that times out is the only sign of a failure.
 
-import { send } from '../../../pattern-parts/node/effects.ts'
 import { callsWithTimeout, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, inOrder } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { ChordSettings } from '../parameters.ts'
+import { type Message, type Query, send, type Timer } from './trace.ts'
 
 export interface ChordNode extends OpenCalls<Call> {
   readonly id: string
@@ -20,14 +20,14 @@ export interface ChordNode extends OpenCalls<Call> {
 
 export type Result = HandlerResult<ChordNode>
 
-export interface Lookup {
-  readonly key: number
-  /** What the result is for: a user's operation, the refresh of a finger, or the node's own join. */
-  readonly purpose: { readonly operation: number } | { readonly finger: number } | 'join'
+export const nodeFields = shownFields(({ successors, predecessor, fingers }: ChordNode) => {
+  const successor = successors[0] ?? null
+  return { successor, predecessor, successors, fingers: fingers.length > 0 ? fingers.with(0, successor) : fingers }
+})
+
+export interface Lookup extends Query {
   /** The nodes on the route so far. The last one is being asked. */
   readonly path: readonly string[]
-  /** The nodes that the route must avoid. */
-  readonly excluded: readonly string[]
 }
 
 type Call = { readonly to: string } & (
@@ -35,30 +35,16 @@ type Call = { readonly to: string } & (
   | { readonly type: 'GetNeighbors' | 'Ping' }
 )
 
-/** The key's owner, or the node to ask next. Both are null if the node has no usable successor. */
-export type RoutingStep = { readonly owner: string | null; readonly next: string | null }
+const { attempt, finish } = callsWithTimeout('timeout' satisfies Timer['type'])
 
-/** The value of a successful `lookup` operation. */
-export type LookupResult = { readonly owner: string; readonly path: readonly string[] }
-
-export function lookupResultOf(event: TraceEvent): LookupResult | null {
-  return event.type === 'operation.completed' && event.outcome === 'ok' ? (event.value as LookupResult) : null
+function requestFor(call: Call, id: number): Message {
+  if (call.type !== 'FindSuccessor') return { type: call.type, call: id }
+  const { key, excluded, purpose } = call.lookup
+  return { type: call.type, call: id, key, excluded, purpose }
 }
 
-type CallMessage<Type, Fields = unknown> = { readonly type: Type; readonly call: number } & Readonly<Fields>
-
-export type FindSuccessor = CallMessage<'FindSuccessor', Pick<Lookup, 'key' | 'excluded' | 'purpose'>>
-export type FindSuccessorReply = CallMessage<'FindSuccessorReply', RoutingStep>
-export type GetNeighbors = CallMessage<'GetNeighbors'>
-export type Neighbors = CallMessage<'Neighbors', Pick<ChordNode, 'predecessor' | 'successors'>>
-export type Ping = CallMessage<'Ping'>
-export type Pong = CallMessage<'Pong'>
-export type Notify = { readonly type: 'Notify' }
-
-const { attempt, finish } = callsWithTimeout('timeout')
-
-export function startCall({ open, nextCall, settings }: ChordNode, call: Call, fields: object = {}): Result {
-  const request = send(call.to, { type: call.type, call: nextCall, ...fields })
+export function startCall({ open, nextCall, settings }: ChordNode, call: Call): Result {
+  const request = send(call.to, requestFor(call, nextCall))
   return {
     update: { open: open.set(nextCall, call), nextCall: nextCall + 1 },
     effects: attempt(nextCall, request, settings.timeout),

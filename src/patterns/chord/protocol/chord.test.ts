@@ -12,16 +12,17 @@ import { meetsAssumptions } from '../claims/monitors.ts'
 import { PARTITION } from '../content/situations.ts'
 import type { ChordSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
-import { lookupResultOf } from './calls.ts'
+import { type ChordTrace, lookupResultOf } from './trace.ts'
 
-const run = scriptRunner(pattern, { parameters: { jitter: 0, requestRate: 0 } })
+const run = scriptRunner<ChordTrace>(pattern, { parameters: { jitter: 0, requestRate: 0 } })
 
-const completions = ({ trace }: RunResult) => trace.filter((event) => event.type === 'operation.completed')
-const owners = (result: RunResult) => completions(result).map((event) => lookupResultOf(event)?.owner ?? null)
-const fieldsOf = (node: string, { trace }: RunResult) => finalStates(trace)[node]
+const completions = ({ trace }: RunResult<ChordTrace>) => trace.filter((event) => event.type === 'operation.completed')
+const owners = (result: RunResult<ChordTrace>) =>
+  completions(result).map((event) => lookupResultOf(event)?.owner ?? null)
+const fieldsOf = (node: string, { trace }: RunResult<ChordTrace>) => finalStates(trace)[node]
 
 /** The values that a node's field has taken, in order. */
-const historyOf = (node: string, field: string, { trace }: RunResult) =>
+const historyOf = (node: string, field: string, { trace }: RunResult<ChordTrace>) =>
   trace.flatMap((event) =>
     event.type === 'node.context' && event.node === node && field in event.changes ? [event.changes[field]] : [],
   )

@@ -1,9 +1,10 @@
 // Lookup (Stoica et al. 2003, sections IV-C and IV-D), in the iterative style of section V-A: the origin asks each node
 // on the route in turn.
 // Simplified: the successor list only replaces an excluded successor. In section IV-E.3, it also provides shortcuts.
-import { complete } from '../../../pattern-parts/node/effects.ts'
-import { type ChordNode, type Lookup, type Result, type RoutingStep, startCall } from './calls.ts'
+
+import { type ChordNode, type Lookup, type Result, startCall } from './calls.ts'
 import { distance, identifierOf, isBetween } from './ring.ts'
+import { complete, type RoutingStep } from './trace.ts'
 
 /**
  * One step of `find_successor`. A key in (node, successor] belongs to the successor. Any other key is passed on to the
@@ -25,11 +26,11 @@ export function startLookup(node: ChordNode, key: number, purpose: Lookup['purpo
 }
 
 export function queryLastNode(node: ChordNode, lookup: Lookup): Result {
-  const { key, excluded, purpose, path } = lookup
+  const { key, excluded, path } = lookup
   const to = path.at(-1)
   if (!to) return finishLookup(node, lookup, null)
   if (to === node.id) return followRoute(node, lookup, route(node, key, excluded))
-  return startCall(node, { type: 'FindSuccessor', to, lookup }, { key, excluded, purpose })
+  return startCall(node, { type: 'FindSuccessor', to, lookup })
 }
 
 export function followRoute(node: ChordNode, lookup: Lookup, { owner, next }: RoutingStep): Result {

@@ -1,32 +1,32 @@
 // The statechart of a Chord node. A joining node answers no request, so the other nodes treat it as down.
 import { setup } from 'xstate'
-import { complete, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { requestIdBase } from '../../../pattern-parts/node/openCalls.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Invoked, type Received, type Signal } from '../../../sim/node.ts'
+import { effects, type Invoked, type Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { ChordSettings } from '../parameters.ts'
-import {
-  type ChordNode,
-  endCall,
-  type FindSuccessor,
-  type FindSuccessorReply,
-  type GetNeighbors,
-  type Neighbors,
-  type Notify,
-  type Ping,
-  type Pong,
-} from './calls.ts'
+import { type ChordNode, endCall } from './calls.ts'
 import { backtrack, followRoute, route, startLookup } from './lookup.ts'
 import { adoptPredecessor, adoptSuccessor, dropPredecessor, dropSuccessor, join, maintain } from './maintenance.ts'
 import { FINGER_OFFSETS, INITIAL_MEMBERS, identifierOf, ownerAmong } from './ring.ts'
+import {
+  complete,
+  type FindSuccessor,
+  type FindSuccessorReply,
+  type GetNeighbors,
+  type LookupOperation,
+  type Message,
+  type Neighbors,
+  type Ping,
+  type Pong,
+  send,
+  startTimer,
+  type Timer,
+} from './trace.ts'
 
-type Reply = FindSuccessorReply | Neighbors | Pong
-type Timer = Signal<'tick'> | TimerFired<'timeout'>
-type ChordEvent = Received<FindSuccessor | GetNeighbors | Ping | Notify | Reply> | Timer | Invoked
-
-const { send, startTimer } = typedEffects<Reply, Timer>()
+type ChordEvent = Received<Message> | Timer | Invoked<LookupOperation>
 
 /** The initial members start as a converged ring. A node that joins or restarts knows no other node. */
 function initialContext({ id, settings, variant, restarted, boot }: NodeInput<ChordSettings>): ChordNode {
@@ -52,10 +52,10 @@ const actions = {
   scheduleTick: toAction(({ settings }) => ({ effects: [startTimer(settings.stabilizeInterval, 'tick')] })),
   join: toAction((node) => (node.successors.length === 0 ? join(node) : {})),
   maintain: toAction(maintain),
-  startLookup: toAction((node, { id, operation }: Invoked) =>
-    startLookup(node, Number(operation.key), { operation: id }),
+  startLookup: toAction((node, { id, operation }: Invoked<LookupOperation>) =>
+    startLookup(node, operation.key, { operation: id }),
   ),
-  rejectLookup: toAction((_, { id }: Invoked) => ({ effects: [complete(id, 'fail')] })),
+  rejectLookup: toAction((_, { id }: Invoked<LookupOperation>) => ({ effects: [complete(id, 'fail')] })),
   sendRoute: toAction((node, { from, message: { call, key, excluded } }: Received<FindSuccessor>) => ({
     effects: [send(from, { type: 'FindSuccessorReply', call, ...route(node, key, excluded) })],
   })),
@@ -66,14 +66,16 @@ const actions = {
     effects: [send(from, { type: 'Pong', call })],
   })),
   followRoute: toAction((node, { message }: Received<FindSuccessorReply>) =>
-    endCall(node, message.call, (latest, call) => ('lookup' in call ? followRoute(latest, call.lookup, message) : {})),
+    endCall(node, message.call, (latest, call) =>
+      call.type === 'FindSuccessor' ? followRoute(latest, call.lookup, message) : {},
+    ),
   ),
   adoptSuccessor: toAction((node, event: Received<Neighbors>) =>
     endCall(node, event.message.call, (latest) => adoptSuccessor(latest, event)),
   ),
   adoptPredecessor: toAction(adoptPredecessor),
   keepPredecessor: toAction((node, { message }: Received<Pong>) => endCall(node, message.call, () => ({}))),
-  skipSilentNode: toAction((node, { about }: TimerFired) =>
+  skipSilentNode: toAction((node, { about }: TimerFired<'timeout'>) =>
     endCall(node, about, (latest, call) => {
       if (call.type === 'FindSuccessor') return backtrack(latest, call.lookup, call.to)
       return (call.type === 'Ping' ? dropPredecessor : dropSuccessor)(latest, call.to)

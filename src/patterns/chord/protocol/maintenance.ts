@@ -4,12 +4,12 @@
 // Simplified: there is no `create`, a node that leaves tells no other node, and a node whose list is exhausted does not
 // join again. Nothing merges two rings (Stoica et al. 2003, section VI).
 
-import { send } from '../../../pattern-parts/node/effects.ts'
 import { inOrder } from '../../../pattern-parts/node/reducerMachine.ts'
 import type { Received } from '../../../sim/node.ts'
-import { type ChordNode, type Neighbors, type Notify, type Result, startCall } from './calls.ts'
+import { type ChordNode, type Result, startCall } from './calls.ts'
 import { queryLastNode, startLookup } from './lookup.ts'
 import { bootstrapOf, FINGER_OFFSETS, identifierOf, isBetween, RING_SIZE } from './ring.ts'
+import { type Neighbors, type Notify, send } from './trace.ts'
 
 /** Looks up the node's own identifier. The node excludes itself, because others may remember it from before a crash. */
 export function join(node: ChordNode): Result {

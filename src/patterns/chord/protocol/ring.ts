@@ -1,6 +1,6 @@
 // The identifier ring, and the nodes on it. All but n28 come from Stoica et al. 2003, figures 2 and 7.
 // Simplified: identifiers have 6 bits instead of 160, and are given instead of hashed. Node n8 has identifier 8.
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 
 export const RING_SIZE = 64
 
@@ -34,7 +34,7 @@ export function ownerAmong(members: readonly string[], key: number): string | un
 export const successorAmong = (members: readonly string[], node: string) => ownerAmong(members, identifierOf(node) + 1)
 
 /** Updates the list of live nodes, which only monitors and views may know. It is the same list if nothing changes. */
-export function nextLiveNodes(live: readonly string[], event: TraceEvent): readonly string[] {
+export function nextLiveNodes(live: readonly string[], event: TraceEvent<TraceTypes>): readonly string[] {
   if (event.type === 'node.joined' || event.type === 'node.restarted')
     return NODES.filter((node) => node === event.node || live.includes(node))
   const isDeparture = (event.type === 'node.crashed' || event.type === 'node.away') && live.includes(event.node)

@@ -1,6 +1,7 @@
 // A story about lookups: along the successors, with fingers, and while a node joins.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ChordSettings } from '../../parameters.ts'
+import type { ChordTrace } from '../../protocol/trace.ts'
 import { JOIN } from '../situations.ts'
 import { EXACT, lastLookup, successorOf } from './measurements.ts'
 
@@ -10,7 +11,7 @@ const SPEED = 0.015
 const WITH_FINGERS = { variant: 'fingerTable' }
 const WITH_JOIN = { ...WITH_FINGERS, interventions: [...JOIN, 'ask n8 lookup key=24 at 1.7s'] }
 
-export const findingAKey: Walkthrough<ChordSettings> = {
+export const findingAKey: Walkthrough<ChordSettings, ChordTrace> = {
   id: 'finding-a-key',
   title: { en: 'How does Chord find a key?', fr: 'Comment Chord trouve-t-il une clé ?' },
   minutes: 5,

@@ -1,6 +1,7 @@
 // A story about failures: the successor list covers crashes, but nothing merges two rings after a partition.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { ChordSettings } from '../../parameters.ts'
+import type { ChordTrace } from '../../protocol/trace.ts'
 import { PARTITION } from '../situations.ts'
 import { EXACT, lastLookup, successorOf } from './measurements.ts'
 
@@ -8,7 +9,7 @@ const CRASHES = { interventions: ['crash n14 at 1.2s', 'crash n21 at 1.2s', 'ask
 const HIDDEN = ['hops']
 const PARTITIONED = { interventions: PARTITION }
 
-export const repairingTheRing: Walkthrough<ChordSettings> = {
+export const repairingTheRing: Walkthrough<ChordSettings, ChordTrace> = {
   id: 'repairing-the-ring',
   title: { en: 'Can a Chord ring always repair itself?', fr: 'Un anneau Chord se répare-t-il toujours ?' },
   minutes: 4,
