@@ -7,9 +7,9 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import type { CacheSettings } from '../parameters.ts'
-import { CACHE_TIMEOUT_MS, LAZY_LOADING_VARIANTS } from '../parameters.ts'
+import { CACHE_TIMEOUT_MS, type CacheSettings, LAZY_LOADING_VARIANTS } from '../parameters.ts'
 import { pollIntervalMs } from '../protocol/cache.ts'
+import type { CacheTrace } from '../protocol/trace.ts'
 import { invalidatedWithin, outdatedAtMost } from './staleness.ts'
 
 /** The longest that a load or a write with its invalidation can take: six messages, plus the database's work. */
@@ -26,27 +26,30 @@ function mayLoseDelete(item: Intervention): boolean {
 }
 
 /** The loads in progress, by call: the key, the trace event of the query, and the app. */
-type Loads = Readonly<Record<string, { readonly key: unknown; readonly id: number; readonly by: string }>>
+type Loads = Readonly<Record<string, { readonly key: string; readonly id: number; readonly by: string }>>
 
-const singleLoadMonitor = safetyMonitor<Loads>({}, (loads, event, id, violate) => {
+const singleLoadMonitor = safetyMonitor<Loads, CacheTrace>({}, (loads, event, id, violate) => {
   if (event.type === 'node.crashed')
     return Object.fromEntries(Object.entries(loads).filter(([, { by }]) => event.node !== 'db' && event.node !== by))
   if (event.type !== 'message.sent' && event.type !== 'message.delivered' && event.type !== 'message.dropped')
     return loads
-  const { type, call, key } = event.message
+  const { message } = event
+  const { type } = message
   if (event.type === 'message.sent') {
     if (type !== 'query') return loads
+    const { call, key } = message
     const other = Object.values(loads).find((item) => item.key === key)
     if (other) violate(other.id, id)
-    return { ...loads, [String(call)]: { key, id, by: event.from } }
+    return { ...loads, [call]: { key, id, by: event.from } }
   }
   const isOver = type === 'row' || type === 'failed' || (type === 'query' && event.type === 'message.dropped')
-  return isOver ? withoutKey(loads, String(call)) : loads
+  return isOver ? withoutKey(loads, message.call) : loads
 })
 
-function isReadDuringLoad(event: TraceEvent, loads: Loads): boolean {
+function isReadDuringLoad(event: TraceEvent<CacheTrace>, loads: Loads): boolean {
   if (event.type !== 'message.delivered' || event.message.type !== 'get') return false
-  return Object.values(loads).some(({ key }) => key === event.message.key)
+  const { key } = event.message
+  return Object.values(loads).some((load) => load.key === key)
 }
 
 export const claims: readonly Claim<CacheSettings>[] = [

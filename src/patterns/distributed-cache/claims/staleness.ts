@@ -7,14 +7,8 @@ import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import type { Values } from '../protocol/cache.ts'
+import { type CacheTrace, expiringKeyOf, type Values } from '../protocol/trace.ts'
 import { type Copies, isOutdated, NO_COPIES, nextCopies, servedIn } from './copies.ts'
-
-/** The key whose expiry timer this event is about. */
-function expiryKeyIn(event: TraceEvent): string | null {
-  const isExpiry = 'timer' in event && event.node === 'cache' && event.timer?.startsWith('expires ')
-  return isExpiry ? String(event.timer).slice('expires '.length) : null
-}
 
 interface Invalidations {
   readonly copies: Copies
@@ -22,9 +16,9 @@ interface Invalidations {
   readonly expired: EventRef | null
 }
 
-function nextInvalidations(before: Invalidations, event: TraceEvent, id: number): Invalidations {
+function nextInvalidations(before: Invalidations, event: TraceEvent<CacheTrace>, id: number): Invalidations {
   const copies = nextCopies(before.copies, event, id)
-  const key = event.type === 'timer.fired' ? expiryKeyIn(event) : null
+  const key = event.type === 'timer.fired' ? expiringKeyOf(event.timer) : null
   const isInvalidated = event.type === 'message.sent' && event.message.type === 'done'
   const expired = isInvalidated ? null : (before.expired ?? (key === null ? null : ownValue(copies.stale, key)) ?? null)
   return copies === before.copies && expired === before.expired ? before : { copies, expired }
@@ -38,7 +32,7 @@ const LOSSES: readonly InterventionKind[] = ['cut', 'partition', 'heal', 'drop',
  * an invalidation, so only faults that delay one are a reason to wait.
  */
 export function invalidatedWithin(withinMs: number, catchesUp: boolean): Monitor<unknown> {
-  return finishesInTime<Invalidations>({
+  return finishesInTime<Invalidations, CacheTrace>({
     start: { copies: NO_COPIES, expired: null },
     next: nextInvalidations,
     outstanding: ({ copies, expired }) => [...Object.values(copies.stale), ...(expired ? [expired] : [])],
@@ -62,7 +56,7 @@ interface Lifetimes {
   readonly evidence: readonly number[] | null
 }
 
-function nextLifetimes(before: Lifetimes, event: TraceEvent, id: number, ttlUs: number): Lifetimes {
+function nextLifetimes(before: Lifetimes, event: TraceEvent<CacheTrace>, id: number, ttlUs: number): Lifetimes {
   const now = { t: event.t, id }
   const served = servedIn(event)
   if (served) {
@@ -70,7 +64,7 @@ function nextLifetimes(before: Lifetimes, event: TraceEvent, id: number, ttlUs: 
     return since && event.t > since.t + ttlUs ? { ...before, evidence: before.evidence ?? [since.id, id] } : before
   }
   if (event.type === 'intervention' || event.type === 'intervention.ended') return { ...before, intervention: id }
-  const key = expiryKeyIn(event)
+  const key = event.type === 'timer.set' ? expiringKeyOf(event.timer) : null
   if (key !== null && event.type === 'timer.set') {
     const isRenewed = event.cause !== before.intervention && ownValue(before.outdated, key)
     const outdated = isRenewed ? { ...before.outdated, [key]: now } : before.outdated
@@ -93,7 +87,7 @@ function nextLifetimes(before: Lifetimes, event: TraceEvent, id: number, ttlUs: 
  */
 export function outdatedAtMost(ttlMs: number): Monitor<unknown> {
   const ttlUs = Math.ceil(ttlMs * US_PER_MS) + 1
-  return exercisedBy<Lifetimes>((_, { copies }) => Object.keys(copies.stale).length > 0, {
+  return exercisedBy<Lifetimes, CacheTrace>((_, { copies }) => Object.keys(copies.stale).length > 0, {
     start: { copies: NO_COPIES, stored: {}, outdated: {}, expiresAt: {}, intervention: -1, evidence: null },
     next: (before, event, id) => nextLifetimes(before, event, id, ttlUs),
     judge: ({ copies, outdated, expiresAt, evidence }) => {

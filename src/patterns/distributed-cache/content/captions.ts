@@ -2,48 +2,68 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { MessageDelivered, NodeContext } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { CacheSettings } from '../parameters.ts'
 import { type History, historyFold } from '../picture/history.ts'
 import { WRITE_STEPS } from '../protocol/app.ts'
+import { cacheFields } from '../protocol/cache.ts'
 import { KEY } from '../protocol/database.ts'
+import { type CacheTrace, expiringKeyOf } from '../protocol/trace.ts'
 
 export function captions({ keepOnError }: CacheSettings, variant: string): Captions {
-  return captionsFromFold(historyFold, (event, before, now): Caption | null => {
-    const last = now.steps.at(-1)
-    const wasStale = before.copies.stale[KEY]
-    const isStale = now.copies.stale[KEY]
-    if (event.type === 'timer.fired' && event.timer.startsWith('expires'))
-      return { node: 'cache', once: 'expires', says: EXPIRED }
-    if (event.type === 'node.context') {
-      if (event.node === 'cache' && event.changes.refused) return { node: 'cache', says: refused(last?.by ?? '') }
-      if (isStale && isStale !== wasStale) return event.node === 'db' ? becameStale(now) : storedStale(now, variant)
-      if (!wasStale || isStale || last?.action !== 'changes' || event.t - wasStale.t < MIN_REPORTED_LAG_US) return null
-      return { node: 'cache', says: caughtUp(formatDuration(event.t - wasStale.t)) }
-    }
-    if (event.type === 'message.sent' && event.message.type === 'hit')
-      return now.hits === 1 && now.shownOld === 0 && now.queries === 1 ? { node: 'cache', says: FIRST_HIT } : null
-    if (event.type !== 'message.delivered') return null
-    const { to, message } = event
-    switch (message.type) {
-      case 'miss':
-        return { node: to, once: 'miss', says: cacheMiss(to) }
-      case 'wait':
-        return { node: to, once: 'wait', says: MUST_WAIT }
-      case 'query':
-        return last?.action === 'query' && last.times > 1
-          ? { node: event.from, once: 'also', says: DUPLICATE_LOAD }
-          : null
-      case 'failed':
-        return !keepOnError
-          ? { node: to, once: 'failed', says: deletedOnError(to), explains: ['requests-succeed'] }
-          : null
+  return captionsFromFold(historyFold, (event, before, now) => {
+    switch (event.type) {
+      case 'timer.fired':
+        return expiringKeyOf(event.timer) !== null && { node: 'cache', once: 'expires', says: EXPIRED }
+      case 'node.context':
+        return rejectionCaption(event, now) ?? stalenessCaption(event, before, now, variant)
+      case 'message.sent':
+        return event.message.type === 'hit' && isFirstHit(now) && { node: 'cache', says: FIRST_HIT }
+      case 'message.delivered':
+        return loadCaption(event, now, keepOnError)
       default:
         return null
     }
   })
+}
+
+const isFirstHit = ({ hits, shownOld, queries }: History) => hits === 1 && shownOld === 0 && queries === 1
+
+function rejectionCaption(event: NodeContext, { steps }: History): Caption | null {
+  return cacheFields.changedBy(event).refused ? { node: 'cache', says: refused(steps.at(-1)?.by ?? '') } : null
+}
+
+function stalenessCaption({ node, t }: NodeContext, before: History, now: History, variant: string): Caption | null {
+  const wasStale = before.copies.stale[KEY]
+  const isStale = now.copies.stale[KEY]
+  if (isStale && isStale !== wasStale) return node === 'db' ? becameStale(now) : storedStale(now, variant)
+  const hasCaughtUp = wasStale && !isStale && now.steps.at(-1)?.action === 'changes'
+  if (!hasCaughtUp || t - wasStale.t < MIN_REPORTED_LAG_US) return null
+  return { node: 'cache', says: caughtUp(formatDuration(t - wasStale.t)) }
+}
+
+/** Follows a read that the cache cannot serve. */
+function loadCaption(
+  { from, to, message }: MessageDelivered<CacheTrace>,
+  now: History,
+  keepOnError: boolean,
+): Caption | null {
+  const last = now.steps.at(-1)
+  switch (message.type) {
+    case 'miss':
+      return { node: to, once: 'miss', says: cacheMiss(to) }
+    case 'wait':
+      return { node: to, once: 'wait', says: MUST_WAIT }
+    case 'query':
+      return last?.action === 'query' && last.times > 1 ? { node: from, once: 'also', says: DUPLICATE_LOAD } : null
+    case 'failed':
+      return keepOnError ? null : { node: to, once: 'failed', says: deletedOnError(to), explains: ['requests-succeed'] }
+    default:
+      return null
+  }
 }
 
 /** A shorter lag is just the time that an event takes to arrive. */

@@ -1,8 +1,11 @@
 // The challenges, from easiest to hardest.
 
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, happens, inOrder, LOSS, once, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, inOrder, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { CacheSettings } from '../parameters.ts'
+import type { CacheTrace } from '../protocol/trace.ts'
+
+const { happens } = typedConditions<CacheTrace>()
 
 export const challenges: readonly Challenge<CacheSettings>[] = [
   {

@@ -1,17 +1,18 @@
 // The roles (client, app, cache and database): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
+import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { clientTimeoutMs } from '../claims/claims.ts'
 import type { CacheSettings } from '../parameters.ts'
-import { type AppContext, appMachine } from '../protocol/app.ts'
-import { type CacheContext, cacheMachine } from '../protocol/cache.ts'
+import { appFields, appMachine } from '../protocol/app.ts'
+import { cacheFields, cacheMachine } from '../protocol/cache.ts'
 import { buildRequest } from '../protocol/client.ts'
-import { databaseOptions, tableOf } from '../protocol/database.ts'
+import { databaseFields, databaseOptions } from '../protocol/database.ts'
+import type { CacheTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<CacheSettings>({
+const client = createClientRole<CacheSettings, CacheTrace>({
   buildRequest,
   timeoutMs: clientTimeoutMs,
   messages: {
@@ -33,10 +34,10 @@ const client = createClientRole<CacheSettings>({
   },
 })
 
-const app: Role = {
+const app = defineRole({
   title: { en: 'App', fr: 'Application' },
   machine: appMachine,
-  show: (context: AppContext) => ({ loads: context.loads }),
+  show: appFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactive' }, tone: 'calm' },
     working: { title: { en: 'busy', fr: 'occupée' }, tone: 'good' },
@@ -71,13 +72,13 @@ const app: Role = {
       tone: 'command',
     },
   },
-}
+})
 
-const cache: Role = {
+const cache = defineRole({
   title: { en: 'Cache', fr: 'Cache' },
   kind: 'cache',
   machine: cacheMachine,
-  show: ({ items, refused, upTo }: CacheContext) => ({ items, prices: Object.values(items), refused, upTo }),
+  show: cacheFields.show,
   states: {
     empty: { title: { en: 'empty', fr: 'vide' }, tone: 'neutral' },
     filled: { title: { en: 'has entries', fr: 'rempli' }, tone: 'calm' },
@@ -128,7 +129,7 @@ const cache: Role = {
       tone: 'probe',
     },
   },
-}
+})
 
 const server = createServerRole({
   ...databaseOptions,
@@ -162,20 +163,11 @@ const server = createServerRole({
   },
 })
 
-const database: Role = {
+const database = defineRole({
   ...server,
   title: { en: 'Database', fr: 'Base de données' },
   kind: 'database',
-  show: (context: ServerContext) => {
-    const { rows, at } = tableOf(context)
-    const values = Object.entries(rows).map(([key, { value }]) => [key, value])
-    return {
-      rows: Object.fromEntries(values),
-      prices: values.map(([, value]) => value ?? null),
-      at,
-      ...server.show(context),
-    }
-  },
+  show: databaseFields.show,
   fields: {
     rows: { en: 'Rows', fr: 'Lignes' },
     prices: { en: 'Prices', fr: 'Prix' },
@@ -183,6 +175,6 @@ const database: Role = {
     ...server.fields,
   },
   labels: [{ field: 'prices', title: { en: 'prices', fr: 'prix' }, one: { en: 'price', fr: 'prix' } }],
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, app, cache, database }

@@ -5,7 +5,9 @@ import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Copies, isOutdated, NO_COPIES, nextCopies, servedIn } from '../claims/copies.ts'
-import { KEY } from '../protocol/database.ts'
+import { cacheFields } from '../protocol/cache.ts'
+import { databaseFields, KEY } from '../protocol/database.ts'
+import type { CacheTrace } from '../protocol/trace.ts'
 
 /** An operation on the cache or the database. `times` counts identical operations in a row. */
 export interface Step {
@@ -31,7 +33,7 @@ export interface History {
 /** The captions look back over this many operations. */
 const MAX_STEPS = 4
 
-export const historyFold: TraceFold<History> = {
+export const historyFold: TraceFold<History, CacheTrace> = {
   start: { copies: NO_COPIES, steps: [], shownOld: 0, queries: 0, hits: 0, failures: 0 },
   next: (before, event, id) => {
     const copies = nextCopies(before.copies, event, id)
@@ -43,7 +45,7 @@ export const historyFold: TraceFold<History> = {
 }
 
 /** The counts that the event changes, or null if it changes none. */
-function countsAfter(before: History, event: TraceEvent, { db }: Copies): Partial<History> | null {
+function countsAfter(before: History, event: TraceEvent<CacheTrace>, { db }: Copies): Partial<History> | null {
   const { hits, shownOld, queries, failures } = before
   const served = servedIn(event)
   if (served) return { hits: hits + 1, shownOld: shownOld + (isOutdated(db, served.key, served.value) ? 1 : 0) }
@@ -52,9 +54,9 @@ function countsAfter(before: History, event: TraceEvent, { db }: Copies): Partia
   return event.message.type === 'query' ? { queries: queries + 1 } : null
 }
 
-function stepsAfter(history: History, event: TraceEvent): readonly Step[] {
+function stepsAfter(history: History, event: TraceEvent<CacheTrace>): readonly Step[] {
   const { steps, copies } = history
-  if (event.type === 'node.context' && event.node === 'cache' && event.changes.refused) {
+  if (cacheFields.changedBy(event).refused) {
     const last = steps.at(-1)
     return last?.action === 'set' ? [...steps.slice(0, -1), { ...last, failure: 'rejected' }] : steps
   }
@@ -62,7 +64,7 @@ function stepsAfter(history: History, event: TraceEvent): readonly Step[] {
     return appendStep(steps, KEY, { by: 'cache', action: 'expires' })
   // A write is listed once the database has applied it.
   if (event.type === 'message.sent' && event.message.type === 'updated')
-    return appendStep(steps, event.message.key, { by: event.to, action: 'update', value: event.message.value ?? null })
+    return appendStep(steps, event.message.key, { by: event.to, action: 'update', value: event.message.value })
   const isLost = event.type === 'message.dropped' && event.to === 'cache'
   if (event.type !== 'message.delivered' && !isLost) return steps
   const { message, from: by } = event
@@ -71,10 +73,11 @@ function stepsAfter(history: History, event: TraceEvent): readonly Step[] {
     case 'query':
       return appendStep(steps, message.key, { ...outcome, action: 'query', value: copies.db[KEY] ?? null })
     case 'delete':
+      return appendStep(steps, message.key, { ...outcome, action: 'delete' })
     case 'set':
-      return appendStep(steps, message.key, { ...outcome, action: message.type, value: message.value ?? null })
+      return appendStep(steps, message.key, { ...outcome, action: 'set', value: message.value })
     case 'changes': {
-      const value = (message.rows as Copies['db'])[KEY]
+      const value = message.rows[KEY]
       return value === undefined ? steps : appendStep(steps, KEY, { ...outcome, action: 'changes', value })
     }
     default:
@@ -84,10 +87,10 @@ function stepsAfter(history: History, event: TraceEvent): readonly Step[] {
 
 function appendStep(
   steps: readonly Step[],
-  key: Json | undefined,
+  key: string,
   { by, action, value = null, failure = null }: Pick<Step, 'by' | 'action'> & Partial<Step>,
 ): readonly Step[] {
-  if (key !== KEY && !(typeof key === 'string' && key.endsWith('*'))) return steps
+  if (key !== KEY && !key.endsWith('*')) return steps
   const last = steps.at(-1)
   if (last?.by === by && last.action === action && last.value === value && last.failure === failure)
     return [...steps.slice(0, -1), { ...last, times: last.times + 1 }]
@@ -96,6 +99,6 @@ function appendStep(
 
 /** The number of queries that are running or queued. */
 export function openQueries(db: NodeSnapshot | undefined): number {
-  const { working = 0, queue = 0 } = db?.context ?? {}
-  return Number(working) + Number(queue)
+  const { working = 0, queue = 0 } = databaseFields.of(db)
+  return working + queue
 }

@@ -15,18 +15,18 @@ import { note } from '../../../drawing/parts/text.ts'
 import { pool, queue } from '../../../drawing/parts/tokens.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
+import type { CallOf } from '../../../pattern-parts/roles/messages.ts'
 import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { Json } from '../../../sim/json.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { CacheSettings } from '../parameters.ts'
-import type { Values } from '../protocol/cache.ts'
 import { KEY, keysOf } from '../protocol/database.ts'
+import { type CacheTrace, type Message, timers } from '../protocol/trace.ts'
 import { type Prices, pricesFold, priceToken } from './prices.ts'
 
-type Props = SceneProps<Prices, CacheSettings>
+type Props = SceneProps<Prices, CacheSettings, CacheTrace>
 
 const TEXTS = {
   stale: { en: 'stale', fr: 'obsolète' },
@@ -44,7 +44,7 @@ const COUNTS = {
   stale: { en: ['stale read', 'stale reads'], fr: ['lecture obsolète', 'lectures obsolètes'] },
 } as const
 
-const LABELS: Readonly<Record<string, LocalizedText>> = {
+const LABELS: Readonly<Partial<Record<Message['type'], LocalizedText>>> = {
   hit: { en: 'hit', fr: 'hit' },
   miss: { en: 'miss', fr: 'miss' },
   wait: { en: 'wait', fr: 'attendre' },
@@ -58,10 +58,22 @@ const BUSY_RATE = 20
 const requestToken = (call: unknown): Token => ({ key: `call ${call}`, shape: 'request' })
 
 /** The token of a message that carries a price, a request or an error. It keeps its key until it reaches the client. */
-function tokenOf({ folded, lang }: Props, { type, call, value }: Message): Token {
-  const request = requestToken(call)
-  if (type === 'error' || type === 'failed') return { ...request, shape: 'error' }
-  return value === undefined ? request : priceToken(folded, request.key, value, lang)
+function tokenOf({ folded, lang }: Props, message: CallOf<CacheTrace>): Token {
+  const request = requestToken(message.call)
+  switch (message.type) {
+    case 'error':
+    case 'failed':
+      return { ...request, shape: 'error' }
+    case 'change':
+    case 'update':
+    case 'row':
+    case 'hit':
+    case 'wait':
+    case 'response':
+      return message.value === undefined ? request : priceToken(folded, request.key, message.value, lang)
+    default:
+      return request
+  }
 }
 
 const cellOf = (token: Token | undefined) => values({ tokens: [token], hasLargeCells: true })
@@ -88,8 +100,7 @@ function client(props: Props): Part {
 function reader(props: Props & Form): Part {
   const { folded, snapshot, settings, variant, isTall } = props
   const held = folded.held.app1
-  const timers = Object.keys(snapshot.nodes.app1?.timers ?? {})
-  const tokens = timers.flatMap((timer) => /^again (\d+)/.exec(timer)?.[1] ?? []).map(requestToken)
+  const tokens = timers.allRunning(snapshot.nodes.app1, 'again').map(({ about }) => requestToken(about))
   const hasQueue = variant === 'leases' && settings.requestRate >= BUSY_RATE
   const beside = hasQueue && padded(queue({ tokens, capacity: 8 }))
   const price = named('held', shownIf(Boolean(held), cellOf(held ? tokenOf(props, held) : undefined)))
@@ -105,7 +116,7 @@ function cache(props: Props & Form): Part {
   const isStale = Object.keys(copies.stale).length > 0
   const last = steps.at(-1)
   const rejected = last?.failure === 'rejected' && TEXTS.rejected(formatEuros(last.value, lang))
-  const countdown = snapshot.nodes.cache?.timers[`expires ${KEY}`]
+  const countdown = timers.running(snapshot.nodes.cache, `expires ${KEY}`)
   const captioned = (part: Part, text: string) => column([part, note(text)], { gap: 'text' })
   const ttl = shownIf(countdown !== undefined, captioned(timedSlot({ token: undefined, countdown, size: 26 }), 'TTL'))
   const holder = folded.lease === null ? undefined : { key: 'lease', colour: toneColour('leading') }
@@ -163,22 +174,23 @@ function figures(props: Props): Part {
 
 function lookOf(props: Props, message: Message): MessageLook {
   const { folded, lang } = props
-  const { type, key, value, rows } = message
+  const { type } = message
   const label = LABELS[type]?.[lang]
-  const towardsCache = (name: unknown, price: Json) => priceToken(folded, `cache ${name} ${price}`, price, lang)
-  if (type === 'set') return { ...towardsCache(key, value ?? null), isLarge: true }
+  const towardsCache = (name: string, price: Json) => priceToken(folded, `cache ${name} ${price}`, price, lang)
+  if (type === 'set') return { ...towardsCache(message.key, message.value), isLarge: true }
   if (type === 'changes') {
-    const [first] = Object.entries(rows as Values)
+    const [first] = Object.entries(message.rows)
     return first ? { ...towardsCache(...first), isLarge: true } : { isMinor: true }
   }
   if (type === 'delete' || type === 'invalidate') return { label }
-  const isAcknowledgement = type === 'done' || type === 'updated' || (type === 'response' && value === undefined)
+  const isAcknowledgement =
+    type === 'done' || type === 'updated' || (type === 'response' && message.value === undefined)
   if (isAcknowledgement || type === 'since') return { isMinor: true }
   const token = tokenOf(props, message)
   return { ...token, label, isLarge: token.shape === 'cell', isHollow: type === 'miss' || type === 'wait' }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<CacheTrace> {
   const { topology, folded, settings, faultTags, variant, isTall } = props
   // The second app only writes, so it stays out of the way while the traffic is all reads.
   const hasOnlyReads = settings.requestRate > 0 && settings.writeShare === 0 && !folded.usesApp2
@@ -214,4 +226,4 @@ function describe(props: Props): string {
   ].join(' ')
 }
 
-export const picture: Picture<Prices, CacheSettings> = { fold: () => pricesFold, scene, describe }
+export const picture: Picture<Prices, CacheSettings, CacheTrace> = { fold: () => pricesFold, scene, describe }

@@ -6,9 +6,10 @@ import { type Jobs, serverJobsFold } from '../../../pattern-parts/views/serverJo
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, MessageDelivered, TraceEvent } from '../../../sim/trace.ts'
+import type { MessageDelivered, TraceEvent } from '../../../sim/trace.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
+import type { CacheTrace, ClientReply, DatabaseReply } from '../protocol/trace.ts'
 import { type History, historyFold } from './history.ts'
 
 export interface Prices {
@@ -20,16 +21,16 @@ export interface Prices {
   /** By price, the number of the write that set it. */
   readonly versions: PersistentMap<number>
   /** The latest price or error that the client has received. */
-  readonly answer: Message | null
+  readonly answer: ClientReply | null
   /** By paused node, the latest row that it has received and not handled yet. */
-  readonly held: Readonly<Record<string, Message | null>>
+  readonly held: Readonly<Record<string, DatabaseReply | null>>
   /** The token of the lease that the cache would still accept. */
-  readonly lease: Json
+  readonly lease: number | null
 }
 
 const jobsFold = serverJobsFold('db')
 
-export const pricesFold: TraceFold<Prices> = {
+export const pricesFold: TraceFold<Prices, CacheTrace> = {
   start: {
     history: historyFold.start,
     jobs: jobsFold.start,
@@ -49,7 +50,7 @@ export const pricesFold: TraceFold<Prices> = {
   }),
 }
 
-function changesAfter(prices: Prices, event: TraceEvent): Partial<Prices> | null {
+function changesAfter(prices: Prices, event: TraceEvent<CacheTrace>): Partial<Prices> | null {
   const { held, writes, versions, lease } = prices
   if (event.type === 'message.delivered') return changesOnDelivery(prices, event)
   if (event.type === 'node.paused') return { held: { ...held, [event.node]: null } }
@@ -57,16 +58,20 @@ function changesAfter(prices: Prices, event: TraceEvent): Partial<Prices> | null
   if (event.type === 'node.crashed')
     return { held: withoutKey(held, event.node), lease: event.node === 'cache' ? null : lease }
   if (event.type !== 'message.sent') return null
-  const { type, value, token = null } = event.message
-  if (type === 'change') return { writes: writes + 1, versions: put(versions, String(value), writes + 1) }
-  return type === 'miss' ? { lease: token } : null
+  const { message } = event
+  if (message.type === 'change')
+    return { writes: writes + 1, versions: put(versions, String(message.value), writes + 1) }
+  return message.type === 'miss' ? { lease: message.token ?? null } : null
 }
 
-function changesOnDelivery({ held, lease }: Prices, { to, message }: MessageDelivered): Partial<Prices> | null {
-  const { type, value, token } = message
-  if (to === 'client') return type === 'error' || value !== undefined ? { answer: message } : null
+function changesOnDelivery(
+  { held, lease }: Prices,
+  { to, message }: MessageDelivered<CacheTrace>,
+): Partial<Prices> | null {
+  const { type } = message
+  if (type === 'error' || (type === 'response' && message.value !== undefined)) return { answer: message }
   if (type === 'row' && to in held) return { held: { ...held, [to]: message } }
-  return type === 'delete' || (type === 'set' && token === lease) ? { lease: null } : null
+  return type === 'delete' || (type === 'set' && message.token === lease) ? { lease: null } : null
 }
 
 /** The initial price travels more than any other, so it gets a colour too. */

@@ -3,14 +3,28 @@
 // Simplified: requests share no state, as if each ran in its own process. Database calls have no timeout, and an
 // invalidation is never retried.
 
-import { cancelTimer, type Effect, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Body, CallHeader } from '../../../pattern-parts/roles/messages.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { CACHE_TIMEOUT_MS, type CacheSettings } from '../parameters.ts'
+import {
+  type AppTimer,
+  type CacheDelete,
+  type CacheGet,
+  type CacheReply,
+  type CacheSet,
+  type ClientReply,
+  type ClientRequest,
+  cancelTimer,
+  type DatabaseReply,
+  send,
+  startTimer,
+} from './trace.ts'
 
 type Step = 'update' | 'delete' | 'set'
 
@@ -34,24 +48,22 @@ interface PendingRequest {
   /** True while a read is waiting for the database. */
   readonly loads?: boolean
   /** Extra fields for the `set` message, such as a lease token. If absent, the loaded value is not cached. */
-  readonly store?: Readonly<Record<string, Json>>
+  readonly store?: Pick<CacheSet, 'token'>
   /** How many times the cache has told this read to wait. */
   readonly waits?: number
 }
 
-export interface AppContext extends OpenCalls<PendingRequest> {
+interface AppContext extends OpenCalls<PendingRequest> {
   readonly settings: CacheSettings
   readonly variant: string
   /** How many of the open requests are waiting for a query. */
   readonly loads: number
 }
 
-type Call<Type, Fields> = Type extends string
-  ? Received<{ readonly type: Type; readonly call: number; readonly value?: Json } & Fields>
-  : never
-type ClientRequest = Call<'read' | 'change' | 'invalidate', { readonly key: string }>
-type Reply = Call<'hit' | 'miss' | 'wait' | 'done' | 'row' | 'updated' | 'failed', { readonly token?: number }>
-type AppEvent = ClientRequest | Reply | TimerFired<'again'> | TimerFired<'silent'>
+export const appFields = shownFields(({ loads }: AppContext) => ({ loads }))
+
+type Reply = CacheReply | DatabaseReply
+type AppEvent = Received<ClientRequest | Reply> | AppTimer
 
 /** The delay before the first retry of a read that must wait. It grows linearly. */
 const RETRY_MS = 50
@@ -65,7 +77,7 @@ function keepPending(
   return { update: { open: context.open.set(call, request) }, effects }
 }
 
-const toCache = (message: Message & { readonly call: number }) => [
+const toCache = (message: (CacheGet | CacheSet | CacheDelete) & CallHeader) => [
   send('cache', message),
   startTimer(CACHE_TIMEOUT_MS, 'silent', message.call),
 ]
@@ -75,7 +87,7 @@ const cancelCacheTimeout = (call: number) => cancelTimer('silent', call)
 function respond(
   context: AppContext,
   call: number,
-  message: Message,
+  message: Body<ClientReply>,
   effects: readonly Effect[] = [],
 ): HandlerResult<AppContext> {
   const request = context.open.get(call)
@@ -96,21 +108,24 @@ function runNextStep(
   const [next, ...steps] = request.steps
   if (!next) return respond(context, call, { type: 'response' })
   const { key, value = null } = request
-  const message = { type: next, call, key, ...(next !== 'delete' && { value }) }
-  const effects = next === 'update' ? [cancelCacheTimeout(call), send('db', message)] : toCache(message)
+  const effects =
+    next === 'update'
+      ? [cancelCacheTimeout(call), send('db', { type: next, call, key, value })]
+      : toCache(next === 'set' ? { type: next, call, key, value } : { type: next, call, key })
   return keepPending(context, call, { ...request, steps, awaits: next === 'update' ? 'updated' : 'done' }, ...effects)
 }
 
 const startWrite =
   (stepsOf: (variant: string) => readonly Step[]) =>
-  (context: AppContext, { from, message }: ClientRequest) => {
-    const { call, key, value = null } = message
+  (context: AppContext, { from, message }: Received<ClientRequest>) => {
+    const { call, key } = message
+    const value = message.type === 'change' ? message.value : null
     return context.open.has(call)
       ? {}
       : runNextStep(context, call, { from, key, value, steps: stepsOf(context.variant) })
   }
 
-function completeStep(context: AppContext, { message: { type, call } }: Reply): HandlerResult<AppContext> {
+function completeStep(context: AppContext, { message: { type, call } }: Received<Reply>): HandlerResult<AppContext> {
   const request = context.open.get(call)
   return request?.awaits === type ? runNextStep(context, call, request) : {}
 }
@@ -129,7 +144,10 @@ function load(context: AppContext, call: number, store?: PendingRequest['store']
 }
 
 /** Caches the loaded value and responds to the client, without waiting for the cache. */
-function storeLoadedValue(context: AppContext, { message: { call, value = null } }: Reply): HandlerResult<AppContext> {
+function storeLoadedValue(
+  context: AppContext,
+  { message: { call, value } }: Received<Extract<Reply, { type: 'row' }>>,
+): HandlerResult<AppContext> {
   const request = context.open.get(call)
   if (!request?.loads) return {}
   const { key, store } = request
@@ -143,7 +161,7 @@ export const appMachine = reducerMachine<AppContext, AppEvent, CacheSettings>({
   on: {
     read: (context, { from, message: { call, key } }) =>
       context.open.has(call) ? {} : keepPending(context, call, { from, key, steps: [] }, ...getFromCache(call, key)),
-    hit: (context, { message: { call, value = null } }) =>
+    hit: (context, { message: { call, value } }) =>
       isAskingCache(context, call) ? respond(context, call, { type: 'response', value }) : {},
     // Apps never write to an event-driven cache.
     miss: (context, { message: { call, token } }) =>

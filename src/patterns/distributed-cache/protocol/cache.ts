@@ -8,15 +8,24 @@
 // Simplified: there is no eviction. A deleted value can be served as stale until it is replaced or its TTL ends,
 // whereas Facebook's servers keep it only briefly.
 
-import { cancelTimer, type Effect, send, startTimer } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { ownValue, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, type Reducer, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Json } from '../../../sim/json.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { CacheSettings } from '../parameters.ts'
-
-export type Values = Readonly<Record<string, Json>>
+import {
+  type CacheDelete,
+  type CacheGet,
+  type CacheSet,
+  type CacheTimer,
+  type Changes,
+  cancelTimer,
+  send,
+  startTimer,
+  type Values,
+} from './trace.ts'
 
 /** `token` is null once it has been used or revoked. No new lease is granted before `until` (ms). */
 interface Lease {
@@ -39,12 +48,14 @@ export interface CacheContext {
   readonly upTo: number
 }
 
-type Request = Message & { readonly call?: number; readonly key: string }
-type Changes = { readonly type: 'changes'; readonly from: number; readonly to: number; readonly rows: Values }
-type CacheEvent =
-  | Received<(Request & { type: 'get' }) | (Request & { type: 'set' }) | (Request & { type: 'delete' }) | Changes>
-  | Signal<'expires', { readonly about: string }>
-  | Signal<'check'>
+export const cacheFields = shownFields(({ items, refused, upTo }: CacheContext) => ({
+  items,
+  prices: Object.values(items),
+  refused,
+  upTo,
+}))
+
+type CacheEvent = Received<CacheGet | CacheSet | CacheDelete | Changes> | CacheTimer
 
 /** How often a cache that receives events checks that it has missed none. */
 const EVENT_CHECK_MS = 1000
@@ -62,12 +73,12 @@ export function pollIntervalMs({ events, pollInterval }: CacheSettings): number 
 
 const requestChanges = (from: number) => send('db', { type: 'since', from })
 
-const done = (to: string, { call }: Request): readonly Effect[] =>
+const done = (to: string, { call }: CacheSet | CacheDelete): readonly Effect[] =>
   call === undefined ? [] : [send(to, { type: 'done', call })]
 
-function get(context: CacheContext, { message, from, id, elapsed }: Received<Request>): HandlerResult<CacheContext> {
+function get(context: CacheContext, { message, from, id, elapsed }: Received<CacheGet>): HandlerResult<CacheContext> {
   const { items, leases, variant, settings } = context
-  const { key, call = 0 } = message
+  const { key, call } = message
   const isExpired = elapsed > (ownValue(context.expiresAt, key) ?? elapsed)
   const value = isExpired ? undefined : ownValue(items, key)
   if (value !== undefined) return { effects: [send(from, { type: 'hit', call, key, value })] }
@@ -85,10 +96,10 @@ function get(context: CacheContext, { message, from, id, elapsed }: Received<Req
 
 function set(
   context: CacheContext,
-  { message, from, random, elapsed }: Received<Request>,
+  { message, from, random, elapsed }: Received<CacheSet>,
 ): HandlerResult<CacheContext> {
   const { items, leases, variant, settings, refused } = context
-  const { key, value = null, token } = message
+  const { key, value, token } = message
   const lease = ownValue(leases, key)
   if (variant === 'leases' && (token === undefined || lease?.token !== token))
     return { update: { refused: refused + 1 } }
@@ -104,7 +115,7 @@ function set(
 }
 
 /** `price*` matches every key with that prefix. */
-function remove(context: CacheContext, { message, from }: Received<Request>): HandlerResult<CacheContext> {
+function remove(context: CacheContext, { message, from }: Received<CacheDelete>): HandlerResult<CacheContext> {
   const { items, leases, variant } = context
   const { key: pattern } = message
   const matches = ([key]: readonly [string, unknown]) =>

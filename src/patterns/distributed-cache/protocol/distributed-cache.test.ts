@@ -1,6 +1,7 @@
 // Checks leases against Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, section 3.2.1, and checks every
 // interleaving of readers and writers.
 import { describe, expect, test } from 'vitest'
+import type { Handlers } from '../../../pattern-parts/node/reducerMachine.ts'
 import { type RunSpec, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { NodeInput } from '../../../sim/model.ts'
@@ -20,7 +21,8 @@ function cacheOf(variant: string) {
       id += 1
       const message = { type, call: id, key: 'price', ...fields }
       const event = { type, message, from: 'app1', id, fail: false, now: 0, elapsed: 0, random: 0 }
-      const { update: now, effects = [] } = cacheReducer.on[type](context, event)
+      const handlers: Handlers<CacheContext> = cacheReducer.on
+      const { update: now, effects = [] } = handlers[type]?.(context, event) ?? {}
       context = { ...context, ...now }
       return effects.flatMap((effect) => (effect.type === 'send' ? [effect.params.message] : []))[0]
     },

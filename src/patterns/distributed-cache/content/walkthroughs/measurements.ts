@@ -1,19 +1,22 @@
 // The values that the stories quote.
 
 import { type RunInstant, secondsSince } from '../../../../pattern-api/walkthrough.ts'
+import type { Json } from '../../../../sim/json.ts'
 import { US_PER_MS, US_PER_S } from '../../../../sim/time.ts'
 import { openQueries } from '../../picture/history.ts'
+import { cacheFields } from '../../protocol/cache.ts'
+import { timers } from '../../protocol/trace.ts'
 
 /** The cached price, or undefined if there is none. */
-export function cachedPrice({ nodes }: RunInstant): unknown {
-  return (nodes.cache?.context.items as Readonly<Record<string, unknown>> | undefined)?.price
+export function cachedPrice({ nodes }: RunInstant): Json | undefined {
+  return cacheFields.of(nodes.cache).items?.price
 }
 
 export const staleReads = ({ metrics }: RunInstant) => Number(metrics.shownOld)
 
 /** The seconds until the cached price expires. */
 export function remainingTtlS({ nodes, t }: RunInstant): number {
-  return Math.round(((nodes.cache?.timers['expires price']?.due ?? t) - t) / US_PER_S)
+  return Math.round(((timers.running(nodes.cache, 'expires price')?.due ?? t) - t) / US_PER_S)
 }
 
 export const queries = ({ nodes }: RunInstant) => openQueries(nodes.db)

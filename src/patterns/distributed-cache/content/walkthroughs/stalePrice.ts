@@ -2,6 +2,7 @@
 
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { CacheSettings } from '../../parameters.ts'
+import { cacheFields } from '../../protocol/cache.ts'
 import { EXACT, STALL } from '../situations.ts'
 import { cachedPrice, remainingTtlS, staleReads } from './measurements.ts'
 
@@ -225,7 +226,7 @@ export const stalePrice: Walkthrough<CacheSettings> = {
         fr: 'L’invalidation a annulé le **bail** : le cache a donc refusé le prix obsolète.',
       },
       nodes: ['cache'],
-      holds: [(now) => now.nodes.cache?.context.refused === 1, (now) => staleReads(now) === 0],
+      holds: [(now) => cacheFields.of(now.nodes.cache).refused === 1, (now) => staleReads(now) === 0],
       question: {
         asks: {
           en: 'In another design, only the database updates the cache, by sending it an event for each change. The link between them is cut, then the price changes. What do readers get?',
