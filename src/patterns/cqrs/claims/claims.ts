@@ -5,16 +5,16 @@ import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { MAX_GRACE_MS } from '../../../pattern-parts/claims/operationsSucceed.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor, violatedBy } from '../../../sim/claim.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
 import { type CqrsSettings, SERVICES, timeoutMs, WITH_EVENTS } from '../parameters.ts'
-import { type Event, replay, type State } from '../protocol/stream.ts'
+import { replay } from '../protocol/stream.ts'
+import type { CqrsTrace } from '../protocol/trace.ts'
 import { nextProjections, noProjections, type Projections } from './projections.ts'
-import { EMPTY_DISK, equalsReplay, nextStoreDisk } from './storeDisk.ts'
+import { EMPTY_DISK, equalsReplay, nextStoreDisk, type StoreDisk } from './storeDisk.ts'
 
 /** Tested once the store has rejected an append that was decided on an outdated version. */
 const noLostUpdate = exercisedBy(
   (event) => event.type === 'message.sent' && event.message.type === 'conflict',
-  safetyMonitor(EMPTY_DISK, (before, event, id, broken) => {
+  safetyMonitor<StoreDisk, CqrsTrace>(EMPTY_DISK, (before, event, id, broken) => {
     const disk = nextStoreDisk(before, event, id)
     const previous = before.latest
     const latest = disk.latest
@@ -23,17 +23,12 @@ const noLostUpdate = exercisedBy(
   }),
 )
 
-function loadedIn(event: TraceEvent) {
-  if (event.type !== 'message.sent' || event.message.type !== 'stream') return null
-  return event.message as typeof event.message & { readonly base: State; readonly events: readonly Event[] }
-}
-
 /** Judges the snapshot on the disk, and every state that the store hands out. Tested once there is a snapshot. */
 const stateEqualsReplay = exercisedBy(
   (_, { state }) => state.snapshot !== null,
-  safetyMonitor(EMPTY_DISK, (before, event, id, broken) => {
+  safetyMonitor<StoreDisk, CqrsTrace>(EMPTY_DISK, (before, event, id, broken) => {
     const disk = nextStoreDisk(before, event, id)
-    const loaded = loadedIn(event)
+    const loaded = event.type === 'message.sent' && event.message.type === 'stream' && event.message
     const state = loaded ? replay(loaded.base, loaded.events) : disk !== before && disk.snapshot
     if (state && !equalsReplay(disk, state)) broken(disk.lastWrite, id)
     return disk
@@ -110,7 +105,7 @@ export const claims: readonly Claim<CqrsSettings>[] = [
     variants: WITH_EVENTS,
     promised: ({ placeWithCount }) => placeWithCount,
     monitor: (_, variant) =>
-      exercisedBy<Projections>((_, { hasRedelivery }) => hasRedelivery, {
+      exercisedBy<Projections, CqrsTrace>((_, { hasRedelivery }) => hasRedelivery, {
         start: projectionsOf(variant),
         next: nextProjections,
         judge: ({ countedTwice }) => violatedBy(countedTwice),
@@ -140,7 +135,7 @@ export const claims: readonly Claim<CqrsSettings>[] = [
       projectionLoad(settings) < 0.8 &&
       catchUpMs(settings) <= MAX_GRACE_MS,
     monitor: (settings, variant) =>
-      finishesInTime<Projections>({
+      finishesInTime<Projections, CqrsTrace>({
         start: projectionsOf(variant),
         next: nextProjections,
         outstanding: ({ byNode }) => Object.values(byNode).flatMap(({ behindSince }) => behindSince ?? []),

@@ -1,19 +1,24 @@
 // What the disk records mean, for the evidence of a violation.
-import { fieldsOf, type RecordDescriber } from '../../../pattern-api/evidence.ts'
+import type { RecordDescriber } from '../../../pattern-api/evidence.ts'
+import { readModelRecords } from '../protocol/readModel.ts'
+import { eventRecords, snapshotRecords } from '../protocol/stream.ts'
 
 export const describeRecord: RecordDescriber = (key, value) => {
-  const { live = null, call, at, pieces } = fieldsOf(value)
-  if (key === 'pages') {
-    const { orders } = fieldsOf(live)
+  const models = readModelRecords.read(key, value)
+  if (models) {
+    const { orders } = models.live
     return { en: `updates its order count to ${orders}`, fr: `fait passer son nombre de commandes à ${orders}` }
   }
+  const snapshot = snapshotRecords.read(key, value)
   // Without event sourcing, this key holds the only row, with the command that last changed it.
-  if (key === 'snapshot' && call !== undefined)
+  if (snapshot?.call !== undefined)
     return {
-      en: `overwrites its row with version ${at} (items sold: ${pieces})`,
-      fr: `remplace sa ligne par la version ${at} (articles vendus : ${pieces})`,
+      en: `overwrites its row with version ${snapshot.at} (items sold: ${snapshot.pieces})`,
+      fr: `remplace sa ligne par la version ${snapshot.at} (articles vendus : ${snapshot.pieces})`,
     }
-  if (key === 'snapshot') return { en: 'saves a snapshot', fr: 'enregistre un snapshot' }
-  if (!/^\d+$/.test(key)) return null
+  if (snapshot) return { en: 'saves a snapshot', fr: 'enregistre un snapshot' }
+  const event = eventRecords.read(key, value)
+  if (!event) return null
+  const { pieces } = event
   return { en: `stores event ${key} (items: ${pieces})`, fr: `enregistre l’événement ${key} (articles : ${pieces})` }
 }

@@ -5,8 +5,9 @@ import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import type { Apply, ReadModels } from '../protocol/readModel.ts'
+import { type ReadModels, readModelRecords } from '../protocol/readModel.ts'
 import { BATCH_SIZE, type Event, INITIAL_STATE, type State } from '../protocol/stream.ts'
+import type { CqrsTrace } from '../protocol/trace.ts'
 import { EMPTY_DISK, nextStoreDisk, type StoreDisk } from './storeDisk.ts'
 
 /** One build of a read model. It has counted every event up to `reach`, and those in `beyond`. */
@@ -58,7 +59,7 @@ export function noProjections(nodes: readonly string[]): Projections {
 const hasCounted = ({ reach, beyond }: Build, version: number) => version <= reach || beyond.has(version)
 const liveReach = ({ builds, live }: Projection) => builds.get(live)?.reach ?? 0
 
-export function nextProjections(before: Projections, event: TraceEvent, id: number): Projections {
+export function nextProjections(before: Projections, event: TraceEvent<CqrsTrace>, id: number): Projections {
   const now = { t: event.t, id }
   const store = nextStoreDisk(before.store, event, id)
   if (store !== before.store) return afterStoreChange(before, store, now)
@@ -75,13 +76,13 @@ export function nextProjections(before: Projections, event: TraceEvent, id: numb
   switch (event.type) {
     case 'message.delivered': {
       if (event.message.type !== 'apply') return before
-      const { call, build, events = [] } = event.message as Apply
+      const { call, build, events = [] } = event.message
       const received = events.reduce((all, one, index) => all.set(call + index + 1, one), projection.received)
       const isRedelivery = hasCounted(projection.builds.get(build) ?? NEW_BUILD, call + 1)
       return update({ received }, { hasRedelivery: before.hasRedelivery || isRedelivery })
     }
     case 'disk.written':
-      return update({ buffer: event.value as ReadModels })
+      return update({ buffer: readModelRecords.writtenBy(event) ?? null })
     case 'disk.synced': {
       if (!projection.buffer) return before
       const { builds, isTwice } = commitModels(projection, projection.buffer)

@@ -1,7 +1,7 @@
 // What the store has made durable, read from its disk writes: a fold for the claims about the stream.
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { DiskWritten, TraceEvent } from '../../../sim/trace.ts'
-import { type Event, INITIAL_STATE, replay, type State } from '../protocol/stream.ts'
+import type { DiskWritten, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { type Event, eventRecords, INITIAL_STATE, replay, type State, snapshotRecords } from '../protocol/stream.ts'
 
 interface Write {
   readonly event: DiskWritten
@@ -33,7 +33,7 @@ export const EMPTY_DISK: StoreDisk = {
   snapshot: null,
 }
 
-export function nextStoreDisk(disk: StoreDisk, event: TraceEvent, id: number): StoreDisk {
+export function nextStoreDisk(disk: StoreDisk, event: TraceEvent<TraceTypes>, id: number): StoreDisk {
   if (event.type === 'intervention' && event.text.startsWith('do store correct'))
     return { ...disk, corrections: disk.corrections.set(id, true) }
   if (!('node' in event) || event.node !== 'store') return disk
@@ -53,11 +53,13 @@ export function nextStoreDisk(disk: StoreDisk, event: TraceEvent, id: number): S
 
 function commit(before: StoreDisk, { event: { key, value, cause = -1 }, id }: Write): StoreDisk {
   const disk = { ...before, lastWrite: id }
-  const record = value as Event & State
+  const snapshot = snapshotRecords.read(key, value)
   // Without events, the record called "snapshot" is the row, and it names the version that it was decided on.
-  if (key === 'snapshot' && record.seen === undefined) return { ...disk, snapshot: record }
-  const latest = { version: key === 'snapshot' ? record.at : Number(key), seen: record.seen, id }
-  if (key === 'snapshot') return { ...disk, latest }
+  if (snapshot?.seen !== undefined) return { ...disk, latest: { version: snapshot.at, seen: snapshot.seen, id } }
+  if (snapshot) return { ...disk, snapshot }
+  const record = eventRecords.read(key, value)
+  if (!record) return disk
+  const latest = { version: Number(key), seen: record.seen, id }
   if (key === '1') {
     const isOverwrite = disk.corrections.has(cause) && disk.first.length > 0
     return { ...disk, first: [record], ...(!isOverwrite && { latest }) }

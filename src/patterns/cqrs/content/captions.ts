@@ -1,40 +1,43 @@
 // Captions for orders, version conflicts, stale reads, rebuilds, and events that are applied twice or skipped.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_S } from '../../../sim/time.ts'
-import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { countedTwice, type EventRange, reachOf } from '../protocol/readModel.ts'
-import type { State } from '../protocol/stream.ts'
-
-/** True if this response lacks the client's own latest order. */
-export function missesOwnWrite({ message }: MessageSent): boolean {
-  return message.type === 'page' && Number(message.seen ?? 0) > (message.value as State).at
-}
+import { queriesFields } from '../protocol/queries.ts'
+import { countedTwice, reachOf } from '../protocol/readModel.ts'
+import { type CqrsTrace, missesOwnWrite } from '../protocol/trace.ts'
 
 /** An order gets a caption only after such a long pause, so that steady traffic gets just one. */
 const LULL_US = 2 * US_PER_S
 
+export const captions = (): Captions =>
+  combineCaptions(orderCaptions, eventCaptions(requestCaption), eventCaptions(projectionCaption))
+
 /** The state is the time of the latest order. */
-export const captions = (): Captions<number> => ({
+const orderCaptions: Captions<number, CqrsTrace> = {
   start: -LULL_US,
   next: (orderedAt, event, emit) => {
-    const isOrder = event.type === 'message.sent' && event.message.type === 'order'
-    const caption = isOrder && event.t - orderedAt >= LULL_US ? { node: 'client', says: ORDERED } : captionOf(event)
-    if (caption) emit(caption)
-    return isOrder ? event.t : orderedAt
+    if (event.type !== 'message.sent' || event.message.type !== 'order') return orderedAt
+    if (event.t - orderedAt >= LULL_US) emit({ node: 'client', says: ORDERED })
+    return event.t
   },
-})
+}
 
-function captionOf(event: TraceEvent): Caption | null {
-  if (event.type === 'message.sent' && missesOwnWrite(event))
+function requestCaption(event: TraceEvent<CqrsTrace>): Caption | null {
+  if (event.type === 'message.sent' && missesOwnWrite(event.message))
     return { node: 'queries', once: 'missed', says: STALE_READ }
-  if (event.type === 'message.delivered' && event.message.type === 'conflict') return { node: event.to, says: CONFLICT }
+  const isConflict = event.type === 'message.delivered' && event.message.type === 'conflict'
+  return isConflict ? { node: event.to, says: CONFLICT } : null
+}
+
+function projectionCaption(event: TraceEvent<CqrsTrace>): Caption | null {
   if (event.type !== 'node.context') return null
-  const { node, changes } = event
-  if (changes.anew) return { node, once: 'anew', says: REBUILD }
-  if (changes.counted === undefined) return null
-  const counted = changes.counted as readonly EventRange[]
+  const { node } = event
+  const { anew, counted } = queriesFields.changedBy(event)
+  if (anew) return { node, once: 'anew', says: REBUILD }
+  if (!counted) return null
   const twice = countedTwice(counted)
   const from = counted.at(-1)?.[0] ?? 0
   const reach = reachOf(counted)

@@ -1,7 +1,8 @@
 // The challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, LOSS, once, shows, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, happens, LOSS, once, violates } from '../../../pattern-parts/goals.ts'
 import type { CqrsSettings } from '../parameters.ts'
+import { queriesFields } from '../protocol/queries.ts'
 
 export const challenges: readonly Challenge<CqrsSettings>[] = [
   {
@@ -33,7 +34,7 @@ export const challenges: readonly Challenge<CqrsSettings>[] = [
     setup: { variant: 'eventSourcing', parameters: { catchUp: false, requestRate: 1, readShare: 0 }, untilMs: 8000 },
     limits: { most: 1, kinds: LOSS },
     goal: once(
-      shows('counted', (ranges) => Array.isArray(ranges) && ranges.length > 1),
+      happens('node.context', (event) => (queriesFields.changedBy(event).counted?.length ?? 0) > 1),
       {
         en: 'a projection skips an event and applies a later one',
         fr: 'une projection saute un événement et en applique un plus récent',

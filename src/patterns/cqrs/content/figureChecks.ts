@@ -1,10 +1,11 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import type { ReadModels } from '../protocol/readModel.ts'
+import { readModelRecords } from '../protocol/readModel.ts'
+import { storeFields } from '../protocol/store.ts'
 
-const sold = ({ nodes }: RunInstant) => nodes.store?.context.pieces
-const liveModel = ({ nodes }: RunInstant) => (nodes.queries?.disk.pages?.value as ReadModels | undefined)?.live
+const sold = ({ nodes }: RunInstant) => storeFields.of(nodes.store).pieces
+const liveModel = ({ nodes }: RunInstant) => readModelRecords.read('pages', nodes.queries?.disk.pages?.value)?.live
 
 export const figureChecks: FigureChecks = [
   [{ says: 'travel to the read model', holds: ({ metrics }) => metrics.ordersShown === 2 && metrics.ok === 3 }],

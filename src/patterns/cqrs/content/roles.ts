@@ -1,17 +1,17 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
-import { merge } from '../../../sim/merge.ts'
+import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import type { CqrsSettings } from '../parameters.ts'
 import { clientLogic } from '../protocol/client.ts'
-import { type CommandsContext, commandsMachine } from '../protocol/commands.ts'
-import { type ProjectorContext, projectorMachine } from '../protocol/projector.ts'
-import { queriesServer, type ReadSide, totalsOf } from '../protocol/queries.ts'
-import { currentStateOf, type StoreContext, storeServer } from '../protocol/store.ts'
+import { commandsFields, commandsMachine } from '../protocol/commands.ts'
+import { projectorFields, projectorMachine } from '../protocol/projector.ts'
+import { queriesFields, queriesServer } from '../protocol/queries.ts'
+import { storeFields, storeServer } from '../protocol/store.ts'
+import type { CqrsTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<CqrsSettings>({
+const client = createClientRole<CqrsSettings, CqrsTrace, number>({
   ...clientLogic,
   messages: {
     order: {
@@ -27,10 +27,10 @@ const client = createClientRole<CqrsSettings>({
   },
 })
 
-const commands: Role = {
+const commands = defineRole({
   title: { en: 'Write model', fr: 'Modèle d’écriture' },
   machine: commandsMachine,
-  show: (context: CommandsContext) => ({ open: context.open.size }),
+  show: commandsFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     deciding: { title: { en: 'validating', fr: 'validation' }, tone: 'good' },
@@ -64,7 +64,7 @@ const commands: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 const storeBase = createServerRole({
   ...storeServer,
@@ -108,12 +108,12 @@ const storeBase = createServerRole({
   },
 })
 
-const store: Role = {
+const store = defineRole({
   ...storeBase,
   title: { en: 'Event store', fr: 'Event store (journal d’événements)' },
   kind: 'database',
   actions: { correct: { en: 'Correct the first order', fr: 'Corriger le premier achat' } },
-  show: (context: StoreContext) => merge(currentStateOf(context.data), storeBase.show(context)),
+  show: storeFields.show,
   fields: {
     at: { en: 'Version', fr: 'Version' },
     orders: { en: 'Orders', fr: 'Achats' },
@@ -121,16 +121,13 @@ const store: Role = {
     ...storeBase.fields,
   },
   labels: [{ field: 'at', title: { en: 'version', fr: 'version' } }],
-}
+})
 
-const projector: Role = {
+const projector = defineRole({
   title: { en: 'Projector', fr: 'Projecteur' },
   kind: 'worker',
   machine: projectorMachine,
-  show: ({ subscriptions }: ProjectorContext) => {
-    const all = Object.values(subscriptions)
-    return { at: all.map(({ at }) => at), saved: all.map(({ saved }) => saved) }
-  },
+  show: projectorFields.show,
   actions: { rebuild: { en: 'Rebuild from the first event', fr: 'Reconstruire depuis le premier événement' } },
   states: {
     starting: { title: { en: 'starting', fr: 'démarrage' }, tone: 'neutral' },
@@ -154,7 +151,7 @@ const projector: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 const broker: Role = { ...projector, title: { en: 'Message broker', fr: 'Broker de messages' }, kind: 'broker' }
 
@@ -186,12 +183,9 @@ const queriesBase = createServerRole({
   },
 })
 
-const queries: Role = {
+const queries = defineRole({
   ...queriesBase,
-  show: (context: ServerContext<ReadSide>) => {
-    const { live, next } = context.data.pages
-    return merge(totalsOf(live), { counted: live.counted, anew: next?.at ?? null, ...queriesBase.show(context) })
-  },
+  show: queriesFields.show,
   fields: {
     at: { en: 'Last event applied', fr: 'Dernier événement appliqué' },
     orders: { en: 'Orders counted', fr: 'Achats comptés' },
@@ -202,7 +196,7 @@ const queries: Role = {
   },
   labels: [{ field: 'orders', title: { en: 'orders', fr: 'achats' } }],
   kind: 'database',
-}
+})
 
 const service: Role = { ...queries, title: { en: 'Service', fr: 'Service' }, kind: 'server' }
 

@@ -12,10 +12,11 @@ import { pool } from '../../../drawing/parts/tokens.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { Picture, Scene } from '../../../drawing/picture.ts'
 import type { CqrsSettings } from '../parameters.ts'
-import { type Apply, type ReadModel, reachOf } from '../protocol/readModel.ts'
+import { type ReadModel, reachOf } from '../protocol/readModel.ts'
+import { type CqrsTrace, missesOwnWrite } from '../protocol/trace.ts'
 import { type Requests, requestsFold } from './requests.ts'
-import { modelsOf, type Props, readersOf, remarkOn, storedIn } from './stores.ts'
-import { answerToken, copyToken, describeStock, isStale, lookOf, requestToken, storedToken } from './tokens.ts'
+import { checkpointOf, modelsOf, type Props, readersOf, remarkOn, storedIn } from './stores.ts'
+import { answerToken, copyToken, describeStock, lookOf, requestToken, storedToken } from './tokens.ts'
 
 type Stored = ReturnType<typeof storedIn>
 
@@ -35,14 +36,15 @@ function nextCopy(props: Props, id: string, build: number, version: number): Tok
   return copyToken(id, build + timesCounted(model, version), version)
 }
 
+const batchesAt = ({ folded }: Props, id: string) => (folded.held[id] ?? []).filter((held) => held.type === 'apply')
+
 function cellOf(props: Props, id: string, version: number): Token | undefined {
   const { live, next } = modelsOf(props, id)
   const model = next ?? live
   const times = timesCounted(model, version)
   const copy = copyToken(id, model.build + Math.max(0, times - 1), version)
   if (times > 1) return { ...copy, text: `×${times}`, colour: toneColour('bad') }
-  const batches = (props.folded.held[id] ?? []).filter(({ type }) => type === 'apply') as Apply[]
-  const batch = batches.find(({ call, events = [] }) => call < version && version <= call + events.length)
+  const batch = batchesAt(props, id).find(({ call, events = [] }) => call < version && version <= call + events.length)
   if (batch && (times === 0 || batch.build > model.build))
     return { ...nextCopy(props, id, batch.build, version), isHollow: true }
   if (times === 1) return copy
@@ -105,11 +107,11 @@ function store(props: Props & Form, stored: Stored): Part {
 }
 
 function reader(props: Props & Form, id: string, stored: Stored): Part {
-  const { snapshot, settings, folded } = props
+  const { settings } = props
   const { live } = modelsOf(props, id)
   const remark = remarkOn(props, id, stored.state)
-  const saved = Number((snapshot.nodes.projector ?? snapshot.nodes.broker)?.disk[`${id} ${live.build}`]?.value ?? 0)
-  const incoming = (folded.held[id]?.find(({ row }) => row) as Apply | undefined)?.row
+  const saved = checkpointOf(props, id, live.build)
+  const incoming = batchesAt(props, id).find(({ row }) => row)?.row
   const { at, pieces } = incoming ?? live
   const holds = contents(props, id, stored, {
     total: live.pieces,
@@ -126,14 +128,14 @@ function reader(props: Props & Form, id: string, stored: Stored): Part {
 
 function client({ folded: { answer }, lang, isTall }: Props & Form): Part {
   const holds = atNormalSize(values({ tokens: [answer ? answerToken(answer) : undefined] }))
-  const verdict = answer?.type === 'refused' ? 'refused' : answer && isStale(answer) && 'stale'
+  const verdict = answer?.type === 'refused' ? 'refused' : answer && missesOwnWrite(answer) && 'stale'
   const remark = verdict
     ? ({ text: TEXTS[verdict][lang], tone: verdict === 'stale' ? 'warning' : 'bad' } as const)
     : false
   return node('client', { holds, note: remark, labelsAt: isTall ? 'above' : 'below' })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<CqrsTrace> {
   const { topology, folded, variant, hidden, isTall } = props
   const stored = storedIn(props)
   const commands = (folded.held.commands ?? []).map((request) => requestToken(props, request))
@@ -174,4 +176,4 @@ function describe(props: Props): string {
   return `${[sentence('store', state.pieces), ...readers].join('. ')}.`
 }
 
-export const picture: Picture<Requests, CqrsSettings> = { fold: () => requestsFold, scene, describe }
+export const picture: Picture<Requests, CqrsSettings, CqrsTrace> = { fold: () => requestsFold, scene, describe }

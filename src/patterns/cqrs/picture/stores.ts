@@ -3,11 +3,13 @@ import type { SceneProps } from '../../../drawing/moment.ts'
 import type { Remark } from '../../../drawing/picture.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { CqrsSettings } from '../parameters.ts'
-import { countedTwice, type EventRange, NO_READ_MODELS, type ReadModels, reachOf } from '../protocol/readModel.ts'
-import { type Event, INITIAL_STATE, replay, type State } from '../protocol/stream.ts'
+import { checkpointRecords } from '../protocol/projector.ts'
+import { countedTwice, type EventRange, NO_READ_MODELS, reachOf, readModelRecords } from '../protocol/readModel.ts'
+import { type Event, eventRecords, INITIAL_STATE, replay, type State, snapshotRecords } from '../protocol/stream.ts'
+import type { CqrsTrace } from '../protocol/trace.ts'
 import type { Requests } from './requests.ts'
 
-export type Props = SceneProps<Requests, CqrsSettings>
+export type Props = SceneProps<Requests, CqrsSettings, CqrsTrace>
 
 const TEXTS = {
   twice: { en: 'counted twice', fr: 'en double' },
@@ -19,17 +21,33 @@ const TEXTS = {
 
 export const readersOf = ({ topology: { nodes } }: Props) => [...idsOf(nodes, 'queries'), ...idsOf(nodes, 'service')]
 
+/** An event that is missing from the disk adds nothing, and has no call. */
+type StoredEvent = Omit<State, 'at'> & Partial<Event>
+
 /** The stored events, if they are kept, and the state that they add up to. */
-export function storedIn({ snapshot, variant }: Props): { events: readonly Event[]; state: State & Partial<Event> } {
+export function storedIn({ snapshot, variant }: Props): {
+  events: readonly StoredEvent[]
+  state: State & Partial<Event>
+} {
   const disk = snapshot.nodes.store?.disk ?? {}
-  if (variant === 'cqrs') return { events: [], state: (disk.snapshot?.value ?? INITIAL_STATE) as State }
+  if (variant === 'cqrs')
+    return { events: [], state: snapshotRecords.read('snapshot', disk.snapshot?.value) ?? INITIAL_STATE }
   const count = Object.keys(disk).length - (disk.snapshot ? 1 : 0)
-  const events = Array.from({ length: count }, (_, at) => (disk[at + 1]?.value ?? INITIAL_STATE) as Event)
+  const events = Array.from(
+    { length: count },
+    (_, at) => eventRecords.read(String(at + 1), disk[at + 1]?.value) ?? INITIAL_STATE,
+  )
   return { events, state: replay(INITIAL_STATE, events) }
 }
 
 export const modelsOf = ({ snapshot }: Props, id: string) =>
-  (snapshot.nodes[id]?.disk.pages?.value ?? NO_READ_MODELS) as ReadModels
+  readModelRecords.read('pages', snapshot.nodes[id]?.disk.pages?.value) ?? NO_READ_MODELS
+
+/** The checkpoint that the projector or the broker has saved for a build of a read model. */
+export function checkpointOf({ snapshot: { nodes } }: Props, id: string, build: number): number {
+  const key = `${id} ${build}`
+  return checkpointRecords.read(key, (nodes.projector ?? nodes.broker)?.disk[key]?.value) ?? 0
+}
 
 /** What is wrong with a read model, or else how far behind the store it is. */
 export function remarkOn(props: Props, id: string, stored: State): Remark | undefined {

@@ -3,10 +3,10 @@ import { toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { MessageLook, Remark } from '../../../drawing/picture.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { Language } from '../../../text/localizedText.ts'
-import type { Apply } from '../protocol/readModel.ts'
-import { type Event, replay, type State } from '../protocol/stream.ts'
+import { replay } from '../protocol/stream.ts'
+import { type Apply, type CqrsTrace, type Events, missesOwnWrite } from '../protocol/trace.ts'
+import type { Answer, HeldRequest } from './requests.ts'
 import type { Props } from './stores.ts'
 
 const TEXTS = {
@@ -26,7 +26,7 @@ export function describeStock(left: number, lang: Language): Remark {
 }
 
 /** An order in the store, or on its way there. */
-export const storedToken = (call: unknown, version: number): Token => ({
+export const storedToken = (call: number | undefined, version: number): Token => ({
   key: `request ${call}`,
   shape: 'cell',
   text: textOf(version),
@@ -40,36 +40,33 @@ export const copyToken = (reader: string, pass: number, version: number): Token 
 })
 
 /** A command or a query, before it has become an event or an answer. */
-export function requestToken({ folded }: Props, { call }: Message): Token {
-  const size = folded.sizes.get(Number(call)) ?? 1
+export function requestToken({ folded }: Props, { call }: HeldRequest): Token {
+  const size = folded.sizes.get(call) ?? 1
   return { key: `request ${call}`, shape: 'request', text: size === 1 ? undefined : String(size) }
 }
 
-/** True for a result that lacks the client's own latest order. */
-export const isStale = ({ seen = 0, value }: Message) => value !== undefined && Number(seen) > (value as State).at
-
-export function answerToken(message: Message): Token {
+export function answerToken(message: Answer): Token {
   const key = `request ${message.call}`
   if (message.type === 'refused') return { key, shape: 'error' }
-  const text = String((message.value as State).pieces)
-  return { key, shape: 'answer', text, colour: isStale(message) ? toneColour('warning') : undefined }
+  const text = String(message.value.pieces)
+  return { key, shape: 'answer', text, colour: missesOwnWrite(message) ? toneColour('warning') : undefined }
 }
 
 type Copier = (reader: string, build: number, version: number) => Token
 
 /** The events of a batch or, without event sourcing, the row that it carries. */
-function batchOf(message: Message, copyOf: Copier): readonly Token[] {
-  const { call, events, row, whose } = message as Apply
-  const [reader = '', build] = String(whose).split(' ')
+function batchOf({ call, events, row, whose }: Events | Apply, copyOf: Copier): readonly Token[] {
+  const [reader = '', build] = whose.split(' ')
   if (row) return row.at > call ? [{ ...copyOf(reader, 0, row.at), text: String(row.pieces) }] : []
   return (events ?? []).map((_, index) => copyOf(reader, Number(build), call + index + 1))
 }
 
 const BACKGROUND = { isMinor: true, isFaded: true }
 
-export function lookOf(props: Props, { message }: Flight, copyOf: Copier): MessageLook {
+export function lookOf(props: Props, { message }: Flight<CqrsTrace>, copyOf: Copier): MessageLook {
   const { settings, folded, lang } = props
-  const isLargeOrder = (folded.sizes.get(Number(message.call)) ?? 1) !== 1
+  if (message.type === 'news') return BACKGROUND
+  const isLargeOrder = (folded.sizes.get(message.call) ?? 1) !== 1
   const large = { isLarge: true, largeSize: 26 }
   switch (message.type) {
     case 'order':
@@ -77,13 +74,13 @@ export function lookOf(props: Props, { message }: Flight, copyOf: Copier): Messa
     case 'get':
       return { ...requestToken(props, message), label: TEXTS.query[lang] }
     case 'stream': {
-      const left = settings.stock - replay(message.base as State, message.events as readonly Event[]).pieces
+      const left = settings.stock - replay(message.base, message.events).pieces
       return isLargeOrder ? { label: describeStock(left, lang).text } : BACKGROUND
     }
     case 'append': {
-      const { call, seen, pieces } = message.event as Event
+      const { call, seen, pieces } = message.event
       const token = storedToken(call, seen + 1)
-      const row = message.row as State | undefined
+      const { row } = message
       if (row) return { ...token, text: String(row.pieces) }
       // A large order keeps its look until it is stored, so that it can be told from its rival.
       return pieces === 1 ? token : { ...token, shape: 'request', text: String(pieces), ...large }

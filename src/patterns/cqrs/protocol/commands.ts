@@ -2,14 +2,25 @@
 // conflict it reloads and checks again. It also answers queries about past versions.
 // Simplified: it gives up after three unanswered requests to the store, and the client never learns the outcome.
 
-import { cancelTimer, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
+import type { TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Body } from '../../../pattern-parts/roles/messages.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { type CqrsSettings, timeoutMs } from '../parameters.ts'
-import { type Event, replay, type State } from './stream.ts'
+import { replay } from './stream.ts'
+import {
+  type ClientReply,
+  cancelTimer,
+  type Get,
+  type Order,
+  type StoreReply,
+  type StoreRequest,
+  send,
+  startTimer,
+} from './trace.ts'
 
 /**
  * A request in progress; a query if it has no `pieces`. `request` is its latest request to the store, sent `sends`
@@ -18,31 +29,20 @@ import { type Event, replay, type State } from './stream.ts'
 interface Command {
   readonly client: string
   readonly pieces?: number
-  readonly request: Message
+  readonly request: StoreRequest
   readonly sends: number
   /** Numbers the command's loads and appends, so that a reply to an earlier one is ignored. A resend keeps its number. */
   readonly attempt: number
 }
 
-export interface CommandsContext extends OpenCalls<Command> {
+interface CommandsContext extends OpenCalls<Command> {
   readonly settings: CqrsSettings
   readonly variant: string
 }
 
-type ClientRequest = Received<
-  | { readonly type: 'order'; readonly call: number; readonly pieces: number }
-  | { readonly type: 'get'; readonly call: number; readonly upTo?: number }
->
+export const commandsFields = shownFields(({ open }: CommandsContext) => ({ open: open.size }))
 
-type Reply = { readonly call: number; readonly attempt: number }
-
-type CommandEvent =
-  | ClientRequest
-  | Received<Reply & { readonly type: 'stream'; readonly base: State; readonly events: readonly Event[] }>
-  | Received<Reply & { readonly type: 'appended'; readonly at: number }>
-  | Received<Reply & { readonly type: 'conflict' }>
-  | Received<Reply & { readonly type: 'failed' }>
-  | TimerFired<'again'>
+type CommandEvent = Received<Order | Get | StoreReply> | TimerFired<'again'>
 
 function callStore(
   context: CommandsContext,
@@ -58,18 +58,18 @@ function callStore(
 }
 
 /** The command that is waiting for this reply, if there is one. */
-function awaiting({ open }: CommandsContext, message: Reply): Command | undefined {
+function awaiting({ open }: CommandsContext, message: StoreReply): Command | undefined {
   const call = open.get(message.call)
   return call?.attempt === message.attempt ? call : undefined
 }
 
-const respond = (context: CommandsContext, call: number, message: Message) =>
+const respond = (context: CommandsContext, call: number, message: Body<ClientReply>) =>
   finishCall(context, call, [
     cancelTimer('again', call),
     send(context.open.get(call)?.client ?? '', { ...message, call }),
   ])
 
-const startCommand = (context: CommandsContext, { from: client, message }: ClientRequest) =>
+const startCommand = (context: CommandsContext, { from: client, message }: Received<Order | Get>) =>
   context.open.has(message.call)
     ? {}
     : callStore(context, message.call, { client, ...message, attempt: 0, request: { ...message, type: 'load' } })
@@ -85,17 +85,15 @@ export const commandsMachine = reducerMachine<CommandsContext, CommandEvent, Cqr
       const call = awaiting(context, message)
       if (call?.request.type !== 'load') return {}
       const state = replay(base, events)
-      const {
-        pieces,
-        request: { upTo = state.at },
-      } = call
+      const { pieces } = call
+      const { upTo = state.at } = call.request
       // Without events, past states are not available.
       if (upTo !== state.at) return respond(context, id, { type: 'refused' })
       if (pieces === undefined) return respond(context, id, { type: 'page', value: state })
       const sold = state.pieces + pieces
       if (pieces < 0 ? sold < 0 : sold > context.settings.stock) return respond(context, id, { type: 'refused' })
       const event = { call: id, seen: state.at, orders: pieces > 0 ? 1 : 0, pieces }
-      const append: Message = { type: 'append', call: id, event }
+      const append = { type: 'append', call: id, event } as const
       // Without events, this row replaces the stored one.
       const row = replay(state, [event])
       return callStore(context, id, { ...call, request: context.variant === 'cqrs' ? { ...append, row } : append })

@@ -190,7 +190,10 @@ test.each(['cqrs', 'both'])(
 
 test('a late copy of an older row does not replace a newer one', () => {
   const copy = (pages: ReadModels, at: number) =>
-    applyBatch(pages, { type: 'apply', call: 0, build: 0, row: { at, orders: at, pieces: at } }, SAFEGUARDS)?.models ??
-    pages
+    applyBatch(
+      pages,
+      { type: 'apply', call: 0, whose: 'queries 0', at, build: 0, row: { at, orders: at, pieces: at } },
+      SAFEGUARDS,
+    )?.models ?? pages
   expect([2, 1].reduce(copy, NO_READ_MODELS).live.orders).toBe(2)
 })

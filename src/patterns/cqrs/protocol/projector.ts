@@ -2,15 +2,26 @@
 // KurrentDB calls it. The projector feeds a read model, and the broker feeds services.
 // It is `behind` while any subscription has a request in flight, and `current` otherwise.
 import { setup } from 'xstate'
-import { type Effect, erase, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import { withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reduceEach } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../sim/node.ts'
 import { type CqrsSettings, timeoutMs } from '../parameters.ts'
-import type { Apply } from './readModel.ts'
+import {
+  type Applied,
+  cancelTimer,
+  type Events,
+  type News,
+  type Replaced,
+  type SubscriptionTimeout,
+  send,
+  startTimer,
+} from './trace.ts'
 
 interface Subscription {
   /** The last event that the projection has applied. */
@@ -20,7 +31,7 @@ interface Subscription {
   readonly waitsFor: 'events' | 'applied' | null
 }
 
-export interface ProjectorContext {
+interface ProjectorContext {
   readonly settings: CqrsSettings
   /** Keyed by the projection's node and build number, as in `queries 0`. */
   readonly subscriptions: Readonly<Record<string, Subscription>>
@@ -28,29 +39,16 @@ export interface ProjectorContext {
   readonly newest: number
 }
 
-/** `whose` is the subscription's key, `call` its position at the time of the request, and `at` the sender's version. */
-type Reply<Type extends string> = Received<{
-  readonly type: Type
-  readonly whose: string
-  readonly call: number
-  readonly at: number
-}>
+export const projectorFields = shownFields(({ subscriptions }: ProjectorContext) => {
+  const all = Object.values(subscriptions)
+  return { at: all.map(({ at }) => at), saved: all.map(({ saved }) => saved) }
+})
 
-type Notification = Received<{ readonly type: 'news'; readonly at: number }>
-type Timeout = Signal<'again', { readonly about: string }>
-type ProjectorEvent =
-  | Notification
-  | Reply<'events'>
-  | Reply<'applied'>
-  | Reply<'replaced'>
-  | Timeout
-  | Signal<'rebuild'>
+/** A checkpoint is stored under its subscription's key. */
+export const checkpointRecords = diskRecords<number>()
+
+type ProjectorEvent = Received<News | Events | Applied | Replaced> | SubscriptionTimeout | Signal<'rebuild'>
 type Result = HandlerResult<ProjectorContext>
-
-const { send, startTimer, cancelTimer } = typedEffects<
-  { readonly type: 'read'; readonly call: number; readonly whose: string } | Apply,
-  Timeout
->()
 
 function parseKey(key: string): { readonly node: string; readonly build: number } {
   const [node = '', build] = key.split(' ')
@@ -61,7 +59,7 @@ function initialContext({ disk, nodes, settings }: NodeInput<CqrsSettings>): Pro
   const entries = [...idsOf(nodes, 'queries'), ...idsOf(nodes, 'service')].flatMap((node) => {
     const savedKeys = Object.keys(disk).filter((key) => parseKey(key).node === node)
     return (savedKeys.length > 0 ? savedKeys : [`${node} 0`]).map((key): [string, Subscription] => {
-      const at = Number(disk[key] ?? 0)
+      const at = checkpointRecords.read(key, disk[key]) ?? 0
       return [key, { at, saved: at, waitsFor: null }]
     })
   })
@@ -103,7 +101,7 @@ function resumeFromCheckpoints(context: ProjectorContext): Result {
   )
 }
 
-function wakeIdleSubscriptions(context: ProjectorContext, { message: { at } }: Notification): Result {
+function wakeIdleSubscriptions(context: ProjectorContext, { message: { at } }: Received<News>): Result {
   const idle = Object.entries(context.subscriptions).filter(([, { waitsFor }]) => !waitsFor)
   return reduceEach(context, { newest: Math.max(context.newest, at) }, idle, (current, [key, subscription]) => {
     // Without catching up, the subscription skips whatever it has missed.
@@ -115,13 +113,13 @@ function wakeIdleSubscriptions(context: ProjectorContext, { message: { at } }: N
 /** The subscription that is waiting for this reply, if there is one. */
 function awaiting(
   { subscriptions }: ProjectorContext,
-  { message }: Reply<'events' | 'applied'>,
+  { message }: Received<Events | Applied>,
 ): Subscription | undefined {
   const subscription = subscriptions[message.whose]
   return subscription?.waitsFor === message.type && subscription.at === message.call ? subscription : undefined
 }
 
-function deliverEvents(before: ProjectorContext, reply: Reply<'events'>): Result {
+function deliverEvents(before: ProjectorContext, reply: Received<Events>): Result {
   const subscription = awaiting(before, reply)
   if (!subscription) return {}
   const { call, at, whose } = reply.message
@@ -132,29 +130,29 @@ function deliverEvents(before: ProjectorContext, reply: Reply<'events'>): Result
   return update(context, whose, { ...subscription, waitsFor: 'applied' }, [batch])
 }
 
-function recordProgress(context: ProjectorContext, reply: Reply<'applied'>): Result {
+function recordProgress(context: ProjectorContext, reply: Received<Applied>): Result {
   const subscription = awaiting(context, reply)
   if (!subscription) return {}
   const { at, whose } = reply.message
   if (Math.abs(at - subscription.saved) < context.settings.saveEvery)
     return advance(context, whose, { ...subscription, at })
-  return advance(context, whose, { ...subscription, at, saved: at }, [write(whose, at), SYNC])
+  return advance(context, whose, { ...subscription, at, saved: at }, [checkpointRecords.write(whose, at), SYNC])
 }
 
 /** Resends a request that has timed out. On an idle subscription, this polls in case a notification was lost. */
-function poll(context: ProjectorContext, { about: key }: Timeout): Result {
+function poll(context: ProjectorContext, { about: key }: SubscriptionTimeout): Result {
   const subscription = context.subscriptions[key]
   return subscription ? fetchEvents(context, key, subscription) : {}
 }
 
-function abandonRequest({ subscriptions }: ProjectorContext, { about: key }: Timeout): Result {
+function abandonRequest({ subscriptions }: ProjectorContext, { about: key }: SubscriptionTimeout): Result {
   const subscription = subscriptions[key]
   return subscription
     ? { update: { subscriptions: { ...subscriptions, [key]: { ...subscription, waitsFor: null } } } }
     : {}
 }
 
-function unsubscribe({ subscriptions }: ProjectorContext, { message: { whose } }: Reply<'replaced'>): Result {
+function unsubscribe({ subscriptions }: ProjectorContext, { message: { whose } }: Received<Replaced>): Result {
   return {
     update: { subscriptions: withoutKey(subscriptions, whose) },
     effects: [erase(whose), cancelTimer('again', whose)],
@@ -170,7 +168,7 @@ function startRebuild(context: ProjectorContext): Result {
   )
   const keys = [...builds].map(([node, build]) => `${node} ${build + 1}`)
   return reduceEach(context, {}, keys, (current, key) =>
-    advance(current, key, { at: 0, saved: 0, waitsFor: null }, [write(key, 0), SYNC]),
+    advance(current, key, { at: 0, saved: 0, waitsFor: null }, [checkpointRecords.write(key, 0), SYNC]),
   )
 }
 

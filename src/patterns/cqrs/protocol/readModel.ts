@@ -1,9 +1,10 @@
 // A read model: totals projected from events, with the ranges of events that it has applied. During a rebuild, the old
 // model keeps serving queries until the new one has caught up.
 
-import type { Message } from '../../../sim/trace.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import type { CqrsSettings } from '../parameters.ts'
-import { type Event, INITIAL_STATE, replay, type State } from './stream.ts'
+import { INITIAL_STATE, replay, type State } from './stream.ts'
+import type { Apply } from './trace.ts'
 
 /** A range of event numbers, inclusive. */
 export type EventRange = readonly [from: number, to: number]
@@ -19,13 +20,7 @@ export type ReadModels = {
   readonly next: ReadModel | null
 }
 
-/** The events that follow version `call`, for the given build. Without event sourcing, a copy of the row instead. */
-export type Apply = Message & {
-  readonly call: number
-  readonly build: number
-  readonly events?: readonly Event[]
-  readonly row?: State
-}
+export const readModelRecords = diskRecords<ReadModels>((key) => key === 'pages')
 
 type ProjectionSettings = Pick<CqrsSettings, 'keepOldPage' | 'placeWithCount' | 'catchUp'>
 

@@ -3,7 +3,8 @@
 // and a resent one is recognized as a duplicate.
 // Simplified: there is one stream, the store takes the snapshots and keeps only the last, and versions start at 1.
 
-import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 
 /**
  * An order or a correction. `seen` is the version that it was validated against, and `call` identifies its command.
@@ -18,7 +19,7 @@ export const BATCH_SIZE = 10
 
 export const INITIAL_STATE: State = { at: 0, orders: 0, pieces: 0 }
 
-export function replay(from: State, events: readonly Event[]): State {
+export function replay(from: State, events: readonly Omit<State, 'at'>[]): State {
   const sum = (of: 'orders' | 'pieces') => events.reduce((total, event) => total + event[of], from[of])
   return { at: from.at + events.length, orders: sum('orders'), pieces: sum('pieces') }
 }
@@ -28,6 +29,10 @@ export interface Stream {
   readonly events: readonly Event[] | null
   readonly snapshot: State & Partial<Event>
 }
+
+/** An event is stored under its version. */
+export const eventRecords = diskRecords<Event>((key) => /^\d+$/.test(key))
+export const snapshotRecords = diskRecords<Stream['snapshot']>((key) => key === 'snapshot')
 
 export const versionOf = ({ events, snapshot }: Stream) => events?.length ?? snapshot.at
 
@@ -58,12 +63,16 @@ export function append(stream: Stream, event: Event, settings: AppendSettings, r
   }
   if (!stream.events) {
     const snapshot = { ...event, ...(row ?? replay(stream.snapshot, [event])), at }
-    return { stream: { events: null, snapshot }, at, effects: [write('snapshot', snapshot), SYNC] }
+    return { stream: { events: null, snapshot }, at, effects: [snapshotRecords.write('snapshot', snapshot), SYNC] }
   }
   const now = { ...stream, events: [...stream.events, event] }
   const every = settings.snapshotEvery
-  if (every === 0 || at % every > 0) return { stream: now, at, effects: [write(String(at), event), SYNC] }
+  if (every === 0 || at % every > 0) return { stream: now, at, effects: [eventRecords.write(String(at), event), SYNC] }
   const { base, events } = loadStream(now, at)
   const snapshot = replay(base, events)
-  return { stream: { ...now, snapshot }, at, effects: [write(String(at), event), write('snapshot', snapshot), SYNC] }
+  return {
+    stream: { ...now, snapshot },
+    at,
+    effects: [eventRecords.write(String(at), event), snapshotRecords.write('snapshot', snapshot), SYNC],
+  }
 }

@@ -1,11 +1,12 @@
 // A story about CQRS with event sourcing: a lagging read model, events applied twice, a rebuild and concurrent orders.
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { CqrsSettings } from '../../parameters.ts'
+import { storeFields } from '../../protocol/store.ts'
 import { SLOW_NETWORK } from '../situations.ts'
 
 const ordersStored = ({ metrics }: RunInstant) => Number(metrics.orders)
 const ordersShown = ({ metrics }: RunInstant) => Number(metrics.ordersShown)
-const pieces = ({ nodes }: RunInstant) => Number(nodes.store?.context.pieces)
+const pieces = ({ nodes }: RunInstant) => Number(storeFields.of(nodes.store).pieces)
 
 const order = (...timesMs: readonly number[]) => timesMs.map((ms) => `ask client order at ${ms}ms`)
 
