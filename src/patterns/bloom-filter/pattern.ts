@@ -57,7 +57,7 @@ export default definePattern({
   claims,
   captions,
   charts: (settings) => [falsePositiveChart(settings)],
-  metrics: (trace, _, settings) => metrics(trace, settings),
+  metrics,
   untilMs: 10_000,
   speed: 0.5,
   operations: {

@@ -2,7 +2,8 @@
 
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { BloomSettings } from '../parameters.ts'
-import { lookupsFold, verdictIn } from './lookups.ts'
+import type { BloomTrace } from '../protocol/trace.ts'
+import { type Lookups, lookupsFold, verdictIn } from './lookups.ts'
 
 export const claims: readonly Claim<BloomSettings>[] = [
   {
@@ -24,7 +25,7 @@ export const claims: readonly Claim<BloomSettings>[] = [
       const { start, next } = lookupsFold(settings)
       return exercisedBy(
         (event, { state }) => verdictIn(event, state)?.isStored === true,
-        safetyMonitor(start, (lookups, event, id, violate) => {
+        safetyMonitor<Lookups, BloomTrace>(start, (lookups, event, id, violate) => {
           const verdict = verdictIn(event, lookups)
           if (verdict?.isNegative && verdict.isStored) violate(id)
           return next(lookups, event, id)

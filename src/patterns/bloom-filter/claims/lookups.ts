@@ -6,6 +6,7 @@ import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import type { BloomSettings } from '../parameters.ts'
 import { expectedFalsePositiveRate } from '../protocol/bits.ts'
 import { initialKeys } from '../protocol/store.ts'
+import type { BloomTrace } from '../protocol/trace.ts'
 
 export interface Lookups {
   /** The initial keys and those whose addition was acknowledged, until the store removes them. */
@@ -20,7 +21,7 @@ export interface Lookups {
   readonly falsePositives: number
 }
 
-export function lookupsFold(settings: BloomSettings): TraceFold<Lookups> {
+export function lookupsFold(settings: BloomSettings): TraceFold<Lookups, BloomTrace> {
   return {
     start: {
       names: initialKeys(settings),
@@ -34,7 +35,7 @@ export function lookupsFold(settings: BloomSettings): TraceFold<Lookups> {
   }
 }
 
-function next(before: Lookups, event: TraceEvent): Lookups {
+function next(before: Lookups, event: TraceEvent<BloomTrace>): Lookups {
   const { names, adding } = before
   switch (event.type) {
     case 'operation.completed': {
@@ -62,39 +63,30 @@ const withoutValue = (byCall: Lookups['adding'], name: string) =>
   Object.fromEntries(Object.entries(byCall).filter(([, other]) => other !== name))
 
 /** Follows additions and removals between the filter and the store. */
-function afterChange(before: Lookups, { from, message }: MessageSent): Lookups {
+function afterChange(before: Lookups, { from, message }: MessageSent<BloomTrace>): Lookups {
   const { names, adding, removing } = before
-  const call = String(message.call)
-  const name = String(message.key)
-  switch (`${from} ${message.type}`) {
-    case 'filter add':
-      return { ...before, removing: withoutValue(removing, name) }
-    case 'filter remove':
-      return { ...before, removing: { ...removing, [call]: name } }
-    case 'store added':
-      return { ...before, adding: { ...adding, [call]: name } }
-    case 'store removed': {
-      const others = names.filter((other) => other !== name)
-      return {
-        ...before,
-        names: others,
-        adding: withoutValue(adding, name),
-        removing: withoutKey(removing, call),
-      }
+  const { type, call } = message
+  if (from === 'filter' && type === 'add') return { ...before, removing: withoutValue(removing, message.key) }
+  if (from === 'filter' && type === 'remove') return { ...before, removing: { ...removing, [call]: message.key } }
+  if (type === 'added') return { ...before, adding: { ...adding, [call]: message.key } }
+  if (type === 'removed')
+    return {
+      ...before,
+      names: names.filter((other) => other !== message.key),
+      adding: withoutValue(adding, message.key),
+      removing: withoutKey(removing, call),
     }
-    case 'store error':
-      return call in removing ? { ...before, removing: withoutKey(removing, call) } : before
-    default:
-      return before
-  }
+  const isFailedRemoval = from === 'store' && type === 'error' && call in removing
+  return isFailedRemoval ? { ...before, removing: withoutKey(removing, call) } : before
 }
 
 /** The filter's verdict on a lookup and whether the key is stored, or null for any other event. */
-export function verdictIn(event: TraceEvent, { names, removing, isLoading }: Lookups) {
+export function verdictIn(event: TraceEvent<BloomTrace>, { names, removing, isLoading }: Lookups) {
   if (event.type !== 'message.sent' || event.from !== 'filter') return null
-  const { type, key } = event.message
+  const { message } = event
+  const { type } = message
   if (type !== 'no' && type !== 'maybe' && (type !== 'get' || isLoading)) return null
-  const name = String(key)
+  const name = message.key
   if (Object.values(removing).includes(name)) return null
   return { name, isNegative: type === 'no', isStored: names.includes(name) }
 }

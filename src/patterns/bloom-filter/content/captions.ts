@@ -20,35 +20,39 @@ export function captions(settings: BloomSettings, variant: string): Captions {
     const verdict = verdictIn(event, before)
     if (!verdict) return null
     const { name, isNegative, isStored } = verdict
-    if (isNegative && isStored)
-      return {
-        node: 'filter',
-        says: {
-          en: `False negative: “${name}” is in the store, but one of its bits is 0, so the filter reports it as absent.`,
-          fr: `Faux négatif : « ${name} » est dans le stockage, mais un de ses bits vaut 0. Le filtre déclare donc cette clé absente.`,
-        },
-      }
-    if (isNegative)
-      return {
-        node: 'filter',
-        once: 'no',
-        says: {
-          en: `A bit of “${name}” is 0, so the store need not search.`,
-          fr: `Un des bits de « ${name} » vaut 0 : le stockage n’a pas à chercher cette clé.`,
-        },
-      }
-    if (isStored) return null
-    const harm =
-      variant === 'spamList'
-        ? { en: 'This sender is wrongly blocked.', fr: 'Cet expéditeur est bloqué à tort.' }
-        : { en: 'The store wastes a search.', fr: 'Le stockage cherche pour rien.' }
-    return {
-      node: 'filter',
-      once: 'alarm',
-      says: {
-        en: `Other keys have set every bit of “${name}”: a false positive. ${harm.en}`,
-        fr: `D’autres clés ont mis à 1 tous les bits de « ${name} » : c’est un faux positif. ${harm.fr}`,
-      },
-    }
+    if (isNegative) return isStored ? falseNegativeCaption(name) : absentKeyCaption(name)
+    return isStored ? null : falsePositiveCaption(name, variant)
   })
+}
+
+const falseNegativeCaption = (name: string): Caption => ({
+  node: 'filter',
+  says: {
+    en: `False negative: “${name}” is in the store, but one of its bits is 0, so the filter reports it as absent.`,
+    fr: `Faux négatif : « ${name} » est dans le stockage, mais un de ses bits vaut 0. Le filtre déclare donc cette clé absente.`,
+  },
+})
+
+const absentKeyCaption = (name: string): Caption => ({
+  node: 'filter',
+  once: 'no',
+  says: {
+    en: `A bit of “${name}” is 0, so the store need not search.`,
+    fr: `Un des bits de « ${name} » vaut 0 : le stockage n’a pas à chercher cette clé.`,
+  },
+})
+
+function falsePositiveCaption(name: string, variant: string): Caption {
+  const harm =
+    variant === 'spamList'
+      ? { en: 'This sender is wrongly blocked.', fr: 'Cet expéditeur est bloqué à tort.' }
+      : { en: 'The store wastes a search.', fr: 'Le stockage cherche pour rien.' }
+  return {
+    node: 'filter',
+    once: 'alarm',
+    says: {
+      en: `Other keys have set every bit of “${name}”: a false positive. ${harm.en}`,
+      fr: `D’autres clés ont mis à 1 tous les bits de « ${name} » : c’est un faux positif. ${harm.fr}`,
+    },
+  }
 }

@@ -1,8 +1,11 @@
 // The challenges, from easiest to hardest.
 
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { happens, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
+import { NETWORK, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { BloomSettings } from '../parameters.ts'
+import type { BloomTrace } from '../protocol/trace.ts'
+
+const { happens } = typedConditions<BloomTrace>()
 
 export const challenges: readonly Challenge<BloomSettings>[] = [
   {

@@ -1,15 +1,18 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
+import { filterFields } from '../protocol/filter.ts'
+import { storeFields } from '../protocol/store.ts'
 
-const filterOf = ({ nodes }: RunInstant) => nodes.filter?.context ?? {}
-const ones = (now: RunInstant) => String(filterOf(now).bits).replaceAll('0', '').length
-const endsWith = (now: RunInstant, key: string, says: string) =>
+const filterOf = ({ nodes }: RunInstant) => filterFields.of(nodes.filter)
+const ones = (now: RunInstant) => (filterOf(now).bits ?? '').replaceAll('0', '').length
+const endsWith = (now: RunInstant, key: string, says: FieldsOf<typeof filterFields>['says']) =>
   filterOf(now).about === key && filterOf(now).says === says
 const rateOf = ({ metrics }: RunInstant) => 100 * Number(metrics.falsePositiveRate)
 
 export const figureChecks: FigureChecks = [
-  [{ says: 'each key set three bits', holds: (end) => ones(end) === 9 && end.nodes.store?.context.names === 3 }],
+  [{ says: 'each key set three bits', holds: (end) => ones(end) === 9 && storeFields.of(end.nodes.store).names === 3 }],
   [
     { says: 'the lookup of “ned” turn back at the filter', holds: (end) => endsWith(end, 'ned', 'no') },
     {

@@ -1,13 +1,14 @@
 // The roles (client, filter and store): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
+import { createServerRole, SERVER_LABELS } from '../../../pattern-parts/roles/server.ts'
 import type { BloomSettings } from '../parameters.ts'
-import { type FilterContext, filterMachine } from '../protocol/filter.ts'
-import { type Stored, storeOptions } from '../protocol/store.ts'
+import { filterFields, filterMachine } from '../protocol/filter.ts'
+import { storeFields, storeOptions } from '../protocol/store.ts'
+import type { BloomTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<BloomSettings>({
+const client = createClientRole<BloomSettings, BloomTrace>({
   buildRequest: ({ type, key }) => ({ to: 'filter', message: { type, key: String(key) } }),
   outcomes: { no: 'ok', answer: 'ok', maybe: 'ok', error: 'fail' },
   timeoutMs: (settings) => settings.callTimeout,
@@ -30,15 +31,11 @@ const client = createClientRole<BloomSettings>({
   },
 })
 
-const filter: Role = {
+const filter = defineRole({
   title: { en: 'Bloom filter', fr: 'Filtre de Bloom' },
   kind: 'guard',
   machine: filterMachine,
-  show: ({ counts, about, says }: FilterContext) => ({
-    bits: counts.map((count) => count.toString(16)).join(''),
-    about,
-    says,
-  }),
+  show: filterFields.show,
   states: {
     reading: { title: { en: 'rebuilding', fr: 'reconstruction' }, tone: 'trying' },
     ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'calm' },
@@ -76,7 +73,7 @@ const filter: Role = {
       tone: 'request',
     },
   },
-}
+})
 
 const server = createServerRole({
   ...storeOptions,
@@ -118,21 +115,16 @@ const server = createServerRole({
   },
 })
 
-/** How many of the newest keys the inspector lists. */
-const LATEST = 4
-
-const store: Role = {
+const store = defineRole({
   ...server,
-  show: (context: ServerContext<Stored>) => {
-    const stored = context.data.names
-    return { ...server.show?.(context), names: stored.length, latest: stored.slice(-LATEST) }
-  },
+  show: storeFields.show,
   fields: {
     ...server.fields,
     names: { en: 'Stored keys', fr: 'Clés stockées' },
     latest: { en: 'Newest keys', fr: 'Dernières clés ajoutées' },
   },
+  labels: SERVER_LABELS,
   kind: 'database',
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, filter, store }

@@ -1,14 +1,15 @@
 // A fold over the trace for the picture: the key that the filter has just hashed, and the requests that are at the store.
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Lookups, lookupsFold } from '../claims/lookups.ts'
 import type { BloomSettings } from '../parameters.ts'
+import { type BloomTrace, isRequest, type Message } from '../protocol/trace.ts'
 
 export interface Activity {
   readonly lookups: Lookups
   /** The filter's latest message about a key that it has hashed, and when it was sent (µs). */
-  readonly hashed: { readonly type: string; readonly key: string; readonly t: number } | null
+  readonly hashed: { readonly type: Message['type']; readonly key: string; readonly t: number } | null
   /** Every key that has been added, in order, which gives each one its colour. */
   readonly added: readonly string[]
   readonly removed: readonly string[]
@@ -17,9 +18,7 @@ export interface Activity {
   readonly notFound: SortedMap<true>
 }
 
-const HASHED_TYPES = ['add', 'remove', 'get', 'no', 'maybe']
-
-export function activityFold(settings: BloomSettings): TraceFold<Activity> {
+export function activityFold(settings: BloomSettings): TraceFold<Activity, BloomTrace> {
   const { start, next } = lookupsFold(settings)
   return {
     start: { lookups: start, hashed: null, added: start.names, removed: [], atStore: [], notFound: SortedMap.EMPTY },
@@ -27,7 +26,7 @@ export function activityFold(settings: BloomSettings): TraceFold<Activity> {
   }
 }
 
-function nextActivity(activity: Activity, event: TraceEvent): Activity {
+function nextActivity(activity: Activity, event: TraceEvent<BloomTrace>): Activity {
   const { added, removed, atStore, lookups } = activity
   if (event.type === 'node.crashed')
     return {
@@ -44,10 +43,10 @@ function nextActivity(activity: Activity, event: TraceEvent): Activity {
     return {
       ...activity,
       atStore: atStore.filter(({ call }) => call !== message.call),
-      ...(type === 'found' && !message.had && { notFound: activity.notFound.set(Number(message.call), true) }),
+      ...(type === 'found' && !message.had && { notFound: activity.notFound.set(message.call, true) }),
     }
-  if (from !== 'filter' || !HASHED_TYPES.includes(type)) return activity
-  const key = String(message.key)
+  if (from !== 'filter' || !(isRequest(message) || type === 'no' || type === 'maybe')) return activity
+  const { key } = message
   return {
     ...activity,
     // While it rebuilds its bits, the filter forwards lookups without hashing them.

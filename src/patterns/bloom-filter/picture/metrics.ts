@@ -5,8 +5,9 @@ import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { lookupsFold, ratesOf } from '../claims/lookups.ts'
 import type { BloomSettings } from '../parameters.ts'
+import type { BloomTrace } from '../protocol/trace.ts'
 
-export function metrics(trace: Iterable<TraceEvent>, settings: BloomSettings): Metrics {
+export function metrics(trace: Iterable<TraceEvent<BloomTrace>>, _: number, settings: BloomSettings): Metrics {
   const lookups = foldTrace(lookupsFold(settings), trace)
   const { measured, expected } = ratesOf(lookups, settings)
   return {

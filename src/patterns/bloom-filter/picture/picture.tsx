@@ -13,15 +13,16 @@ import { label } from '../../../drawing/parts/text.ts'
 import { pool } from '../../../drawing/parts/tokens.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
-import type { Message } from '../../../sim/trace.ts'
 import { ratesOf } from '../claims/lookups.ts'
 import type { BloomSettings } from '../parameters.ts'
 import { positionsOf } from '../protocol/bits.ts'
-import { initialKeys, type Stored } from '../protocol/store.ts'
+import { filterFields } from '../protocol/filter.ts'
+import { initialKeys } from '../protocol/store.ts'
+import { type BloomTrace, isRequest, type Message, storedRecords } from '../protocol/trace.ts'
 import { type Activity, activityFold } from './activity.ts'
 import { type Bit, type Probe, withBits } from './bitArray.ts'
 
-type Props = SceneProps<Activity, BloomSettings>
+type Props = SceneProps<Activity, BloomSettings, BloomTrace>
 
 const TEXTS = {
   rebuilding: { en: 'rebuilding', fr: 'reconstruction' },
@@ -48,7 +49,7 @@ const MAX_DRAWN_KEYS = 4
 const KEY_SIZE = 44
 
 const storedOf = ({ snapshot, settings }: Props) =>
-  (snapshot.nodes.store?.disk.names?.value as Stored | null | undefined)?.names ?? initialKeys(settings)
+  storedRecords.read('names', snapshot.nodes.store?.disk.names?.value)?.names ?? initialKeys(settings)
 
 const colourOf = ({ folded: { added } }: Props, key: string) =>
   seriesColour(2 + ((added.includes(key) ? added.indexOf(key) : added.length) % MAX_DRAWN_KEYS))
@@ -60,10 +61,10 @@ function keyToken(props: Props, key: string): Token {
 
 function bitsOf(props: Props): Bit[] {
   const { snapshot, settings, folded } = props
-  const { status, state, context } = snapshot.nodes.filter ?? {}
-  const digits = status === 'crashed' ? '' : String(context?.bits ?? '')
+  const { filter } = snapshot.nodes
+  const digits = filterFields.of(filter).bits ?? ''
   const keys = folded.added.filter((key) => !folded.removed.includes(key))
-  const drawn = status !== 'crashed' && state === 'ready' && keys.length <= MAX_DRAWN_KEYS ? keys : []
+  const drawn = filter?.state === 'ready' && keys.length <= MAX_DRAWN_KEYS ? keys : []
   const users = drawn.map((key) => ({ key, positions: positionsOf(key, settings.bits, settings.hashes) }))
   return Array.from({ length: settings.bits }, (_, at) => {
     const own = users.filter(({ positions }) => positions.includes(at)).map(({ key }) => key)
@@ -73,11 +74,11 @@ function bitsOf(props: Props): Bit[] {
 }
 
 /** A false positive is named only once the store has searched, unless nothing checks the filter's answer. */
-function verdictOf(props: Props, type: string, key: string): keyof typeof VERDICTS {
+function verdictOf(props: Props, type: Message['type'], key: string): keyof typeof VERDICTS {
   if (type === 'add' || type === 'remove') return type
   const isStored = props.folded.lookups.names.includes(key)
   if (type === 'no') return isStored ? 'falseNegative' : 'absent'
-  const says = props.snapshot.nodes.filter?.context.says
+  const { says } = filterFields.of(props.snapshot.nodes.filter)
   if (type === 'maybe' ? !isStored : says === 'in vain') return 'falsePositive'
   return says === 'there' ? 'found' : 'maybe'
 }
@@ -100,14 +101,15 @@ function probeOf(props: Props): Probe | null {
   }
 }
 
-function lookOf(props: Props, { type, call, key }: Message): MessageLook & Pick<Token, 'key'> {
+function lookOf(props: Props, message: Message): MessageLook & Pick<Token, 'key'> {
+  const { type, call } = message
   const own = { key: `call ${call}` }
   const isNamed = props.settings.requestRate <= MAX_NAMED_RATE
-  const named = isNamed && { ...keyToken(props, String(key)), isLarge: true, largeSize: KEY_SIZE }
+  const named = isNamed && isRequest(message) && { ...keyToken(props, message.key), isLarge: true, largeSize: KEY_SIZE }
   if (type === 'add') return { ...own, ...named }
   if (type === 'remove') return { ...named, ...own, isHollow: true, colour: toneColour('bad') }
   if (type === 'get') return { ...named, ...own, shape: 'request', colour: undefined }
-  const isMiss = type === 'no' || (['found', 'answer'].includes(type) && props.folded.notFound.has(Number(call)))
+  const isMiss = type === 'no' || ((type === 'found' || type === 'answer') && props.folded.notFound.has(call))
   if (isMiss) return { ...own, shape: 'request', isHollow: true, colour: toneColour('neutral') }
   // A blocklist turns away whoever may be on it.
   return type === 'maybe' ? { ...own, shape: 'error' } : own
@@ -119,7 +121,7 @@ function store(props: Props): Part {
   const jobs = folded.atStore.slice(0, settings.workers).map((message): Token => {
     const { key, shape = 'request', colour } = lookOf(props, message)
     // A key that is already stored is drawn there too.
-    return { key: stored.includes(String(message.key)) ? `call ${message.call}` : key, shape, colour }
+    return { key: isRequest(message) && stored.includes(message.key) ? `call ${message.call}` : key, shape, colour }
   })
   const tokens = stored.slice(0, MAX_DRAWN_KEYS).map((key) => keyToken(props, key))
   const cells = values({ tokens, capacity: MAX_DRAWN_KEYS, perRow: 2, hasLargeCells: true, largeSize: KEY_SIZE })
@@ -128,7 +130,7 @@ function store(props: Props): Part {
   return node('store', { holds: column([keys, workers]), tone: 'calm', labelsAt: 'below' })
 }
 
-function scene(props: Props): Scene {
+function scene(props: Props): Scene<BloomTrace> {
   const { folded, settings, snapshot, lang } = props
   const note = snapshot.nodes.filter?.state === 'reading' && { text: TEXTS.rebuilding[lang] }
   const nodes = flow([node('client'), node('filter', { note }), store(props)], { anchor: 1 })
@@ -155,4 +157,4 @@ function describe(props: Props): string {
   return probe?.verdict ? `${state} ${probe.key} (${probe.verdict.text}).` : state
 }
 
-export const picture: Picture<Activity, BloomSettings> = { fold: activityFold, scene, describe }
+export const picture: Picture<Activity, BloomSettings, BloomTrace> = { fold: activityFold, scene, describe }

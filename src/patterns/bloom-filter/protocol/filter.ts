@@ -3,16 +3,19 @@
 // rebuilds them if the version in one of the store's replies shows that it has missed a change.
 // Simplified: additions and removals are rejected during a rebuild.
 
-import { cancelTimer, type Effect, send, startTimer } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Call } from '../../../pattern-parts/roles/messages.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { BloomSettings } from '../parameters.ts'
 import { type Counts, mightContain, positionsOf, updateCounts } from './bits.ts'
+import { cancelTimer, type Found, type KeyList, type Request, send, startTimer, type WriteReply } from './trace.ts'
 
 /** `open` holds, for each request passed to the store, the value of `loads` at that time. */
-export interface FilterContext extends OpenCalls<number> {
+interface FilterContext extends OpenCalls<number> {
   readonly settings: BloomSettings
   readonly isCounting: boolean
   /** True if a positive answer is final, and is not checked against the store. */
@@ -28,13 +31,13 @@ export interface FilterContext extends OpenCalls<number> {
   readonly says: '' | 'no' | 'maybe' | 'there' | 'in vain'
 }
 
-type Call<Type> = { readonly type: Type; readonly call: number }
-type Request = (Call<'get'> | Call<'add'> | Call<'remove'>) & { readonly key: string }
-/** `had` is true if the key was stored before the request. */
-type Reply<Type> = Call<Type> & { readonly key: string; readonly had: boolean }
-type WriteReply = (Reply<'added'> | Reply<'removed'>) & { readonly version: number }
-type KeyList = Call<'names'> & { readonly names: readonly string[]; readonly version: number; readonly attempt: number }
-type FilterEvent = Received<Request | Reply<'found'> | WriteReply | KeyList | Call<'error'>> | Signal<'again'>
+export const filterFields = shownFields(({ counts, about, says }: FilterContext) => ({
+  bits: counts.map((count) => count.toString(16)).join(''),
+  about,
+  says,
+}))
+
+type FilterEvent = Received<Request | Found | WriteReply | KeyList | Call<'error'>> | Signal<'again'>
 
 const RETRY_MS = 1000
 
@@ -74,10 +77,7 @@ function get(filter: FilterContext, { message, from }: Received<Request>): Handl
 }
 
 /** Passes the store's reply to the client. */
-function relayReply(
-  filter: FilterContext,
-  { message }: Received<Reply<'found'> | WriteReply>,
-): HandlerResult<FilterContext> {
+function relayReply(filter: FilterContext, { message }: Received<Found | WriteReply>): HandlerResult<FilterContext> {
   const { type, call, key, had } = message
   const { about } = filter
   const says = type === 'found' && about === key && filter.says === 'maybe' ? (had ? 'there' : 'in vain') : filter.says

@@ -2,10 +2,11 @@
 
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { BloomSettings } from '../../parameters.ts'
+import { filterFields } from '../../protocol/filter.ts'
 import { EASY_TO_FOLLOW } from '../situations.ts'
 
 /** The result of the latest lookup: `no`, `maybe`, `there` or `in vain` (a false positive). */
-const lookupResult = ({ nodes }: RunInstant) => nodes.filter?.context.says
+const lookupResult = ({ nodes }: RunInstant) => filterFields.of(nodes.filter).says
 
 /** Slow enough to read the name of a key while it travels. */
 const SPEED = 0.27
