@@ -53,7 +53,7 @@ export default definePattern({
   captions,
   describeRecord,
   charts: (settings) => [moneyChart(settings)],
-  metrics: (trace, _, settings) => metrics(trace, settings),
+  metrics,
   topology: (settings) => {
     const banks = ids('n', settings.nodes)
     return {

@@ -5,12 +5,12 @@ import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { expectedTotal, SNAPSHOT_LIMIT_MS, type SnapshotSettings } from '../parameters.ts'
-import { accountIn, recordIn, resultIn } from '../protocol/messages.ts'
+import { accountIn, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 
 export function conservation(settings: SnapshotSettings): Monitor<unknown> {
   return exercisedBy(
     (event) => resultIn(event) !== null,
-    safetyMonitor(null, (state, event, id, reportViolation) => {
+    safetyMonitor<null, SnapshotTrace>(null, (state, event, id, reportViolation) => {
       const result = resultIn(event)
       if (result && result.total !== expectedTotal(settings)) reportViolation(id)
       return state
@@ -39,11 +39,11 @@ interface Cuts {
 const NO_CUTS: Cuts = { inTransit: SortedMap.EMPTY, written: {}, newest: {}, cuts: SortedMap.EMPTY }
 
 // When a bank records its balance, it must not have credited a transfer that left after the sender recorded its own.
-const cutMonitor = safetyMonitor(NO_CUTS, (state, event, id, reportViolation) => {
+const cutMonitor = safetyMonitor<Cuts, SnapshotTrace>(NO_CUTS, (state, event, id, reportViolation) => {
   const { inTransit, written, newest, cuts } = state
   if (event.type === 'message.sent' && event.message.type === 'Transfer') {
     const sending = { channel: `${event.from}->${event.to}`, sent: id }
-    return { ...state, inTransit: inTransit.set(Number(event.message.transfer), sending) }
+    return { ...state, inTransit: inTransit.set(event.message.transfer, sending) }
   }
   const account = accountIn(event)
   if (account) {
@@ -70,7 +70,7 @@ export const consistentCut: Monitor<unknown> = exercisedBy((event, { state }) =>
 }, cutMonitor)
 
 // If its initiator crashes, a snapshot has an unknown outcome. It has not returned a result, so it stays outstanding.
-export const termination: Monitor<unknown> = finishesInTime<SortedMap<EventRef>>({
+export const termination: Monitor<unknown> = finishesInTime<SortedMap<EventRef>, SnapshotTrace>({
   start: SortedMap.EMPTY,
   next: (open, event, id) => {
     if (event.type === 'operation.invoked' && event.operation.type === 'snapshot')

@@ -2,22 +2,27 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { failureCaptions } from '../../../pattern-parts/views/failureCaptions.ts'
-import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
-import type { MessageDropped, OperationInvoked } from '../../../sim/trace.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
+import type { MessageDropped, OperationInvoked, TraceEvent } from '../../../sim/trace.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { expectedTotal, MARKER_DELAY_MS, type SnapshotSettings } from '../parameters.ts'
 import { historyFold, recordsChannels, type Snapshot, statusOf, type Transfer } from '../picture/history.ts'
-import { accountIn, type GlobalState, recordIn, resultIn, sum } from '../protocol/messages.ts'
+import { type GlobalState, sum } from '../protocol/messages.ts'
+import { accountIn, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 
 const euros = (amount: number) => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
 
 export function captions(settings: SnapshotSettings, variant: string): Captions {
-  return combineCaptions(snapshotCaptions(settings, variant), failureCaptions(describeRefusal))
+  return combineCaptions(
+    eventCaptions((event: TraceEvent<SnapshotTrace>) => outcomeCaption(event, settings)),
+    recordCaptions(settings, variant),
+    failureCaptions(describeRefusal),
+  )
 }
 
-function describeRefusal({ client, operation }: OperationInvoked): Caption {
+function describeRefusal({ client, operation }: OperationInvoked<SnapshotTrace>): Caption {
   const says =
-    operation.to === client
+    operation.type === 'transfer' && operation.to === client
       ? {
           en: `@${client} cannot transfer money to itself.`,
           fr: `@${client} ne peut pas se faire un virement à elle-même.`,
@@ -29,15 +34,18 @@ function describeRefusal({ client, operation }: OperationInvoked): Caption {
   return { says }
 }
 
-function snapshotCaptions(settings: SnapshotSettings, variant: string): Captions {
+function outcomeCaption(event: TraceEvent<SnapshotTrace>, settings: SnapshotSettings): Caption | null {
+  if (event.type === 'message.dropped') return describeLoss(event)
+  const result = resultIn(event)
+  return result && describeResult(result, expectedTotal(settings))
+}
+
+/** Captions for what the banks record: their balances, and the transfers in their channels. */
+function recordCaptions(settings: SnapshotSettings, variant: string): Captions {
   const hasChannels = recordsChannels(settings, variant)
   return captionsFromFold(historyFold(settings), (event, _, { snapshot, activity }) => {
-    const result = resultIn(event)
-    const record = recordIn(event)
-    const account = accountIn(event)
-    if (result) return describeResult(result, expectedTotal(settings))
-    if (event.type === 'message.dropped') return describeLoss(event)
     if (!snapshot) return null
+    const record = recordIn(event)
     if (record?.snapshot === snapshot.id) {
       const { node, balance } = record
       const doubled = activity.transfers.find(
@@ -47,6 +55,7 @@ function snapshotCaptions(settings: SnapshotSettings, variant: string): Captions
       if (variant === 'naive') return describePoll(node, balance, snapshot)
       return describeRecord(node, balance, snapshot, settings.markerFirst)
     }
+    const account = accountIn(event)
     const credited = account && activity.transfers.find((t) => t.transfer === account.transfer && t.to === account.node)
     return credited && statusOf(credited, snapshot, hasChannels) === 'inTransit' && describeInTransit(credited)
   })
@@ -101,9 +110,9 @@ function describeDoubleCount({ from, to, amount }: Transfer): Caption {
   return { node: to, says, explains: ['consistent-cut'] }
 }
 
-function describeLoss({ from, to, message }: MessageDropped): Caption | null {
+function describeLoss({ from, to, message }: MessageDropped<SnapshotTrace>): Caption | null {
   if (message.type === 'Transfer') {
-    const { en, fr } = euros(Number(message.amount))
+    const { en, fr } = euros(message.amount)
     const says = {
       en: `A transfer of ${en} from @${from} to @${to} is lost.`,
       fr: `Un virement de ${fr} de @${from} vers @${to} est perdu.`,

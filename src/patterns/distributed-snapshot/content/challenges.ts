@@ -1,9 +1,11 @@
 // The challenges of the distributed snapshot pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, happens, once, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import { INITIAL_BALANCE, type SnapshotSettings } from '../parameters.ts'
-import { resultIn } from '../protocol/messages.ts'
+import { resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 import { QUIET } from './situations.ts'
+
+const { happens } = typedConditions<SnapshotTrace>()
 
 const BANKS = 3
 

@@ -1,8 +1,10 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
+import { bankFields } from '../protocol/bank.ts'
+import type { SnapshotTrace } from '../protocol/trace.ts'
 import { isFinished, isViolated, recordedBy, resultOf, totalOf } from './walkthroughs/measurements.ts'
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<SnapshotTrace> = [
   [
     { says: 'the €20 in transit go missing from the total', holds: (end) => totalOf(end) === 280 },
     {
@@ -41,7 +43,7 @@ export const figureChecks: FigureChecks = [
     {
       says: 'Bank C keeps recording one channel forever',
       press: 'drop 100% on n2->n3 from 390ms to 450ms',
-      holds: (end) => String(end.nodes.n3?.context.openChannels) === 'n2' && !isFinished(end),
+      holds: (end) => String(bankFields.of(end.nodes.n3).openChannels) === 'n2' && !isFinished(end),
     },
   ],
 ]

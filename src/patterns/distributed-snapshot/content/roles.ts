@@ -1,17 +1,14 @@
 // How a bank is displayed: its states, fields and messages.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Bank, bankMachine } from '../protocol/bank.ts'
 
-const bank: Role = {
+import { defineRole } from '../../../pattern-api/role.ts'
+import { bankFields, bankMachine } from '../protocol/bank.ts'
+
+const bank = defineRole({
   title: { en: 'Bank', fr: 'Banque' },
   kind: 'database',
   machine: bankMachine,
   client: true,
-  show: ({ balance, recorded, recordings }: Bank) => ({
-    balance,
-    recorded: recorded.last()?.value ?? null,
-    openChannels: Object.keys(recordings.last()?.value.open ?? {}),
-  }),
+  show: bankFields.show,
   states: {
     idle: { title: { en: 'running', fr: 'en service' }, tone: 'calm' },
     recording: { title: { en: 'recording', fr: 'enregistre' }, tone: 'trying' },
@@ -50,6 +47,6 @@ const bank: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 export const roles = { bank }

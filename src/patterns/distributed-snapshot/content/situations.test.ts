@@ -2,13 +2,15 @@
 import { expect, test } from 'vitest'
 import { testSafeguardsOff } from '../../../../tests/patterns/safeguards.ts'
 import { testSituations } from '../../../../tests/patterns/situations.ts'
+import { simulateSituation } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'
-import { resultIn } from '../protocol/messages.ts'
+import { resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 
 const getSituation = testSituations(pattern)
 testSafeguardsOff(pattern)
 
-const resultsOf = (id: string) => getSituation(id).trace.flatMap((event) => resultIn(event) ?? [])
+const resultsOf = (id: string) =>
+  simulateSituation<SnapshotTrace>(pattern, id).trace.flatMap((event) => resultIn(event) ?? [])
 
 test.each([
   ['banks-keep-working', [300]],

@@ -10,6 +10,9 @@ import type { Channel, Link, MessageLook, Remark } from '../../../drawing/pictur
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { bankLetter } from '../content/names.ts'
+import { bankFields } from '../protocol/bank.ts'
+import { snapshotOf } from '../protocol/messages.ts'
+import type { SnapshotTrace } from '../protocol/trace.ts'
 import { balanceKey, balanceOf, COLOURS, type Props, REQUEST_LOOK, SNAPSHOT_TONE, transferKey } from './money.ts'
 
 const MARKER = { en: 'marker', fr: 'marqueur' }
@@ -50,12 +53,12 @@ export function bankRing(props: Props & Form): Part {
 
 /** The banks whose channel to `bank` it is recording for the latest snapshot. */
 export function recordedSenders({ snapshot, settings, folded }: Props, bank: string): readonly string[] {
-  const { status, context } = snapshot.nodes[bank] ?? {}
-  if (status === 'crashed' || !settings.recordChannels || !folded.snapshot?.cut[bank]) return []
-  return (context?.openChannels ?? []) as readonly string[]
+  if (!settings.recordChannels || !folded.snapshot?.cut[bank]) return []
+  return bankFields.of(snapshot.nodes[bank]).openChannels ?? []
 }
 
-const isOfLatest = ({ folded }: Props, { message }: Flight) => message.snapshot === folded.snapshot?.id
+const isOfLatest = ({ folded }: Props, { message }: Flight<SnapshotTrace>) =>
+  snapshotOf(message) === folded.snapshot?.id
 
 /** Names the bank whose marker `bank` is still waiting for, once no marker is left on its way to anyone. */
 function noteOf(props: Props, bank: string): Remark | undefined {
@@ -76,7 +79,7 @@ function channelOf(props: Props, from: string, to: string): Channel {
   return { band: { colour: COLOURS.snapshot, from: marker ? flightProgress(marker, props.t) : 0 } }
 }
 
-function snapshotMessageLook(props: Props, flight: Flight): MessageLook {
+function snapshotMessageLook(props: Props, flight: Flight<SnapshotTrace>): MessageLook {
   const { type } = flight.message
   const colour = COLOURS.snapshot
   if (!isOfLatest(props, flight)) return { colour, isMinor: true, isFaded: true }
@@ -84,17 +87,20 @@ function snapshotMessageLook(props: Props, flight: Flight): MessageLook {
   return type === 'Marker' ? { colour, label: MARKER[props.lang] } : { colour, isMinor: true }
 }
 
-function transferLook({ settings, lang }: Props, { id, message }: Flight): MessageLook {
+function transferLook({ settings, lang }: Props, id: number, amount: number): MessageLook {
   const isLarge = settings.nodes <= MAX_ROOMY_BANKS
-  const text = isLarge ? formatEuros(message.amount, lang) : String(message.amount)
+  const text = isLarge ? formatEuros(amount, lang) : String(amount)
   return { key: transferKey(id), shape: 'cell', colour: COLOURS.transfer, text, isLarge }
 }
 
-export function channelLinks(props: Props): Link[] {
+export function channelLinks(props: Props): Link<SnapshotTrace>[] {
   return props.topology.links.map(({ a, b }) => ({
     a,
     b,
     channel: (from, to) => channelOf(props, from, to),
-    message: (flight) => (flight.message.type === 'Transfer' ? transferLook : snapshotMessageLook)(props, flight),
+    message: (flight) =>
+      flight.message.type === 'Transfer'
+        ? transferLook(props, flight.id, flight.message.amount)
+        : snapshotMessageLook(props, flight),
   }))
 }

@@ -2,7 +2,8 @@
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import { expectedTotal, type SnapshotSettings } from '../parameters.ts'
-import { resultIn, sum } from '../protocol/messages.ts'
+import { sum } from '../protocol/messages.ts'
+import { resultIn } from '../protocol/trace.ts'
 import { type Activity, historyFold } from './history.ts'
 
 const sumOfBalances = ({ balances }: Activity) =>

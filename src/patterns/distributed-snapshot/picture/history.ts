@@ -5,7 +5,8 @@ import { ids } from '../../../pattern-parts/topologies.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { isSending, type TraceEvent } from '../../../sim/trace.ts'
 import { INITIAL_BALANCE, type SnapshotSettings } from '../parameters.ts'
-import { accountIn, type GlobalState, recordIn, resultIn } from '../protocol/messages.ts'
+import { type GlobalState, snapshotOf } from '../protocol/messages.ts'
+import { accountIn, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 
 /** A message between two banks. */
 interface Journey {
@@ -65,7 +66,7 @@ export interface History {
 /** How many transfers are kept, and how many balances per bank. */
 const KEPT = 100
 
-export function historyFold(settings: SnapshotSettings): TraceFold<History> {
+export function historyFold(settings: SnapshotSettings): TraceFold<History, SnapshotTrace> {
   const opening = [{ t: 0, order: -1, balance: INITIAL_BALANCE }]
   const balances = Object.fromEntries(ids('n', settings.nodes).map((id) => [id, opening]))
   return {
@@ -78,7 +79,7 @@ export function historyFold(settings: SnapshotSettings): TraceFold<History> {
   }
 }
 
-function nextActivity(activity: Activity, event: TraceEvent, order: number): Activity {
+function nextActivity(activity: Activity, event: TraceEvent<SnapshotTrace>, order: number): Activity {
   const { balances, transfers } = activity
   if (isSending(event) && event.message.type === 'Transfer') {
     const { id, from, to, due, message } = event
@@ -91,8 +92,8 @@ function nextActivity(activity: Activity, event: TraceEvent, order: number): Act
       sent,
       due,
       sentOrder: order,
-      transfer: Number(message.transfer),
-      amount: Number(message.amount),
+      transfer: message.transfer,
+      amount: message.amount,
       isDuplicate: event.type === 'message.duplicated',
     }
     return { balances, transfers: [...transfers, transfer].slice(-KEPT) }
@@ -134,7 +135,11 @@ function afterCrash({ balances, transfers }: Activity, bank: string): Activity {
 }
 
 /** Applies the delivery, delay or loss of a message. Returns the same list if the event concerns none of them. */
-function followJourneys<J extends Journey>(journeys: readonly J[], event: TraceEvent, order: number): readonly J[] {
+function followJourneys<J extends Journey>(
+  journeys: readonly J[],
+  event: TraceEvent<SnapshotTrace>,
+  order: number,
+): readonly J[] {
   const update = (id: number, change: Partial<Journey>) => {
     const index = journeys.findIndex((journey) => journey.id === id)
     return index < 0 ? journeys : journeys.with(index, { ...(journeys[index] as J), ...change })
@@ -147,7 +152,7 @@ function followJourneys<J extends Journey>(journeys: readonly J[], event: TraceE
 function nextSnapshot(
   snapshot: Snapshot | null,
   activity: Activity,
-  event: TraceEvent,
+  event: TraceEvent<SnapshotTrace>,
   order: number,
 ): Snapshot | null {
   const { t } = event
@@ -163,7 +168,7 @@ function nextSnapshot(
   if (event.type === 'operation.completed' && event.id === snapshot.id) return { ...snapshot, result: resultIn(event) }
   if (event.type === 'node.crashed' && event.node in snapshot.cut)
     return { ...snapshot, crashed: [...snapshot.crashed, event.node] }
-  if (isSending(event) && event.message.snapshot === snapshot.id && event.message.type !== 'Report') {
+  if (isSending(event) && snapshotOf(event.message) === snapshot.id && event.message.type !== 'Report') {
     const { id, from, to, due } = event
     return { ...snapshot, markers: [...snapshot.markers, { id, from, to, sent: t, due, sentOrder: order }] }
   }

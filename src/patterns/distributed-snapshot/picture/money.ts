@@ -2,9 +2,10 @@
 import { messageColour, toneColour } from '../../../drawing/canvas/style.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
 import type { SnapshotSettings } from '../parameters.ts'
+import type { SnapshotTrace } from '../protocol/trace.ts'
 import type { History } from './history.ts'
 
-export type Props = SceneProps<History, SnapshotSettings>
+export type Props = SceneProps<History, SnapshotSettings, SnapshotTrace>
 
 /** The tone of the markers, and of whatever they have reached. */
 export const SNAPSHOT_TONE = 'waiting'

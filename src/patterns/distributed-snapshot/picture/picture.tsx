@@ -7,6 +7,7 @@ import type { Picture, Scene } from '../../../drawing/picture.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { SnapshotSettings } from '../parameters.ts'
+import type { SnapshotTrace } from '../protocol/trace.ts'
 import { bankRing, channelLinks, recordedSenders } from './banks.ts'
 import { type History, historyFold, recordsChannels, statusOf, type Transfer } from './history.ts'
 import { balanceOf, type Props } from './money.ts'
@@ -15,7 +16,7 @@ import { blocksOf, snapshotTotal, TEXTS, totalOf } from './total.ts'
 
 const showsTimelines = ({ hidden }: Props) => hidden.includes('channels')
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<SnapshotTrace> {
   const banks = showsTimelines(props) ? timelines(props) : named('channels', bankRing(props))
   return {
     content: flow([centred(banks), centred(snapshotTotal(props))], { gap: 'group' }),
@@ -75,4 +76,4 @@ function describe(props: Props): string {
   return sentences.map((sentence) => sentence[props.lang]).join('. ')
 }
 
-export const picture: Picture<History, SnapshotSettings> = { fold: historyFold, scene, describe }
+export const picture: Picture<History, SnapshotSettings, SnapshotTrace> = { fold: historyFold, scene, describe }

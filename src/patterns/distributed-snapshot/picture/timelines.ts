@@ -10,6 +10,7 @@ import { label } from '../../../drawing/parts/text.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatEuros } from '../../../text/numbers.ts'
+import type { SnapshotTrace } from '../protocol/trace.ts'
 import { recordsChannels, statusOf, type Transfer } from './history.ts'
 import { COLOURS, type Props, REQUEST_LOOK, SNAPSHOT_TONE, transferKey } from './money.ts'
 
@@ -60,7 +61,7 @@ function toArrow({ folded, settings, variant, lang }: Props, transfer: Transfer)
 }
 
 /** The messages that make the cut are shown only with it, and leave no line behind them. */
-function messageLook({ lang, hidden }: Props, { id, message }: Flight): LaneMessage | null {
+function messageLook({ lang, hidden }: Props, { id, message }: Flight<SnapshotTrace>): LaneMessage | null {
   if (message.type === 'Transfer')
     return { key: transferKey(id), shape: 'cell', colour: COLOURS.transfer, text: formatEuros(message.amount, lang) }
   if (message.type === 'Report' || hidden.includes('cut')) return null
@@ -82,6 +83,6 @@ export function timelines(props: Props): Part {
     bars: banks.flatMap((bank) => barsOf(props, bank)),
     arrows: arrived.map((transfer) => toArrow(props, transfer)),
     regions: regionsOf(props),
-    message: (flight) => messageLook(props, flight),
+    message: (flight: Flight<SnapshotTrace>) => messageLook(props, flight),
   })
 }

@@ -3,21 +3,28 @@
 // Simplified: lost messages are not resent, a bank that crashes forgets its snapshots, and a snapshot has one
 // initiator, whereas §3.3 allows several.
 
-import { complete, SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, inOrder, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Invoked, Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { INITIAL_BALANCE, MARKER_DELAY_MS, type SnapshotSettings } from '../parameters.ts'
+import { type BankMessage, type Channels, type LocalState, sum } from './messages.ts'
 import {
   ACCOUNT_KEY,
   type Account,
-  type BankMessage,
-  type Channels,
-  type LocalState,
+  accountRecords,
+  complete,
+  type Marker,
+  type MarkersDue,
   SNAPSHOT_KEY_PREFIX,
-  sum,
-} from './messages.ts'
+  type SnapshotTrace,
+  send,
+  snapshotRecords,
+  type TransferOperation,
+  work,
+} from './trace.ts'
 
 interface Recording extends LocalState {
   readonly initiator: string
@@ -25,7 +32,7 @@ interface Recording extends LocalState {
   readonly open: Readonly<Record<string, number>>
 }
 
-export interface Bank {
+interface Bank {
   readonly id: string
   readonly banks: readonly string[]
   readonly settings: SnapshotSettings
@@ -42,10 +49,12 @@ export interface Bank {
 }
 
 type Result = HandlerResult<Bank>
-type Marker = Extract<BankMessage, { type: 'Marker' }>
-type MarkersDue = Signal<'markersDue', { readonly marker: Marker }>
 
-const { send, work } = typedEffects<BankMessage, MarkersDue>()
+export const bankFields = shownFields(({ balance, recorded, recordings }: Bank) => ({
+  balance,
+  recorded: recorded.last()?.value ?? null,
+  openChannels: Object.keys(recordings.last()?.value.open ?? {}),
+}))
 
 const DEFAULT_AMOUNT = 10
 
@@ -53,12 +62,11 @@ const peersOf = ({ id, banks }: Bank) => banks.filter((other) => other !== id)
 const receivedFrom = ({ received }: Bank, sender: string): SortedMap<number> => received[sender] ?? SortedMap.EMPTY
 
 function saveAccount(account: Account): Result {
-  return { update: { balance: account.balance }, effects: [write(ACCOUNT_KEY, account), SYNC] }
+  return { update: { balance: account.balance }, effects: [accountRecords.write(ACCOUNT_KEY, account), SYNC] }
 }
 
-function sendTransfer(bank: Bank, { id: transfer, operation }: Invoked): Result {
-  const to = String(operation.to ?? peersOf(bank)[0])
-  const amount = Number(operation.amount ?? DEFAULT_AMOUNT)
+function sendTransfer(bank: Bank, transfer: number, operation: TransferOperation): Result {
+  const { to = peersOf(bank)[0] as string, amount = DEFAULT_AMOUNT } = operation
   if (to === bank.id || amount > bank.balance) return { effects: [complete(transfer, 'fail')] }
   return inOrder(bank, saveAccount({ balance: bank.balance - amount, transfer }), {
     effects: [send(to, { type: 'Transfer', transfer, amount }), complete(transfer, 'ok')],
@@ -68,7 +76,7 @@ function sendTransfer(bank: Bank, { id: transfer, operation }: Invoked): Result 
 function recordBalance({ balance, recorded }: Bank, snapshot: number): Result {
   return {
     update: { recorded: recorded.set(snapshot, balance) },
-    effects: [write(SNAPSHOT_KEY_PREFIX + snapshot, balance)],
+    effects: [snapshotRecords.write(SNAPSHOT_KEY_PREFIX + snapshot, balance)],
   }
 }
 
@@ -139,22 +147,26 @@ function startSnapshot(bank: Bank, snapshot: number): Result {
   })
 }
 
-export const bankMachine = reducerMachine<Bank, Invoked | Received<BankMessage> | MarkersDue, SnapshotSettings>({
+export const bankMachine = reducerMachine<
+  Bank,
+  Invoked<SnapshotTrace['operation']> | Received<BankMessage> | MarkersDue,
+  SnapshotSettings
+>({
   id: 'bank',
   start: ({ id, nodes, settings, variant, disk }) => ({
     id,
     banks: nodes.map((node) => node.id),
     settings,
     usesMarkers: variant === 'chandyLamport',
-    balance: (disk[ACCOUNT_KEY] as Account | undefined)?.balance ?? INITIAL_BALANCE,
+    balance: accountRecords.read(ACCOUNT_KEY, disk[ACCOUNT_KEY])?.balance ?? INITIAL_BALANCE,
     received: {},
     recorded: SortedMap.EMPTY,
     recordings: SortedMap.EMPTY,
     reports: SortedMap.EMPTY,
   }),
   on: {
-    invoke: (bank, event) =>
-      event.operation.type === 'snapshot' ? startSnapshot(bank, event.id) : sendTransfer(bank, event),
+    invoke: (bank, { id, operation }) =>
+      operation.type === 'snapshot' ? startSnapshot(bank, id) : sendTransfer(bank, id, operation),
     Transfer: (bank, { from, message: { transfer, amount } }) => {
       const earlier = receivedFrom(bank, from)
       return inOrder(bank, saveAccount({ balance: bank.balance + amount, transfer }), {

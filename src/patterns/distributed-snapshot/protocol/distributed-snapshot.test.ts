@@ -14,10 +14,10 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { SnapshotSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
 import { historyFold, statusOf } from '../picture/history.ts'
-import { resultIn } from './messages.ts'
+import { resultIn, type SnapshotTrace } from './trace.ts'
 
-const play = scriptRunner(pattern, { parameters: { jitter: 0, requestRate: 0 } })
-const resultsOf = ({ trace }: RunResult) => trace.flatMap((event) => resultIn(event) ?? [])
+const play = scriptRunner<SnapshotTrace>(pattern, { parameters: { jitter: 0, requestRate: 0 } })
+const resultsOf = ({ trace }: RunResult<SnapshotTrace>) => trace.flatMap((event) => resultIn(event) ?? [])
 const outcomesOf = ({ trace }: RunResult) =>
   trace.flatMap((event) => (event.type === 'operation.completed' ? [event.outcome] : []))
 

@@ -1,10 +1,11 @@
 // A story about why polling the banks gives the wrong total, and how markers give the right one.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { SnapshotSettings } from '../../parameters.ts'
+import type { SnapshotTrace } from '../../protocol/trace.ts'
 import { CROSSING_TRANSFER, QUIET, SLOW_CHANNEL, SNAPSHOT } from '../situations.ts'
-import { isFinished, isViolated, recordedBy, resultOf, totalOf } from './measurements.ts'
+import { balanceOf, isFinished, isViolated, recordedBy, resultOf, totalOf } from './measurements.ts'
 
-export const countingTheMoney: Walkthrough<SnapshotSettings> = {
+export const countingTheMoney: Walkthrough<SnapshotSettings, SnapshotTrace> = {
   id: 'counting-the-money',
   title: { en: 'Counting money while it moves', fr: 'Compter l’argent pendant qu’il circule' },
   minutes: 6,
@@ -30,7 +31,7 @@ export const countingTheMoney: Walkthrough<SnapshotSettings> = {
         fr: 'L’argent **en transit** ne figure dans aucun solde, mais il fait partie du total.',
       },
       hides: ['snapshot'],
-      holds: [({ nodes }) => nodes.n2?.context.balance === 80 && nodes.n3?.context.balance === 100],
+      holds: [(now) => balanceOf(now, 'n2') === 80 && balanceOf(now, 'n3') === 100],
       question: {
         asks: {
           en: 'To check the total, @n1 asks each bank for its balance and adds up the replies, while transfers go on. What can go wrong?',
@@ -194,7 +195,7 @@ export const countingTheMoney: Walkthrough<SnapshotSettings> = {
         en: 'On each incoming channel, the bank records transfers until a marker arrives.',
         fr: 'Sur chaque canal entrant, la banque enregistre les virements reçus jusqu’à l’arrivée du marqueur.',
       },
-      holds: [({ nodes }) => nodes.n3?.state === 'recording' && nodes.n3.context.balance === 120],
+      holds: [(now) => now.nodes.n3?.state === 'recording' && balanceOf(now, 'n3') === 120],
     },
     {
       id: 'total',
@@ -232,7 +233,7 @@ export const countingTheMoney: Walkthrough<SnapshotSettings> = {
         en: 'With **FIFO channels**, a transfer cannot overtake a marker.',
         fr: 'Avec des **canaux FIFO**, un virement ne peut pas dépasser un marqueur.',
       },
-      holds: [({ nodes }) => nodes.n2?.context.balance === 70 && nodes.n3?.state !== 'recording'],
+      holds: [(now) => balanceOf(now, 'n2') === 70 && now.nodes.n3?.state !== 'recording'],
       question: {
         asks: {
           en: 'The €30 is on its way to @n3. Where will it appear in the finished snapshot?',

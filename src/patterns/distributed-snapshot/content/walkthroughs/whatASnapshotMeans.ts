@@ -2,8 +2,17 @@
 
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { SnapshotSettings } from '../../parameters.ts'
+import type { SnapshotTrace } from '../../protocol/trace.ts'
 import { CROSSING_TRANSFER, LOST_MARKER, QUIET, SNAPSHOT, TWO_TRANSFERS } from '../situations.ts'
-import { hasRecordedStateOccurred, isFinished, isViolated, recordedBy, resultOf, totalOf } from './measurements.ts'
+import {
+  balanceOf,
+  hasRecordedStateOccurred,
+  isFinished,
+  isViolated,
+  recordedBy,
+  resultOf,
+  totalOf,
+} from './measurements.ts'
 
 const LATE_TRANSFER_MS = 390
 const SECOND_RUN = {
@@ -17,7 +26,7 @@ const TWO_BANKS = {
   interventions: ['reorder on n1->n2 from 150ms to 250ms', SNAPSHOT, 'ask n1 transfer to=n2 amount=30 at 340ms'],
 }
 
-export const whatASnapshotMeans: Walkthrough<SnapshotSettings> = {
+export const whatASnapshotMeans: Walkthrough<SnapshotSettings, SnapshotTrace> = {
   id: 'what-a-snapshot-means',
   title: { en: 'Can you trust a snapshot?', fr: 'Peut-on se fier à un snapshot ?' },
   minutes: 5,
@@ -163,7 +172,7 @@ export const whatASnapshotMeans: Walkthrough<SnapshotSettings> = {
         fr: 'Ce canal ne respecte pas l’ordre des messages : les 30 € ont dépassé le marqueur.',
       },
       numbers: (now) => ({ sender: recordedBy(now, 'n1') }),
-      holds: [({ nodes }) => nodes.n1?.context.balance === 70 && nodes.n2?.context.balance === 100],
+      holds: [(now) => balanceOf(now, 'n1') === 70 && balanceOf(now, 'n2') === 100],
       question: {
         asks: { en: 'What total will the snapshot show?', fr: 'Quel sera le total du snapshot ?' },
         answers: [
