@@ -8,10 +8,12 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, type Monitor, safetyMonitor
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { QueueSettings } from '../parameters.ts'
 import { pollTimeoutMs } from '../protocol/consumer.ts'
-import { messageInKey, messageInTimer } from '../protocol/names.ts'
+import { messageInKey } from '../protocol/names.ts'
+import { messageRecords } from '../protocol/queue.ts'
+import { timers } from '../protocol/trace.ts'
 import { watchCopies } from './copies.ts'
 
 /** The longest processing time, in ms. */
@@ -37,8 +39,8 @@ function watchProcessing({ consumers }: QueueSettings): Monitor<unknown> {
     safetyMonitor<Processing>({}, (processing, event, id, violate) => {
       if (event.type === 'node.crashed') return withoutKey(processing, event.node)
       if (event.type !== 'timer.set' && event.type !== 'timer.fired') return processing
-      const message = messageInTimer(event.timer)
-      if (message === null) return processing
+      const message = timers.about(event.timer, 'done')
+      if (message === undefined) return processing
       const others = withoutKey(processing, event.node)
       if (event.type === 'timer.fired') return others
       for (const other of Object.values(others)) if (other.message === message) violate(other.id, id)
@@ -129,11 +131,11 @@ function remove(queued: Queued, message: number): Queued {
   return { ...queued, arrivals: arrivals.delete(messages.get(message) ?? -1), messages: messages.delete(message) }
 }
 
-function nextQueued(before: Queued, event: TraceEvent, id: number): Queued {
+function nextQueued(before: Queued, event: TraceEvent<TraceTypes>, id: number): Queued {
   switch (event.type) {
     case 'disk.written': {
       const message = messageInKey(event.key)
-      if ((event.value as { isSetAside: boolean }).isSetAside) return remove(before, message)
+      if (messageRecords.writtenBy(event)?.isSetAside) return remove(before, message)
       if (before.messages.has(message)) return before
       return {
         arrivals: before.arrivals.set(id, { t: event.t, id }),

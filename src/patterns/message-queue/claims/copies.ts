@@ -2,9 +2,12 @@
 // network and at the consumers.
 import { HELD, type Monitor, NOT_EXERCISED, violatedBy } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { DiskKeys, MessageDelivered, NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import type { DiskKeys, NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import type { QueueSettings } from '../parameters.ts'
-import { messageInKey, messageInTimer } from '../protocol/names.ts'
+import { consumerFields } from '../protocol/consumer.ts'
+import type { Delivery } from '../protocol/messages.ts'
+import { messageInKey } from '../protocol/names.ts'
+import { type QueueTrace, timers } from '../protocol/trace.ts'
 
 interface Copies {
   /** The trace event in which the queue accepted the message. */
@@ -80,42 +83,49 @@ function afterCrash(state: State, node: string, id: number): State {
   }))
 }
 
-function afterDelivery(state: State, { to, message }: MessageDelivered, id: number, acknowledges: boolean): State {
-  const number = Number(message.message)
+function afterDelivery(
+  state: State,
+  to: string,
+  { message, request }: Delivery,
+  id: number,
+  acknowledges: boolean,
+): State {
   // A consumer that acknowledges discards a response that is late or duplicated.
-  if (acknowledges && state.polls[to] !== message.request)
-    return destroy(state, [number], id, ({ inFlight }) => ({ inFlight: inFlight - 1 }))
+  if (acknowledges && state.polls[to] !== request)
+    return destroy(state, [message], id, ({ inFlight }) => ({ inFlight: inFlight - 1 }))
   const answered = { ...state, polls: { ...state.polls, [to]: null } }
-  return update(answered, number, ({ inFlight, consumers }) => ({
+  return update(answered, message, ({ inFlight, consumers }) => ({
     inFlight: inFlight - 1,
     consumers: [...consumers, to],
   }))
 }
 
-function afterAttempt(state: State, { node, changes }: NodeContext, id: number): State {
-  if (changes.done) return { ...state, messages: state.messages.set(state.finished, null) }
-  if (!changes.failed) return state
+function afterAttempt(state: State, event: NodeContext, id: number): State {
+  const { done, failed } = consumerFields.changedBy(event)
+  if (done) return { ...state, messages: state.messages.set(state.finished, null) }
+  if (!failed) return state
   return destroy(state, [state.finished], id, ({ consumers }) => ({
-    consumers: consumers.filter((_, at) => at !== consumers.indexOf(node)),
+    consumers: consumers.filter((_, at) => at !== consumers.indexOf(event.node)),
   }))
 }
 
-function next(state: State, event: TraceEvent, id: number, acknowledges: boolean): State {
+function next(state: State, event: TraceEvent<QueueTrace>, id: number, acknowledges: boolean): State {
   switch (event.type) {
     case 'message.sent':
     case 'message.duplicated': {
-      const { type, call, message, request } = event.message
-      if (type === 'message')
-        return update({ ...state, erased: null }, Number(message), ({ inFlight }) => ({ inFlight: inFlight + 1 }))
+      const { message } = event
+      if (message.type === 'message')
+        return update({ ...state, erased: null }, message.message, ({ inFlight }) => ({ inFlight: inFlight + 1 }))
       if (event.type === 'message.duplicated') return state
-      if (type === 'receive') return { ...state, polls: { ...state.polls, [event.from]: Number(request) } }
-      return type === 'sent' ? update(state, Number(call), ({ accepted }) => ({ accepted: accepted ?? id })) : state
+      if (message.type === 'receive') return { ...state, polls: { ...state.polls, [event.from]: message.request } }
+      if (message.type !== 'sent') return state
+      return update(state, message.call, ({ accepted }) => ({ accepted: accepted ?? id }))
     }
     case 'message.delivered':
-      return event.message.type === 'message' ? afterDelivery(state, event, id, acknowledges) : state
+      return event.message.type === 'message' ? afterDelivery(state, event.to, event.message, id, acknowledges) : state
     case 'message.dropped':
       if (event.message.type !== 'message') return state
-      return destroy(state, [Number(event.message.message)], id, ({ inFlight }) => ({ inFlight: inFlight - 1 }))
+      return destroy(state, [event.message.message], id, ({ inFlight }) => ({ inFlight: inFlight - 1 }))
     case 'disk.synced':
     case 'disk.erased':
     case 'disk.lost':
@@ -126,8 +136,8 @@ function next(state: State, event: TraceEvent, id: number, acknowledges: boolean
     case 'node.restarted':
       return event.node === 'queue' ? { ...state, isQueueDown: false } : state
     case 'timer.fired': {
-      const finished = messageInTimer(event.timer)
-      return finished === null ? state : { ...state, finished }
+      const finished = timers.about(event.timer, 'done')
+      return finished === undefined ? state : { ...state, finished }
     }
     case 'node.context':
       return afterAttempt(state, event, id)
@@ -136,7 +146,7 @@ function next(state: State, event: TraceEvent, id: number, acknowledges: boolean
   }
 }
 
-export function watchCopies({ acknowledge }: QueueSettings): Monitor<State> {
+export function watchCopies({ acknowledge }: QueueSettings): Monitor<State, QueueTrace> {
   return {
     start: {
       messages: SortedMap.EMPTY,

@@ -2,29 +2,32 @@
 
 import type { Caption } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { MessageSent } from '../../../sim/trace.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { QueueSettings } from '../parameters.ts'
 import { type Activity, activityFold, timesProcessed, workersOn } from '../picture/activity.ts'
+import { consumerFields } from '../protocol/consumer.ts'
+import type { Delivery } from '../protocol/messages.ts'
 
 /** A poison message can be delivered forever, so only its first deliveries get a caption. */
 const MAX_CAPTIONED_DELIVERIES = 3
 
-export const captions = ({ acknowledge, requeueAtOnce }: QueueSettings) =>
+export const captions = (settings: QueueSettings) =>
   captionsFromFold(activityFold, (event, before, after): Caption | null => {
-    if (event.type === 'message.sent' && event.message.type === 'message')
-      return describeDelivery(event, after, acknowledge)
-    const interrupted = event.type === 'node.crashed' ? before.workers[event.node]?.messages[0] : undefined
-    if (event.type === 'node.crashed' && interrupted !== undefined && after.queue.handedOut[interrupted] === event.node)
-      return describeCrash(event.node, interrupted)
-    if (event.type === 'message.sent' && event.message.type === 'full') return QUEUE_FULL
-    if (event.type === 'message.delivered' && event.message.type === 'delete')
-      return describeIgnoredAck(event.from, Number(event.message.message), after)
-    if (event.type === 'node.context' && Number(event.changes.failed) > 0)
-      return describeFailure(event.node, before.workers[event.node]?.messages[0], acknowledge, requeueAtOnce)
-    const deadLetter = after.queue.setAside.at(-1)
-    if (deadLetter === undefined || after.queue.setAside.length <= before.queue.setAside.length) return null
-    return describeDeadLetter(deadLetter, timesProcessed(after, deadLetter))
+    switch (event.type) {
+      case 'message.sent':
+        if (event.message.type === 'full') return QUEUE_FULL
+        return event.message.type === 'message' ? describeDelivery(event.message, event.to, after, settings) : null
+      case 'message.delivered':
+        return event.message.type === 'delete' ? describeIgnoredAck(event.from, event.message.message, after) : null
+      case 'node.crashed':
+        return describeCrash(event.node, before)
+      case 'node.context':
+        return consumerFields.changedBy(event).failed
+          ? describeFailure(event.node, before, settings)
+          : describeDeadLetter(before, after)
+      default:
+        return null
+    }
   })
 
 const QUEUE_FULL: Caption = {
@@ -36,16 +39,26 @@ const QUEUE_FULL: Caption = {
   },
 }
 
-const describeCrash = (worker: string, id: number): Caption => ({
-  node: worker,
-  says: {
-    en: `@${worker} crashes. Message ${id} stays hidden until its timeout.`,
-    fr: `@${worker} plante. Le message ${id} reste masqué jusqu’au timeout.`,
-  },
-})
+/** Returns null unless the worker was processing a message whose lease it still holds. */
+function describeCrash(worker: string, { workers, queue }: Activity): Caption | null {
+  const id = workers[worker]?.messages[0]
+  if (id === undefined || queue.handedOut[id] !== worker) return null
+  return {
+    node: worker,
+    says: {
+      en: `@${worker} crashes. Message ${id} stays hidden until its timeout.`,
+      fr: `@${worker} plante. Le message ${id} reste masqué jusqu’au timeout.`,
+    },
+  }
+}
 
-function describeFailure(worker: string, id: number | undefined, acknowledges: boolean, requeues: boolean): Caption {
-  const retry = requeues
+function describeFailure(
+  worker: string,
+  { workers }: Activity,
+  { acknowledge, requeueAtOnce }: QueueSettings,
+): Caption {
+  const id = workers[worker]?.messages[0]
+  const retry = requeueAtOnce
     ? {
         en: 'The message returns to its place in the queue, ahead of newer ones.',
         fr: 'Le message reprend sa place dans la file, devant les plus récents.',
@@ -54,7 +67,7 @@ function describeFailure(worker: string, id: number | undefined, acknowledges: b
         en: 'The message will come back when its visibility timeout expires.',
         fr: 'Le message réapparaîtra à l’expiration de son délai de visibilité.',
       }
-  const next = acknowledges ? retry : { en: 'The queue has already deleted it.', fr: 'La file l’a déjà supprimé.' }
+  const next = acknowledge ? retry : { en: 'The queue has already deleted it.', fr: 'La file l’a déjà supprimé.' }
   const says = {
     en: `@${worker} fails to process message ${id}. ${next.en}`,
     fr: `@${worker} ne parvient pas à traiter le message ${id}. ${next.fr}`,
@@ -62,12 +75,15 @@ function describeFailure(worker: string, id: number | undefined, acknowledges: b
   return { node: worker, once: 'failure', explains: ['queue-drains'], says }
 }
 
-function describeDelivery({ to, message }: MessageSent, activity: Activity, acknowledges: boolean): Caption | null {
-  const id = Number(message.message)
-  const deliveries = Number(message.receipt)
+function describeDelivery(
+  { message: id, receipt: deliveries }: Delivery,
+  to: string,
+  activity: Activity,
+  { acknowledge }: QueueSettings,
+): Caption | null {
   if (deliveries > MAX_CAPTIONED_DELIVERIES) return null
   if (deliveries > 1) return describeRedelivery(id, to, workersOn(activity, id)[0])
-  const says = acknowledges
+  const says = acknowledge
     ? {
         en: `The queue delivers message ${id}, and keeps a hidden copy.`,
         fr: `La file livre le message ${id} et en garde une copie masquée.`,
@@ -113,7 +129,10 @@ function describeIgnoredAck(worker: string, id: number, { queue }: Activity): Ca
   }
 }
 
-function describeDeadLetter(id: number, times: number): Caption {
+function describeDeadLetter(before: Activity, after: Activity): Caption | null {
+  const id = after.queue.setAside.at(-1)
+  if (id === undefined || after.queue.setAside.length <= before.queue.setAside.length) return null
+  const times = timesProcessed(after, id)
   const moved = {
     en: `Message ${id} has reached its delivery limit, so it moves to the dead-letter queue.`,
     fr: `Le message ${id} a atteint le nombre maximal de livraisons : il passe dans la dead-letter queue.`,

@@ -1,7 +1,8 @@
 // The challenges of the message queue, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { NETWORK, once, shows, violates } from '../../../pattern-parts/goals.ts'
+import { happens, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
 import type { QueueSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
 
 export const challenges: readonly Challenge<QueueSettings>[] = [
   {
@@ -58,7 +59,7 @@ export const challenges: readonly Challenge<QueueSettings>[] = [
     },
     limits: { most: 3, kinds: NETWORK },
     goal: once(
-      shows('setAside', (ids) => Array.isArray(ids) && ids.length > 0),
+      happens('node.context', (event) => Boolean(queueFields.changedBy(event).setAside?.length)),
       { en: 'the message is moved to the dead-letter queue', fr: 'le message est déplacé dans la dead-letter queue' },
     ),
   },

@@ -1,13 +1,15 @@
 // The roles (producer, queue and consumer): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
-import { type ConsumerContext, consumerMachine } from '../protocol/consumer.ts'
-import { isWaiting, messageIds, type QueueContext, queueMachine } from '../protocol/queue.ts'
+import type { QueueSettings } from '../parameters.ts'
+import { consumerFields, consumerMachine } from '../protocol/consumer.ts'
+import { queueFields, queueMachine } from '../protocol/queue.ts'
+import type { QueueTrace } from '../protocol/trace.ts'
 
 const producer: Role = {
-  ...createClientRole({
+  ...createClientRole<QueueSettings, QueueTrace>({
     buildRequest: ({ poison = false }) => ({ to: 'queue', message: { type: 'send', poison } }),
     outcomes: { sent: 'ok', full: 'fail' },
     timeoutMs: (settings) => 1000 + 2 * maxLatencyMs(settings),
@@ -22,16 +24,12 @@ const producer: Role = {
   title: { en: 'Producer', fr: 'Producteur' },
 }
 
-const queue: Role = {
+const queue = defineRole({
   title: { en: 'Queue', fr: 'File de messages' },
   kind: 'broker',
   machine: queueMachine,
   syncMs: 0,
-  show: ({ messages, setAside }: QueueContext) => ({
-    waiting: messageIds(messages.filter(isWaiting)),
-    handedOut: Object.fromEntries(messages.flatMap(({ id, holder }) => (holder === null ? [] : [[id, holder]]))),
-    setAside,
-  }),
+  show: queueFields.show,
   states: {
     empty: { title: { en: 'empty', fr: 'vide' }, tone: 'neutral' },
     holding: { title: { en: 'all delivered', fr: 'tout est livré' }, tone: 'good' },
@@ -71,14 +69,14 @@ const queue: Role = {
       tone: 'news',
     },
   },
-}
+})
 
-const consumer: Role = {
+const consumer = defineRole({
   title: { en: 'Consumer', fr: 'Consommateur' },
   kind: 'worker',
   machine: consumerMachine,
   answersErrors: true,
-  show: ({ holds, done, failed }: ConsumerContext) => ({ holds: holds.map(({ message }) => message), done, failed }),
+  show: consumerFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'libre' }, tone: 'calm' },
     working: { title: { en: 'processing', fr: 'en traitement' }, tone: 'good' },
@@ -123,6 +121,6 @@ const consumer: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { producer, queue, consumer }

@@ -1,17 +1,14 @@
 // A fold that tracks where each message is and how many times it was processed, for the picture, captions and charts.
+
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import { consumerFields } from '../protocol/consumer.ts'
+import { queueFields } from '../protocol/queue.ts'
+import type { QueueTrace } from '../protocol/trace.ts'
 
 const MAX_CHARGES = 12
-
-/** The fields that the queue shows. */
-interface QueueFields {
-  readonly waiting: readonly number[]
-  /** By message, the consumer that holds its lease. */
-  readonly handedOut: Readonly<Record<number, string>>
-  readonly setAside: readonly number[]
-}
 
 interface Worker {
   /** The first message is being processed. */
@@ -30,7 +27,7 @@ interface Charge {
 }
 
 export interface Activity {
-  readonly queue: QueueFields
+  readonly queue: FieldsOf<typeof queueFields>
   readonly workers: Readonly<Record<string, Worker>>
   readonly timesProcessed: PersistentMap<number>
   /** By message, the receipt of its latest delivery. The queue ignores any other. */
@@ -56,7 +53,7 @@ export const heldReceipt = ({ heldReceipts }: Activity, worker: string, message:
 export const workersOn = ({ workers }: Activity, message: number) =>
   Object.keys(workers).filter((id) => workers[id]?.messages.includes(message))
 
-export const activityFold: TraceFold<Activity> = {
+export const activityFold: TraceFold<Activity, QueueTrace> = {
   start: {
     queue: { waiting: [], handedOut: {}, setAside: [] },
     workers: {},
@@ -70,7 +67,7 @@ export const activityFold: TraceFold<Activity> = {
   next,
 }
 
-function next(activity: Activity, event: TraceEvent): Activity {
+function next(activity: Activity, event: TraceEvent<QueueTrace>): Activity {
   switch (event.type) {
     case 'node.crashed': {
       const crashed = { messages: [], interrupted: activity.workers[event.node]?.messages[0] }
@@ -79,22 +76,21 @@ function next(activity: Activity, event: TraceEvent): Activity {
         : { ...activity, workers: { ...activity.workers, [event.node]: crashed } }
     }
     case 'message.sent': {
-      const { type, message, receipt } = event.message
-      if (type !== 'message') return activity
-      return { ...activity, latestReceipts: put(activity.latestReceipts, String(message), Number(receipt)) }
+      if (event.message.type !== 'message') return activity
+      const { message, receipt } = event.message
+      return { ...activity, latestReceipts: put(activity.latestReceipts, String(message), receipt) }
     }
     case 'message.delivered': {
-      const message = Number(event.message.message)
-      const receipt = Number(event.message.receipt)
-      if (event.message.type === 'message')
+      if (event.message.type !== 'message' && event.message.type !== 'delete') return activity
+      const { type, message, receipt } = event.message
+      if (type === 'message')
         return { ...activity, heldReceipts: put(activity.heldReceipts, `${event.to} ${message}`, receipt) }
-      if (event.message.type !== 'delete') return activity
       const isValid = latestReceipt(activity, message) === receipt && !activity.queue.setAside.includes(message)
       return updateWorker(activity, event.from, { setback: isValid ? undefined : 'ackIgnored' })
     }
     case 'node.context':
       return event.node === 'queue'
-        ? { ...activity, queue: { ...activity.queue, ...event.changes } }
+        ? { ...activity, queue: { ...activity.queue, ...queueFields.changedBy(event) } }
         : recordWork(activity, event)
     default:
       return activity
@@ -105,12 +101,14 @@ function updateWorker(activity: Activity, id: string, change: Partial<Worker>): 
   return { ...activity, workers: { ...activity.workers, [id]: { messages: [], ...activity.workers[id], ...change } } }
 }
 
-function recordWork(before: Activity, { node, changes }: NodeContext): Activity {
-  if (!Array.isArray(changes.holds)) return before
-  const message = changes.done === undefined ? undefined : before.workers[node]?.messages[0]
+function recordWork(before: Activity, event: NodeContext): Activity {
+  const { node } = event
+  const { holds, done, failed = 0 } = consumerFields.changedBy(event)
+  if (!holds) return before
+  const message = done === undefined ? undefined : before.workers[node]?.messages[0]
   const activity = updateWorker(before, node, {
-    messages: changes.holds.map(Number),
-    ...(Number(changes.failed) > 0 && { setback: 'failed' }),
+    messages: holds,
+    ...(failed > 0 && { setback: 'failed' }),
     ...(message !== undefined && { setback: undefined }),
   })
   if (message === undefined) return activity

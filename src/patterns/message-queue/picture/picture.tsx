@@ -16,9 +16,10 @@ import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { QueueSettings } from '../parameters.ts'
+import { type QueueTrace, timers } from '../protocol/trace.ts'
 import { type Activity, activityFold, heldReceipt, latestReceipt } from './activity.ts'
 
-type Props = SceneProps<Activity, QueueSettings>
+type Props = SceneProps<Activity, QueueSettings, QueueTrace>
 
 const TEXTS = {
   processed: { en: 'Processed', fr: 'Traités' },
@@ -60,7 +61,7 @@ function queueNode(props: Props & Form): Part {
     .map((message): Token => {
       const copy = { ...copyOf(props, message), isFaded }
       if (!(message in handedOut)) return copy
-      const lease = snapshot.nodes.queue?.timers[`lease ${message}`]
+      const lease = timers.running(snapshot.nodes.queue, `lease ${message}`)
       return { ...copy, isHollow: true, timeLeft: lease && timeLeftOf(lease, t), detail: TEXTS.hidden[lang] }
     })
   const detail = TEXTS.contents(waiting.length, hidden.length)[lang]
@@ -79,7 +80,7 @@ function deadLetters(props: Props & Form): Part {
 function worker(props: Props & Form, id: string): Part {
   const { folded, snapshot, settings, lang, isTall, isCompact } = props
   const { messages = [], interrupted, setback } = folded.workers[id] ?? {}
-  const { status, timers } = snapshot.nodes[id] ?? {}
+  const status = snapshot.nodes[id]?.status
   const dot = (message: number) => dotOf(message, heldReceipt(folded, id, message))
   const tokens =
     status === 'crashed' && interrupted !== undefined ? [{ ...dot(interrupted), isMissing: true }] : messages.map(dot)
@@ -88,7 +89,9 @@ function worker(props: Props & Form, id: string): Part {
   const size = settings.prefetch > 2 || isCrowded ? undefined : dotSize(props)
   const perRow = isNarrow ? 1 : isCrowded ? 10 : 5
   const slots = pool({ tokens, capacity: settings.prefetch, perRow, maxSlots: isNarrow ? 4 : 10, size })
-  const work = status === 'up' ? timers?.[`done ${messages[0]}`] : undefined
+  const [current] = messages
+  const work =
+    status === 'up' && current !== undefined ? timers.running(snapshot.nodes[id], `done ${current}`) : undefined
   return node(id, {
     name: isNarrow || (isTall && isCompact && settings.consumers > 3) ? id.slice(1) : undefined,
     holds: isCrowded ? slots : column([slots, progress(work, 2 * dotSize(props))], { gap: 'text' }),
@@ -116,18 +119,17 @@ function processed(props: Props & Form): Part {
   return named('card', shownIf(tokens.length > 0, content))
 }
 
-function lookOf(props: Props & Form, { message }: Flight): MessageLook | null {
+function lookOf(props: Props & Form, { message }: Flight<QueueTrace>): MessageLook | null {
   const numbered = { isLarge: true, largeSize: dotSize(props) }
-  const text = String(message.message)
   switch (message.type) {
     case 'send':
-      return { ...dotOf(Number(message.call), 1), ...numbered }
+      return { ...dotOf(message.call, 1), ...numbered }
     case 'message':
-      return { ...dotOf(Number(message.message), Number(message.receipt)), ...numbered }
+      return { ...dotOf(message.message, message.receipt), ...numbered }
     case 'delete':
-      return { label: `ack ${text}` }
+      return { label: `ack ${message.message}` }
     case 'release':
-      return { label: `nack ${text}` }
+      return { label: `nack ${message.message}` }
     case 'extend':
       return { label: TEXTS.extend[props.lang] }
     case 'full':
@@ -140,7 +142,7 @@ function lookOf(props: Props & Form, { message }: Flight): MessageLook | null {
   }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<QueueTrace> {
   const workers = fan(idsOf(props.topology.nodes, 'consumer').map((id) => worker(props, id)))
   const content = props.isTall
     ? column([
@@ -168,4 +170,4 @@ function describe({ folded, topology, lang, nameOf }: Props): string {
   ].join('. ')}.`
 }
 
-export const picture: Picture<Activity, QueueSettings> = { fold: () => activityFold, scene, describe }
+export const picture: Picture<Activity, QueueSettings, QueueTrace> = { fold: () => activityFold, scene, describe }

@@ -4,14 +4,16 @@
 // Simplified: it polls for each message, as with SQS, whereas RabbitMQ pushes messages to its consumers in turn.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { type Effect, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { requestIdBase } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { QueueSettings } from '../parameters.ts'
-import type { ConsumerMessage, Delivery, EmptyResponse, ReceiptAction } from './messages.ts'
+import type { Delivery, EmptyResponse, ReceiptAction } from './messages.ts'
 import { LONG_POLL_MS } from './queue.ts'
+import { type ConsumerTimer, cancelTimer, send, startTimer, work } from './trace.ts'
 
 interface HeldMessage {
   readonly message: number
@@ -19,7 +21,7 @@ interface HeldMessage {
   readonly poison: boolean
 }
 
-export interface ConsumerContext {
+interface ConsumerContext {
   readonly settings: QueueSettings
   /** The first message is being processed. */
   readonly holds: readonly HeldMessage[]
@@ -30,9 +32,11 @@ export interface ConsumerContext {
   readonly failed: number
 }
 
-type Timer = TimerFired<'done'> | Signal<'patience'> | Signal<'renewal'>
-
-const { send, startTimer, cancelTimer, work } = typedEffects<ConsumerMessage, Timer>()
+export const consumerFields = shownFields(({ holds, done, failed }: ConsumerContext) => ({
+  holds: holds.map(({ message }) => message),
+  done,
+  failed,
+}))
 
 const sendReceipt = (type: ReceiptAction, { message, receipt }: HeldMessage) =>
   send('queue', { type, message, receipt })
@@ -90,7 +94,7 @@ function finish(consumer: ConsumerContext, { random }: Signal<'done'>): HandlerR
 
 export const consumerMachine = reducerMachine<
   ConsumerContext,
-  Received<Delivery | EmptyResponse> | Timer,
+  Received<Delivery | EmptyResponse> | ConsumerTimer,
   QueueSettings
 >({
   id: 'consumer',

@@ -1,9 +1,13 @@
 // The messages that the producer, the queue and the consumers exchange.
 
-export type SendRequest = { readonly type: 'send'; readonly call: number; readonly poison: boolean }
+import type { Call } from '../../../pattern-parts/roles/messages.ts'
+import type { Json } from '../../../sim/json.ts'
+
+/** A user can type any value for `poison`. */
+export type SendRequest = Call<'send', { readonly poison: Json }>
 
 /** `receipt` counts the deliveries of a message, and serves as its receipt handle. */
-export type Receipt = { readonly message: number; readonly receipt: number }
+type Receipt = { readonly message: number; readonly receipt: number }
 
 export type Delivery = Receipt & {
   readonly type: 'message'
@@ -14,7 +18,7 @@ export type Delivery = Receipt & {
 
 export type EmptyResponse = { readonly type: 'nothing'; readonly request: number }
 
-export type QueueMessage = Delivery | EmptyResponse | { readonly type: 'sent' | 'full'; readonly call: number }
+export type QueueMessage = Delivery | EmptyResponse | Call<'sent' | 'full'>
 
 /** `delete` is an acknowledgement, and `release` a negative one. */
 export type ReceiptAction = 'delete' | 'release' | 'extend'

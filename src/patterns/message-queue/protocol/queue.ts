@@ -12,13 +12,16 @@ import {
   leaseNext,
   releaseLease,
 } from '../../../pattern-parts/algorithms/messageLeases.ts'
-import { type Effect, erase, SYNC, type TimerFired, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { QueueSettings } from '../parameters.ts'
-import type { ConsumerMessage, QueueMessage, SendRequest } from './messages.ts'
+import type { ConsumerMessage, SendRequest } from './messages.ts'
 import { keyOf } from './names.ts'
+import { cancelTimer, type QueueTimer, send, startTimer } from './trace.ts'
 
 /** How long a `receive` request waits for a message, in ms. */
 export const LONG_POLL_MS = 5000
@@ -34,7 +37,7 @@ interface Poll {
   readonly request: number
 }
 
-export interface QueueContext {
+interface QueueContext {
   readonly settings: QueueSettings
   readonly messages: readonly StoredMessage[]
   /** The numbers of the dead letters. */
@@ -43,16 +46,22 @@ export interface QueueContext {
   readonly polls: readonly Poll[]
 }
 
-type Event = Received<SendRequest | ConsumerMessage> | Timer
-type Timer = TimerFired<'lease'> | Signal<'wait', { readonly about: string }>
+/** `handedOut` has, by message, the consumer that holds its lease. */
+export const queueFields = shownFields(({ messages, setAside }: QueueContext) => ({
+  waiting: messageIds(messages.filter(isWaiting)),
+  handedOut: Object.fromEntries(messages.flatMap(({ id, holder }) => (holder === null ? [] : [[id, holder]]))),
+  setAside,
+}))
 
-const { send, startTimer, cancelTimer } = typedEffects<QueueMessage, Timer>()
+export const messageRecords = diskRecords<StoredMessage>()
 
-const save = (entry: StoredMessage) => write(keyOf(entry.id), { ...entry })
+type Event = Received<SendRequest | ConsumerMessage> | QueueTimer
+
+const save = (entry: StoredMessage) => messageRecords.write(keyOf(entry.id), { ...entry })
 const remove = ({ id }: StoredMessage) => [cancelTimer('lease', id), erase(keyOf(id))]
 const startLease = ({ visibilityTimeout }: QueueSettings, id: number) => startTimer(visibilityTimeout, 'lease', id)
-export const messageIds = (messages: readonly StoredMessage[]) => messages.map(({ id }) => id)
-export const isWaiting = ({ holder }: StoredMessage) => holder === null
+const messageIds = (messages: readonly StoredMessage[]): readonly number[] => messages.map(({ id }) => id)
+const isWaiting = ({ holder }: StoredMessage) => holder === null
 
 function deliver(
   { settings, messages, setAside, polls }: QueueContext,
@@ -103,7 +112,7 @@ function enqueue(queue: QueueContext, { from, message }: Received<SendRequest>):
 }
 
 function start({ settings, disk }: NodeInput<QueueSettings>): QueueContext {
-  const all = Object.values(disk).flatMap((entry) => (entry === null ? [] : [entry as StoredMessage]))
+  const all = Object.entries(disk).flatMap(([key, value]) => messageRecords.read(key, value) ?? [])
   return {
     settings,
     messages: all.filter(({ isSetAside }) => !isSetAside),

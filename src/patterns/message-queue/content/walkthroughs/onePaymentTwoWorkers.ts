@@ -1,11 +1,13 @@
 // A story about the visibility timeout: it saves a payment after a crash, but duplicates a payment that is too slow.
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { QueueSettings } from '../../parameters.ts'
+import { consumerFields } from '../../protocol/consumer.ts'
 import { SLOW_PAYMENT, SQS_DEFAULTS, sendCommands } from '../situations.ts'
 
 const charges = ({ metrics }: RunInstant) => Number(metrics.done) + Number(metrics.doneAgain)
 const hasDeadLetter = ({ metrics }: RunInstant) => metrics.setAside === 1
-const holdsFirstMessage = (worker: string, { nodes }: RunInstant) => String(nodes[worker]?.context.holds) === '1'
+const holdsFirstMessage = (worker: string, { nodes }: RunInstant) =>
+  consumerFields.of(nodes[worker]).holds?.join() === '1'
 const isQueueEmpty = ({ nodes }: RunInstant) => nodes.queue?.state === 'empty'
 
 /** Sends the messages one after another, so that each can be followed. */
