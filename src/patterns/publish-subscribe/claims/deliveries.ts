@@ -6,8 +6,11 @@ import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { merge } from '../../../sim/merge.ts'
 import { sharedFold, type TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { MessageDelivered, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
+import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { HANDLERS } from '../content/topology.ts'
+import { brokerFields } from '../protocol/broker.ts'
+import { subscriberFields } from '../protocol/clientHandlers.ts'
+import { type PubSubTrace, serialNumberIn } from '../protocol/trace.ts'
 
 interface Receiver {
   readonly isSubscribed: boolean
@@ -52,7 +55,7 @@ const UNSUBSCRIBED: Receiver = {
 export const receiverOf = ({ receivers }: Deliveries, node: string): Receiver => receivers[node] ?? UNSUBSCRIBED
 
 const startingWith = (receivers: Deliveries['receivers']) =>
-  sharedFold<Deliveries>({ start: { published: 0, accepted: 0, receivers }, next })
+  sharedFold<Deliveries, PubSubTrace>({ start: { published: 0, accepted: 0, receivers }, next })
 
 const THROUGH_BROKER = startingWith({})
 /** Handlers that are called directly count as subscribed from the start. */
@@ -60,23 +63,20 @@ const CALLED_DIRECTLY = startingWith(
   Object.fromEntries(HANDLERS.map((id) => [id, { ...UNSUBSCRIBED, isSubscribed: true }])),
 )
 
-export function deliveriesFold(variant: string): TraceFold<Deliveries> {
+export function deliveriesFold(variant: string): TraceFold<Deliveries, PubSubTrace> {
   return variant === 'inTurn' ? CALLED_DIRECTLY : THROUGH_BROKER
 }
 
-/** True for a message newer than `than`. The copies that the broker forwards never are. */
-const isNew = ({ message }: MessageSent | MessageDelivered, than: number) =>
-  (message.type === 'PUBLISH' || message.type === 'event') && Number(message.value) > than
-
-function next(deliveries: Deliveries, event: TraceEvent, id: number): Deliveries {
+function next(deliveries: Deliveries, event: TraceEvent<PubSubTrace>, id: number): Deliveries {
   const updateReceiver = (node: string, changes: (receiver: Receiver) => Partial<Receiver>): Deliveries => {
     const receiver = receiverOf(deliveries, node)
     return { ...deliveries, receivers: withKey(deliveries.receivers, node, { ...receiver, ...changes(receiver) }) }
   }
   switch (event.type) {
     case 'message.sent': {
-      if (!isNew(event, deliveries.published)) return deliveries
-      const published = Number(event.message.value)
+      const published = serialNumberIn(event.message) ?? 0
+      // The copies that the broker forwards are never new.
+      if (published <= deliveries.published) return deliveries
       const receivers = mapValues(deliveries.receivers, (receiver) => {
         const { isSubscribed, owed, peakOwed } = receiver
         if (!isSubscribed) return receiver
@@ -89,7 +89,8 @@ function next(deliveries: Deliveries, event: TraceEvent, id: number): Deliveries
       return { ...deliveries, published, receivers }
     }
     case 'message.delivered': {
-      if (isNew(event, deliveries.accepted)) return { ...deliveries, accepted: Number(event.message.value) }
+      const accepted = serialNumberIn(event.message) ?? 0
+      if (accepted > deliveries.accepted) return { ...deliveries, accepted }
       return event.message.type === 'SUBACK' ? updateReceiver(event.to, () => ({ isSubscribed: true })) : deliveries
     }
     case 'node.away':
@@ -98,10 +99,10 @@ function next(deliveries: Deliveries, event: TraceEvent, id: number): Deliveries
         ? updateReceiver(event.node, () => ({ isAway: event.type === 'node.away' }))
         : deliveries
     case 'node.context': {
-      if (event.changes.got === undefined) return recordBacklogs(deliveries, event.changes)
-      const { got, ...others } = event.changes
+      const { got, ...others } = subscriberFields.changedBy(event)
+      if (got === undefined) return recordBacklogs(deliveries, event)
       return updateReceiver(event.node, (receiver) => {
-        const shown = merge(receiver.shown, others) as Receiver['shown']
+        const shown = merge(receiver.shown, others)
         return got === 0 ? { shown } : { shown, ...recordProcessed(receiver, shown) }
       })
     }
@@ -111,18 +112,18 @@ function next(deliveries: Deliveries, event: TraceEvent, id: number): Deliveries
 }
 
 /** Copies the backlog sizes from the broker's fields. */
-function recordBacklogs(deliveries: Deliveries, changes: NodeContext['changes']): Deliveries {
-  const backlogs = changes.backlog as Readonly<Record<string, number>> | undefined
+function recordBacklogs(deliveries: Deliveries, event: NodeContext): Deliveries {
+  const backlogs = brokerFields.changedBy(event).backlog
   if (!backlogs) return deliveries
   const receivers = mapValues(deliveries.receivers, (receiver, id) =>
-    receiver.backlog === backlogs[id] ? receiver : { ...receiver, backlog: backlogs[id] as number },
+    receiver.backlog === backlogs[id] ? receiver : { ...receiver, backlog: backlogs[id] ?? 0 },
   )
   return { ...deliveries, receivers }
 }
 
 /** Returns the receiver's changes after it has processed the message in `shown`. */
 function recordProcessed({ owed, peakOwed, seen, newest, handled, repeated }: Receiver, shown: Receiver['shown']) {
-  const value = Number(shown.value)
+  const value = shown.value ?? 0
   const remaining = owed.delete(value)
   const isRepeated = shown.retained !== true && seen.has(value)
   return {

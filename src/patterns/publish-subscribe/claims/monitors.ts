@@ -18,13 +18,14 @@ import {
 } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { HANDLERS } from '../content/topology.ts'
 import type { PubSubSettings } from '../parameters.ts'
-import { RECONNECT_MS } from '../protocol/clientHandlers.ts'
+import { RECONNECT_MS, subscriberFields } from '../protocol/clientHandlers.ts'
+import type { PubSubTrace } from '../protocol/trace.ts'
 import { type Deliveries, deliveriesFold, receiverOf } from './deliveries.ts'
 
-const FAULTS: readonly TraceEvent['type'][] = ['message.dropped', 'message.duplicated', 'node.crashed']
+const FAULTS: readonly TraceEvent<TraceTypes>['type'][] = ['message.dropped', 'message.duplicated', 'node.crashed']
 
 /**
  * Checks `isViolation` whenever one of `receivers` handles a message. The claim is tested once one has handled a message, and a
@@ -37,9 +38,10 @@ export function checkEachDelivery(
   const { start, next } = deliveriesFold('mqtt')
   return exercisedBy(
     (_, { state }) => state.hasFault && receivers.some((id) => receiverOf(state.deliveries, id).handled > 0),
-    safetyMonitor({ deliveries: start, hasFault: false }, (before, event, id, violate) => {
+    safetyMonitor({ deliveries: start, hasFault: false }, (before, event: TraceEvent<PubSubTrace>, id, violate) => {
       const deliveries = next(before.deliveries, event, id)
-      const hasHandled = event.type === 'node.context' && event.changes.got && receivers.includes(event.node)
+      const hasHandled =
+        event.type === 'node.context' && subscriberFields.changedBy(event).got && receivers.includes(event.node)
       if (hasHandled && isViolation(before.deliveries, deliveries, event.node)) violate(id)
       const hasFault = before.hasFault || (deliveries.published > 0 && FAULTS.includes(event.type))
       return deliveries === before.deliveries && hasFault === before.hasFault ? before : { deliveries, hasFault }
@@ -129,7 +131,7 @@ export function everyReceiverGetsAll(
   )
 }
 
-function hitsHandler(event: TraceEvent): boolean {
+function hitsHandler(event: TraceEvent<TraceTypes>): boolean {
   const parsed = event.type === 'intervention' ? parseLine(event.text) : null
   if (!parsed?.ok) return false
   const fault = parsed.intervention

@@ -2,24 +2,21 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import type { MessageSent, NodeState, TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { type Deliveries, deliveriesFold, receiverOf } from '../claims/deliveries.ts'
+import type { PubSubTrace } from '../protocol/trace.ts'
 import { publisherOf } from './topology.ts'
 
-export const captions = (variant: string): Captions<Deliveries> => captionsFromFold(deliveriesFold(variant), captionOf)
+export const captions = (variant: string): Captions => captionsFromFold(deliveriesFold(variant), captionOf)
 
-function captionOf(event: TraceEvent, before: Deliveries, after: Deliveries): Caption | null {
+function captionOf(event: TraceEvent<PubSubTrace>, before: Deliveries, after: Deliveries): Caption | null {
   switch (event.type) {
     case 'node.state':
-      if (event.state === 'keeping' && event.node === 'broker' && hasBacklog(after))
-        return { node: event.node, once: 'keeping', says: KEEPING }
-      return event.state === 'connecting' && event.previous === 'connected' && event.node in before.receivers
-        ? { node: event.node, once: `${event.node} gone`, says: noConnection(event.node) }
-        : null
+      return describeDisconnection(event, after)
     case 'message.sent':
-      return describePacket(event, before)
+      return describeReconnection(event, before) ?? describeCopy(event, before)
     case 'node.context': {
       const { node } = event
       const isRepeated = receiverOf(after, node).repeated > receiverOf(before, node).repeated
@@ -34,19 +31,31 @@ function captionOf(event: TraceEvent, before: Deliveries, after: Deliveries): Ca
   }
 }
 
-function describePacket({ from, to, message }: MessageSent, deliveries: Deliveries): Caption | null {
-  if (message.type === 'event') return { node: from, once: 'called', says: CALLED }
+/** A subscriber and the broker each notice in their own time that the connection has ended. */
+function describeDisconnection({ node, state, previous }: NodeState, deliveries: Deliveries): Caption | null {
+  if (state === 'keeping' && node === 'broker' && hasBacklog(deliveries))
+    return { node, once: 'keeping', says: KEEPING }
+  const isDisconnected = state === 'connecting' && previous === 'connected' && node in deliveries.receivers
+  return isDisconnected ? { node, once: `${node} gone`, says: noConnection(node) } : null
+}
+
+/** A subscriber that is back either resumes its session (CONNACK), or has none and subscribes again. */
+function describeReconnection({ from, to, message }: MessageSent<PubSubTrace>, deliveries: Deliveries): Caption | null {
   if (message.type === 'SUBSCRIBE')
     return hasMissedMessages(deliveries, from) ? reconnected(from, NOTHING_QUEUED) : null
   const { isSubscribed, owed, backlog } = receiverOf(deliveries, to)
-  if (message.type === 'CONNACK' && message.present === true && isSubscribed) {
-    if (backlog > owed.size) return reconnected(to, RESENDING)
-    if (backlog > 0) return reconnected(to, describeBacklog(backlog))
-    return hasMissedMessages(deliveries, to) ? reconnected(to, NOTHING_QUEUED) : null
-  }
+  if (message.type !== 'CONNACK' || !message.present || !isSubscribed) return null
+  if (backlog > owed.size) return reconnected(to, RESENDING)
+  if (backlog > 0) return reconnected(to, describeBacklog(backlog))
+  return hasMissedMessages(deliveries, to) ? reconnected(to, NOTHING_QUEUED) : null
+}
+
+/** A copy of a message sets out for a receiver. */
+function describeCopy({ from, to, message }: MessageSent<PubSubTrace>, deliveries: Deliveries): Caption | null {
+  if (message.type === 'event') return { node: from, once: 'called', says: CALLED }
   if (message.type !== 'PUBLISH' || from === publisherOf('mqtt')) return null
-  if (message.retain === true) return { node: from, says: describeRetained(to, Number(message.value)) }
-  return isSubscribed ? { node: from, once: 'copied', says: describeFanOut(from) } : null
+  if (message.retain) return { node: from, says: describeRetained(to, message.value) }
+  return receiverOf(deliveries, to).isSubscribed ? { node: from, once: 'copied', says: describeFanOut(from) } : null
 }
 
 const hasBacklog = ({ receivers }: Deliveries) => Object.values(receivers).some(({ backlog }) => backlog > 0)

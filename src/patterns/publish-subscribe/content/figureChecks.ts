@@ -3,15 +3,22 @@ import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { deliveriesFold, receiverOf } from '../claims/deliveries.ts'
+import type { PubSubTrace } from '../protocol/trace.ts'
 import { HANDLERS } from './topology.ts'
 
 const receiver = ({ trace }: RunInstant, id: string, variant = 'mqtt') =>
   receiverOf(foldTrace(deliveriesFold(variant), trace), id)
 
-const wasResent = ({ trace }: RunInstant) =>
-  [...trace].some((event) => event.type === 'message.delivered' && event.to === 'sub1' && event.message.dup === true)
+const wasResent = ({ trace }: RunInstant<PubSubTrace>) =>
+  [...trace].some(
+    (event) =>
+      event.type === 'message.delivered' &&
+      event.to === 'sub1' &&
+      event.message.type === 'PUBLISH' &&
+      event.message.dup,
+  )
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<PubSubTrace> = [
   [
     {
       says: 'holes appear in all three rows',

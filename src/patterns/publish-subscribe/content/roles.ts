@@ -1,13 +1,12 @@
 // The roles (publisher, broker, subscriber, caller and handler): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
-import { createServerRole, type ServerContext } from '../../../pattern-parts/roles/server.ts'
-import type { Json } from '../../../sim/json.ts'
-import { type BrokerContext, brokerMachine } from '../protocol/broker.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import { createServerRole, SERVER_LABELS } from '../../../pattern-parts/roles/server.ts'
+import { merge } from '../../../sim/merge.ts'
+import { brokerFields, brokerMachine, sessionFields } from '../protocol/broker.ts'
 import { clientMachine } from '../protocol/client.ts'
-import type { Client } from '../protocol/clientHandlers.ts'
-import { type CallerContext, callerMachine, type HandledEvents, handlerOptions } from '../protocol/directCalls.ts'
-import { showOldest } from './shown.ts'
+import { publisherFields, subscriberFields } from '../protocol/clientHandlers.ts'
+import { callerFields, callerMachine, handlerFields, handlerOptions } from '../protocol/directCalls.ts'
 
 const CLIENT_MESSAGES = {
   CONNECT: {
@@ -41,33 +40,28 @@ const CLIENT_MESSAGES = {
   },
 } as const
 
-const mqttClient: Omit<Role, 'title'> = {
+const mqttClient = {
   machine: clientMachine,
-  show: ({ got, last, inbox }: Client) => ({
-    got,
-    value: last?.value ?? null,
-    retained: last?.retain ?? false,
-    toDo: showOldest(inbox, ({ value }) => value),
-  }),
   states: {
     connecting: { title: { en: 'disconnected', fr: 'déconnecté' }, tone: 'warning' },
     connected: { title: { en: 'connected', fr: 'connecté' }, tone: 'good' },
   },
   messages: CLIENT_MESSAGES,
-}
+} satisfies Partial<Role>
 
-const publisher: Role = {
+const publisher = defineRole({
   ...mqttClient,
   title: { en: 'Publisher', fr: 'Éditeur' },
   client: true,
-  show: ({ session }: Client) => ({ waiting: session.out.size }),
+  show: publisherFields.show,
   fields: { waiting: { en: 'Unacknowledged messages', fr: 'Messages non acquittés' } },
-}
+})
 
-const subscriber: Role = {
+const subscriber = defineRole({
   ...mqttClient,
   title: { en: 'Subscriber', fr: 'Abonné' },
   answersErrors: true,
+  show: subscriberFields.show,
   fields: {
     got: { en: 'Messages processed since the last start', fr: 'Messages traités depuis le dernier démarrage' },
     value: { en: 'Latest message', fr: 'Dernier message' },
@@ -75,23 +69,13 @@ const subscriber: Role = {
     toDo: { en: 'Messages to process', fr: 'Messages à traiter' },
   },
   labels: [{ field: 'value', title: { en: 'latest', fr: 'dernier' } }],
-}
+})
 
-const broker: Role = {
+const broker = defineRole({
   title: { en: 'Broker', fr: 'Broker' },
   kind: 'broker',
   machine: brokerMachine,
-  // For each subscriber, shows its unacknowledged messages, or null if it has no session.
-  show: ({ peers, subscribers, retained }: BrokerContext) => {
-    const backlog: Record<string, number> = {}
-    const shown: Record<string, Json> = { retained: retained?.value ?? null, backlog }
-    for (const id of subscribers) {
-      const queued = peers[id]?.session.out
-      backlog[id] = queued?.size ?? 0
-      shown[id] = queued ? showOldest(queued, ({ content }) => content.value) : null
-    }
-    return shown
-  },
+  show: (context) => merge(brokerFields.show(context), sessionFields.show(context)),
   states: {
     forwarding: { title: { en: 'forwarding', fr: 'transmet' }, tone: 'calm' },
     keeping: { title: { en: 'queuing messages', fr: 'met en attente' }, tone: 'waiting' },
@@ -109,14 +93,14 @@ const broker: Role = {
       tone: 'error',
     },
   },
-}
+})
 
-const caller: Role = {
+const caller = defineRole({
   title: { en: 'Publisher', fr: 'Éditeur' },
   kind: 'server',
   client: true,
   machine: callerMachine,
-  show: (context: CallerContext) => ({ open: context.open.size }),
+  show: callerFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
     calling: { title: { en: 'calling a handler', fr: 'appel en cours' }, tone: 'waiting' },
@@ -129,7 +113,7 @@ const caller: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 const server = createServerRole({
   ...handlerOptions,
@@ -147,15 +131,16 @@ const server = createServerRole({
   },
 })
 
-const handler: Role = {
+const handler = defineRole({
   ...server,
   title: { en: 'Event handler', fr: 'Gestionnaire d’événements' },
-  show: (context: ServerContext<HandledEvents>) => ({ ...context.data, ...server.show(context) }),
+  show: handlerFields.show,
   fields: {
     got: { en: 'Events processed since the last start', fr: 'Événements traités depuis le dernier démarrage' },
     value: { en: 'Latest event', fr: 'Dernier événement' },
     ...server.fields,
   },
-}
+  labels: SERVER_LABELS,
+})
 
 export const roles: Readonly<Record<string, Role>> = { publisher, broker, subscriber, caller, handler }

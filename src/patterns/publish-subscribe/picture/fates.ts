@@ -5,6 +5,10 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { type Deliveries, deliveriesFold, receiverOf } from '../claims/deliveries.ts'
 import { publisherOf } from '../content/topology.ts'
 import type { PubSubSettings } from '../parameters.ts'
+import { RETAINED_KEY, sessionFields } from '../protocol/broker.ts'
+import { subscriberFields } from '../protocol/clientHandlers.ts'
+import { callerFields, handledFields } from '../protocol/directCalls.ts'
+import { type PubSubTrace, serialNumberIn } from '../protocol/trace.ts'
 
 export interface History {
   readonly deliveries: Deliveries
@@ -12,19 +16,19 @@ export interface History {
   readonly processed: Readonly<Record<string, SortedMap<number>>>
 }
 
-export type Props = SceneProps<History, PubSubSettings>
+export type Props = SceneProps<History, PubSubSettings, PubSubTrace>
 
-export function historyFold(variant: string): TraceFold<History> {
+export function historyFold(variant: string): TraceFold<History, PubSubTrace> {
   const fold = deliveriesFold(variant)
   return {
     start: { deliveries: fold.start, processed: {} },
     next: (before, event, id) => {
       const deliveries = fold.next(before.deliveries, event, id)
       if (deliveries === before.deliveries) return before
-      if (event.type !== 'node.context' || !event.changes.got) return { ...before, deliveries }
+      if (event.type !== 'node.context' || !handledFields.changedBy(event).got) return { ...before, deliveries }
       const { shown, repeated } = receiverOf(deliveries, event.node)
       const counts: SortedMap<number> = before.processed[event.node] ?? SortedMap.EMPTY
-      const message = Number(shown.value)
+      const message = shown.value ?? 0
       const count = (counts.get(message) ?? 1) + repeated - receiverOf(before.deliveries, event.node).repeated
       return { deliveries, processed: { ...before.processed, [event.node]: counts.set(message, count) } }
     },
@@ -34,28 +38,30 @@ export function historyFold(variant: string): TraceFold<History> {
 /** The node that the receivers are linked to. */
 export const hubOf = (variant: string) => ({ mqtt: 'broker', bus: 'bus' })[variant] ?? publisherOf(variant)
 
-const numbersIn = (field: unknown) => (Array.isArray(field) ? field.map(Number) : [])
+const DELIVERY_STEPS: readonly PubSubTrace['message']['type'][] = ['PUBACK', 'PUBREC', 'PUBREL', 'PUBCOMP']
 
 export function fatesOf({ snapshot, variant, folded: { deliveries, processed } }: Props, id: string) {
   const hub = snapshot.nodes[hubOf(variant)]
   const { owed, backlog, repeated, handled } = receiverOf(deliveries, id)
   const flights = [...snapshot.flights.values()].filter(({ from, to }) => from === id || to === id)
-  const unprocessed = numbersIn(snapshot.nodes[id]?.context.toDo)
-  const underWay = [...flights.map(({ message }) => message.value), ...unprocessed]
-  const isAcknowledging = flights.some(({ message }) => /^PUB(ACK|RE|COMP)/.test(message.type))
+  const unprocessed = subscriberFields.of(snapshot.nodes[id]).toDo ?? []
+  const underWay = [...flights.map(({ message }) => serialNumberIn(message)), ...unprocessed]
+  const isAcknowledging = flights.some(({ message }) => DELIVERY_STEPS.includes(message.type))
   const timesProcessed = (message: number) => processed[id]?.get(message) ?? 0
 
   // The broker forwards a message only once it is on disk, and a caller has not lost it while its call is open.
-  const unsent = variant === 'inTurn' ? Number(hub?.context.open) : Number(hub?.disk.retained?.synced === false)
+  const unsent =
+    variant === 'inTurn' ? (callerFields.of(hub).open ?? 0) : Number(hub?.disk[RETAINED_KEY]?.synced === false)
   const newest = (variant === 'inTurn' ? deliveries.published : deliveries.accepted) - unsent
-  const listed = numbersIn(hub?.context[id])
+  const session = sessionFields.of(hub)[id]
+  const listed = session ?? []
   const missing = owed.keys().filter((message) => message <= newest && !listed.includes(message))
   // The broker lists only the start of a long backlog.
   const unlisted = backlog > listed.length ? missing.filter((message) => message > Number(listed.at(-1))) : []
   // Until a crashed hub restarts, it is not known which messages have survived.
   const unkept = hub?.status === 'crashed' ? [] : missing.slice(0, missing.length - unlisted.length)
   return {
-    hasSession: Array.isArray(hub?.context[id]),
+    hasSession: Boolean(session),
     /** The broker also holds a message while it is being delivered, but a message is drawn in one place only. */
     waiting: [...listed, ...unlisted].filter(
       (message) => !underWay.includes(message) && !(isAcknowledging && timesProcessed(message) > 0),

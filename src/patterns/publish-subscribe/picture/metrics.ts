@@ -2,10 +2,10 @@
 
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { deliveriesFold } from '../claims/deliveries.ts'
 
-export function metrics(trace: Iterable<TraceEvent>, variant: string): Metrics {
+export function metrics(trace: Iterable<TraceEvent<TraceTypes>>, variant: string): Metrics {
   const { receivers } = foldTrace(deliveriesFold(variant), trace)
   const sum = (of: (receiver: (typeof receivers)[string]) => number) =>
     Object.values(receivers).reduce((total, receiver) => total + of(receiver), 0)

@@ -17,7 +17,9 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { publisherOf, receiversOf } from '../content/topology.ts'
 import type { PubSubSettings } from '../parameters.ts'
+import { brokerFields } from '../protocol/broker.ts'
 import { isClean } from '../protocol/clientHandlers.ts'
+import { type PubSubTrace, serialNumberIn } from '../protocol/trace.ts'
 import { type Fates, fatesOf, type History, historyFold, hubOf, type Props } from './fates.ts'
 
 const TEXTS = {
@@ -83,31 +85,37 @@ function broker(props: Props & Form, fates: ReadonlyMap<string, Fates>): Part {
     const tube = queue({ tokens, capacity: isTall ? 4 : 5, size: 21, detail: TEXTS.queued(tokens.length)[lang] })
     return named(`queue-${id}`, named('queues', shownIf(own.hasSession, tube)))
   })
-  const latest = snapshot.nodes[hub]?.context.retained
-  const retained = row([note(TEXTS.retained[lang]), values({ tokens: [copyFor(hub, Number(latest))] })])
-  const holds = column([...queues, settings.retain && named('retained', shownIf(typeof latest === 'number', retained))])
+  const latest = brokerFields.of(snapshot.nodes[hub]).retained ?? null
+  const retained = row([note(TEXTS.retained[lang]), values({ tokens: [copyFor(hub, latest ?? 0)] })])
+  const holds = column([...queues, settings.retain && named('retained', shownIf(latest !== null, retained))])
   // A tinted broker would hide its queues, which show its state anyway.
   return node(hub, { holds, tone: 'calm', note: topic })
 }
 
-function lookOf({ snapshot, lang }: Props, fates: ReadonlyMap<string, Fates>, flight: Flight): MessageLook | null {
+function lookOf(
+  { snapshot, lang }: Props,
+  fates: ReadonlyMap<string, Fates>,
+  flight: Flight<PubSubTrace>,
+): MessageLook | null {
   const { id, to, sent, message } = flight
-  if (message.type.startsWith('PING')) return null
+  if (message.type === 'PINGREQ' || message.type === 'PINGRESP') return null
   if (message.type === 'SUBSCRIBE') return { label: TEXTS.subscribe[lang] }
-  if (message.type !== 'PUBLISH' && message.type !== 'event')
-    return /^PUB(RE|COMP)/.test(message.type) ? { label: message.type } : { isMinor: message.type !== 'error' }
+  if (message.type === 'PUBREC' || message.type === 'PUBREL' || message.type === 'PUBCOMP')
+    return { label: message.type }
+  const number = serialNumberIn(message)
+  if (number === undefined) return { isMinor: message.type !== 'error' }
   const own = fates.get(to)
-  const tokenOf = ({ message: { value } }: Flight) =>
-    own ? pendingCopy(to, own, Number(value)) : copyFor(to, Number(value))
+  const tokenOf = (value: number) => (own ? pendingCopy(to, own, value) : copyFor(to, value))
   // A backlog leaves all at once, so its messages would hide each other.
   const batch = [...snapshot.flights.values()].filter(
     (other) => other.to === to && other.sent === sent && other.message.type === message.type,
   )
-  if (batch.length < 2 || !snapshot.flights.has(id)) return tokenOf(flight)
-  return batch[0]?.id === id ? { ...tokenOf(flight), cargo: batch.map(tokenOf).reverse() } : null
+  if (batch.length < 2 || !snapshot.flights.has(id)) return tokenOf(number)
+  const cargo = batch.flatMap((other) => serialNumberIn(other.message) ?? []).map(tokenOf)
+  return batch[0]?.id === id ? { ...tokenOf(number), cargo: cargo.reverse() } : null
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<PubSubTrace> {
   const { snapshot, variant, isTall, hidden } = props
   const hub = hubOf(variant)
   const sender = publisherOf(variant)
@@ -146,4 +154,8 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}.`
 }
 
-export const picture: Picture<History, PubSubSettings> = { fold: (_, variant) => historyFold(variant), scene, describe }
+export const picture: Picture<History, PubSubSettings, PubSubTrace> = {
+  fold: (_, variant) => historyFold(variant),
+  scene,
+  describe,
+}

@@ -1,22 +1,21 @@
 // The broker keeps a session for each client, copies each message to every subscription, and retains the latest message
 // for new subscribers (MQTT 3.1.1, §3.1.2.4, §3.3.1.3 and §3.8.4). The delivery rules are in session.ts.
 
-import { type Effect, send, startTimer, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reduceEach, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { PubSubSettings } from '../parameters.ts'
-import { type Connection, checkSequence, numberPackets, type Packet } from './connection.ts'
+import { type Connection, checkSequence, type Numbered, numberPackets } from './connection.ts'
 import {
-  type Content,
   lowerQos,
   NEW_SESSION,
   publish,
   QOS_LEVELS,
-  type Qos,
   receivePacket,
   restoreSession,
   resume,
@@ -24,6 +23,17 @@ import {
   sessionWrites,
   writeBeforeSending,
 } from './session.ts'
+import { showOldest } from './showOldest.ts'
+import {
+  type BrokerPacket,
+  type BrokerTimer,
+  type ClientPacket,
+  type Content,
+  type DeliveryStep,
+  type Qos,
+  send,
+  startTimer,
+} from './trace.ts'
 
 interface Peer {
   readonly session: Session
@@ -34,14 +44,36 @@ interface Peer {
   readonly lastPacketAt: number
 }
 
-export interface BrokerContext {
+interface BrokerContext {
   readonly settings: PubSubSettings
   readonly subscribers: readonly string[]
   readonly peers: Readonly<Record<string, Peer>>
   readonly retained: Content | null
 }
 
-type PacketEvent = Received<Packet & { readonly clean: boolean; readonly qos: Qos }>
+/** `backlog` has the number of unacknowledged messages, by subscriber. */
+export const brokerFields = shownFields(({ peers, subscribers, retained }: BrokerContext) => {
+  const backlog: Record<string, number> = {}
+  for (const id of subscribers) backlog[id] = peers[id]?.session.out.size ?? 0
+  return { retained: retained?.value ?? null, backlog }
+})
+
+/** The broker also shows one field per subscriber: its unacknowledged messages, or null if it has no session. */
+export const sessionFields = shownFields(({ peers, subscribers }: BrokerContext) => {
+  const sessions: Record<string, readonly number[] | null> = {}
+  for (const id of subscribers) {
+    const queued = peers[id]?.session.out
+    sessions[id] = queued ? showOldest(queued, ({ content }) => content.value) : null
+  }
+  return sessions
+})
+
+export const RETAINED_KEY = 'retained'
+const retainedRecord = diskRecords<Content | null>()
+
+type PacketEvent<Type extends ClientPacket['type'] = ClientPacket['type']> = Received<Numbered<ClientPacket>> & {
+  readonly type: Type
+}
 
 function start({ nodes, disk, settings }: NodeInput<PubSubSettings>): BrokerContext {
   const known = nodes.filter(({ id }) => id in disk)
@@ -55,7 +87,7 @@ function start({ nodes, disk, settings }: NodeInput<PubSubSettings>): BrokerCont
     settings,
     subscribers: idsOf(nodes, 'subscriber'),
     peers: Object.fromEntries(known.map(({ id }) => [id, peer(id)])),
-    retained: (disk.retained ?? null) as Content | null,
+    retained: retainedRecord.read(RETAINED_KEY, disk[RETAINED_KEY]) ?? null,
   }
 }
 
@@ -64,7 +96,7 @@ function updatePeer(
   context: BrokerContext,
   client: string,
   peer: Peer,
-  packets: readonly Message[] = [],
+  packets: readonly BrokerPacket[] = [],
 ): HandlerResult<BrokerContext> {
   const [line, numberedPackets] = peer.line ? numberPackets(peer.line, packets) : [null, []]
   return {
@@ -83,7 +115,10 @@ function close(context: BrokerContext, client: string, peer: Peer): HandlerResul
     : updatePeer(context, client, { ...peer, line: null })
 }
 
-function connect(context: BrokerContext, { from, message, elapsed }: PacketEvent): HandlerResult<BrokerContext> {
+function connect(
+  context: BrokerContext,
+  { from, message, elapsed }: PacketEvent<'CONNECT'>,
+): HandlerResult<BrokerContext> {
   const known = context.peers[from]
   if (known?.line && message.line <= known.line.id) return {}
   const isSessionPresent = known !== undefined && !known.isClean && !message.clean
@@ -96,7 +131,9 @@ function connect(context: BrokerContext, { from, message, elapsed }: PacketEvent
 /** Updates the retained message, and sends a copy to each subscription. */
 function route(context: BrokerContext, content: Content, qos: Qos): HandlerResult<BrokerContext> {
   const retained = content.isEmpty ? null : content
-  const retention = content.retain ? { update: { retained }, effects: [write('retained', retained)] } : {}
+  const retention = content.retain
+    ? { update: { retained }, effects: [retainedRecord.write(RETAINED_KEY, retained)] }
+    : {}
   const subscribers = Object.entries(context.peers).filter(([, { session }]) => session.subscribed !== null)
   const copies = reduceEach(context, retention.update ?? {}, subscribers, (current, [client, peer]) => {
     const lower = lowerQos(qos, peer.session.subscribed ?? 0)
@@ -108,8 +145,10 @@ function route(context: BrokerContext, content: Content, qos: Qos): HandlerResul
 
 /** Passes in-order packets to the handler. It ignores duplicates, and ends the connection after a gap. */
 const inOrder =
-  (handle: (context: BrokerContext, peer: Peer, received: PacketEvent) => HandlerResult<BrokerContext>) =>
-  (context: BrokerContext, received: PacketEvent): HandlerResult<BrokerContext> => {
+  <Event extends PacketEvent>(
+    handle: (context: BrokerContext, peer: Peer, received: Event) => HandlerResult<BrokerContext>,
+  ) =>
+  (context: BrokerContext, received: Event): HandlerResult<BrokerContext> => {
     const { from, message, elapsed } = received
     const peer = context.peers[from]
     const disconnect = send(from, { type: 'DISCONNECT', line: message.line, place: 0 })
@@ -124,10 +163,10 @@ const inOrder =
     )
   }
 
-const handleDelivery = inOrder((context, peer, { from, message }) => {
+const handleDelivery = inOrder((context, peer, { from, message }: PacketEvent<'PUBLISH' | DeliveryStep['type']>) => {
   const { session, packets, fresh } = receivePacket(peer.session, message)
   const answered = updatePeer(context, from, { ...peer, session }, packets)
-  if (!fresh) return answered
+  if (!fresh || message.type !== 'PUBLISH') return answered
   // The broker must queue the copies before it acknowledges the message.
   const routed = route({ ...context, ...answered.update }, fresh, message.qos)
   return {
@@ -139,7 +178,7 @@ const handleDelivery = inOrder((context, peer, { from, message }) => {
 function subscribe(
   context: BrokerContext,
   peer: Peer,
-  { from, message: { qos } }: PacketEvent,
+  { from, message: { qos } }: PacketEvent<'SUBSCRIBE'>,
 ): HandlerResult<BrokerContext> {
   const session = { ...peer.session, subscribed: qos }
   const { retained, settings } = context
@@ -149,7 +188,7 @@ function subscribe(
 }
 
 /** Disconnects the clients that have been silent for 1.5 times the keep-alive interval (§3.1.2.10). */
-function checkKeepAlive(context: BrokerContext, { elapsed }: Signal<'look'>): HandlerResult<BrokerContext> {
+function checkKeepAlive(context: BrokerContext, { elapsed }: BrokerTimer): HandlerResult<BrokerContext> {
   const timeoutMs = 1.5 * context.settings.keepAlive
   const silent = Object.entries(context.peers).filter(
     ([, { line, lastPacketAt }]) => line && elapsed - lastPacketAt > timeoutMs,
@@ -170,7 +209,7 @@ const withPersistence =
     return { update: current ?? {}, effects: writeBeforeSending(effects.filter(isKept)) }
   }
 
-export const brokerMachine = reducerMachine<BrokerContext, Signal<string>, PubSubSettings>({
+export const brokerMachine = reducerMachine<BrokerContext, PacketEvent | BrokerTimer, PubSubSettings>({
   id: 'broker',
   start,
   onStart: (context) => [scheduleCheck(context)],
@@ -178,7 +217,9 @@ export const brokerMachine = reducerMachine<BrokerContext, Signal<string>, PubSu
     CONNECT: withPersistence(connect),
     SUBSCRIBE: withPersistence(inOrder(subscribe)),
     PINGREQ: withPersistence(
-      inOrder((context, peer, { from }) => updatePeer(context, from, peer, [{ type: 'PINGRESP' }])),
+      inOrder((context, peer, { from }: PacketEvent<'PINGREQ'>) =>
+        updatePeer(context, from, peer, [{ type: 'PINGRESP' }]),
+      ),
     ),
     PUBLISH: withPersistence(handleDelivery),
     PUBACK: withPersistence(handleDelivery),

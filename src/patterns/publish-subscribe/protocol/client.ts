@@ -24,12 +24,12 @@ import {
   scheduleConnect,
   sendConnect,
   sendPing,
-  type Timer,
 } from './clientHandlers.ts'
 import { checkSequence } from './connection.ts'
+import type { MqttClientTimer, PubSubOperation } from './trace.ts'
 
 /** The client raises `packetLost` itself when it finds a gap in the sequence numbers. */
-type ClientEvent = PacketEvent | Timer | Invoked | Signal<'packetLost'>
+type ClientEvent = PacketEvent | MqttClientTimer | Invoked<PubSubOperation> | Signal<'packetLost'>
 
 /** Returns null for a packet of an earlier connection, or for an event that is not a packet. */
 function sequenceOf({ line }: Client, event: ClientEvent) {
@@ -69,8 +69,8 @@ const actions = {
   closeConnection: toAction(closeConnection),
   sendPing: toAction(sendPing),
   finishProcessing: toAction(finishProcessing),
-  publish: toAction<Invoked>((client, event) => publishMessage(client, event, true)),
-  queueOrDrop: toAction<Invoked>((client, event) => publishMessage(client, event, false)),
+  publish: toAction<Invoked<PubSubOperation>>((client, event) => publishMessage(client, event, true)),
+  queueOrDrop: toAction<Invoked<PubSubOperation>>((client, event) => publishMessage(client, event, false)),
   resumeSession: toPacketAction(resumeSession),
   recordSubscription: toPacketAction(recordSubscription),
   acceptMessage: toPacketAction(acceptMessage),

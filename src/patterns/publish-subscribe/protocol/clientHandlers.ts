@@ -1,21 +1,19 @@
 // What an MQTT client does on each event. client.ts decides which handler runs in which state.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { complete, type Effect, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Invoked, Received, Signal } from '../../../sim/node.ts'
+import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { PubSubSettings } from '../parameters.ts'
-import { type Connection, numberPackets, type Packet } from './connection.ts'
+import { type Connection, type Numbered, numberPackets } from './connection.ts'
+import { handledFields } from './directCalls.ts'
 import {
-  type Content,
-  type Publish,
   publish,
   QOS_LEVELS,
-  type Qos,
   receivePacket,
   restoreSession,
   resume,
@@ -23,6 +21,24 @@ import {
   sessionWrites,
   writeBeforeSending,
 } from './session.ts'
+import { showOldest } from './showOldest.ts'
+import {
+  type BrokerPacket,
+  type ClientPacket,
+  type Connack,
+  type Content,
+  cancelTimer,
+  complete,
+  type DeliveryStep,
+  type MqttClientTimer,
+  type Publish,
+  type PubSubOperation,
+  type Suback,
+  type Subscribe,
+  send,
+  startTimer,
+  work,
+} from './trace.ts'
 
 export interface Client {
   readonly settings: PubSubSettings
@@ -42,16 +58,16 @@ export interface Client {
   readonly last: Content | null
 }
 
-type Connack = Packet & { readonly type: 'CONNACK'; readonly present: boolean }
-type Suback = Packet & { readonly type: 'SUBACK'; readonly qos: Qos }
-type PublishPacket = Packet & Publish & { readonly type: 'PUBLISH' }
-type ControlPacket = Packet & { readonly type: 'PUBACK' | 'PUBREC' | 'PUBREL' | 'PUBCOMP' | 'PINGRESP' | 'DISCONNECT' }
+export const publisherFields = shownFields(({ session }: Client) => ({ waiting: session.out.size }))
 
-export type PacketEvent = Received<Connack | Suback | PublishPacket | ControlPacket>
-export type Timer = Signal<'connect'> | Signal<'ping'> | Signal<'handled', { readonly about: 'first' }>
+export const subscriberFields = shownFields(({ got, last, inbox }: Client) => ({
+  ...handledFields.show({ got, value: last?.value ?? null }),
+  retained: last?.retain ?? false,
+  toDo: showOldest(inbox, ({ value }) => value),
+}))
+
+export type PacketEvent = Received<Numbered<BrokerPacket>>
 export type Result = HandlerResult<Client>
-
-const { send, startTimer, cancelTimer, work } = typedEffects<Packet, Timer>()
 
 /** The delay before a client reconnects, in ms. */
 export const RECONNECT_MS = 1000
@@ -80,7 +96,7 @@ export function initialContext({ id, role, nodes, settings, boot, disk }: NodeIn
 }
 
 /** Persists the changes to the session, then sends the packets. */
-function sendPackets(client: Client, packets: readonly Message[], session = client.session) {
+function sendPackets(client: Client, packets: readonly ClientPacket[], session = client.session) {
   const [line, numbered] = numberPackets(client.line, packets)
   const writes = sessionWrites('session', client.session, session)
   return {
@@ -97,14 +113,14 @@ export function sendConnect(client: Client): Result {
   return { update, effects: [...effects, startTimer(RECONNECT_MS + 2 * maxLatencyMs(client.settings), 'connect')] }
 }
 
-export function resumeSession(client: Client, { message }: Received<Connack>): Result {
+export function resumeSession(client: Client, { message }: Received<Numbered<Connack>>): Result {
   const { settings } = client
   // A broker without a session has no subscription, and reuses packet ids. The client still resends its own messages:
   // MQTT 3.1.1 allows this (§3.2.2.2), whereas 5.0 requires it to discard them.
   const known = message.present ? client.session : { ...client.session, held: [], subscribed: null }
   const { session, packets } = resume(known, settings)
   const mustSubscribe = client.isSubscriber && session.subscribed === null
-  const subscribe = mustSubscribe ? [{ type: 'SUBSCRIBE', qos: QOS_LEVELS[settings.subscribedQos] }] : []
+  const subscribe: Subscribe[] = mustSubscribe ? [{ type: 'SUBSCRIBE', qos: QOS_LEVELS[settings.subscribedQos] }] : []
   const { update, effects } = sendPackets(client, [...subscribe, ...packets], session)
   return { update, effects: [...effects, cancelTimer('connect'), startTimer(settings.keepAlive, 'ping')] }
 }
@@ -125,7 +141,7 @@ export function sendPing(client: Client): Result {
   }
 }
 
-export function recordSubscription(client: Client, { message }: Received<Suback>): Result {
+export function recordSubscription(client: Client, { message }: Received<Numbered<Suback>>): Result {
   return sendPackets(client, [], { ...client.session, subscribed: message.qos })
 }
 
@@ -138,13 +154,13 @@ function acknowledge(client: Client, message: Publish) {
 const startProcessing = ({ settings }: Client, random: number): Effect =>
   work(workMs(settings.handleTime, random, settings), 'handled', { about: 'first' })
 
-export function acceptMessage(client: Client, { message, random }: Received<PublishPacket>): Result {
+export function acceptMessage(client: Client, { message, random }: Received<Numbered<Publish>>): Result {
   if (client.settings.handleTime === 0) return acknowledge(client, message)
   const effects = client.inbox.size === 0 ? [startProcessing(client, random)] : []
   return { update: { inbox: client.inbox.push(message) }, effects }
 }
 
-export function finishProcessing(client: Client, { random }: Timer): Result {
+export function finishProcessing(client: Client, { random }: MqttClientTimer): Result {
   const first = client.inbox.first()?.value
   const inbox = client.inbox.shift()
   if (!first) return {}
@@ -156,7 +172,7 @@ export function finishProcessing(client: Client, { random }: Timer): Result {
 }
 
 /** Advances a QoS 1 or 2 exchange, and completes the operation if this was its last packet. */
-export function advanceDelivery(client: Client, { message }: PacketEvent): Result {
+export function advanceDelivery(client: Client, { message }: Received<Numbered<DeliveryStep>>): Result {
   const { session, packets, acknowledged = 0 } = receivePacket(client.session, message)
   const { update, effects } = sendPackets(client, packets, session)
   const operation = client.operations.get(acknowledged)
@@ -167,7 +183,11 @@ export function advanceDelivery(client: Client, { message }: PacketEvent): Resul
   }
 }
 
-export function publishMessage(client: Client, { id, operation }: Invoked, isConnected: boolean): Result {
+export function publishMessage(
+  client: Client,
+  { id, operation }: Invoked<PubSubOperation>,
+  isConnected: boolean,
+): Result {
   const isEmpty = operation.type === 'clear'
   const content = { value: id, retain: isEmpty || client.settings.retain, isEmpty }
   const qos = QOS_LEVELS[client.settings.qos]

@@ -2,7 +2,6 @@
 // carries its connection's id (`line`) and a sequence number (`place`), so a gap reveals a loss.
 // Simplified: TCP retransmits for minutes before it gives up, whereas here the first loss ends the connection.
 import { merge } from '../../../sim/merge.ts'
-import type { Message } from '../../../sim/trace.ts'
 
 export interface Connection {
   /** Increases with each new connection. */
@@ -12,9 +11,12 @@ export interface Connection {
   readonly received: number
 }
 
-export type Packet = Message & { readonly line: number; readonly place: number }
+export type Numbered<Packet> = Packet & { readonly line: number; readonly place: number }
 
-export function numberPackets(line: Connection, packets: readonly Message[]): readonly [Connection, readonly Packet[]] {
+export function numberPackets<Packet extends object>(
+  line: Connection,
+  packets: readonly Packet[],
+): readonly [Connection, readonly Numbered<Packet>[]] {
   const { id, sent } = line
   return [
     { ...line, sent: sent + packets.length },
@@ -23,7 +25,7 @@ export function numberPackets(line: Connection, packets: readonly Message[]): re
 }
 
 /** Returns `gap` if an earlier packet was lost. */
-export function checkSequence({ received }: Connection, { place }: Packet): 'next' | 'duplicate' | 'gap' {
+export function checkSequence({ received }: Connection, { place }: Numbered<unknown>): 'next' | 'duplicate' | 'gap' {
   if (place <= received) return 'duplicate'
   return place === received + 1 ? 'next' : 'gap'
 }

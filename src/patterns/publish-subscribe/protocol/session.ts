@@ -4,25 +4,17 @@
 // Simplified: there is one topic, and queues are unbounded. A QoS 2 message is passed on at its PUBLISH rather than its
 // PUBREL, which the specification allows (figure 4.3).
 
-import { type Effect, erase, SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { Json } from '../../../sim/json.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { PubSubSettings } from '../parameters.ts'
-
-export type Qos = 0 | 1 | 2
+import type { Content, DeliveryStep, Publish, Qos } from './trace.ts'
 
 /** The QoS levels by the values of the `qos` and `subscribedQos` parameters. */
 export const QOS_LEVELS = { '0': 0, '1': 1, '2': 2 } as const
 
 export const lowerQos = (a: Qos, b: Qos): Qos => (a < b ? a : b)
-
-/** A published message. `value` is its serial number. An empty message clears the retained one. */
-export type Content = {
-  readonly value: number
-  readonly retain: boolean
-  readonly isEmpty: boolean
-}
 
 /** An unacknowledged QoS 1 or 2 message. `isReceived` is true after its PUBREC, when only PUBREL remains to be sent. */
 type Outgoing = {
@@ -50,7 +42,7 @@ export const NEW_SESSION: Session = { out: SortedMap.EMPTY, changedIds: [], last
 /** `fresh` is a message to pass on to the application. `acknowledged` is the id of a completed delivery. */
 interface SessionResult {
   readonly session: Session
-  readonly packets: readonly Message[]
+  readonly packets: readonly (Publish | DeliveryStep)[]
   readonly fresh?: Content
   readonly acknowledged?: number
 }
@@ -68,9 +60,7 @@ function asSent(messages: readonly Outgoing[]): Session['out'] {
   )
 }
 
-export type Publish = Message & Content & { readonly id?: number; readonly qos: Qos; readonly dup: boolean }
-
-const PUBLISH = ({ id, qos, content, wasSent }: Omit<Outgoing, 'isReceived'>): Message => ({
+const PUBLISH = ({ id, qos, content, wasSent }: Omit<Outgoing, 'isReceived'>): Publish => ({
   type: 'PUBLISH',
   qos,
   dup: wasSent,
@@ -90,21 +80,21 @@ export function publish(session: Session, content: Content, qos: Qos, isConnecte
 /** Resends every unacknowledged message on a new connection, in order and with its original id (§4.4). */
 export function resume(session: Session, { releaseOnly }: PubSubSettings): SessionResult {
   const unacknowledged = session.out.values()
-  const packets = unacknowledged.map((entry) =>
+  const packets = unacknowledged.map((entry): Publish | DeliveryStep =>
     entry.isReceived && releaseOnly ? { type: 'PUBREL', id: entry.id } : PUBLISH(entry),
   )
   return { packets, session: { ...session, out: asSent(unacknowledged), changedIds: session.out.keys() } }
 }
 
-export function receivePacket(session: Session, packet: Message): SessionResult {
-  const id = Number(packet.id)
-  const respond = (type: string, after: Partial<Session> = {}) => ({
+export function receivePacket(session: Session, packet: Publish | DeliveryStep): SessionResult {
+  const { id = 0 } = packet
+  const respond = (type: DeliveryStep['type'], after: Partial<Session> = {}) => ({
     session: { ...session, ...after },
     packets: [{ type, id }],
   })
   switch (packet.type) {
     case 'PUBLISH': {
-      const { qos, value, retain, isEmpty } = packet as Publish
+      const { qos, value, retain, isEmpty } = packet
       const fresh = { value, retain, isEmpty }
       if (qos === 0) return { session, packets: [], fresh }
       if (qos === 1) return { ...respond('PUBACK'), fresh }
@@ -118,11 +108,15 @@ export function receivePacket(session: Session, packet: Message): SessionResult 
     }
     case 'PUBREL':
       return respond('PUBCOMP', { held: session.held.filter((entry) => entry !== id) })
-    // PUBACK and PUBCOMP.
-    default:
+    case 'PUBACK':
+    case 'PUBCOMP':
       return { session: withOutgoing(session, id, undefined), packets: [], acknowledged: id }
   }
 }
+
+/** A session's key is its name. The key of an outgoing message adds its id. */
+const sessionRecords = diskRecords<Pick<Session, 'held' | 'subscribed'>>()
+const outgoingRecords = diskRecords<Outgoing>()
 
 /** Returns the disk writes that persist the changes to a session under `name`. */
 export function sessionWrites(name: string, before: Session | undefined, after: Session): readonly Effect[] {
@@ -130,10 +124,10 @@ export function sessionWrites(name: string, before: Session | undefined, after: 
   const { held, subscribed } = after
   const isSame = before && String(before.held) === String(held) && before.subscribed === subscribed
   return [
-    ...(isSame ? [] : [write(name, { held, subscribed })]),
+    ...(isSame ? [] : [sessionRecords.write(name, { held, subscribed })]),
     ...changed.map((id) => {
       const outgoing = after.out.get(id)
-      return outgoing ? write(`${name} ${id}`, outgoing) : erase(`${name} ${id}`)
+      return outgoing ? outgoingRecords.write(`${name} ${id}`, outgoing) : erase(`${name} ${id}`)
     }),
   ]
 }
@@ -147,9 +141,11 @@ export function writeBeforeSending(effects: readonly Effect[]): readonly Effect[
 
 /** Reads a session from the disk. Any of its messages may have been sent before the crash, so all count as sent. */
 export function restoreSession(name: string, disk: Readonly<Record<string, Json>>): Session {
-  const { held = [], subscribed = null } = (disk[name] ?? {}) as Partial<Pick<Session, 'held' | 'subscribed'>>
+  const { held = [], subscribed = null } = sessionRecords.read(name, disk[name]) ?? {}
   const out = asSent(
-    Object.entries(disk).flatMap(([key, entry]) => (key.startsWith(`${name} `) && entry ? [entry as Outgoing] : [])),
+    Object.entries(disk).flatMap(([key, entry]) =>
+      key.startsWith(`${name} `) ? (outgoingRecords.read(key, entry) ?? []) : [],
+    ),
   )
   return { held, subscribed, out, changedIds: [], lastId: out.last()?.key ?? 0 }
 }

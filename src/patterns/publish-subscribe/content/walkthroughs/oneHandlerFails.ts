@@ -1,9 +1,10 @@
 // A story about an event bus: how it isolates services from each other's failures, compared with direct calls.
 import type { Instant, RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { PubSubSettings } from '../../parameters.ts'
+import { handledFields } from '../../protocol/directCalls.ts'
 import { publishAt, SLOW_NETWORK } from './runs.ts'
 
-const received = ({ nodes }: RunInstant, id: string) => Number(nodes[id]?.context.got ?? 0)
+const received = ({ nodes }: RunInstant, id: string) => handledFields.of(nodes[id]).got ?? 0
 const withDirectCalls = (now: Instant): RunInstant => now.twin ?? now
 
 const signUps = (...timesMs: readonly number[]) => publishAt('users', timesMs)

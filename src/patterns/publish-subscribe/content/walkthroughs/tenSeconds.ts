@@ -1,12 +1,13 @@
 // A story about topics and fan-out, what a disconnected subscriber misses, and what each QoS guarantees.
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { PubSubSettings } from '../../parameters.ts'
+import { sessionFields } from '../../protocol/broker.ts'
+import { subscriberFields } from '../../protocol/clientHandlers.ts'
 import { publishAt, SLOW_NETWORK } from './runs.ts'
 
 /** The subscriber's backlog at the broker, or null if it has no session. */
 function queuedFor({ nodes }: RunInstant, id: string): number | null {
-  const queue = nodes.broker?.context[id]
-  return Array.isArray(queue) ? queue.length : null
+  return sessionFields.of(nodes.broker)[id]?.length ?? null
 }
 
 const missing = ({ metrics }: RunInstant) => Number(metrics.missing)
@@ -209,7 +210,7 @@ export const tenSeconds: Walkthrough<PubSubSettings> = {
       },
       nodes: ['sub4'],
       parts: ['retained'],
-      holds: [({ nodes }) => nodes.sub4?.context.value === 3 && nodes.sub4.context.got === 1],
+      holds: [({ nodes }) => subscriberFields.of(nodes.sub4).value === 3 && subscriberFields.of(nodes.sub4).got === 1],
       question: {
         asks: {
           en: 'Subscribers confirm each message with an **acknowledgement** (ack). Suppose @sub1 receives message 3, but the network loses its ack. How many times does it process that message?',
