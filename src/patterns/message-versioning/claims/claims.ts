@@ -1,13 +1,13 @@
 // The claims of this pattern: no message is silently misread, and none is rejected if all versions are compatible.
 
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { VersioningSettings } from '../parameters.ts'
 import { areMutuallyReadable } from '../protocol/versions.ts'
 import { type Outcome, outcomeOf, readingIn } from './readings.ts'
 
 /** Both claims are tested when a consumer reads a message that was written with another schema version. */
-function crossesVersions(event: TraceEvent): boolean {
+function crossesVersions(event: TraceEvent<TraceTypes>): boolean {
   const reading = readingIn(event)
   return reading !== null && reading.written !== reading.as
 }

@@ -1,16 +1,18 @@
 // What the changes to a node's fields mean, for the evidence of a violation.
-import { type ChangeDescriber, fieldsOf } from '../../../pattern-api/evidence.ts'
+import type { ChangeDescriber } from '../../../pattern-api/evidence.ts'
+import { consumerFields } from '../protocol/consumer.ts'
 
-export const describeChange: ChangeDescriber = ({ last = null }) => {
-  const { record, written, as: version, taken } = fieldsOf(last)
-  if (record === undefined) return null
-  const { order } = fieldsOf(record)
+export const describeChange: ChangeDescriber = (changes) => {
+  const { last } = consumerFields.read(changes)
+  if (!last) return null
+  const { record, written, as: version, taken } = last
+  const { order } = record
   if (!taken)
     return {
       en: `rejects order ${order}, written in version ${written}`,
       fr: `rejette la commande ${order}, écrite en version ${written}`,
     }
-  const { currency } = fieldsOf(taken)
+  const { currency } = taken
   const reading = currency
     ? { en: `with the currency ${currency}`, fr: `avec la devise ${currency}` }
     : { en: 'with no currency', fr: 'sans devise' }

@@ -1,8 +1,9 @@
 // The outcome of each message that a consumer reads, for the claims, captions, chart and metrics.
 
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { VersioningSettings } from '../parameters.ts'
-import { currencyOf, lastReadingIn, type Reading } from '../protocol/versions.ts'
+import { consumerFields } from '../protocol/consumer.ts'
+import { currencyOf, type Reading } from '../protocol/versions.ts'
 
 /** `empty`: the consumer accepted a message that lacks a required field. `wrong`: it misread the currency. */
 export type Outcome = 'read' | 'refused' | 'empty' | 'wrong'
@@ -15,8 +16,8 @@ export function outcomeOf({ taken, by }: Reading, settings: VersioningSettings):
 }
 
 /** The reading that the event records, if any. */
-export function readingIn(event: TraceEvent): Reading | null {
-  return event.type === 'node.context' ? lastReadingIn(event.changes) : null
+export function readingIn(event: TraceEvent<TraceTypes>): Reading | null {
+  return consumerFields.changedBy(event).last ?? null
 }
 
 export function seriesOf(read: Reading, settings: VersioningSettings): 'read' | 'refused' | 'wrong' {

@@ -1,10 +1,11 @@
 // Captions for upgrades, for the first time that a consumer reads a message of another version, and for a rejected schema.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { outcomeOf, readingIn } from '../claims/readings.ts'
 import type { VersioningSettings } from '../parameters.ts'
-import { type Reading, schemaOf } from '../protocol/versions.ts'
+import { type Reading, schemaOf, versionFields } from '../protocol/versions.ts'
 
 /** Fields that not every version has. */
 const FIELDS: Readonly<Record<string, { readonly one: LocalizedText; readonly none: LocalizedText }>> = {
@@ -12,20 +13,27 @@ const FIELDS: Readonly<Record<string, { readonly one: LocalizedText; readonly no
   coupon: { one: { en: 'a coupon', fr: 'un coupon' }, none: { en: 'no coupon', fr: 'pas de coupon' } },
 }
 
-export function captions(settings: VersioningSettings, variant: string): Captions<null> {
-  return {
-    start: null,
-    next: (_, event, emit) => {
-      if (event.type !== 'node.context') return null
-      const { node, changes } = event
-      const reading = readingIn(event)
-      const says = reading && describeReading(reading, node, settings, variant)
-      if (says) emit({ node, says, once: `${outcomeOf(reading, settings)} ${reading.written} ${reading.as}` })
-      if (Number(changes.version) > 1) emit({ node, series: 'upgrade', says: upgraded(node, Number(changes.version)) })
-      if (Number(changes.barred) > 0) emit({ node, once: 'barred', says: rejectedVersion(Number(changes.barred)) })
-      return null
-    },
-  }
+export function captions(settings: VersioningSettings, variant: string): Captions {
+  return combineCaptions(upgradeCaptions, readingCaptions(settings, variant))
+}
+
+const upgradeCaptions = eventCaptions((event) => {
+  if (event.type !== 'node.context') return null
+  const { node } = event
+  const { version = 1, barred = 0 } = versionFields.changedBy(event)
+  const captions: Caption[] = []
+  if (version > 1) captions.push({ node, series: 'upgrade', says: upgraded(node, version) })
+  if (barred > 0) captions.push({ node, once: 'barred', says: rejectedVersion(barred) })
+  return captions
+})
+
+function readingCaptions(settings: VersioningSettings, variant: string): Captions {
+  return eventCaptions((event) => {
+    const reading = readingIn(event)
+    if (event.type !== 'node.context' || !reading) return null
+    const says = describeReading(reading, event.node, settings, variant)
+    return says && { node: event.node, says, once: `${outcomeOf(reading, settings)} ${reading.written} ${reading.as}` }
+  })
 }
 
 const upgraded = (node: string, version: number): LocalizedText => ({

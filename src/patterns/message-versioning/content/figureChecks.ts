@@ -2,10 +2,10 @@
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { readingIn } from '../claims/readings.ts'
-import { lastReadingIn } from '../protocol/versions.ts'
+import { consumerFields } from '../protocol/consumer.ts'
 
-const lastReading = ({ nodes }: RunInstant, id: string) => lastReadingIn(nodes[id]?.context)
-const rejectedBy = ({ nodes }: RunInstant, id: string) => Number(nodes[id]?.context.refused)
+const lastReading = ({ nodes }: RunInstant, id: string) => consumerFields.of(nodes[id]).last
+const rejectedBy = ({ nodes }: RunInstant, id: string) => consumerFields.of(nodes[id]).refused
 
 /** The currencies that the consumers have recorded for the orders in dollars. */
 const recordedForDollars = ({ trace }: RunInstant) =>

@@ -1,29 +1,27 @@
 // The roles (producer, topic and consumer): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
+import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { type ConsumerContext, consumerMachine } from '../protocol/consumer.ts'
-import { type ProducerContext, producerMachine } from '../protocol/producer.ts'
-import { type TopicContext, topicMachine } from '../protocol/topic.ts'
+import { consumerFields, consumerMachine } from '../protocol/consumer.ts'
+import { producerFields, producerMachine } from '../protocol/producer.ts'
+import { topicFields, topicMachine } from '../protocol/topic.ts'
+import type { versionFields } from '../protocol/versions.ts'
 
 const UPGRADE_ACTION: Readonly<Record<string, LocalizedText>> = {
   upgrade: { en: 'Upgrade to the next version', fr: 'Passer à la version suivante' },
 }
 
-const VERSION_FIELDS: Readonly<Record<string, LocalizedText>> = {
+const VERSION_FIELDS: Readonly<Record<keyof FieldsOf<typeof versionFields>, LocalizedText>> = {
   version: { en: 'Schema version', fr: 'Version du schéma' },
   barred: { en: 'Version rejected by the registry', fr: 'Version rejetée par le registre' },
 }
 
-const producer: Role = {
+const producer = defineRole({
   title: { en: 'Producer', fr: 'Producteur' },
   machine: producerMachine,
   client: true,
-  show: (producer: ProducerContext) => ({
-    version: producer.version,
-    open: producer.open.size,
-    barred: producer.barred,
-  }),
+  show: producerFields.show,
   actions: UPGRADE_ACTION,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
@@ -38,13 +36,13 @@ const producer: Role = {
       tone: 'command',
     },
   },
-}
+})
 
-const topic: Role = {
+const topic = defineRole({
   title: { en: 'Topic', fr: 'Topic' },
   kind: 'broker',
   machine: topicMachine,
-  show: ({ count }: TopicContext) => ({ count }),
+  show: topicFields.show,
   states: {
     empty: { title: { en: 'empty', fr: 'vide' }, tone: 'neutral' },
     keeping: { title: { en: 'running', fr: 'actif' }, tone: 'calm' },
@@ -66,20 +64,13 @@ const topic: Role = {
       tone: 'news',
     },
   },
-}
+})
 
-const consumer: Role = {
+const consumer = defineRole({
   title: { en: 'Consumer', fr: 'Consommateur' },
   kind: 'worker',
   machine: consumerMachine,
-  show: ({ version, read, refused, last, barred, place }: ConsumerContext) => ({
-    version,
-    read,
-    refused,
-    barred,
-    // The offset distinguishes two consecutive copies of a message that the network duplicated.
-    last: last && { ...last, place: place - 1 },
-  }),
+  show: consumerFields.show,
   actions: {
     ...UPGRADE_ACTION,
     replay: { en: 'Replay the topic from the start', fr: 'Relire le topic depuis le début' },
@@ -102,6 +93,6 @@ const consumer: Role = {
       tone: 'request',
     },
   },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { producer, topic, consumer }

@@ -14,15 +14,18 @@ import type { Picture, Remark, Scene } from '../../../drawing/picture.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import { type Outcome, outcomeOf, readingIn } from '../claims/readings.ts'
+import { type Outcome, outcomeOf } from '../claims/readings.ts'
 import type { VersioningSettings } from '../parameters.ts'
+import { consumerFields, OFFSET_KEY, readOffset } from '../protocol/consumer.ts'
 import type { Values } from '../protocol/schemas.ts'
-import { currencyOf, lastReadingIn, type StoredMessage, schemaOf } from '../protocol/versions.ts'
+import { messageRecords, topicFields } from '../protocol/topic.ts'
+import type { VersioningTrace } from '../protocol/trace.ts'
+import { currencyOf, schemaOf, versionFields } from '../protocol/versions.ts'
 import { fieldNameOf, fieldsOf, fieldToken, formatPrice, slotOf, trainOf } from './fields.ts'
 
 /** By consumer, the outcomes of its latest messages since its last upgrade or replay, oldest first. */
 type Results = Readonly<Record<string, readonly { readonly id: number; readonly outcome: Outcome }[]>>
-type Props = SceneProps<Results, VersioningSettings>
+type Props = SceneProps<Results, VersioningSettings, VersioningTrace>
 
 const SHOWN_RESULTS = 8
 
@@ -41,8 +44,8 @@ function resultsFold(settings: VersioningSettings): TraceFold<Results> {
   return {
     start: {},
     next: (results, event, id) => {
-      if (event.type !== 'node.context' || event.changes.last === undefined) return results
-      const reading = readingIn(event)
+      const reading = consumerFields.changedBy(event).last
+      if (event.type !== 'node.context' || reading === undefined) return results
       if (!reading) return { ...results, [event.node]: [] }
       const latest = [...(results[event.node] ?? []), { id, outcome: outcomeOf(reading, settings) }]
       return { ...results, [event.node]: latest.slice(-SHOWN_RESULTS) }
@@ -50,20 +53,20 @@ function resultsFold(settings: VersioningSettings): TraceFold<Results> {
   }
 }
 
-const versionOf = ({ snapshot }: Props, id: string) => Number(snapshot.nodes[id]?.context.version ?? 1)
+const versionOf = ({ snapshot }: Props, id: string) => versionFields.of(snapshot.nodes[id]).version ?? 1
 const fieldsKnownBy = (props: Props, id: string) =>
   schemaOf(props.variant, versionOf(props, id)).map(({ name }) => name)
 
-const offsetOf = ({ snapshot }: Props, id: string) => Number(snapshot.nodes[id]?.disk.place?.value ?? 0)
+const offsetOf = ({ snapshot }: Props, id: string) => readOffset(snapshot.nodes[id]?.disk[OFFSET_KEY]?.value)
 
 /** A repeated fetch brings a second copy of a message, which its consumer will discard. */
-const isSurplus = (props: Props, { id, to, message }: Flight) =>
+const isSurplus = (props: Props, { id, to, message }: Flight<VersioningTrace>) =>
   message.type === 'message' && props.snapshot.flights.has(id) && message.place !== offsetOf(props, to)
 
 function remarkOn(props: Props, id: string): Remark {
   const { snapshot, settings, lang } = props
   const version = `v${versionOf(props, id)}`
-  const reading = lastReadingIn(snapshot.nodes[id]?.context)
+  const reading = consumerFields.of(snapshot.nodes[id]).last
   const outcome = reading ? outcomeOf(reading, settings) : 'read'
   if (outcome === 'read') return { text: `${SCHEMA[lang]} ${version}` }
   const verdict = OUTCOMES[outcome].title[lang]
@@ -88,8 +91,8 @@ function producer(props: Props & Form, id: string): Part {
 
 function topic(props: Props & Form): Part {
   const { snapshot, topology, variant, isTall } = props
-  const { context, disk = {} } = snapshot.nodes.topic ?? {}
-  const recordAt = (place: number) => (disk[place]?.value as StoredMessage | null | undefined)?.record
+  const { disk = {} } = snapshot.nodes.topic ?? {}
+  const recordAt = (place: number) => messageRecords.read(String(place), disk[place]?.value)?.record
   const offsets = idsOf(topology.nodes, 'consumer').map((id) => offsetOf(props, id))
   const columns = isTall ? { min: 8, max: 8 } : { min: 5, max: 7 }
   const stored = log({
@@ -103,7 +106,7 @@ function topic(props: Props & Form): Part {
     })),
     first: 0,
     // The newest message may take the column that a log keeps free.
-    last: Number(context?.count ?? 0) - 2,
+    last: (topicFields.of(snapshot.nodes.topic).count ?? 0) - 2,
     // The message that the slowest consumer has just read stays in view.
     keeps: Math.min(...offsets) - 1,
     columns,
@@ -115,7 +118,7 @@ function consumer(props: Props & Form, id: string): Part {
   const { snapshot, folded, variant, lang, isCompact } = props
   // The slots are emptied for the next message, so that it is seen to land.
   const isExpecting = [...snapshot.flights.values()].some((flight) => flight.to === id && !isSurplus(props, flight))
-  const reading = isExpecting ? null : lastReadingIn(snapshot.nodes[id]?.context)
+  const reading = isExpecting ? null : (consumerFields.of(snapshot.nodes[id]).last ?? null)
   const reader = { id, knows: fieldsKnownBy(props, id), reading, variant, lang }
   const slots = fieldsOf(variant).map((field, index) => {
     const [token, word] = slotOf(field, reader) ?? []
@@ -134,7 +137,7 @@ function consumer(props: Props & Form, id: string): Part {
   return node(id, { holds, note: remarkOn(props, id), labelsAt: 'below' })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<VersioningTrace> {
   const { nodes } = props.topology
   const producers = idsOf(nodes, 'producer').map((id) => producer(props, id))
   const consumers = idsOf(nodes, 'consumer').map((id) => consumer(props, id))
@@ -146,7 +149,7 @@ function scene(props: Props & Form): Scene {
       if (message.type === 'fetch' || isSurplus(props, flight)) return { isMinor: true, isFaded: true }
       return {
         shape: 'request',
-        cargo: trainOf(to, message.record as Values),
+        cargo: trainOf(to, message.record),
         hasEnvelope: true,
         isLarge: true,
         largeSize: props.isCompact ? 20 : 26,
@@ -165,4 +168,4 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}.`
 }
 
-export const picture: Picture<Results, VersioningSettings> = { fold: resultsFold, scene, describe }
+export const picture: Picture<Results, VersioningSettings, VersioningTrace> = { fold: resultsFold, scene, describe }

@@ -1,24 +1,20 @@
 // A consumer reads each message of the topic with its own schema. It skips the messages that it rejects.
 // Simplified: rejected messages are only counted, and every consumer reads every message.
 
-import { type Effect, SYNC, send, startTimer, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import type { Json } from '../../../sim/json.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { VersioningSettings } from '../parameters.ts'
-import {
-  loadVersion,
-  type Reading,
-  readMessage,
-  type StoredMessage,
-  upgradeVersion,
-  type Versioned,
-} from './versions.ts'
+import { type ConsumerTimer, type Delivery, send, startTimer } from './trace.ts'
+import { loadVersion, type Reading, readMessage, upgradeVersion, type Versioned, versionFields } from './versions.ts'
 
-type Delivery = StoredMessage & { readonly type: 'message'; readonly place: number }
-type ConsumerEvent = Received<Delivery> | Signal<'again'> | Signal<'upgrade'> | Signal<'replay'>
+type ConsumerEvent = Received<Delivery> | ConsumerTimer | Signal<'upgrade'> | Signal<'replay'>
 
-export interface ConsumerContext extends Versioned {
+interface ConsumerContext extends Versioned {
   /** The offset of the next message. */
   readonly place: number
   /** Counted since the latest upgrade or replay. */
@@ -26,6 +22,19 @@ export interface ConsumerContext extends Versioned {
   readonly refused: number
   readonly last: Reading | null
 }
+
+export const consumerFields = shownFields((consumer: ConsumerContext) => {
+  const { version, barred } = versionFields.show(consumer)
+  const { read, refused, last, place } = consumer
+  // The offset distinguishes two consecutive copies of a message that the network duplicated.
+  return { version, read, refused, barred, last: last && { ...last, place: place - 1 } }
+})
+
+export const OFFSET_KEY = 'place'
+const offsetRecord = diskRecords<number>()
+
+/** The offset in the record under `OFFSET_KEY`. Without a readable record, a consumer starts from the beginning. */
+export const readOffset = (record: Json | undefined) => offsetRecord.read(OFFSET_KEY, record) ?? 0
 
 const RESET_COUNTS = { read: 0, refused: 0, last: null }
 
@@ -37,7 +46,7 @@ const fetch = ({ node }: Versioned, place: number): readonly Effect[] => [
 
 export const consumerMachine = reducerMachine<ConsumerContext, ConsumerEvent, VersioningSettings>({
   id: 'consumer',
-  start: (input) => ({ ...loadVersion(input), ...RESET_COUNTS, place: Number(input.disk.place ?? 0) }),
+  start: (input) => ({ ...loadVersion(input), ...RESET_COUNTS, place: readOffset(input.disk[OFFSET_KEY]) }),
   onStart: (consumer) => fetch(consumer, consumer.place),
   on: {
     message: (consumer, { message }) => {
@@ -45,7 +54,10 @@ export const consumerMachine = reducerMachine<ConsumerContext, ConsumerEvent, Ve
       if (message.place !== consumer.place) return {}
       const last = readMessage(consumer, message)
       const counted = last.taken ? { read: consumer.read + 1 } : { refused: consumer.refused + 1 }
-      return { update: { ...counted, last, place }, effects: [write('place', place), SYNC, ...fetch(consumer, place)] }
+      return {
+        update: { ...counted, last, place },
+        effects: [offsetRecord.write(OFFSET_KEY, place), SYNC, ...fetch(consumer, place)],
+      }
     },
     again: (consumer) => ({ effects: fetch(consumer, consumer.place) }),
     upgrade: (consumer) => {
@@ -54,7 +66,7 @@ export const consumerMachine = reducerMachine<ConsumerContext, ConsumerEvent, Ve
     },
     replay: (consumer) => ({
       update: { ...RESET_COUNTS, place: 0 },
-      effects: [write('place', 0), SYNC, ...fetch(consumer, 0)],
+      effects: [offsetRecord.write(OFFSET_KEY, 0), SYNC, ...fetch(consumer, 0)],
     }),
   },
   states: {

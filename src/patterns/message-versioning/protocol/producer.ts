@@ -1,7 +1,6 @@
 // A producer writes each order with its own schema, and tags the message with that version.
 // Simplified: it never resends a message.
 
-import { complete, send, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import {
   callsWithTimeout,
   finishCall,
@@ -9,19 +8,22 @@ import {
   type OpenCalls,
 } from '../../../pattern-parts/node/openCalls.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Invoked, Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { VersioningSettings } from '../parameters.ts'
-import { loadVersion, recordOf, upgradeVersion, type Versioned } from './versions.ts'
+import { complete, type ProducerTimer, type Publish, type Stored, send } from './trace.ts'
+import { loadVersion, recordOf, upgradeVersion, type Versioned, versionFields } from './versions.ts'
 
-type ProducerEvent =
-  | Invoked
-  | Received<{ readonly type: 'stored'; readonly call: number }>
-  | TimerFired<'patience'>
-  | Signal<'upgrade'>
+type ProducerEvent = Invoked | Received<Stored> | ProducerTimer | Signal<'upgrade'>
 
-export interface ProducerContext extends OpenCalls<true>, Versioned {}
+interface ProducerContext extends OpenCalls<true>, Versioned {}
+
+export const producerFields = shownFields((producer: ProducerContext) => {
+  const { version, barred } = versionFields.show(producer)
+  return { version, open: producer.open.size, barred }
+})
 
 /** The timer's name appears in released traces. */
 const calls = callsWithTimeout('patience')
@@ -32,7 +34,13 @@ export const producerMachine = reducerMachine<ProducerContext, ProducerEvent, Ve
   on: {
     invoke: (producer, { id }) => {
       const { node, version, open } = producer
-      const message = { type: 'publish', call: id, by: node.id, written: version, record: recordOf(id, producer) }
+      const message: Publish = {
+        type: 'publish',
+        call: id,
+        by: node.id,
+        written: version,
+        record: recordOf(id, producer),
+      }
       const timeoutMs = 2 * maxLatencyMs(node.settings) + 1000
       return {
         update: { open: open.set(id, true) },

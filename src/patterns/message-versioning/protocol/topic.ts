@@ -1,18 +1,18 @@
 // The topic stores every message as it was written. Consumers fetch them by offset (`place`).
 // Simplified: it has one partition, deletes nothing, and returns one message per fetch.
 
-import { type Effect, SYNC, send, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withoutKey } from '../../../pattern-parts/node/records.ts'
 import { reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received } from '../../../sim/node.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
+import { type Fetch, type Publish, send } from './trace.ts'
 import type { StoredMessage } from './versions.ts'
 
-type Publish = StoredMessage & { readonly type: 'publish'; readonly call: number }
-type Fetch = { readonly type: 'fetch'; readonly place: number }
-
-export interface TopicContext {
+interface TopicContext {
   /** By offset. */
   readonly log: PersistentMap<StoredMessage>
   readonly count: number
@@ -20,17 +20,26 @@ export interface TopicContext {
   readonly waiting: Readonly<Record<string, number>>
 }
 
+export const topicFields = shownFields(({ count }: TopicContext) => ({ count }))
+
+/** A message's key is its offset. */
+export const messageRecords = diskRecords<StoredMessage>()
+
 function start({ disk }: NodeInput): TopicContext {
   let log: PersistentMap<StoredMessage> = EMPTY
   let count = 0
-  for (; disk[count] !== undefined; count++) log = put(log, String(count), disk[count] as StoredMessage)
+  for (; disk[count] !== undefined; count++) {
+    const key = String(count)
+    const stored = messageRecords.read(key, disk[key])
+    if (stored) log = put(log, key, stored)
+  }
   return { log, count, waiting: {} }
 }
 
 const deliver = (to: string, place: number, { by, written, record }: StoredMessage): Effect =>
   send(to, { type: 'message', place, by, written, record })
 
-export const topicMachine = reducerMachine<TopicContext, Received<Publish> | Received<Fetch>>({
+export const topicMachine = reducerMachine<TopicContext, Received<Publish | Fetch>>({
   id: 'topic',
   start,
   on: {
@@ -46,7 +55,7 @@ export const topicMachine = reducerMachine<TopicContext, Received<Publish> | Rec
           waiting: waitingConsumers.reduce((others, consumer) => withoutKey(others, consumer), waiting),
         },
         effects: [
-          write(String(count), stored),
+          messageRecords.write(String(count), stored),
           SYNC,
           send(from, { type: 'stored', call }),
           ...waitingConsumers.map((consumer) => deliver(consumer, count, stored)),

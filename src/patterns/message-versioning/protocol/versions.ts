@@ -2,9 +2,10 @@
 // Upcasting follows G. Young, "Versioning in an Event Sourced System", 2017, and Axon Framework, "Event Versioning".
 // Simplified: the registry is not a node. Its decision on each version is known in advance.
 
-import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { VersioningSettings } from '../parameters.ts'
 import { canRead, type Field, isCompatible, resolve, type Schema, type Values } from './schemas.ts'
@@ -50,9 +51,15 @@ export interface Versioned {
   readonly barred: number
 }
 
+/** The fields that both producers and consumers show. */
+export const versionFields = shownFields(({ version, barred }: Versioned) => ({ version, barred }))
+
 /** The installed version is on disk, so it survives a crash. */
+const VERSION_KEY = 'version'
+const versionRecord = diskRecords<number>()
+
 export function loadVersion({ disk, ...node }: NodeInput<VersioningSettings>): Versioned {
-  const saved = Number(disk.version)
+  const saved = versionRecord.read(VERSION_KEY, disk[VERSION_KEY]) ?? 1
   // A damaged record can name a version that does not exist.
   return { node, version: schemaOf(node.variant, saved).length > 0 ? saved : 1, barred: 0 }
 }
@@ -62,7 +69,7 @@ export function upgradeVersion({ node, version }: Versioned): HandlerResult<Vers
   const known = VERSIONS[node.variant] ?? []
   const next = registeredVersions(node.variant, node.settings).find((candidate) => candidate > version)
   const barred = next === version + 1 || version === known.length ? 0 : version + 1
-  const install: readonly Effect[] = next ? [write('version', next), SYNC] : []
+  const install: readonly Effect[] = next ? [versionRecord.write(VERSION_KEY, next), SYNC] : []
   return { update: { barred, version: next ?? version }, effects: install }
 }
 
@@ -108,10 +115,6 @@ export type StoredMessage = {
 
 /** A message as a consumer at version `as` read it. `taken` is null if it was rejected, and a missing field is null. */
 export type Reading = StoredMessage & { readonly as: number; readonly taken: Values | null }
-
-/** Returns the latest reading in a consumer's fields, or in a change to them. */
-export const lastReadingIn = (fields: Readonly<Record<string, Json>> | undefined) =>
-  (fields?.last ?? null) as Reading | null
 
 export function readMessage({ node, version }: Versioned, { by, written, record }: StoredMessage): Reading {
   const { variant, settings } = node

@@ -2,13 +2,13 @@
 
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { VersioningSettings } from '../../parameters.ts'
-import { lastReadingIn } from '../../protocol/versions.ts'
+import { consumerFields } from '../../protocol/consumer.ts'
 import { SLOW } from '../situations.ts'
 
-const readBy = ({ nodes }: RunInstant, consumer: string) => Number(nodes[consumer]?.context.read ?? 0)
-const rejectedBy = ({ nodes }: RunInstant, consumer: string) => Number(nodes[consumer]?.context.refused ?? 0)
+const readBy = ({ nodes }: RunInstant, consumer: string) => consumerFields.of(nodes[consumer]).read ?? 0
+const rejectedBy = ({ nodes }: RunInstant, consumer: string) => consumerFields.of(nodes[consumer]).refused ?? 0
 
-const lastReading = ({ nodes }: RunInstant) => lastReadingIn(nodes.c1?.context)
+const lastReading = ({ nodes }: RunInstant) => consumerFields.of(nodes.c1).last
 
 /** True if the first consumer has just applied the default currency to an old message from the second producer. */
 function hasMisreadDollars(now: RunInstant): boolean {
@@ -217,7 +217,7 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       id: 'default-value',
       run: { interventions: WITH_DEFAULT },
       fromMs: 8080,
-      until: (now) => now.nodes.c1?.context.version === 3 && readBy(now, 'c1') >= 3,
+      until: (now) => consumerFields.of(now.nodes.c1).version === 3 && readBy(now, 'c1') >= 3,
       speed: 0.25,
       leadIn: {
         en: '@c1 moves to version 3, and replays the topic again. Watch its third slot.',
