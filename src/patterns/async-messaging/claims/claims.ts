@@ -2,12 +2,13 @@
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import type { MessagingTrace } from '../protocol/trace.ts'
 import { type Orders, ordersFold } from './orders.ts'
 
 /** True for a fault that strikes a copy of an accepted order. */
-function endangersAcceptedOrder(event: TraceEvent, { all }: Orders): boolean {
+function endangersAcceptedOrder(event: TraceEvent<MessagingTrace>, { all }: Orders): boolean {
   if (event.type === 'message.dropped')
-    return event.message.type === 'order' && all.get(Number(event.message.call))?.accepted != null
+    return event.message.type === 'order' && all.get(event.message.call)?.accepted != null
   if ((event.type !== 'node.crashed' && event.type !== 'disk.lost') || event.node === 'shop') return false
   return all
     .values()
@@ -38,7 +39,7 @@ export const claims: readonly Claim<MessagingSettings>[] = [
       const { start, next } = ordersFold(variant)
       return exercisedBy(
         (_event, { state }) => state.isTested,
-        safetyMonitor({ orders: start, isTested: false }, (before, event, id, broken) => {
+        safetyMonitor({ orders: start, isTested: false }, (before, event: TraceEvent<MessagingTrace>, id, broken) => {
           const orders = next(before.orders, event, id)
           if (orders === before.orders) return before
           if (orders.firstAcceptedLoss) broken(orders.firstAcceptedLoss.id, id)

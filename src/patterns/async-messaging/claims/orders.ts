@@ -3,6 +3,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { DiskKeys, TraceEvent } from '../../../sim/trace.ts'
 import { orderOf } from '../protocol/queue.ts'
+import type { MessagingTrace } from '../protocol/trace.ts'
 import { NO_OUTAGES, type Outages, trackOutages } from './outages.ts'
 
 /** How many copies of an order each place holds. */
@@ -50,7 +51,7 @@ const NO_COPIES: Copies = { shop: 0, network: 0, queue: 0, queueDisk: 0, dbMemor
 const isWaiting = ({ stored, lost }: Order) => stored === null && lost === null
 export const isQueued = (order: Order) => isWaiting(order) && order.copies.queue > 0
 
-export function ordersFold(variant: string): TraceFold<Orders> {
+export function ordersFold(variant: string): TraceFold<Orders, MessagingTrace> {
   return {
     start: START,
     next: (before, event, id) => trackOutages(trackCopies(before, event, id), event, variant === 'batch'),
@@ -59,8 +60,8 @@ export function ordersFold(variant: string): TraceFold<Orders> {
 
 type Change = (copies: Copies) => Partial<Copies>
 
-function trackCopies(before: Orders, event: TraceEvent, id: number): Orders {
-  const changeOne = (call: unknown, change: Change) => changeCopies(before, [Number(call)], change, event.t)
+function trackCopies(before: Orders, event: TraceEvent<MessagingTrace>, id: number): Orders {
+  const changeOne = (call: number, change: Change) => changeCopies(before, [call], change, event.t)
   const changeAll = (change: Change) => changeCopies(before, affectedCalls(before, change), change, event.t)
   switch (event.type) {
     case 'operation.invoked': {

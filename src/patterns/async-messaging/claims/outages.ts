@@ -1,6 +1,6 @@
 // Tracks the database's outages, and how long each one delays orders.
 import type { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 
 /** In µs. `to` is null until the span ends. */
 export interface Span {
@@ -30,7 +30,11 @@ const isOpen = (spans: readonly Span[]) => spans.at(-1)?.to === null
 const open = (spans: readonly Span[], t: number) => (isOpen(spans) ? spans : [...spans, { from: t, to: null }])
 const close = (spans: readonly Span[], t: number) => spans.map(({ from, to }) => ({ from, to: to ?? t }))
 
-export function trackOutages<State extends Backlog>(before: State, event: TraceEvent, isBatch: boolean): State {
+export function trackOutages<State extends Backlog>(
+  before: State,
+  event: TraceEvent<TraceTypes>,
+  isBatch: boolean,
+): State {
   const state = trackNodes(before, event)
   const { outages, delays, waiting, usualBacklog, isSending } = state
   if (isOpen(outages)) {
@@ -45,7 +49,7 @@ export function trackOutages<State extends Backlog>(before: State, event: TraceE
   return !oldest || hasCaughtUp ? { ...state, delays: close(delays, event.t) } : state
 }
 
-function trackNodes<State extends Backlog>(before: State, event: TraceEvent): State {
+function trackNodes<State extends Backlog>(before: State, event: TraceEvent<TraceTypes>): State {
   switch (event.type) {
     case 'node.state':
       return event.node === 'queue' ? { ...before, isSending: event.state === 'sending' } : before

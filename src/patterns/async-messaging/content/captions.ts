@@ -2,30 +2,50 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { pluralize } from '../../../text/pluralize.ts'
-import { ordersFold } from '../claims/orders.ts'
+import { type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import type { MessagingTrace } from '../protocol/trace.ts'
+
+type Event = TraceEvent<MessagingTrace>
 
 export function captions(_: MessagingSettings, variant: string): Captions {
-  return captionsFromFold(ordersFold(variant), (event, before, after): Caption | null => {
-    if (event.type === 'message.sent' && event.from === 'queue' && event.to === 'shop') return ACCEPTED
-    const lost = after.lost - before.lost
-    if (lost > 0 && event.type === 'node.crashed' && event.node === 'queue') return lostInCrash(lost)
-    if (lost > 0 && event.type === 'operation.completed')
-      return abandoned(event.t - (before.all.get(event.id)?.placedAt ?? event.t))
-    if (event.type === 'timer.fired' && event.timer === 'night')
-      return after.queued > 0 ? batchStarts(after.queued) : null
-    // The queue is known to be running only if it is sending orders.
-    if (variant === 'queued' && after.isSending && 'node' in event && event.node === 'db') {
-      if (event.type === 'node.crashed') return DATABASE_DOWN
-      if (event.type === 'node.restarted') return DATABASE_BACK
-    }
-    const delay = after.delays.at(-1)
-    const outage = after.outages.at(-1)
-    if (variant !== 'queued' || before.delays.at(-1)?.to !== null || !delay?.to || !outage?.to) return null
-    return caughtUp(delay.to - delay.from, outage.to - outage.from)
-  })
+  return captionsFromFold(
+    ordersFold(variant),
+    (event, before, after) =>
+      describeLoss(event, before, after) ??
+      describeQueue(event, after) ??
+      (variant === 'queued' && (describeOutage(event, after) ?? describeRecovery(before, after))),
+  )
+}
+
+function describeLoss(event: Event, before: Orders, after: Orders): Caption | null {
+  const lost = after.lost - before.lost
+  if (lost <= 0) return null
+  if (event.type === 'node.crashed' && event.node === 'queue') return lostInCrash(lost)
+  if (event.type !== 'operation.completed') return null
+  return abandoned(event.t - (before.all.get(event.id)?.placedAt ?? event.t))
+}
+
+function describeQueue(event: Event, { queued }: Orders): Caption | null {
+  if (event.type === 'message.sent' && event.message.type === 'accepted') return ACCEPTED
+  return event.type === 'timer.fired' && event.timer === 'night' && queued > 0 ? batchStarts(queued) : null
+}
+
+function describeOutage(event: Event, { isSending }: Orders): Caption | null {
+  // The queue is known to be running only if it is sending orders.
+  if (!isSending) return null
+  if (event.type === 'node.crashed' && event.node === 'db') return DATABASE_DOWN
+  return event.type === 'node.restarted' && event.node === 'db' ? DATABASE_BACK : null
+}
+
+function describeRecovery(before: Orders, after: Orders): Caption | null {
+  const wasLate = before.delays.at(-1)?.to === null
+  const delay = after.delays.at(-1)
+  const outage = after.outages.at(-1)
+  return wasLate && delay?.to && outage?.to ? caughtUp(delay.to - delay.from, outage.to - outage.from) : null
 }
 
 const ACCEPTED: Caption = {

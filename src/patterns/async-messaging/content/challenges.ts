@@ -1,10 +1,12 @@
 // Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge, Condition } from '../../../pattern-api/challenge.ts'
 import { ends, NETWORK, once, reaches, violates } from '../../../pattern-parts/goals.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
 
-const orders = ordersFold('queued')
+const orders: TraceFold<Orders> = ordersFold('queued')
 
 /** Met when the last copy of any order disappears, whether or not the order was accepted. */
 const losesOrder =
@@ -30,7 +32,7 @@ export const challenges: readonly Challenge<MessagingSettings>[] = [
     limits: { most: 1, kinds: ['slow', 'pause', 'crash'] },
     goal: reaches(
       10,
-      { field: 'orders', node: 'queue' },
+      { field: queueFields.name('orders'), node: 'queue' },
       { en: 'ten orders are waiting in the queue', fr: 'dix commandes attendent dans la file' },
     ),
     avoid: {

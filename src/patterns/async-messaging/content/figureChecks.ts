@@ -1,9 +1,10 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { queueFields } from '../protocol/queue.ts'
 
 const metric = ({ metrics }: RunInstant, id: string) => Number(metrics[id])
-const backlog = ({ nodes }: RunInstant) => Number(nodes.queue?.context.orders)
+const backlog = ({ nodes }: RunInstant) => Number(queueFields.of(nodes.queue).orders)
 
 export const figureChecks: FigureChecks = [
   [

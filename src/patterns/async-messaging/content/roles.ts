@@ -1,10 +1,10 @@
 // The roles (shop, queue and database): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { databaseOptions } from '../protocol/database.ts'
-import { type QueueContext, queueMachine } from '../protocol/queue.ts'
+import { queueFields, queueMachine } from '../protocol/queue.ts'
 import { shopOptions } from '../protocol/shop.ts'
 
 const shop: Role = {
@@ -22,11 +22,11 @@ const shop: Role = {
   kind: 'server',
 }
 
-const queue: Role = {
+const queue = defineRole({
   title: { en: 'Queue', fr: 'File' },
   kind: 'broker',
   machine: queueMachine,
-  show: ({ orders }: QueueContext) => ({ orders: orders.size }),
+  show: queueFields.show,
   states: {
     empty: { title: { en: 'empty', fr: 'vide' }, tone: 'calm' },
     collecting: { title: { en: 'waiting for the batch', fr: 'attend le batch' }, tone: 'waiting' },
@@ -44,7 +44,7 @@ const queue: Role = {
       tone: 'news',
     },
   },
-}
+})
 
 const database: Role = {
   ...createServerRole({

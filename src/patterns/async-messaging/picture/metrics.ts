@@ -3,11 +3,11 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { ordersFold } from '../claims/orders.ts'
 import type { Span } from '../claims/outages.ts'
 
-export function metrics(trace: Iterable<TraceEvent>, untilUs: number, variant: string): Metrics {
+export function metrics(trace: Iterable<TraceEvent<TraceTypes>>, untilUs: number, variant: string): Metrics {
   const { lost, waiting, longest, outages, delays } = foldTrace(ordersFold(variant), trace)
   const durationMs = ({ from, to }: Span) => ((to ?? untilUs) - from) / US_PER_MS
   const outage = outages.at(-1)

@@ -16,8 +16,9 @@ import { formatShortDuration } from '../../../text/durations.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { isQueued, type Order, type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import { type MessagingTrace, timers } from '../protocol/trace.ts'
 
-type Props = SceneProps<Orders, MessagingSettings>
+type Props = SceneProps<Orders, MessagingSettings, MessagingTrace>
 
 const TEXTS = {
   response: { en: 'max wait for a response', fr: 'attente max. du client' },
@@ -38,8 +39,8 @@ const SHOWN_CUSTOMERS = 12
 /** How many of the latest orders are searched for lost ones. */
 const SEARCHED_ORDERS = 200
 
-const orderKey = (call: unknown) => `order ${call}`
-const responseKey = (call: unknown) => `response ${call}`
+const orderKey = (call: number) => `order ${call}`
+const responseKey = (call: number) => `response ${call}`
 const dotOf = ({ call }: Order): Token => ({ key: orderKey(call), shape: 'request' })
 const isDown = ({ snapshot }: Props, id: string) => snapshot.nodes[id]?.status === 'crashed'
 const countStored = ({ all, waiting, lost }: Orders) => all.size - waiting.size - lost
@@ -77,7 +78,7 @@ function queuedTokens(props: Props): Token[] {
 
 function queueNode(props: Props): Part {
   const { folded, snapshot, variant, t, lang } = props
-  const batch = snapshot.nodes.queue?.timers.night
+  const batch = timers.running(snapshot.nodes.queue, 'night')
   const tube = {
     tokens: queuedTokens(props),
     capacity: Number.POSITIVE_INFINITY,
@@ -133,7 +134,7 @@ function waitsOf({ folded, t, lang }: Props) {
   }))
 }
 
-function lookOf(props: Props & Form, { from, to, message: { type, call } }: Flight): MessageLook {
+function lookOf(props: Props & Form, { from, to, message: { type, call } }: Flight<MessagingTrace>): MessageLook {
   const size = { isLarge: !props.isTall && !props.isCompact, largeSize: 20 }
   if (to === 'shop') return { key: responseKey(call), shape: type === 'error' ? 'error' : 'answer', ...size }
   // An order that cannot arrive stays in the queue, and only a small copy sets out.
@@ -141,7 +142,7 @@ function lookOf(props: Props & Form, { from, to, message: { type, call } }: Flig
   return { key: orderKey(call), ...size }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<MessagingTrace> {
   const { variant, isTall } = props
   const nodes =
     variant === 'synchronous'
@@ -166,7 +167,7 @@ function describe(props: Props): string {
   return `${[...counts.map((text) => text[lang]), ...waits].join(', ')}.`
 }
 
-export const picture: Picture<Orders, MessagingSettings> = {
+export const picture: Picture<Orders, MessagingSettings, MessagingTrace> = {
   fold: (_, variant) => ordersFold(variant),
   scene,
   describe,

@@ -5,30 +5,17 @@
 // An error is not an acknowledgement, so the order is resent.
 // Simplified: the consumer is part of the database node.
 
-import {
-  cancelTimer,
-  type Effect,
-  erase,
-  SYNC,
-  send,
-  startTimer,
-  type TimerFired,
-  write,
-} from '../../../pattern-parts/node/effects.ts'
+import { type Effect, erase, SYNC, write } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import { cancelTimer, type OrderRequest, type QueueTimer, type Stored, send, startTimer } from './trace.ts'
 
-type OrderMessage<Type> = { readonly type: Type; readonly call: number }
-/** `again` is the timeout of one order, and `night` starts a batch. */
-type QueueEvent =
-  | Received<OrderMessage<'order'>>
-  | Received<OrderMessage<'stored'>>
-  | TimerFired<'again'>
-  | Signal<'night'>
+type QueueEvent = Received<OrderRequest | Stored> | QueueTimer
 
-export interface QueueContext {
+interface QueueContext {
   readonly settings: MessagingSettings
   readonly isBatch: boolean
   /** By order, its position in the queue. An order stays until the database acknowledges it. */
@@ -42,6 +29,8 @@ export interface QueueContext {
   /** The time of day at which the queue started, in ms. */
   readonly startMs: number
 }
+
+export const queueFields = shownFields(({ orders }: QueueContext) => ({ orders: orders.size }))
 
 /** An order's key on the disks of the queue and of the database. */
 export const keyOf = (call: number) => `order ${call}`
@@ -104,8 +93,8 @@ export const queueMachine = reducerMachine<QueueContext, QueueEvent, MessagingSe
       : context.sent.flatMap((call) => sendToDatabase(context, call)),
   on: {
     order: (context, { from, message }) => {
-      const { type: _, call, ...attempt } = message
-      const accepted = send(from, { type: 'accepted', call, ...attempt })
+      const { call } = message
+      const accepted = send(from, { ...message, type: 'accepted' })
       // The shop is retrying, because it did not receive the confirmation.
       if (context.orders.has(call)) return { effects: [accepted] }
       const persist = context.settings.persistent ? [write(keyOf(call), true), SYNC] : []

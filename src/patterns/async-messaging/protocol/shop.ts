@@ -2,10 +2,11 @@
 // may retry until the order is confirmed.
 import type { ClientOptions } from '../../../pattern-parts/roles/client.ts'
 import type { MessagingSettings } from '../parameters.ts'
+import type { MessagingTrace } from './trace.ts'
 
 const RETRY_DELAY_MS = 500
 
-export const shopOptions: ClientOptions<MessagingSettings> = {
+export const shopOptions: ClientOptions<MessagingSettings, MessagingTrace> = {
   buildRequest: (_, { variant }) => ({ to: variant === 'synchronous' ? 'db' : 'queue', message: { type: 'order' } }),
   outcomes: { stored: 'ok', accepted: 'ok', error: 'fail' },
   timeoutMs: ({ callTimeout }) => callTimeout,

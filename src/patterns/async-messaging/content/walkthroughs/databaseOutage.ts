@@ -3,6 +3,7 @@
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import type { MessagingSettings } from '../../parameters.ts'
+import { queueFields } from '../../protocol/queue.ts'
 import { DATABASE_OUTAGE, QUEUE_CRASH, WITHOUT_RETRIES } from '../situations.ts'
 
 const metric = (now: RunInstant | undefined, id: string) => Number(now?.metrics[id])
@@ -125,7 +126,7 @@ export const databaseOutage: Walkthrough<MessagingSettings> = {
         en: 'Instead of losing orders, the queue builds up a **backlog**.',
         fr: 'Au lieu de perdre les commandes, la file accumule un **backlog**.',
       },
-      numbers: (now) => ({ lost: metric(now.twin, 'lost'), waiting: Number(now.nodes.queue?.context.orders) }),
+      numbers: (now) => ({ lost: metric(now.twin, 'lost'), waiting: Number(queueFields.of(now.nodes.queue).orders) }),
       hides: ['response', 'storage'],
       holds: [(now) => metric(now.twin, 'lost') > 5],
       question: {
@@ -167,7 +168,7 @@ export const databaseOutage: Walkthrough<MessagingSettings> = {
     },
     {
       id: 'backlog-drains',
-      until: ({ t, nodes }) => t > 10 * US_PER_S && nodes.queue?.context.orders === 0,
+      until: ({ t, nodes }) => t > 10 * US_PER_S && queueFields.of(nodes.queue).orders === 0,
       speed: 1,
       leadIn: {
         en: 'The database is running again. Watch the dots in the queue.',
