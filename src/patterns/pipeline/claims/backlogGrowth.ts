@@ -11,6 +11,7 @@ import {
   UNDISTURBED,
 } from '../../../sim/interventions/disturbance.ts'
 import { US_PER_S } from '../../../sim/time.ts'
+import type { PipelineTrace } from '../protocol/trace.ts'
 import { type Flow, flowFold } from './flow.ts'
 
 /** The growth (orders) that random arrivals may cause in a pipeline that keeps up. */
@@ -37,7 +38,7 @@ function isSettled(disturbance: Disturbance, t: number): boolean {
   return !hasSeenFault(disturbance) || t >= faultFreeSince(disturbance) + SETTLE_S * US_PER_S
 }
 
-export const backlogGrowthMonitor: Monitor<Growth> = {
+export const backlogGrowthMonitor: Monitor<Growth, PipelineTrace> = {
   start: { flow: flowFold.start, disturbance: UNDISTURBED, lowest: 0, excess: null },
   next: (before, event, id) => {
     const flow = flowFold.next(before.flow, event, id)

@@ -5,6 +5,8 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { DiskKeys, MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { queueBefore } from '../protocol/stages.ts'
+import type { PipelineTrace } from '../protocol/trace.ts'
+import { workerFields } from '../protocol/worker.ts'
 
 /** An order that the first queue has stored: when, in µs, and in which trace event. */
 interface Stored {
@@ -28,7 +30,7 @@ export interface Flow {
 const FIRST = queueBefore('address')
 const LAST = queueBefore('invoice')
 
-export const flowFold: TraceFold<Flow> = {
+export const flowFold: TraceFold<Flow, PipelineTrace> = {
   start: { inProgress: SortedMap.EMPTY, stored: SortedMap.EMPTY, done: 0, orderOf: {}, interrupted: [] },
   next: (before, event, id) => {
     switch (event.type) {
@@ -37,10 +39,10 @@ export const flowFold: TraceFold<Flow> = {
       case 'message.sent':
         return recordFinished(before, event)
       case 'node.context': {
-        const { order } = event.changes
+        const { order } = workerFields.changedBy(event)
         if (order === undefined) return before
         const others = withoutKey(before.orderOf, event.node)
-        return { ...before, orderOf: typeof order === 'number' ? { ...others, [event.node]: order } : others }
+        return { ...before, orderOf: order === null ? others : { ...others, [event.node]: order } }
       }
       case 'node.crashed': {
         const { node: worker } = event
@@ -68,7 +70,7 @@ export function findInProgress({ inProgress, stored }: Flow, call: number | null
   return call === null ? undefined : inProgress.get(stored.get(call) ?? -1)
 }
 
-function recordFinished(before: Flow, event: MessageSent): Flow {
+function recordFinished(before: Flow, event: MessageSent<PipelineTrace>): Flow {
   const order = findInProgress(before, finishedOrder(event))
   if (!order) return before
   const interrupted = before.interrupted.filter(({ call }) => call !== order.call)
@@ -76,7 +78,6 @@ function recordFinished(before: Flow, event: MessageSent): Flow {
 }
 
 /** The order that this event acknowledges in the last stage, if any. */
-export function finishedOrder(event: TraceEvent): number | null {
-  const isAcknowledgement = event.type === 'message.sent' && event.to === LAST && event.message.type === 'next'
-  return isAcknowledgement && typeof event.message.done === 'number' ? event.message.done : null
+export function finishedOrder(event: TraceEvent<PipelineTrace>): number | null {
+  return event.type === 'message.sent' && event.to === LAST && event.message.type === 'next' ? event.message.done : null
 }

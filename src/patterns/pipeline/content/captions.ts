@@ -3,11 +3,12 @@
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { MessageSent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { flowFold } from '../claims/flow.ts'
 import type { PipelineSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
 import { queueBefore, stageOf } from '../protocol/stages.ts'
+import { type OrderState, timers } from '../protocol/trace.ts'
 
 /** The backlog at which a stage is called the bottleneck. */
 const LARGE_BACKLOG = 8
@@ -21,19 +22,19 @@ const backlogCaptions: Captions<readonly string[]> = {
   start: [],
   next(backlogged, event, emit) {
     if (event.type !== 'node.context') return backlogged
-    const { node, changes } = event
-    if (changes.waiting === LARGE_BACKLOG && !backlogged.includes(node)) {
+    const { node } = event
+    const { waiting } = queueFields.changedBy(event)
+    if (waiting === LARGE_BACKLOG && !backlogged.includes(node)) {
       emit(bottleneckAt(node))
       return [...backlogged, node]
     }
-    if (changes.waiting !== 0 || !backlogged.includes(node)) return backlogged
+    if (waiting !== 0 || !backlogged.includes(node)) return backlogged
     emit({ node, says: { en: `@${node} is empty again.`, fr: `@${node} est de nouveau vide.` } })
     return backlogged.filter((queue) => queue !== node)
   },
 }
 
 function orderCaptions(settings: PipelineSettings): Captions {
-  const timeout = formatDuration(settings.visibilityTimeout * US_PER_MS)
   return captionsFromFold(flowFold, (event, { orderOf }): Caption | null => {
     switch (event.type) {
       case 'node.crashed': {
@@ -43,22 +44,26 @@ function orderCaptions(settings: PipelineSettings): Captions {
       case 'node.joined':
         return joined(event.node)
       case 'timer.fired': {
-        const [name, order] = event.timer.split(' ')
-        if (name !== 'visibility') return null
-        return {
-          node: event.node,
-          says: {
-            en: `Order ${order} has not been acknowledged within ${timeout.en}, so @${event.node} makes it available again.`,
-            fr: `La commande ${order} n’a pas été acquittée en ${timeout.fr} : @${event.node} la remet à disposition des workers.`,
-          },
-        }
+        const order = timers.about(event.timer, 'visibility')
+        return order === undefined ? null : timedOut(event.node, order, settings)
       }
       case 'message.sent':
-        return event.message.isFree === false ? blocked(event) : null
+        return event.message.type === 'state' && !event.message.isFree ? blocked(event.to, event.message) : null
       default:
         return null
     }
   })
+}
+
+function timedOut(queue: string, order: number, { visibilityTimeout }: PipelineSettings): Caption {
+  const timeout = formatDuration(visibilityTimeout * US_PER_MS)
+  return {
+    node: queue,
+    says: {
+      en: `Order ${order} has not been acknowledged within ${timeout.en}, so @${queue} makes it available again.`,
+      fr: `La commande ${order} n’a pas été acquittée en ${timeout.fr} : @${queue} la remet à disposition des workers.`,
+    },
+  }
 }
 
 function joined(node: string): Caption {
@@ -98,7 +103,7 @@ function bottleneckAt(queue: string): Caption {
   }
 }
 
-function blocked({ to, message: { call, by } }: MessageSent): Caption {
+function blocked(to: string, { call, by }: OrderState): Caption {
   return {
     node: to,
     once: `blocked ${to}`,

@@ -3,6 +3,7 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { happens, reaches, times, violates } from '../../../pattern-parts/goals.ts'
 import type { PipelineSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
 
 export const challenges: readonly Challenge<PipelineSettings>[] = [
   {
@@ -20,7 +21,7 @@ export const challenges: readonly Challenge<PipelineSettings>[] = [
     limits: { most: 1, kinds: ['slow'] },
     goal: reaches(
       10,
-      { field: 'waiting', node: 'queue3' },
+      { field: queueFields.name('waiting'), node: 'queue3' },
       { en: 'ten orders are waiting in the last queue', fr: 'dix commandes attendent dans la dernière file' },
     ),
   },

@@ -1,9 +1,10 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { queueFields } from '../protocol/queue.ts'
 
 const done = ({ metrics }: RunInstant) => Number(metrics.done)
-const waiting = ({ nodes }: RunInstant, queue = 'queue2') => Number(nodes[queue]?.context.waiting)
+const waiting = ({ nodes }: RunInstant, queue = 'queue2') => Number(queueFields.of(nodes[queue]).waiting)
 const blockedWorkers = ({ nodes }: RunInstant) =>
   ['price1', 'price3'].filter((id) => nodes[id]?.state === 'waiting').length
 

@@ -1,26 +1,28 @@
 // The roles, with the titles of their states, fields and messages.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
-import { type Queue, queueMachine } from '../protocol/queue.ts'
+import type { PipelineSettings } from '../parameters.ts'
+import { queueFields, queueMachine } from '../protocol/queue.ts'
 import { queueBefore, resendMs } from '../protocol/stages.ts'
 import { storeServer } from '../protocol/store.ts'
-import { type Worker, workerMachine } from '../protocol/worker.ts'
+import type { PipelineTrace } from '../protocol/trace.ts'
+import { workerFields, workerMachine } from '../protocol/worker.ts'
 
 /** An order is accepted as soon as the first queue has stored it. */
-const client = createClientRole({
+const client = createClientRole<PipelineSettings, PipelineTrace>({
   buildRequest: () => ({ to: queueBefore('address'), message: { type: 'put' } }),
   outcomes: { stored: 'ok' },
   timeoutMs: resendMs,
   messages: {},
 })
 
-export const queue: Role = {
+export const queue = defineRole({
   title: { en: 'Queue', fr: 'File' },
   kind: 'broker',
   machine: queueMachine,
-  show: ({ waiting, leases }: Queue) => ({ waiting: waiting.size, givenTo: leases.map(({ by }) => by) }),
+  show: queueFields.show,
   states: {
     empty: { title: { en: 'empty', fr: 'vide' }, tone: 'calm' },
     waiting: { title: { en: 'not empty', fr: 'non vide' }, tone: 'waiting' },
@@ -45,13 +47,13 @@ export const queue: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
-const worker: Role = {
+const worker = defineRole({
   title: { en: 'Worker', fr: 'Worker' },
   kind: 'worker',
   machine: workerMachine,
-  show: ({ order }: Worker) => ({ order: order?.call ?? null }),
+  show: workerFields.show,
   states: {
     free: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     working: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' },
@@ -93,7 +95,7 @@ const worker: Role = {
       tone: 'request',
     },
   },
-}
+})
 
 const store: Role = {
   ...createServerRole({

@@ -1,6 +1,7 @@
 // The backlog of each stage over time, which reveals the bottleneck.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { STAGE_NAMES } from '../content/names.ts'
+import { queueFields } from '../protocol/queue.ts'
 import { queueBefore, STAGES } from '../protocol/stages.ts'
 
 const TONES = { address: 'trying', price: 'waiting', invoice: 'good' } as const
@@ -12,8 +13,8 @@ export const backlogChart: Chart<null> = {
   series: STAGES.map((stage) => ({ id: queueBefore(stage), title: STAGE_NAMES[stage], tone: TONES[stage] })),
   start: null,
   next: (_, event, record) => {
-    if (event.type === 'node.context' && typeof event.changes.waiting === 'number')
-      record(event.node, event.changes.waiting)
+    const { waiting } = queueFields.changedBy(event)
+    if (event.type === 'node.context' && waiting !== undefined) record(event.node, waiting)
     return null
   },
 }

@@ -4,9 +4,10 @@ import { type Metrics, percentile } from '../../../pattern-api/metrics.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { findInProgress, finishedOrder, flowFold } from '../claims/flow.ts'
+import type { PipelineTrace } from '../protocol/trace.ts'
 
 /** Counts the orders, and measures the time from the first queue to the end of the pipeline. */
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<PipelineTrace>>): Metrics {
   const latenciesMs: number[] = []
   let flow = flowFold.start
   let id = 0

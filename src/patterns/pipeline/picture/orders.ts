@@ -4,6 +4,8 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Flow, finishedOrder, flowFold } from '../claims/flow.ts'
 import { nextStage, queueBefore, type Stage, stageOf, workersOf } from '../protocol/stages.ts'
+import type { PipelineTrace } from '../protocol/trace.ts'
+import { workerFields } from '../protocol/worker.ts'
 
 export const SHOWN_COMPLETED = 12
 
@@ -15,7 +17,7 @@ export interface Orders {
   readonly locked: readonly number[]
 }
 
-export const ordersFold: TraceFold<Orders> = {
+export const ordersFold: TraceFold<Orders, PipelineTrace> = {
   start: { flow: flowFold.start, completed: [], locked: [] },
   next: (before, event, id) => {
     const flow = flowFold.next(before.flow, event, id)
@@ -28,35 +30,40 @@ export const ordersFold: TraceFold<Orders> = {
   },
 }
 
-function nextLocked(locked: readonly number[], event: TraceEvent): readonly number[] {
+function nextLocked(locked: readonly number[], event: TraceEvent<PipelineTrace>): readonly number[] {
   if (event.type === 'node.crashed' && event.node === 'store') return []
   if (event.type !== 'message.sent' || event.from !== 'store') return locked
-  const { type, call, isFree } = event.message
-  if (type === 'saved') return locked.filter((other) => other !== call)
-  return isFree && !locked.includes(Number(call)) ? [...locked, Number(call)] : locked
+  const { message } = event
+  if (message.type === 'saved') return locked.filter((other) => other !== message.call)
+  const isGranted = message.type === 'state' && message.isFree
+  return isGranted && !locked.includes(message.call) ? [...locked, message.call] : locked
 }
 
 /** The order in a worker's hands. It has left them once it is on its way to the next queue. */
-export function orderAt({ nodes, flights }: RunSnapshot, worker: string): number | undefined {
-  const { state, context } = nodes[worker] ?? {}
-  const call = context?.order
-  if (typeof call !== 'number') return undefined
+export function orderAt({ nodes, flights }: RunSnapshot<PipelineTrace>, worker: string): number | undefined {
+  const { order: call = null } = workerFields.of(nodes[worker])
+  if (call === null) return undefined
   const next = nextStage(stageOf(worker))
-  if (!next || state !== 'waiting') return call
+  if (!next || nodes[worker]?.state !== 'waiting') return call
   const isLeaving = [...flights.values()].some(
     ({ from, to, message }) =>
-      message.call === call && [from, to].includes(worker) && [from, to].includes(queueBefore(next)),
+      (message.type === 'put' || message.type === 'stored') &&
+      message.call === call &&
+      [from, to].includes(worker) &&
+      [from, to].includes(queueBefore(next)),
   )
   return isLeaving ? undefined : call
 }
 
 /** The orders that a stage's queue has on its disk, except those that are with a worker or on a link. */
-export function ordersQueuedAt({ nodes, flights }: RunSnapshot, stage: Stage): number[] {
+export function ordersQueuedAt({ nodes, flights }: RunSnapshot<PipelineTrace>, stage: Stage): number[] {
   const queue = queueBefore(stage)
   const elsewhere = new Set([
-    ...workersOf(stage).map((id) => nodes[id]?.context.order),
-    ...[...flights.values()].map(({ from, to, message: { type, call, done } }) =>
-      from === queue && type === 'order' ? call : to === queue && done,
+    ...workersOf(stage).map((id) => workerFields.of(nodes[id]).order),
+    ...[...flights.values()].map(({ from, to, message }) =>
+      from === queue && message.type === 'order'
+        ? message.call
+        : to === queue && message.type === 'next' && message.done,
     ),
   ])
   return Object.keys(nodes[queue]?.disk ?? {})

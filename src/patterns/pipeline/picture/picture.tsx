@@ -14,16 +14,20 @@ import { progress } from '../../../drawing/parts/progress.ts'
 import { label } from '../../../drawing/parts/text.ts'
 import { pool, queue, recent } from '../../../drawing/parts/tokens.ts'
 import type { Link, MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatNumber } from '../../../text/numbers.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { STAGE_NAMES } from '../content/names.ts'
 import type { PipelineSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
 import { nextStage, queueBefore, STAGES, type Stage, stageOf, workersOf } from '../protocol/stages.ts'
+import { type PipelineTrace, timers } from '../protocol/trace.ts'
+import { workerFields } from '../protocol/worker.ts'
 import { type Orders, orderAt, ordersFold, ordersQueuedAt, SHOWN_COMPLETED } from './orders.ts'
 
-type Props = SceneProps<Orders, PipelineSettings>
+type Props = SceneProps<Orders, PipelineSettings, PipelineTrace>
 
 const TEXTS = {
   completed: (count: number) => ({ en: 'completed', fr: pluralize('fr', count, 'terminée', 'terminées') }),
@@ -41,8 +45,7 @@ const NOTICEABLE_US = 20 * US_PER_MS
 const NOTABLE_BACKLOG = 4
 
 const isInterrupted = ({ folded }: Props, call: number) => folded.flow.interrupted.some((order) => order.call === call)
-const backlogOf = ({ snapshot }: Props, stage: Stage) =>
-  Number(snapshot.nodes[queueBefore(stage)]?.context.waiting ?? 0)
+const backlogOf = ({ snapshot }: Props, stage: Stage) => queueFields.of(snapshot.nodes[queueBefore(stage)]).waiting ?? 0
 const formatRate = (rate: number, { lang }: Props) =>
   `${formatNumber(rate < 2 ? Math.round(10 * rate) / 10 : Math.floor(rate), lang)}/s`
 
@@ -79,9 +82,9 @@ const bodyOf =
 function queueNode(props: Props & Form, stage: Stage): Part {
   const { snapshot, t, lang, isTall } = props
   const id = queueBefore(stage)
-  const { status, timers } = snapshot.nodes[id] ?? {}
+  const status = snapshot.nodes[id]?.status
   const tokens = ordersQueuedAt(snapshot, stage).map((call): Token => {
-    const lease = timers?.[`visibility ${call}`]
+    const lease = timers.running(snapshot.nodes[id], `visibility ${call}`)
     const dot = { ...dotOf(props, call), isFaded: status === 'crashed' }
     return lease ? { ...dot, shape: 'request', isHollow: true, timeLeft: timeLeftOf(lease, t) } : dot
   })
@@ -101,7 +104,7 @@ function queueNode(props: Props & Form, stage: Stage): Part {
 
 function worker(props: Props & Form, id: string): Part {
   const { folded, snapshot, settings, t, lang, isTall, isCompact } = props
-  const { status, state, since = t, timers } = snapshot.nodes[id] ?? {}
+  const { status, state, since = t } = snapshot.nodes[id] ?? {}
   const call = orderAt(snapshot, id)
   const hasLostOrder = status === 'crashed' && folded.flow.interrupted.some((order) => order.worker === id)
   const token = call === undefined ? undefined : dotOf(props, call)
@@ -116,7 +119,7 @@ function worker(props: Props & Form, id: string): Part {
   const contents = column(
     [
       isFinishing ? withUnseenSquare(call, size, slot) : slot,
-      progress(status === 'up' ? timers?.worked : undefined, size + 8),
+      progress(status === 'up' ? timers.running(snapshot.nodes[id], 'worked') : undefined, size + 8),
     ],
     { gap: 'text' },
   )
@@ -153,7 +156,7 @@ function store(props: Props & Form): Part {
       detail: TEXTS.locked[lang],
     }),
   )
-  const backlog = Number(snapshot.nodes.store?.context.queue ?? 0)
+  const backlog = serverFields.of(snapshot.nodes.store).queue ?? 0
   return node('store', {
     holds: recent({ tokens: tokens.toReversed(), length: isTall ? 3 : 6, perRow: 3, size: 18 }),
     isFlat: isTall,
@@ -179,24 +182,25 @@ function completed({ folded, lang }: Props, isOneLine: boolean): Part {
   return named('completed', column([squares, count], { anchor: 0 }))
 }
 
-function lookOf(props: Props, { from, message: { type, call }, sent, due }: Flight): MessageLook | null {
+function lookOf(props: Props, { from, message, sent, due }: Flight<PipelineTrace>): MessageLook | null {
   // Without latency, the dot glides straight to its next place, so its trail is faint, and appears only if it cannot glide.
   const isInstant = due === sent && from !== 'client'
-  if (type === 'put' || type === 'order')
-    return { ...dotOf(props, Number(call)), isMinor: isInstant, isFaded: isInstant }
+  if (message.type === 'put' || message.type === 'order')
+    return { ...dotOf(props, message.call), isMinor: isInstant, isFaded: isInstant }
   return due - sent < NOTICEABLE_US ? null : { isMinor: true, isFaded: true }
 }
 
 /** The last stage is out of the store's reach, so only the Network view links them. */
 function linkOf(props: Props, { a, b }: Link): Link | [] {
   if (a === 'store' && stageOf(b) === 'invoice') return []
-  const { status, context } = props.snapshot.nodes[b] ?? {}
-  const isStuck = props.folded.flow.interrupted.some(({ call, worker }) => worker === b || call === context?.order)
+  const target = props.snapshot.nodes[b]
+  const { order } = workerFields.of(target)
+  const isStuck = props.folded.flow.interrupted.some(({ call, worker }) => worker === b || call === order)
   if (a === 'store' && isStuck) return { a, b, colour: toneColour('warning') }
-  return { a, b, look: status === 'away' ? 'onDemand' : undefined }
+  return { a, b, look: target?.status === 'away' ? 'onDemand' : undefined }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<PipelineTrace> {
   const { topology, settings, variant, isTall, isCompact } = props
   const client = node('client', {
     labelsAt: isTall ? 'left' : 'above',
@@ -234,4 +238,4 @@ function describe(props: Props): string {
   return `${stages.join('. ')}. ${folded.flow.done} ${TEXTS.completed(folded.flow.done)[lang]}.`
 }
 
-export const picture: Picture<Orders, PipelineSettings> = { fold: () => ordersFold, scene, describe }
+export const picture: Picture<Orders, PipelineSettings, PipelineTrace> = { fold: () => ordersFold, scene, describe }

@@ -3,30 +3,18 @@
 // thus be processed twice, but none is lost.
 // Simplified: the queue has no size limit, retries an order forever, and gives each worker one order at a time.
 
-import {
-  cancelTimer,
-  type Effect,
-  erase,
-  SYNC,
-  send,
-  startTimer,
-  type TimerFired,
-  write,
-} from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { withoutKey } from '../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { PipelineSettings } from '../parameters.ts'
 import type { Order } from './stages.ts'
+import { type Bye, cancelTimer, type Next, type Put, type QueueTimer, send, startTimer } from './trace.ts'
 
-/** A worker's request for an order. `done` acknowledges its previous order. */
-type Next = { readonly type: 'next'; readonly done: number | null }
-type QueueEvent =
-  | Received<Order & { readonly type: 'put' }>
-  | Received<Next>
-  | Received<{ readonly type: 'bye' }>
-  | TimerFired<'visibility'>
+type QueueEvent = Received<Put | Next | Bye> | QueueTimer
 
 /** An order that a worker is processing. It returns to its `position` if the visibility timeout expires. */
 interface Lease {
@@ -35,7 +23,7 @@ interface Lease {
   readonly by: string
 }
 
-export interface Queue {
+interface Queue {
   readonly settings: PipelineSettings
   /** By position in the queue. */
   readonly waiting: SortedMap<Order>
@@ -49,6 +37,14 @@ export interface Queue {
   /** Without `keepUntilDone`: by worker, the order that was sent to it since its last request. */
   readonly justSent: Readonly<Record<string, number>>
 }
+
+export const queueFields = shownFields(({ waiting, leases }: Queue) => ({
+  waiting: waiting.size,
+  givenTo: leases.map(({ by }) => by),
+}))
+
+/** An order's key is its number. */
+const orderRecords = diskRecords<Order>()
 
 function add(queue: Queue, order: Order): Queue {
   const { waiting, positions, nextPosition: position } = queue
@@ -121,14 +117,14 @@ export const queueMachine = reducerMachine<Queue, QueueEvent, PipelineSettings>(
   id: 'queue',
   start: ({ settings, disk }) => {
     // A corrupted record reads as null.
-    const orders = Object.values(disk).filter((order) => order !== null) as Order[]
+    const orders = Object.entries(disk).flatMap(([key, value]) => orderRecords.read(key, value) ?? [])
     return orders.reduce(add, { ...EMPTY, settings })
   },
   on: {
     put: (queue, { from, message }) => {
       const stored = send(from, { type: 'stored', call: message.call })
       if (queue.positions.has(message.call)) return { effects: [stored] }
-      return deliver(add(queue, message), [write(String(message.call), message), SYNC, stored])
+      return deliver(add(queue, message), [orderRecords.write(String(message.call), message), SYNC, stored])
     },
     next: acknowledgeAndPoll,
     visibility: (queue, { about }) => deliver(release(queue, ({ order }) => order.call === about)),

@@ -2,7 +2,6 @@
 
 import { ids, maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Settings } from '../../../sim/run.ts'
-import type { Message } from '../../../sim/trace.ts'
 
 export const STAGES = ['address', 'price', 'invoice'] as const
 export type Stage = (typeof STAGES)[number]
@@ -10,7 +9,7 @@ export type Stage = (typeof STAGES)[number]
 export const MAX_WORKERS = 3
 
 /** An order in a message: its number (the client's `call`), and one field from each stage that it has passed. */
-export type Order = Message & { readonly call: number } & { readonly [Field in Stage]?: string }
+export type Order = { readonly call: number } & { readonly [Field in Stage]?: string }
 
 export const queueBefore = (stage: Stage): string => `queue${STAGES.indexOf(stage) + 1}`
 export const workersOf = (stage: Stage): readonly string[] => ids(stage, MAX_WORKERS)

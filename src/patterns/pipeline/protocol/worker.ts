@@ -4,31 +4,40 @@
 // Simplified: a worker waits for a lock without returning the order. If it returned it, the order would circulate forever.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { cancelTimer, send, startTimer, work } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { PipelineSettings } from '../parameters.ts'
 import { FIELDS, nextStage, type Order, queueBefore, resendMs, stageOf } from './stages.ts'
-import type { LockStatus } from './store.ts'
+import {
+  cancelTimer,
+  type Delivery,
+  type Next,
+  type Open,
+  type OrderState,
+  type Put,
+  type Save,
+  type Saved,
+  type Stored,
+  send,
+  startTimer,
+  type WorkerTimer,
+  work,
+} from './trace.ts'
 
-type ReceivedOrder<Type extends string, Fields = unknown> = Received<Order & Fields & { readonly type: Type }>
-type WorkerEvent =
-  | ReceivedOrder<'order'>
-  | ReceivedOrder<'state', LockStatus>
-  | ReceivedOrder<'saved'>
-  | ReceivedOrder<'stored'>
-  | Signal<'worked'>
-  | Signal<'again'>
+type WorkerEvent = Received<Delivery | OrderState | Saved | Stored> | WorkerTimer
+type Request = Next | Open | Save | Put
 
-export interface Worker {
+interface Worker {
   readonly node: Omit<NodeInput<PipelineSettings>, 'disk'>
   /** The order being processed. */
   readonly order: Order | null
   /** The request that awaits a response, or null while the worker is processing. */
-  readonly pending: { readonly to: string; readonly message: Message } | null
+  readonly pending: { readonly to: string; readonly message: Request } | null
 }
+
+export const workerFields = shownFields(({ order }: Worker) => ({ order: order?.call ?? null }))
 
 /** The store sees a restarted worker as a new process, which holds none of the old locks. */
 const lockOwner = ({ node: { id, boot } }: Worker) => `${id} ${boot}`
@@ -38,14 +47,14 @@ const isStateful = ({ node }: Worker) => node.variant === 'stateful'
 const sendPending = ({ node, pending }: Worker) =>
   pending ? [send(pending.to, pending.message), startTimer(resendMs(node.settings), 'again')] : []
 
-function request(worker: Worker, order: Order | null, to: string, message: Message): HandlerResult<Worker> {
+function request(worker: Worker, order: Order | null, to: string, message: Request): HandlerResult<Worker> {
   const update = { order, pending: { to, message } }
   return { update, effects: sendPending({ ...worker, ...update }) }
 }
 
 const pollRequest = (id: string, done: number | null) => ({
   to: queueBefore(stageOf(id)),
-  message: { type: 'next', done },
+  message: { type: 'next', done } satisfies Next,
 })
 
 function finish(worker: Worker, { call }: Order): HandlerResult<Worker> {
@@ -70,7 +79,7 @@ function forward(worker: Worker, order: Order): HandlerResult<Worker> {
 }
 
 /** Returns the current order if the event responds to the pending request, which must have this type. */
-const orderAwaiting = ({ order, pending }: Worker, type: string, { message }: { readonly message: Order }) =>
+const orderAwaiting = ({ order, pending }: Worker, type: Request['type'], { message }: { readonly message: Order }) =>
   order?.call === message.call && pending?.message.type === type ? order : null
 
 export const workerMachine = reducerMachine<Worker, WorkerEvent, PipelineSettings>({

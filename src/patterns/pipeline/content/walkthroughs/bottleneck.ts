@@ -2,10 +2,11 @@
 
 import { type RunInstant, secondsSince, type Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { PipelineSettings } from '../../parameters.ts'
+import { queueFields } from '../../protocol/queue.ts'
 import { CRASH, TEN_PER_SECOND } from '../situations.ts'
 
 const done = ({ metrics }: RunInstant) => Number(metrics.done)
-const waiting = ({ nodes }: RunInstant) => Number(nodes.queue2?.context.waiting)
+const waiting = ({ nodes }: RunInstant) => Number(queueFields.of(nodes.queue2).waiting)
 /** How many orders a single pricing worker can have processed so far. */
 const onePricingWorker = (now: RunInstant) => 4 * secondsSince(0, now)
 /** The number of surviving pricing workers that are waiting for the store. */
