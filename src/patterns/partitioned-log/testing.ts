@@ -7,9 +7,10 @@ import type { TraceEvent } from '../../sim/trace.ts'
 import type { LogSettings } from './parameters.ts'
 import pattern from './pattern.ts'
 import type { metrics } from './picture/metrics.ts'
+import type { LogTrace } from './protocol/trace.ts'
 
 export function simulate(scenario: RunSpec) {
-  const result = simulateSpec(pattern, scenario)
+  const result = simulateSpec<LogTrace>(pattern, scenario)
   return { ...result, metrics: result.metrics as ReturnType<typeof metrics> }
 }
 

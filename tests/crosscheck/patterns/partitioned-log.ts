@@ -1,5 +1,5 @@
 // Naive checks of the partitioned log's claims, each computed from the whole trace.
-import { isWrite } from '../../../src/patterns/partitioned-log/protocol/messages.ts'
+import type { Write } from '../../../src/patterns/partitioned-log/protocol/messages.ts'
 import { pick } from '../../../src/sim/random.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
 import type { MessageSent, TraceEvent } from '../../../src/sim/trace.ts'
@@ -79,8 +79,8 @@ const orderPerKey: NaiveCheck = ({ trace }) => {
   const calls = new Map(clientCalls(trace).map((call) => [call.id, call]))
   const streams = new Map<string, { id: number; position: string }[]>()
   for (const { message } of eventsOf(trace, 'message.sent')) {
-    if (!isWrite(message)) continue
-    const { group, partition, offset, records } = message
+    if (message.type !== 'WRITE') continue
+    const { group, partition, offset, records } = message as Write
     for (const [at, { id }] of records.entries()) {
       const { client, operation } = calls.get(id) ?? {}
       const name = `${group} ${client} ${operation?.key}`

@@ -1,5 +1,6 @@
 // The durability monitor, on handwritten histories.
 import { describe, expect, it } from 'vitest'
+import { runMonitor } from '../../../pattern-parts/testing/simulate.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { settingsWith, simulate } from '../testing.ts'
@@ -7,8 +8,7 @@ import { ackedNotLost } from './durability.ts'
 
 /** The evidence, as indexes into the history. Null if the claim holds. */
 function violation(acks: string, history: readonly TraceEvent[]) {
-  const { start, next, judge } = ackedNotLost(settingsWith({ acks }))
-  const judgement = judge(history.reduce(next, start))
+  const judgement = runMonitor(ackedNotLost(settingsWith({ acks })), history)
   return judgement.verdict === 'violated' ? judgement.evidence : null
 }
 

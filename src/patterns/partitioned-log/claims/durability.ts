@@ -2,12 +2,11 @@
 // acknowledgement arrived. A record is identified by its offset and leader epoch. A log that has a record has all the earlier
 // ones, so the monitor keeps only the last record of each epoch.
 import { HELD, type Monitor, NOT_EXERCISED, violatedBy } from '../../../sim/claim.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { MessageDelivered, MessageSent, NodeContext, NodeCrashed, TraceEvent } from '../../../sim/trace.ts'
 import type { LogSettings } from '../parameters.ts'
-import type { LeaderField } from '../protocol/broker/broker.ts'
+import { brokerFields, type Leadership, leaderLogIn, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 import { epochAt } from '../protocol/broker/log.ts'
-import { changesOf, readLeaderField, readLogField } from './fields.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 
 interface Acked {
   readonly epoch: number
@@ -17,7 +16,7 @@ interface Acked {
 }
 
 /** A leader at the start of its epoch, and the trace event that showed it. */
-interface EpochLeader extends Pick<LeaderField, 'epoch' | 'from' | 'epochs'> {
+interface EpochLeader extends Pick<Leadership, 'epoch' | 'from' | 'epochs'> {
   readonly node: string
   readonly id: number
 }
@@ -61,20 +60,21 @@ function withAcked(state: Durability, partition: string, one: Acked): Durability
 }
 
 /** An acknowledged record that is missing from a new leader's log, or was overwritten in it. */
-function findLost(acked: readonly Acked[], { from, epochs }: Pick<LeaderField, 'from' | 'epochs'>): Acked | undefined {
+function findLost(acked: readonly Acked[], { from, epochs }: Pick<Leadership, 'from' | 'epochs'>): Acked | undefined {
   const oldest = epochs[0]?.[1] ?? 0
   return acked.find(({ epoch, offset }) => offset >= from || (offset >= oldest && epochAt(epochs, offset) !== epoch))
 }
 
 function afterRoles(state: Durability, event: NodeContext, id: number): Durability {
+  const changes = brokerFields.changedBy(event)
   let next = state
-  for (const [partition, { epoch, from, epochs }] of changesOf(event, 'role', readLeaderField)) {
+  for (const [partition, { epoch, from, epochs }] of leadershipsIn(changes)) {
     if (epoch <= (next.leaders[partition]?.epoch ?? -1)) continue
     const elected: EpochLeader = { node: event.node, epoch, from, epochs, id }
     const acked = next.acked[partition] ?? []
     const retained = next.retained[partition] ?? 0
     const isStartMissing =
-      next.damaged.includes(event.node) && Number(readLogField(event.changes[`log${partition}`])?.start) > retained
+      next.damaged.includes(event.node) && (leaderLogIn(changes, Number(partition))?.start ?? 0) > retained
     const missing = findLost(acked, elected) ?? acked.find(({ offset }) => isStartMissing && offset >= retained)
     if (missing) return { ...next, evidence: [missing.id, id] }
     next = {
@@ -84,7 +84,7 @@ function afterRoles(state: Durability, event: NodeContext, id: number): Durabili
       isTested: next.isTested || acked.length > 0,
     }
   }
-  for (const [partition, { start }] of changesOf(event, 'log', readLogField)) {
+  for (const [partition, { start }] of leaderLogsIn(changes)) {
     if (start > (next.retained[partition] ?? 0)) next = { ...next, retained: { ...next.retained, [partition]: start } }
   }
   return next
@@ -93,7 +93,7 @@ function afterRoles(state: Durability, event: NodeContext, id: number): Durabili
 // With acks=0, a record counts as acknowledged once the leader has appended it.
 function afterLogs(state: Durability, event: NodeContext, id: number): Durability {
   let next = state
-  for (const [partition, { end }] of changesOf(event, 'log', readLogField)) {
+  for (const [partition, { end }] of leaderLogsIn(brokerFields.changedBy(event))) {
     const leader = next.leaders[partition]
     if (leader?.node !== event.node) continue
     const batch = next.delivered.find((one) => one.id === event.cause && one.partition === partition)
@@ -108,7 +108,7 @@ function afterLogs(state: Durability, event: NodeContext, id: number): Durabilit
 }
 
 // With acks=0, a record is also lost if it never reaches a leader, or if a broker receives it and does not append it.
-function afterEventWithoutAcks(state: Durability, event: TraceEvent, id: number): Durability {
+function afterEventWithoutAcks(state: Durability, event: TraceEvent<LogTrace>, id: number): Durability {
   switch (event.type) {
     case 'message.dropped':
       return event.message.type === 'PRODUCE' ? { ...state, evidence: [id] } : state
@@ -124,17 +124,20 @@ function afterEventWithoutAcks(state: Durability, event: TraceEvent, id: number)
   }
 }
 
-function afterDelivery(state: Durability, { message, to }: MessageDelivered, id: number): Durability {
+function afterDelivery(state: Durability, { message, to }: MessageDelivered<LogTrace>, id: number): Durability {
   if (state.delivered.length === 0 && message.type !== 'PRODUCE') return state
   const delivered = state.delivered.map((one) => (one.node === to ? { ...one, later: [...one.later, id] } : one))
   if (message.type !== 'PRODUCE') return { ...state, delivered }
-  const count = (message.records as readonly Json[]).length
-  const batch = { node: to, partition: String(message.partition), count, id, later: [] }
+  const batch = { node: to, partition: String(message.partition), count: message.records.length, id, later: [] }
   return { ...state, delivered: [...delivered, batch] }
 }
 
 // A node handles messages in delivery order. If it handles a later message or crashes, it will never append this batch.
-function checkUnappended(state: Durability, event: MessageSent | NodeContext | NodeCrashed, id: number): Durability {
+function checkUnappended(
+  state: Durability,
+  event: MessageSent<LogTrace> | NodeContext | NodeCrashed,
+  id: number,
+): Durability {
   const node = event.type === 'message.sent' ? event.from : event.node
   const unappended = state.delivered.find((one) => {
     return one.node === node && (event.type === 'node.crashed' || one.later.includes(event.cause ?? -1))
@@ -142,7 +145,7 @@ function checkUnappended(state: Durability, event: MessageSent | NodeContext | N
   return unappended ? { ...state, evidence: [unappended.id, id] } : state
 }
 
-export function ackedNotLost(settings: LogSettings): Monitor<Durability> {
+export function ackedNotLost(settings: LogSettings): Monitor<Durability, LogTrace> {
   const hasAcks = settings.acks !== '0'
   return {
     start: {
@@ -164,9 +167,9 @@ export function ackedNotLost(settings: LogSettings): Monitor<Durability> {
       if (event.type !== 'message.delivered' || event.message.type !== 'PRODUCE_ACK' || event.message.error)
         return state
       const { partition, offset, count, epoch } = event.message
-      if (Number(offset) < 0) return state
-      const last = Number(offset) + Number(count) - 1
-      return withAcked(state, String(partition), { epoch: Number(epoch), offset: last, id })
+      if (offset < 0) return state
+      const last = offset + count - 1
+      return withAcked(state, String(partition), { epoch, offset: last, id })
     },
     judge: ({ evidence, isTested }) => (evidence ? violatedBy(evidence) : isTested ? HELD : NOT_EXERCISED),
   }

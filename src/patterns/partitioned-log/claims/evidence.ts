@@ -2,13 +2,13 @@
 
 import { type ChangeDescriber, joinPhrases } from '../../../pattern-api/evidence.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import type { LogField } from '../protocol/broker/broker.ts'
-import { changesOf, readLeaderField, readLogField } from './fields.ts'
+import { brokerFields, type LeaderLog, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 
 /** A broker that takes over several partitions at once is described by those whose log it shows. */
 export const describeChange: ChangeDescriber = (changes) => {
-  const logs = changesOf({ changes }, 'log', readLogField)
-  const newlyLed = changesOf({ changes }, 'role', readLeaderField).map(([partition]) => partition)
+  const shown = brokerFields.read(changes)
+  const logs = leaderLogsIn(shown)
+  const newlyLed = leadershipsIn(shown).map(([partition]) => partition)
   if (logs.length === 0) return joinPhrases(newlyLed.map(describeLeadership))
   return joinPhrases(logs.map(([partition, log]) => describeLog(partition, log, newlyLed.includes(partition))))
 }
@@ -17,7 +17,7 @@ function describeLeadership(partition: string): LocalizedText {
   return { en: `leads partition ${partition}`, fr: `est leader de la partition ${partition}` }
 }
 
-function describeLog(partition: string, { end }: LogField, isNewlyLed: boolean): LocalizedText {
+function describeLog(partition: string, { end }: LeaderLog, isNewlyLed: boolean): LocalizedText {
   if (!isNewlyLed && end > 0)
     return {
       en: `has records up to offset ${end - 1} in partition ${partition}`,

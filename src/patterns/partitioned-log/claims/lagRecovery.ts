@@ -16,8 +16,9 @@ import {
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { NodeContext, NodeState } from '../../../sim/trace.ts'
 import type { LogSettings } from '../parameters.ts'
+import { brokerFields, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 import { configOf, groupOf, groupsOf } from '../protocol/config.ts'
-import { changesOf, commitsIn, readLeaderField, readLogField } from './fields.ts'
+import { commitsIn } from '../protocol/controller/fields.ts'
 import { cycleMs, progressAfterFaultMs, progressMs } from './timing.ts'
 
 interface LagRecovery {
@@ -79,7 +80,7 @@ function undisturbedFrom({ disturbance, membershipChangedAt }: LagRecovery): num
 
 // A replaced leader keeps showing its log until it learns of the new epoch.
 function withLeaders(state: LagRecovery, event: NodeContext): LagRecovery {
-  const roles = changesOf(event, 'role', readLeaderField)
+  const roles = leadershipsIn(brokerFields.changedBy(event))
   if (roles.length === 0) return state
   const leaders = { ...state.leaders }
   for (const [partition, { epoch }] of roles) {
@@ -90,7 +91,7 @@ function withLeaders(state: LagRecovery, event: NodeContext): LagRecovery {
 
 function afterContext(before: LagRecovery, event: NodeContext, id: number, rules: Rules): LagRecovery {
   const state = withLeaders(before, event)
-  const logs = changesOf(event, 'log', readLogField).filter(
+  const logs = leaderLogsIn(brokerFields.changedBy(event)).filter(
     ([one]) => (state.leaders[one] ?? event).node === event.node,
   )
   const commits = commitsIn(event)

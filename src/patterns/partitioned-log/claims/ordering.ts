@@ -1,7 +1,7 @@
 // The monitor of `order-per-key`. It reads the batches that consumers write to the database.
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import { isWrite } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 
 /** The batches that a group has processed from one partition, newest first. */
 interface History {
@@ -29,8 +29,8 @@ function isReplay(history: History | undefined, offset: number, record: number):
 
 export const orderPerKey: Monitor<unknown> = exercisedBy(
   (_, { state }) => state.hasPair,
-  safetyMonitor<Ordering>({ histories: {}, newest: EMPTY, hasPair: false }, (state, event, id, broken) => {
-    if (event.type !== 'message.sent' || !isWrite(event.message)) return state
+  safetyMonitor<Ordering, LogTrace>({ histories: {}, newest: EMPTY, hasPair: false }, (state, event, id, broken) => {
+    if (event.type !== 'message.sent' || event.message.type !== 'WRITE') return state
     const { group, partition, offset, records } = event.message
     const groupPartition = `${group}.${partition}`
     const earlier = state.histories[groupPartition]

@@ -3,6 +3,7 @@ import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { LogSettings } from '../parameters.ts'
 import { groupOf } from '../protocol/config.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 
 interface Owner {
   readonly consumer: string
@@ -19,19 +20,19 @@ interface Ownership {
 }
 
 /** The consumer and the partitions for which a message shows it acting as the owner. */
-function actsAsOwner({ from, to, message }: MessageSent): readonly [string, readonly string[]] | null {
+function actsAsOwner({ from, to, message }: MessageSent<LogTrace>): readonly [string, readonly string[]] | null {
   if (message.type === 'WRITE') return [from, [String(message.partition)]]
   // Only followers send a start count.
-  if (message.type === 'FETCH' && message.boot === null) return [from, Object.keys(Object(message.partitions))]
+  if (message.type === 'FETCH' && message.boot === null) return [from, Object.keys(message.partitions)]
   const isCommitted = message.type === 'OFFSET_COMMIT_RESPONSE' && message.error === null
-  return isCommitted ? [to, Object.keys(Object(message.offsets))] : null
+  return isCommitted ? [to, Object.keys(message.offsets)] : null
 }
 
 export function oneOwnerPerPartition(settings: LogSettings): Monitor<unknown> {
   const keyOf = (consumer: string, partition: string) => `${groupOf(consumer, settings)}.${partition}`
   return exercisedBy(
     (_, { state }) => state.hasMoved,
-    safetyMonitor<Ownership>({ owners: {}, hasMoved: false }, (state, event, id, broken) => {
+    safetyMonitor<Ownership, LogTrace>({ owners: {}, hasMoved: false }, (state, event, id, broken) => {
       if (event.type !== 'message.sent') return state
       if (event.message.type !== 'ASSIGNMENT') {
         const [consumer, partitions] = actsAsOwner(event) ?? ['', []]
@@ -41,10 +42,10 @@ export function oneOwnerPerPartition(settings: LogSettings): Monitor<unknown> {
         }
         return state
       }
-      const owner = { consumer: event.to, generation: Number(event.message.generation), id }
+      const owner = { consumer: event.to, generation: event.message.generation, id }
       const owners = { ...state.owners }
       let { hasMoved } = state
-      for (const partition of Object.keys(Object(event.message.offsets))) {
+      for (const partition of Object.keys(event.message.offsets)) {
         const key = keyOf(owner.consumer, partition)
         const previous = owners[key]
         owners[key] = owner

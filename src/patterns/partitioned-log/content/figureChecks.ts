@@ -1,12 +1,12 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import { isObject } from '../claims/fields.ts'
+import { brokerFields, leaderLogIn } from '../protocol/broker/fields.ts'
+import { consumerFields } from '../protocol/consumer/consumer.ts'
 
 /** The keys of each partition's latest records, as the picture shows them. */
 function keysByPartition({ nodes }: RunInstant): Set<unknown>[] {
-  const logs = [0, 1, 2].map((partition) => nodes.b1?.context[`log${partition}`])
-  return logs.map((log) => new Set(isObject(log) && Array.isArray(log.tail) ? log.tail : []))
+  return [0, 1, 2].map((partition) => new Set(leaderLogIn(brokerFields.of(nodes.b1), partition)?.tail))
 }
 
 function hasEachKeyInOnePartition(now: RunInstant): boolean {
@@ -16,7 +16,7 @@ function hasEachKeyInOnePartition(now: RunInstant): boolean {
 
 const lag = ({ metrics }: RunInstant) => Number(metrics.lagRecords)
 const peakLag = ({ metrics }: RunInstant) => Number(metrics.maxLagRecords)
-const isIdle = ({ nodes }: RunInstant, consumer: string) => JSON.stringify(nodes[consumer]?.context.assigned) === '[]'
+const isIdle = ({ nodes }: RunInstant, consumer: string) => consumerFields.of(nodes[consumer]).assigned?.length === 0
 
 export const figureChecks: FigureChecks = [
   [

@@ -1,10 +1,12 @@
 // Captions for a consumer that leaves its group, and for a group that falls behind or catches up.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LogSettings } from '../parameters.ts'
 import { type Lags, lagOf, NO_LAGS, nextLags } from '../picture/lags.ts'
 import { groupsOf } from '../protocol/config.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { groupLetter } from './names.ts'
 
 interface State {
@@ -21,13 +23,21 @@ const BEHIND_US = 2000 * US_PER_MS
 /** It has caught up once no record has waited longer than this. */
 const CAUGHT_UP_US = 700 * US_PER_MS
 
-export function lagCaptions(settings: LogSettings): Captions<State> {
-  const groups = groupsOf(settings)
+export function lagCaptions(settings: LogSettings): Captions {
+  return combineCaptions(departureCaptions, backlogCaptions(groupsOf(settings)))
+}
+
+const departureCaptions = eventCaptions<LogTrace>(
+  (event) =>
+    event.type === 'message.sent' &&
+    event.message.type === 'LEAVE_GROUP' &&
+    consumerLeft(event.from, event.message.group),
+)
+
+function backlogCaptions(groups: readonly string[]): Captions<State> {
   return {
     start: { lags: NO_LAGS, behind: [] },
     next(before, event, emit) {
-      if (event.type === 'message.sent' && event.message.type === 'LEAVE_GROUP')
-        emit(consumerLeft(event.from, String(event.message.group)))
       const lags = nextLags(before.lags, event, groups)
       if (lags === before.lags) return before
       const isBehind = (group: string) => {

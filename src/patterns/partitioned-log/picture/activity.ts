@@ -2,7 +2,7 @@
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { isWrite } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { addWrite, type WrittenRecords } from './writtenRecords.ts'
 
 /** Stands for all the producers, beside the group ids. */
@@ -31,14 +31,14 @@ export interface Activity {
 const WINDOW_S = 2
 const MAX_REPEATED = 32
 
-export const activityFold: TraceFold<Activity> = {
+export const activityFold: TraceFold<Activity, LogTrace> = {
   start: { counts: {}, batches: {}, progress: {}, written: {} },
   next,
 }
 
-function next(activity: Activity, event: TraceEvent): Activity {
+function next(activity: Activity, event: TraceEvent<LogTrace>): Activity {
   if (event.type === 'operation.invoked') return count(activity, PRODUCERS, 1, event.t)
-  if (event.type !== 'message.delivered' || !isWrite(event.message)) return activity
+  if (event.type !== 'message.delivered' || event.message.type !== 'WRITE') return activity
   const { batch, group, partition, offset, records } = event.message
   if (activity.batches[event.from] === batch) return activity
   const batches = { ...activity.batches, [event.from]: batch }

@@ -3,11 +3,11 @@
 import type { Chart, Series } from '../../../pattern-api/chart.ts'
 import { latencyChart } from '../../../pattern-api/defaultCharts.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import { changesOf, readLogField } from '../claims/fields.ts'
 import { groupName } from '../content/names.ts'
 import type { LogSettings } from '../parameters.ts'
+import { brokerFields, leaderLogsIn } from '../protocol/broker/fields.ts'
 import { groupsOf } from '../protocol/config.ts'
-import { isWrite } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { type Lags, lagOf, NO_LAGS, nextLags } from './lags.ts'
 
 /** A typical alert threshold is 2 minutes. The simulation runs on a tenth of real-world times. */
@@ -78,7 +78,7 @@ const lagTime = (groups: readonly string[], series: readonly Series[]) =>
     ({ since }, t) => (since === null ? [0, 0] : [(t - since) / US_PER_MS, 1000]),
   )
 
-const throughput = (series: readonly Series[]): Chart<null> => ({
+const throughput = (series: readonly Series[]): Chart<null, LogTrace> => ({
   id: 'throughput',
   title: { en: 'Throughput', fr: 'Débit' },
   kind: 'count',
@@ -93,7 +93,7 @@ const throughput = (series: readonly Series[]): Chart<null> => ({
   start: null,
   next: (_, event, record) => {
     if (event.type === 'operation.completed') record(event.outcome === 'ok' ? 'acknowledged' : 'failed')
-    if (event.type === 'message.delivered' && isWrite(event.message))
+    if (event.type === 'message.delivered' && event.message.type === 'WRITE')
       record(event.message.group, event.message.records.length)
     return null
   },
@@ -116,8 +116,7 @@ const imbalance: Chart<Balance> = {
   bounds: [{ title: { en: 'even load', fr: 'charge équilibrée' }, value: 100 }],
   start: { ends: {}, recent: {} },
   next: (state, event, record) => {
-    if (event.type !== 'node.context') return state
-    const logs = changesOf(event, 'log', readLogField)
+    const logs = leaderLogsIn(brokerFields.changedBy(event))
     if (logs.length === 0) return state
     const ends = { ...state.ends }
     const recent = { ...state.recent }

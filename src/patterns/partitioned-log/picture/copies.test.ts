@@ -2,10 +2,11 @@ import { expect, test } from 'vitest'
 import { simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import { acksAndFailover } from '../content/walkthroughs/acksAndFailover.ts'
 import pattern from '../pattern.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { copiesFold, lostFrom, recordAt } from './copies.ts'
 
 const at = (situation: string, untilMs: number) => {
-  const { trace } = simulateSpec(pattern, { ...situationSpec(pattern, situation), untilMs })
+  const { trace } = simulateSpec<LogTrace>(pattern, { ...situationSpec(pattern, situation), untilMs })
   return trace.reduce(copiesFold.next, copiesFold.start)
 }
 
@@ -23,13 +24,13 @@ test('acks=1: record 2 was acknowledged, and record 3 takes its offset', () => {
 
 test('a producer turns to the new leader only when it has something to send', () => {
   const { run, steps } = acksAndFailover
-  const { trace } = simulateSpec(pattern, { ...run, ...steps.at(-1)?.run })
+  const { trace } = simulateSpec<LogTrace>(pattern, { ...run, ...steps.at(-1)?.run })
   expect(trace.reduce(copiesFold.next, copiesFold.start).targets).toEqual({ 'p1 0': 'b2' })
   expect(at('acks-one', 3900).targets).toEqual({ 'p1 0': 'b1' })
 })
 
 test('without faults, each acknowledgement gives the offset of its record', () => {
-  const { trace, settings } = simulateSpec(pattern, { untilMs: 4000 })
+  const { trace, settings } = simulateSpec<LogTrace>(pattern, { untilMs: 4000 })
   const { copies, acknowledgements } = trace.reduce(copiesFold.next, copiesFold.start)
   for (let partition = 0; partition < Number(settings.partitions); partition++) {
     expect(acknowledgements[partition]?.length).toBeGreaterThan(0)
@@ -38,7 +39,7 @@ test('without faults, each acknowledgement gives the offset of its record', () =
 })
 
 test('the high watermark does not fall during a failover', () => {
-  const { trace } = simulateSpec(pattern, { ...situationSpec(pattern, 'leader-dies') })
+  const { trace } = simulateSpec<LogTrace>(pattern, { ...situationSpec(pattern, 'leader-dies') })
   let state = copiesFold.start
   const falls = trace.filter((event) => {
     const before = state.committed[0] ?? 0

@@ -1,10 +1,11 @@
 // A fold over the trace: the record at each offset of each replica, and the acknowledgements that the producers received.
 // A record is identified by the id of the operation that sent it.
 
-import type { Json } from '../../../sim/json.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
-import { isObject } from '../claims/fields.ts'
+import { brokerFields, logsIn } from '../protocol/broker/fields.ts'
+import type { NewRecord } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 
 /** The tail of a replica's log: `records` are the last ones before `end`. */
 export interface Copy {
@@ -36,7 +37,7 @@ export interface Copies {
 
 const MAX_TRACKED = 64
 
-export const copiesFold: TraceFold<Copies> = {
+export const copiesFold: TraceFold<Copies, LogTrace> = {
   start: {
     copies: {},
     received: {},
@@ -49,21 +50,20 @@ export const copiesFold: TraceFold<Copies> = {
   next,
 }
 
-function next(state: Copies, event: TraceEvent): Copies {
+function next(state: Copies, event: TraceEvent<LogTrace>): Copies {
   switch (event.type) {
     case 'message.sent': {
-      const { type, partition } = event.message
-      if (type !== 'PRODUCE') return state
+      if (event.message.type !== 'PRODUCE') return state
+      const { partition } = event.message
       const targets = { ...state.targets, [`${event.from} ${partition}`]: event.to }
-      return { ...state, targets, latestPartition: Number(partition) }
+      return { ...state, targets, latestPartition: partition }
     }
     case 'message.delivered': {
-      const { type, partition, records, partitions } = event.message
-      if (type === 'PRODUCE') return recordReceived(state, `${event.to} ${partition}`, records)
-      if (type !== 'FETCH_RESPONSE' || !isObject(partitions)) return state
-      return Object.entries(partitions).reduce(
-        (next, [id, fetched]) =>
-          isObject(fetched) ? recordReceived(next, `${event.to} ${id}`, fetched.records) : next,
+      const { to, message } = event
+      if (message.type === 'PRODUCE') return recordReceived(state, `${to} ${message.partition}`, message.records)
+      if (message.type !== 'FETCH_RESPONSE') return state
+      return Object.entries(message.partitions).reduce(
+        (next, [partition, { records }]) => recordReceived(next, `${to} ${partition}`, records),
         state,
       )
     }
@@ -71,11 +71,9 @@ function next(state: Copies, event: TraceEvent): Copies {
       return applyLogChanges(state, event)
     case 'operation.completed': {
       const { id: record, outcome, value } = event
-      if (outcome !== 'ok' || !isObject(value) || typeof value.offset !== 'number') return state
-      const partition = Number(value.partition)
-      const latest = [...(state.acknowledgements[partition] ?? []), { record, offset: value.offset }].slice(
-        -MAX_TRACKED,
-      )
+      if (outcome !== 'ok' || value?.offset === undefined) return state
+      const { partition, offset } = value
+      const latest = [...(state.acknowledgements[partition] ?? []), { record, offset }].slice(-MAX_TRACKED)
       return {
         ...state,
         acknowledgements: { ...state.acknowledgements, [partition]: latest },
@@ -86,24 +84,25 @@ function next(state: Copies, event: TraceEvent): Copies {
   }
 }
 
-function recordReceived(state: Copies, copy: string, records: Json | undefined): Copies {
-  if (!Array.isArray(records) || records.length === 0) return state
-  const ids = records.map((record) => (isObject(record) ? Number(record.id) : 0))
+function recordReceived(state: Copies, copy: string, records: readonly NewRecord[]): Copies {
+  if (records.length === 0) return state
+  const ids = records.map(({ id }) => id)
   return { ...state, received: { ...state.received, [copy]: ids } }
 }
 
-function applyLogChanges(state: Copies, { node, changes }: NodeContext): Copies {
+function applyLogChanges(state: Copies, event: NodeContext): Copies {
+  const { node } = event
   let { copies, committed, leaders } = state
-  for (const [field, shown] of Object.entries(changes)) {
-    if (!/^log\d+$/.test(field) || !isObject(shown)) continue
-    const partition = field.slice(3)
+  for (const [partition, log] of logsIn(brokerFields.changedBy(event))) {
     const name = `${node} ${partition}`
     const copy = copies[name] ?? { end: 0, records: [] }
-    const end = Number(shown.end)
-    // A new leader's high watermark starts low, so keep the highest one seen.
-    const hw = Math.min(end, Math.max(committed[partition] ?? 0, Number(shown.hw ?? 0)))
-    if (shown.hw !== undefined && hw !== committed[partition]) committed = { ...committed, [partition]: hw }
-    if (shown.hw !== undefined && node !== leaders[partition]) leaders = { ...leaders, [partition]: node }
+    const { end } = log
+    if ('hw' in log) {
+      // A new leader's high watermark starts low, so keep the highest one seen.
+      const hw = Math.min(end, Math.max(committed[partition] ?? 0, log.hw))
+      if (hw !== committed[partition]) committed = { ...committed, [partition]: hw }
+      if (node !== leaders[partition]) leaders = { ...leaders, [partition]: node }
+    }
     if (end === copy.end) continue
     const appended = end > copy.end ? (state.received[name] ?? []).slice(copy.end - end) : []
     const kept =

@@ -1,6 +1,7 @@
 // Each group’s lag, in records and in time, from its committed offsets to the high watermarks. Charts and metrics share it.
-import type { TraceEvent } from '../../../sim/trace.ts'
-import { changesOf, commitsIn, readLogField } from '../claims/fields.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import { brokerFields, leaderLogsIn } from '../protocol/broker/fields.ts'
+import { commitsIn } from '../protocol/controller/fields.ts'
 
 /** The log end offset at time `t` (µs). */
 interface Mark {
@@ -21,9 +22,9 @@ export const NO_LAGS: Lags = { hw: {}, committed: {}, marks: {} }
 const MARK_US = 100_000
 
 /** The lags after `event`. Returns the same object if the event does not affect them. */
-export function nextLags(lags: Lags, event: TraceEvent, groups: readonly string[]): Lags {
+export function nextLags(lags: Lags, event: TraceEvent<TraceTypes>, groups: readonly string[]): Lags {
   if (event.type !== 'node.context') return lags
-  const logs = changesOf(event, 'log', readLogField)
+  const logs = leaderLogsIn(brokerFields.changedBy(event))
   const commits = commitsIn(event)
   if (logs.length === 0 && commits.length === 0) return lags
   const hw = { ...lags.hw }

@@ -1,13 +1,14 @@
 // The metrics of a run: throughput, lost records, lag and duplicates.
-import type { Json } from '../../../sim/json.ts'
 import { US_PER_MS, US_PER_S } from '../../../sim/time.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
-import { changesOf, readLeaderField, readLogField } from '../claims/fields.ts'
 import type { LogSettings } from '../parameters.ts'
-import type { LeaderField } from '../protocol/broker/broker.ts'
+import { brokerFields, type Leadership, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 import { epochAt } from '../protocol/broker/log.ts'
-import { groupsOf } from '../protocol/config.ts'
-import { isWrite, type Write } from '../protocol/messages.ts'
+import { CONTROLLER, DATABASE, groupsOf } from '../protocol/config.ts'
+import { databaseFields } from '../protocol/consumer/database.ts'
+import { groupFields, stableGenerationIn } from '../protocol/controller/fields.ts'
+import type { ProduceAck, Write } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { lagOf, NO_LAGS, nextLags } from './lags.ts'
 import { addWrite, type WrittenRecords } from './writtenRecords.ts'
 
@@ -32,7 +33,7 @@ class Tally {
   readonly sentAt = new Map<number, number>()
   readonly acknowledged = new Map<string, AckedRecord[]>()
   /** By partition, the leader's state at the start of its epoch. */
-  readonly leaders = new Map<string, LeaderField>()
+  readonly leaders = new Map<string, Leadership>()
   readonly ends = new Map<string, number>()
   /** The batches that were acknowledged or written, and the generations that began. Each counts once, however often it is repeated. */
   readonly acks = new Set<string>()
@@ -51,7 +52,7 @@ class Tally {
  * stored twice. `recordsDiscarded` counts new records that an idempotent consumer's database took for duplicates, because
  * their offsets were reused. `imbalance` is the size of the largest partition divided by the mean.
  */
-export function metrics(trace: Iterable<TraceEvent>, untilUs: number, settings: LogSettings) {
+export function metrics(trace: Iterable<TraceEvent<LogTrace>>, untilUs: number, settings: LogSettings) {
   const tally = new Tally()
   const groups = groupsOf(settings)
   for (const event of trace) count(tally, event, groups)
@@ -80,7 +81,7 @@ export function metrics(trace: Iterable<TraceEvent>, untilUs: number, settings: 
   }
 }
 
-function count(tally: Tally, event: TraceEvent, groups: readonly string[]): void {
+function count(tally: Tally, event: TraceEvent<LogTrace>, groups: readonly string[]): void {
   switch (event.type) {
     case 'operation.invoked':
       tally.sent += 1
@@ -95,7 +96,7 @@ function count(tally: Tally, event: TraceEvent, groups: readonly string[]): void
       return
     }
     case 'message.delivered':
-      if (isWrite(event.message)) countWrite(tally, event.from, event.message)
+      if (event.message.type === 'WRITE') countWrite(tally, event.from, event.message)
       if (event.message.type === 'PRODUCE_ACK') countAck(tally, event.message)
       return
     case 'node.context':
@@ -103,18 +104,17 @@ function count(tally: Tally, event: TraceEvent, groups: readonly string[]): void
   }
 }
 
-function countAck(tally: Tally, message: { readonly [field: string]: Json }): void {
-  const offset = Number(message.offset)
-  const amount = Number(message.count)
+function countAck(tally: Tally, message: ProduceAck): void {
+  const { offset, count: amount, epoch } = message
   if (message.error || offset < 0) return
   const partition = String(message.partition)
-  const batch = `${partition} ${offset} ${message.epoch}`
+  const batch = `${partition} ${offset} ${epoch}`
   if (tally.acks.has(batch)) return
   tally.acks.add(batch)
   const ackedRecords = tally.acknowledged.get(partition) ?? []
   const leader = tally.leaders.get(partition)
   for (let at = 0; at < amount; at++) {
-    const record = { offset: offset + at, epoch: Number(message.epoch) }
+    const record = { offset: offset + at, epoch }
     if (leader && leader.epoch > record.epoch && !isKept(record, leader)) tally.lost += 1
     else ackedRecords.push(record)
   }
@@ -133,7 +133,7 @@ function countWrite(tally: Tally, from: string, write: Write): void {
 }
 
 function countContext(tally: Tally, event: NodeContext, groups: readonly string[]): void {
-  for (const [partition, leader] of changesOf(event, 'role', readLeaderField)) {
+  for (const [partition, leader] of leadershipsIn(brokerFields.changedBy(event))) {
     if (leader.epoch <= (tally.leaders.get(partition)?.epoch ?? 0)) continue
     tally.leaders.set(partition, leader)
     tally.leaderChanges += 1
@@ -142,13 +142,12 @@ function countContext(tally: Tally, event: NodeContext, groups: readonly string[
     tally.lost += ackedRecords.length - kept.length
     tally.acknowledged.set(partition, kept)
   }
-  for (const [partition, { end }] of changesOf(event, 'log', readLogField)) tally.ends.set(partition, end)
+  for (const [partition, { end }] of leaderLogsIn(brokerFields.changedBy(event))) tally.ends.set(partition, end)
   for (const group of groups) {
-    const shown = event.changes[group]
-    if (typeof shown !== 'object' || shown === null) continue
-    if (event.node === 'controller' && 'generation' in shown && shown.state === 'Stable')
-      tally.generations.add(`${group} ${shown.generation}`)
-    if (event.node === 'db' && 'again' in shown) tally.rows.set(group, Number(shown.again))
+    const generation = event.node === CONTROLLER ? stableGenerationIn(groupFields.changedBy(event), group) : undefined
+    if (generation !== undefined) tally.generations.add(`${group} ${generation}`)
+    const table = event.node === DATABASE ? databaseFields.changedBy(event)[group] : undefined
+    if (table) tally.rows.set(group, table.again)
   }
   const lags = nextLags(tally.lags, event, groups)
   if (lags === tally.lags) return
@@ -160,6 +159,6 @@ function countContext(tally: Tally, event: NodeContext, groups: readonly string[
   }
 }
 
-function isKept({ offset, epoch }: AckedRecord, { from, epochs }: LeaderField): boolean {
+function isKept({ offset, epoch }: AckedRecord, { from, epochs }: Leadership): boolean {
   return offset < from && (offset < (epochs[0]?.[1] ?? 0) || epochAt(epochs, offset) === epoch)
 }

@@ -8,9 +8,10 @@ import { label, largeNumber, note } from '../../../drawing/parts/text.ts'
 import type { Remark } from '../../../drawing/picture.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { isObject } from '../claims/fields.ts'
 import { groupName } from '../content/names.ts'
 import { CONTROLLER, DATABASE } from '../protocol/config.ts'
+import { countDuplicateRows, databaseFields } from '../protocol/consumer/database.ts'
+import { producerFields } from '../protocol/producer/producer.ts'
 import { PRODUCERS, rateOf } from './activity.ts'
 import {
   assignedTo,
@@ -67,7 +68,7 @@ function throughput(view: View, series: string): Child {
 
 export function producerColumn(view: View, ids: readonly string[]): Part {
   const nodes = ids.map((id) => {
-    const held = Number(view.snapshot.nodes[id]?.context.held ?? 0)
+    const { held = 0 } = producerFields.of(view.snapshot.nodes[id])
     const text = TEXTS.retrying(held)[view.lang]
     return node(id, { name: shortNameOf(view, id), note: held > 0 && { text, tone: 'warning' } })
   })
@@ -136,8 +137,7 @@ export function broker(view: View, partitions: readonly Partition[], id: string)
 }
 
 export function database({ snapshot, lang }: View): Part {
-  const tables = Object.values(snapshot.nodes[DATABASE]?.context ?? {}).filter(isObject)
-  const count = tables.reduce((sum, { again }) => sum + Number(again), 0)
+  const count = countDuplicateRows(databaseFields.of(snapshot.nodes[DATABASE]))
   return node(DATABASE, {
     name: TEXTS.database[lang],
     note: count > 0 && { text: TEXTS.duplicates(count)[lang], tone: 'warning' },

@@ -7,11 +7,13 @@ import type { MessageLook } from '../../../drawing/picture.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import { isObject, readLeaderField, readLogField } from '../claims/fields.ts'
 import type { LogSettings } from '../parameters.ts'
-import type { LogField } from '../protocol/broker/broker.ts'
+import { brokerFields, type LeaderLog, leaderLogIn, leadershipIn } from '../protocol/broker/fields.ts'
 import { CONTROLLER, configOf, groupOf, replicasOf } from '../protocol/config.ts'
-import type { Fetch, FetchResponse, NewRecord, Produce, ProduceAck } from '../protocol/messages.ts'
+import { consumerFields } from '../protocol/consumer/consumer.ts'
+import { clusterFields, committedOffsetIn, groupFields } from '../protocol/controller/fields.ts'
+import type { NewRecord } from '../protocol/messages.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { type Activity, activityFold } from './activity.ts'
 import { type Copies, type Copy, copiesFold } from './copies.ts'
 
@@ -20,11 +22,11 @@ export interface Folded {
   readonly activity: Activity
 }
 
-export type Props = SceneProps<Folded, LogSettings>
+export type Props = SceneProps<Folded, LogSettings, LogTrace>
 
 export type View = Props & Form
 
-export const fold: TraceFold<Folded> = {
+export const fold: TraceFold<Folded, LogTrace> = {
   start: { copies: copiesFold.start, activity: activityFold.start },
   next: ({ copies, activity }, event, id) => ({
     copies: copiesFold.next(copies, event, id),
@@ -40,8 +42,8 @@ export interface Partition {
   readonly replicas: readonly string[]
   readonly isr: readonly string[]
   readonly leader: string | undefined
-  /** The leader's log, or null without a leader. */
-  readonly log: LogField | null
+  /** The leader's log, if there is a leader. */
+  readonly log: LeaderLog | undefined
   /** The leader, or else the last one. The partition is drawn as this broker has it. */
   readonly broker: string
   readonly end: number
@@ -54,19 +56,19 @@ export function partitionsOf(props: Props): Partition[] {
   const { replicationFactor } = configOf(settings)
   return Array.from({ length: settings.partitions }, (_, index) => {
     const replicas = replicasOf(index, brokers, replicationFactor)
-    const leadOf = (id: string) => readLeaderField(snapshot.nodes[id]?.context[`role${index}`])
+    const leadOf = (id: string) => leadershipIn(brokerFields.of(snapshot.nodes[id]), index)
     // A broker that is cut off may not know that it has been replaced.
     const [leader] = replicas.filter(leadOf).sort((a, b) => Number(leadOf(b)?.epoch) - Number(leadOf(a)?.epoch))
     const broker = leader ?? folded.copies.leaders[index] ?? (replicas[0] as string)
-    const decided = snapshot.nodes[CONTROLLER]?.context[`part${index}`]
+    const decided = clusterFields.of(snapshot.nodes[CONTROLLER])[`part${index}`]
     return {
       index,
       id: `partition-${index}`,
       title: `Partition ${index}`,
       replicas,
-      isr: leadOf(broker)?.isr ?? (isObject(decided) ? (decided.isr as string[]) : []),
+      isr: leadOf(broker)?.isr ?? decided?.isr ?? [],
       leader,
-      log: readLogField(snapshot.nodes[broker]?.context[`log${index}`]),
+      log: leaderLogIn(brokerFields.of(snapshot.nodes[broker]), index),
       broker,
       end: copyOf(props, broker, index).end,
       highWatermark: folded.copies.committed[index] ?? 0,
@@ -93,7 +95,7 @@ export function describeReplica({ snapshot, lang }: Props, { leader, isr }: Part
 /** Null while the controller, which stores the offsets, is down. */
 export function committedOffsetOf({ snapshot }: Props, group: string, partition: number): number | null {
   const controller = snapshot.nodes[CONTROLLER]
-  return controller?.status === 'crashed' ? null : Number(controller?.context[`${group}.${partition}`] ?? 0)
+  return controller?.status === 'crashed' ? null : committedOffsetIn(groupFields.of(controller), group, partition)
 }
 
 export function totalLagOf(props: Props, group: string): number | null {
@@ -110,7 +112,7 @@ export function membersOf({ topology, settings }: Props, group: string): string[
 
 /** A crashed consumer has none. One that is paused or cut off may still believe in an old assignment. */
 export function assignedTo({ snapshot }: Props, consumer: string): readonly number[] {
-  return (snapshot.nodes[consumer]?.context.assigned ?? []) as number[]
+  return consumerFields.of(snapshot.nodes[consumer]).assigned ?? []
 }
 
 /** The first colour of the series is grey, which would look like a fault. */
@@ -127,8 +129,7 @@ export function nameOfRecord({ settings }: Props, record: number | undefined): s
 }
 
 /** Shows what a message carries for one partition, or returns null if that is nothing. A batch is its first record. */
-export function lookOfMessage(props: Props, { message: sent, to }: Flight, partition: number): MessageLook | null {
-  const message = sent as Produce | ProduceAck | Fetch | FetchResponse
+export function lookOfMessage(props: Props, { message, to }: Flight<LogTrace>, partition: number): MessageLook | null {
   const lookOfBatch = ([first]: readonly NewRecord[] = []) =>
     first ? { ...recordToken(partition, first.id, to), text: nameOfRecord(props, first.id) } : null
   switch (message.type) {

@@ -5,6 +5,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { groupName } from '../content/names.ts'
 import type { LogSettings } from '../parameters.ts'
 import { configOf, groupsOf } from '../protocol/config.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import {
   assignedTo,
   describeReplica,
@@ -67,7 +68,7 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}.`
 }
 
-export const picture: Picture<Folded, LogSettings> = {
+export const picture: Picture<Folded, LogSettings, LogTrace> = {
   fold: () => fold,
   scene(props) {
     const partition = partitionInFocus(props)

@@ -10,6 +10,7 @@ import { node } from '../../../drawing/parts/node.ts'
 import { label, note } from '../../../drawing/parts/text.ts'
 import type { Scene } from '../../../drawing/picture.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { lostFrom, recordAt } from './copies.ts'
 import {
   copyOf,
@@ -81,7 +82,7 @@ function logs(props: Props, partition: Partition): Part {
   })
 }
 
-export function replicaScene(props: Props, partition: Partition): Scene {
+export function replicaScene(props: Props, partition: Partition): Scene<LogTrace> {
   const { topology, settings, selectedPart } = props
   const { replicas, leader, isr } = partition
   const producers = idsOf(topology.nodes, 'producer').slice(0, MAX_RING_NODES - replicas.length)

@@ -13,6 +13,7 @@ import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { groupLetter } from '../content/names.ts'
 import { CONTROLLER, DATABASE, groupOf, groupsOf } from '../protocol/config.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { progressOf } from './activity.ts'
 import { recordAt } from './copies.ts'
 import { broker, consumerGroup, database, producerColumn, remainder } from './nodes.ts'
@@ -82,11 +83,16 @@ function partitionLog(view: View, partition: Partition): Part {
 }
 
 /** A producer's link goes to the broker that it last sent to, which may no longer be the leader. */
-function linksOf(view: View, partition: Partition, producers: readonly string[], consumers: readonly string[]): Link[] {
+function linksOf(
+  view: View,
+  partition: Partition,
+  producers: readonly string[],
+  consumers: readonly string[],
+): Link<LogTrace>[] {
   const { index } = partition
   const cells = `log-${index}`
   const colour = colourOfPartition(index)
-  const message = (flight: Flight) => lookOfMessage(view, flight, index)
+  const message = (flight: Flight<LogTrace>) => lookOfMessage(view, flight, index)
   const targetOf = (producer: string) => view.folded.copies.targets[`${producer} ${index}`] ?? partition.broker
   const endOf = (id: string) => (consumers.includes(id) ? id : `others-${groupOf(id, view.settings)}`)
   const owners = idsOf(view.topology.nodes, 'consumer').filter((id) => assignedTo(view, id).includes(index))
@@ -97,7 +103,7 @@ function linksOf(view: View, partition: Partition, producers: readonly string[],
 }
 
 /** A consumer that loses its partitions loses their links too. These links keep a cut on screen. */
-function blockedLinksOf(view: View, partitions: readonly Partition[], consumers: readonly string[]): Link[] {
+function blockedLinksOf(view: View, partitions: readonly Partition[], consumers: readonly string[]): Link<LogTrace>[] {
   return [...new Set(partitions.map((partition) => partition.broker))].flatMap((a) => {
     const led = partitions.filter((partition) => partition.broker === a)
     return consumers
@@ -108,7 +114,7 @@ function blockedLinksOf(view: View, partitions: readonly Partition[], consumers:
 }
 
 /** A single broker contains the topic. Several brokers stand under it, each with the replicas that it stores. */
-export function topicScene(view: View): Scene {
+export function topicScene(view: View): Scene<LogTrace> {
   const { topology, settings, isTall } = view
   const groups = groupsOf(settings)
   const partitions = firstOf(partitionsOf(view), MAX_SHOWN.partitions)

@@ -15,7 +15,10 @@ test('sessions expire when heartbeats are further apart than the timeout', () =>
     (event) => event.type === 'node.context' && (event.changes.brokers as string[])?.length < 3,
   )
   const hasExpelledConsumer = trace.some(
-    (event) => event.type === 'message.sent' && event.message.error === 'UNKNOWN_MEMBER_ID',
+    (event) =>
+      event.type === 'message.sent' &&
+      event.message.type === 'HEARTBEAT_RESPONSE' &&
+      event.message.error === 'UNKNOWN_MEMBER_ID',
   )
   expect([hasFencedBroker, hasExpelledConsumer]).toEqual([true, true])
 })

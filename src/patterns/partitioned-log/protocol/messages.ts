@@ -185,8 +185,6 @@ export type Write = {
   readonly once: boolean
 }
 
-export const isWrite = (message: { readonly type: string }): message is Write => message.type === 'WRITE'
-
 export type WriteAck = { readonly type: 'WRITE_ACK'; readonly batch: number; readonly error: string | null }
 
 export type ToBroker = Produce | Fetch | FetchResponse | Metadata | LeaderAndIsr

@@ -3,6 +3,7 @@
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import type { LogSettings } from '../../parameters.ts'
+import type { LogTrace } from '../../protocol/trace.ts'
 import { acknowledgedOffsets, logOffset } from './measurements.ts'
 
 const FOLLOWERS = ['b2', 'b3']
@@ -23,7 +24,7 @@ const allEndAt = (now: Instant, brokers: readonly string[], end: number) =>
   brokers.every((id) => logOffset(now, id, 'end') === end)
 const lost = ({ metrics }: Instant) => Number(metrics.recordsLost)
 
-export const acksAndFailover: Walkthrough<LogSettings> = {
+export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
   id: 'acknowledged-and-lost',
   title: { en: 'acks=1 or acks=all?', fr: 'acks=1 ou acks=all ?' },
   minutes: 4,

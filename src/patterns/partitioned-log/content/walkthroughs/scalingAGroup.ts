@@ -2,6 +2,7 @@
 import type { Instant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { PRODUCERS } from '../../picture/activity.ts'
+import { consumerFields } from '../../protocol/consumer/consumer.ts'
 import { SINGLE_BROKER } from '../situations.ts'
 import { rateAt } from './measurements.ts'
 
@@ -15,8 +16,7 @@ const CRASH_MS = 19_000
 const RATE_PER_CONSUMER = 16
 
 function partitionCount({ nodes }: Instant, consumer: string): number {
-  const assigned = nodes[consumer]?.context.assigned
-  return Array.isArray(assigned) ? assigned.length : 0
+  return consumerFields.of(nodes[consumer]).assigned?.length ?? 0
 }
 
 const allHavePartitions = (now: Instant, consumers: readonly string[]) =>

@@ -6,18 +6,15 @@
 import { setup } from 'xstate'
 import { handlerActions } from '../../../../pattern-parts/node/handlerActions.ts'
 import { inOrder } from '../../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../../sim/json.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../../sim/node.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { CONTROLLER } from '../config.ts'
-import { send, startTimer } from '../effects.ts'
 import type { Heartbeat, ToBroker } from '../messages.ts'
+import { send, startTimer } from '../trace.ts'
 import { type BrokerContext, completeFetches, type Result, startBroker, withFlush } from './context.ts'
 import { applyLeaderAndIsr, copyRecords, retryFetches } from './following.ts'
 import { appendBatch, applyRetention, handleFetch, maintainIsr, serveConsumers } from './leading.ts'
-import { type EpochStart, type Log, read } from './log.ts'
-import type { Replica } from './replica.ts'
 
 type BrokerEvent = Received<ToBroker> | Signal<'heartbeat'> | Signal<'fetchWait'>
 
@@ -108,66 +105,3 @@ export const brokerMachine = brokerSetup.createMachine({
     },
   },
 })
-
-// An unchanged replica is shown as the same object, which makes comparing it cheap.
-const shownAll = new WeakMap<BrokerContext['replicas'], Record<string, Json>>()
-const shownLogs = new WeakMap<Replica, Json>()
-const shownRoles = new WeakMap<Log['epochs'], { readonly of: Replica; readonly role: Json }>()
-
-/** The number of recent keys that a leader shows. */
-const TAIL = 16
-
-/** The value of a leader's `logN` field. */
-export type LogField = {
-  readonly start: number
-  readonly end: number
-  readonly hw: number
-  readonly tail: readonly (string | null)[]
-}
-
-/** The value of a leader's `roleN` field. */
-export type LeaderField = {
-  readonly epoch: number
-  readonly from: number
-  readonly isr: readonly string[]
-  readonly epochs: readonly EpochStart[]
-}
-
-/**
- * Shows each partition's log (`log0`) and the broker's role in it (`role0`). A leader also shows the latest keys, the
- * start offset of its epoch (`from`), and the start offsets of earlier epochs.
- */
-export function showBroker({ id, replicas }: BrokerContext): Record<string, Json> {
-  const known = shownAll.get(replicas)
-  if (known) return known
-  const shown: Record<string, Json> = {}
-  for (const replica of Object.values(replicas)) {
-    const isLeader = replica.leader === id
-    shown[`log${replica.partition}`] = showLog(replica, isLeader)
-    shown[`role${replica.partition}`] = showRole(replica, isLeader)
-  }
-  shownAll.set(replicas, shown)
-  return shown
-}
-
-function showLog(replica: Replica, isLeader: boolean): Json {
-  const known = shownLogs.get(replica)
-  if (known !== undefined) return known
-  const { start, end } = replica.log
-  const tail = isLeader ? read(replica.log, Math.max(start, end - TAIL), end, TAIL).map(({ key }) => key) : []
-  const log: Json = isLeader ? { start, end, hw: replica.hw, tail } : { end }
-  shownLogs.set(replica, log)
-  return log
-}
-
-function showRole(replica: Replica, isLeader: boolean): Json {
-  const { leader, epoch, isr, epochStart, log } = replica
-  const known = shownRoles.get(log.epochs)
-  if (known?.of.epoch === epoch && known.of.leader === leader && known.of.isr === isr) return known.role
-  const epochs = log.epochs as Json
-  const role: Json = isLeader
-    ? { role: 'leader', leader, epoch, from: epochStart, isr, epochs }
-    : { role: 'follower', leader, epoch, isr }
-  shownRoles.set(log.epochs, { of: replica, role })
-  return role
-}

@@ -1,6 +1,6 @@
 // A broker’s context, and the updates that its leader and follower handlers share.
 
-import { type Effect, SYNC, write } from '../../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../../pattern-parts/node/effects.ts'
 import { withKey, withoutKey } from '../../../../pattern-parts/node/records.ts'
 import { type HandlerResult, reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
 import { idsOf } from '../../../../pattern-parts/topologies.ts'
@@ -8,9 +8,9 @@ import { merge } from '../../../../sim/merge.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { type Config, configOf, firstRequestOf, firstStates, phaseOf, REPLICATE_MAX, replicasOf } from '../config.ts'
-import { send } from '../effects.ts'
 import type { ErrorCode, Fetched, Leader, PartitionState } from '../messages.ts'
-import { logOnDisk, pages, slotCount } from './disk.ts'
+import { send } from '../trace.ts'
+import { logOnDisk, pages, segmentRecords, slotCount } from './disk.ts'
 import { emptyLog, lastEpoch, read } from './log.ts'
 import { newReplica, type Replica } from './replica.ts'
 
@@ -143,7 +143,7 @@ export function withFlush(broker: BrokerContext, { update, effects = [] }: Resul
   for (const replica of Object.values(replicas)) {
     if (replica.dirtyFrom === Number.POSITIVE_INFINITY) continue
     const { pages: dirty, written } = pages(replica.partition, replica.log, replica.dirtyFrom, replica.written, slots)
-    writes.push(...dirty.map(({ key, value }) => write(key, value)))
+    writes.push(...dirty.map(({ key, value }) => segmentRecords.write(key, value)))
     replicas[replica.partition] = { ...replica, dirtyFrom: Number.POSITIVE_INFINITY, written }
   }
   return {

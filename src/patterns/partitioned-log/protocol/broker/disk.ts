@@ -1,8 +1,11 @@
 // How logs are stored on disk. Each segment has a slot, and a partition has enough slots that retention always leaves some
 // free. Kafka deletes a segment’s file instead of reusing it.
+
+import { diskRecords } from '../../../../pattern-parts/node/diskRecords.ts'
 import type { Json } from '../../../../sim/json.ts'
-import type { LogRecord } from '../messages.ts'
 import { append, emptyLog, type Log, SEGMENT, type Segment, segmentOf } from './log.ts'
+
+export const segmentRecords = diskRecords<Segment>()
 
 /** The number of disk slots for one partition. */
 export function slotCount(retentionRecords: number): number {
@@ -13,7 +16,7 @@ export function slotCount(retentionRecords: number): number {
 export function pages(partition: number, log: Log, from: number, written: number, slots: number) {
   const first = segmentOf(log.segments[0]?.base ?? log.end)
   const last = log.segments.length === 0 ? segmentOf(log.end) - 1 : first + log.segments.length - 1
-  const found: { readonly key: string; readonly value: Json }[] = []
+  const found: { readonly key: string; readonly value: Segment }[] = []
   for (let at = Math.max(first, segmentOf(from)); at <= Math.max(last, written); at++) {
     const segment = log.segments[at - first]
     const value = { base: segment?.base ?? at * SEGMENT, records: segment?.records ?? [] }
@@ -26,7 +29,8 @@ export function pages(partition: number, log: Log, from: number, written: number
 export function logOnDisk(partition: number, disk: Readonly<Record<string, Json>>): Log {
   const found: Segment[] = []
   for (const [key, value] of Object.entries(disk)) {
-    if (key.startsWith(`p${partition}.`) && isSegment(value) && value.records.length > 0) found.push(value)
+    const segment = segmentRecords.read(key, value)
+    if (key.startsWith(`p${partition}.`) && segment && segment.records.length > 0) found.push(segment)
   }
   found.sort((a, b) => a.base - b.base)
   const lastGap = found.findLastIndex((one, at) => {
@@ -35,8 +39,4 @@ export function logOnDisk(partition: number, disk: Readonly<Record<string, Json>
   })
   const contiguous = found.slice(Math.max(0, lastGap))
   return contiguous.reduce((log, { records }) => append(log, records), emptyLog(contiguous[0]?.base ?? 0))
-}
-
-function isSegment(value: Json): value is { readonly base: number; readonly records: readonly LogRecord[] } {
-  return typeof value === 'object' && value !== null && 'base' in value && 'records' in value
 }

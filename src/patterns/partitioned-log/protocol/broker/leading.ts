@@ -4,8 +4,8 @@ import type { Effect } from '../../../../pattern-parts/node/effects.ts'
 import { inOrder, reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
 import type { Received } from '../../../../sim/node.ts'
 import { CONTROLLER } from '../config.ts'
-import { send, startTimer } from '../effects.ts'
 import type { ErrorCode, Fetch, Fetched, FetchFrom, LogRecord, Produce } from '../messages.ts'
+import { send, startTimer } from '../trace.ts'
 import {
   type BrokerContext,
   completeFetch,

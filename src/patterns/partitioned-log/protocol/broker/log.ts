@@ -11,7 +11,7 @@ export const SEGMENT = 32
 export type EpochStart = readonly [epoch: number, start: number]
 
 /** Records with consecutive offsets, starting at `base`. A new segment starts at each multiple of SEGMENT. */
-export interface Segment {
+export type Segment = {
   readonly base: number
   readonly records: readonly LogRecord[]
 }

@@ -7,13 +7,13 @@
 import { setup } from 'xstate'
 import { handlerActions } from '../../../../pattern-parts/node/handlerActions.ts'
 import { inOrder } from '../../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../../sim/json.ts'
+import { shownFields } from '../../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../../sim/node.ts'
 import type { LogSettings } from '../../parameters.ts'
-import type { Processed } from '../effects.ts'
 import type { FetchResponse, MetadataResponse, ToConsumer } from '../messages.ts'
 import { mergeLeaders } from '../metadata.ts'
+import type { Processed } from '../trace.ts'
 import {
   acceptAssignment,
   type Clock,
@@ -166,6 +166,9 @@ export const consumerMachine = consumerSetup.createMachine({
 })
 
 /** `at`: by partition, the next offset it will commit. */
-export function showConsumer({ group, generation, assigned, processed }: ConsumerContext): Record<string, Json> {
-  return { group, generation, assigned, at: processed }
-}
+export const consumerFields = shownFields(({ group, generation, assigned, processed }: ConsumerContext) => ({
+  group,
+  generation,
+  assigned,
+  at: processed,
+}))

@@ -3,8 +3,8 @@
 import { inOrder } from '../../../../pattern-parts/node/reducerMachine.ts'
 import type { Received, Signal } from '../../../../sim/node.ts'
 import { CONTROLLER, DATABASE } from '../config.ts'
-import { cancelTimer, send, startTimer, work } from '../effects.ts'
 import type { Assignment } from '../messages.ts'
+import { cancelTimer, send, startTimer, work } from '../trace.ts'
 import { type ConsumerContext, type Result, retryFetches, UNASSIGNED } from './context.ts'
 
 export type Clock = Pick<Signal<string>, 'elapsed'>

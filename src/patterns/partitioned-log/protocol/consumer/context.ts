@@ -6,9 +6,9 @@ import { merge } from '../../../../sim/merge.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { type Config, configOf, firstRequestOf, firstStates, groupOf, phaseOf } from '../config.ts'
-import { send } from '../effects.ts'
 import type { ErrorCode, FetchFrom, FetchResponse, LogRecord } from '../messages.ts'
 import { type Leaders, mergeLeaders, otherBroker } from '../metadata.ts'
+import { send } from '../trace.ts'
 
 /** Records of one partition, as they were fetched together. */
 export interface Batch {

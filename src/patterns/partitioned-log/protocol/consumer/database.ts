@@ -2,13 +2,14 @@
 // `once` skips the records that the table already has, which makes the consumer idempotent.
 // Simplified: it identifies records by partition and offset, whereas an application would use its own key.
 
-import { SYNC, write } from '../../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../../sim/json.ts'
+import { type FieldsOf, shownFields } from '../../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import type { Received } from '../../../../sim/node.ts'
-import { send } from '../effects.ts'
 import type { Write } from '../messages.ts'
+import { send } from '../trace.ts'
 
 type Range = readonly [from: number, to: number]
 
@@ -18,6 +19,8 @@ type Table = {
   readonly rows: number
   readonly again: number
 }
+
+const tableRecords = diskRecords<Table>()
 
 interface DatabaseContext {
   /** By group and partition: `g1.0`. */
@@ -46,19 +49,18 @@ function store({ tables }: DatabaseContext, { message, from, fail }: Received<Wr
   const next: Table = { seen, rows, again: table.again + (once ? 0 : known) }
   return {
     update: { tables: { ...tables, [key]: next } },
-    effects: [write(key, next), SYNC, send(from, { type: 'WRITE_ACK', batch, error: null })],
+    effects: [tableRecords.write(key, next), SYNC, send(from, { type: 'WRITE_ACK', batch, error: null })],
   }
 }
 
 /** A table that is corrupted on disk starts again empty. */
 function tablesOn(disk: NodeInput['disk']): Record<string, Table> {
   const tables: Record<string, Table> = {}
-  for (const [key, value] of Object.entries(disk)) if (isTable(value)) tables[key] = value
+  for (const [key, value] of Object.entries(disk)) {
+    const table = tableRecords.read(key, value)
+    if (table) tables[key] = table
+  }
   return tables
-}
-
-function isTable(value: unknown): value is Table {
-  return typeof value === 'object' && value !== null && 'seen' in value && 'rows' in value && 'again' in value
 }
 
 export const databaseMachine = reducerMachine<DatabaseContext, Received<Write>>({
@@ -69,7 +71,7 @@ export const databaseMachine = reducerMachine<DatabaseContext, Received<Write>>(
 })
 
 /** By group, the number of rows and of duplicates. */
-export function showDatabase({ tables }: DatabaseContext): Record<string, Json> {
+export const databaseFields = shownFields(({ tables }: DatabaseContext) => {
   const shown: Record<string, { rows: number; again: number }> = {}
   for (const [key, { rows, again }] of Object.entries(tables)) {
     const group = key.slice(0, key.indexOf('.'))
@@ -77,4 +79,9 @@ export function showDatabase({ tables }: DatabaseContext): Record<string, Json> 
     shown[group] = { rows: sum.rows + rows, again: sum.again + again }
   }
   return shown
+})
+
+/** The rows that were stored twice, summed over the groups that these fields show. */
+export function countDuplicateRows(shown: Partial<FieldsOf<typeof databaseFields>>): number {
+  return Object.values(shown).reduce((sum, table) => sum + (table?.again ?? 0), 0)
 }

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest'
 import { runMonitor } from '../../../../pattern-parts/testing/simulate.ts'
 import { parseScript } from '../../../../sim/interventions/syntax/parse.ts'
-import type { Json } from '../../../../sim/json.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import { oneOwnerPerPartition } from '../../claims/ownership.ts'
 import pattern from '../../pattern.ts'
@@ -15,8 +14,8 @@ function written({ trace }: ReturnType<typeof simulate>, consumer: string, fromM
   return trace.flatMap((event) => {
     if (event.type !== 'message.sent' || event.from !== consumer || event.message.type !== 'WRITE') return []
     if (event.t < fromMs * 1000 || event.t >= toMs * 1000) return []
-    const offset = Number(event.message.offset)
-    return (event.message.records as Json[]).map((_, at) => offset + at)
+    const { offset, records } = event.message
+    return records.map((_, at) => offset + at)
   })
 }
 

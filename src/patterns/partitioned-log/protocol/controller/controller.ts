@@ -3,15 +3,15 @@
 // this node is down, no leader is replaced but the rest keeps working. It is also the group coordinator, which in Kafka is the
 // leader of the group's partition of __consumer_offsets. It flushes each decision to disk before announcing it.
 
-import { type Effect, SYNC, write } from '../../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../../pattern-parts/node/effects.ts'
 import { inOrder, reduceEach, reducerMachine } from '../../../../pattern-parts/node/reducerMachine.ts'
 import type { Received, Signal } from '../../../../sim/node.ts'
 import type { LogSettings } from '../../parameters.ts'
 import type { Config } from '../config.ts'
-import { send, startTimer } from '../effects.ts'
 import type { AlterPartition, Heartbeat, ToController } from '../messages.ts'
+import { send, startTimer } from '../trace.ts'
 import { alterPartition, type Cluster, electPreferredLeaders, fenceBroker, registerBroker } from './cluster.ts'
-import { type ControllerContext, type Result, startController } from './context.ts'
+import { CLUSTER_KEY, type ControllerContext, clusterRecord, type Result, startController } from './context.ts'
 import {
   commitOffsets,
   handleMemberHeartbeat,
@@ -29,7 +29,7 @@ function publish(cluster: Cluster): Result {
   const announcements = Object.entries(cluster.brokers).flatMap(([id, { alive }]) =>
     alive ? [announce(cluster, id)] : [],
   )
-  return { update: { cluster }, effects: [write('cluster', cluster), SYNC, ...announcements] }
+  return { update: { cluster }, effects: [clusterRecord.write(CLUSTER_KEY, cluster), SYNC, ...announcements] }
 }
 
 function announce({ brokers, partitions, version }: Cluster, broker: string): Effect {

@@ -1,13 +1,22 @@
 // The group coordinator's handlers: joins, departures, heartbeats, rebalances and offset commits. The rules are in groups.ts.
 
-import { type Effect, SYNC, write } from '../../../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC } from '../../../../pattern-parts/node/effects.ts'
 import { inOrder, reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../../sim/json.ts'
 import type { Received } from '../../../../sim/node.ts'
-import { send, startTimer } from '../effects.ts'
 import type { Heartbeat, JoinGroup, LeaveGroup, OffsetCommit } from '../messages.ts'
-import type { ControllerContext, Result } from './context.ts'
-import { applyCommit, type Group, isReady, join, leave, nextGeneration, offsetOf, recordHeartbeat } from './groups.ts'
+import { send, startTimer } from '../trace.ts'
+import { type ControllerContext, groupRecords, offsetRecords, type Result } from './context.ts'
+import {
+  applyCommit,
+  type Committed,
+  type Group,
+  isReady,
+  join,
+  leave,
+  nextGeneration,
+  offsetOf,
+  recordHeartbeat,
+} from './groups.ts'
 
 /** How long an empty group waits for more members before its first rebalance (group.initial.rebalance.delay.ms). */
 const INITIAL_DELAY_MS = 100
@@ -65,7 +74,7 @@ export function rebalanceIfReady(context: ControllerContext, group: Group): Resu
   const { id, state, generation, members, assignment } = next
   const value = { state, generation, members, assignment }
   return setGroup(context, next, [
-    write(id, value),
+    groupRecords.write(id, value),
     SYNC,
     ...Object.keys(members).flatMap((to) => sendAssignment(next, to)),
   ])
@@ -89,7 +98,7 @@ export function commitOffsets(context: ControllerContext, { message, from }: Rec
     ? []
     : [
         ...Object.keys(offsets).map((partition) =>
-          write(`${group.id}.${partition}`, group.committed[partition] as Json),
+          offsetRecords.write(`${group.id}.${partition}`, group.committed[partition] as Committed),
         ),
         SYNC,
       ]

@@ -3,18 +3,17 @@
 // linger.ms is 0, so a batch holds what arrived while the previous one was in flight. A batch that is abandoned with an unknown
 // outcome may still be appended. If the buffer is full, a record fails immediately instead of waiting for max.block.ms.
 import { setup } from 'xstate'
-import { complete } from '../../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../../pattern-parts/node/handlerActions.ts'
 import { type HandlerResult, inOrder, reduceEach } from '../../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../../pattern-parts/topologies.ts'
-import type { Json } from '../../../../sim/json.ts'
 import type { NodeInput } from '../../../../sim/model.ts'
 import { effects, type Invoked, type Received, type Signal } from '../../../../sim/node.ts'
 import type { LogSettings } from '../../parameters.ts'
 import { BATCH_MAX, BUFFER_MAX, type Config, configOf, firstRequestOf, firstStates } from '../config.ts'
-import { cancelTimer, send, startTimer } from '../effects.ts'
 import type { MetadataResponse, NewRecord, Produce, ProduceAck } from '../messages.ts'
 import { type Leaders, mergeLeaders, otherBroker } from '../metadata.ts'
+import { cancelTimer, complete, type SendOperation, send, startTimer } from '../trace.ts'
 import { choosePartition, nextStickyPartition, type PartitionerState } from './partitioner.ts'
 
 interface Batch {
@@ -30,7 +29,7 @@ interface Batch {
 
 type Queued = NewRecord & { readonly since: number }
 
-export interface ProducerContext {
+interface ProducerContext {
   readonly config: Config
   readonly brokers: readonly string[]
   readonly leads: Leaders
@@ -42,7 +41,7 @@ export interface ProducerContext {
   readonly failed: number
 }
 
-type ProducerEvent = Invoked | Received<ProduceAck | MetadataResponse> | Signal<'retry'>
+type ProducerEvent = Invoked<SendOperation> | Received<ProduceAck | MetadataResponse> | Signal<'retry'>
 type Result = HandlerResult<ProducerContext>
 
 function startProducer({ nodes, settings, boot }: NodeInput<LogSettings>): ProducerContext {
@@ -82,7 +81,7 @@ function partitionerStateFor(
       }
 }
 
-function enqueueRecord(context: ProducerContext, { id, operation, elapsed, random }: Invoked): Result {
+function enqueueRecord(context: ProducerContext, { id, operation, elapsed, random }: Invoked<SendOperation>): Result {
   const { config, queues, failed } = context
   if (Object.values(queues).reduce((waiting, { length }) => waiting + length, 0) >= BUFFER_MAX) {
     return { update: { failed: failed + 1 }, effects: [complete(id, 'fail')] }
@@ -274,9 +273,9 @@ export const producerMachine = producerSetup.createMachine({
 })
 
 /** `held` counts the records that are in a batch that must be retried, or queued behind one. */
-export function showProducer({ queues, inFlight, failed }: ProducerContext): Record<string, Json> {
+export const producerFields = shownFields(({ queues, inFlight, failed }: ProducerContext) => {
   let held = 0
   for (const [partition, { isRejected, mayBeAppended, records }] of Object.entries(inFlight))
     if (isRejected || mayBeAppended) held += records.length + (queues[partition]?.length ?? 0)
   return { held, failed }
-}
+})
