@@ -1,9 +1,9 @@
 // The claims of the patterns that gather parts into one response (roles/scatterGather.ts).
 import { ALL_BUT_DISK_LOSS, type Claim, HELD, type Monitor, NOT_EXERCISED, violatedBy } from '../../sim/claim.ts'
-import type { Json } from '../../sim/json.ts'
 import type { Settings } from '../../sim/run.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { GatherTrace } from '../roles/gatherTrace.ts'
 import { succeedDespite } from './succeedDespite.ts'
 
 interface MissingPartsState {
@@ -17,28 +17,26 @@ interface MissingPartsState {
  * Checks that each response accounts for all `count` parts, by either including a part or listing it as missing. The
  * claim counts as tested once the gatherer responds to a request for which only some parts have arrived.
  */
-function missingPartsMonitor(gatherer: string, count: number): Monitor<MissingPartsState> {
+function missingPartsMonitor(gatherer: string, count: number): Monitor<MissingPartsState, GatherTrace> {
   return {
     start: { delivered: SortedMap.EMPTY, isTested: false, evidence: null },
     next: (state, event, id) => {
       const { delivered } = state
       if (event.type === 'operation.invoked') return { ...state, delivered: delivered.set(event.id, []) }
-      if (event.type !== 'message.delivered' && event.type !== 'message.sent') return state
-      const { type, value } = event.message
-      const call = Number(event.message.call)
-      if (event.type === 'message.delivered') {
-        const parts = type === 'result' ? delivered.get(call) : undefined
-        const part = String(event.message.part)
+      if (event.type === 'message.delivered' && event.message.type === 'result') {
+        const { call, part } = event.message
+        const parts = delivered.get(call)
         return parts && !parts.includes(part) ? { ...state, delivered: delivered.set(call, [...parts, part]) } : state
       }
-      // A `part` message is the gatherer's request to a source. Anything else that it sends is a response.
-      if (event.from !== gatherer || type === 'part') return state
+      if (event.type !== 'message.sent' || event.from !== gatherer) return state
+      const { message } = event
+      if (message.type !== 'response' && message.type !== 'error') return state
       // `arrived` is undefined if the request was duplicated and this is the second response to it.
-      const arrived = delivered.get(call)
-      const answered = { ...state, delivered: delivered.delete(call) }
-      if (type === 'error')
+      const arrived = delivered.get(message.call)
+      const answered = { ...state, delivered: delivered.delete(message.call) }
+      if (message.type === 'error')
         return arrived?.length && arrived.length < count ? { ...answered, isTested: true } : answered
-      const { parts, missing = [] } = value as { parts: number; missing?: readonly string[] }
+      const { parts, missing = [] } = message.value
       const isAccountedFor = !arrived || new Set([...arrived, ...missing]).size === count
       if (!isAccountedFor || parts + missing.length !== count) return { ...answered, evidence: state.evidence ?? [id] }
       return missing.length > 0 ? { ...answered, isTested: true } : answered
@@ -85,13 +83,13 @@ export function completeOrMarked<S extends Settings>({
   }
 }
 
-interface TimelinessOptions<S extends Settings> extends GathererOptions {
+interface TimelinessOptions<S extends Settings, Value> extends GathererOptions {
   /** The nodes that supply parts. The claim must hold even when they fail. */
   sources(settings: S): readonly string[]
   /** The client's timeout, in ms. */
   timeoutMs(settings: S): number
   /** Whether this part can be used in a response. Default: always. */
-  isUsable?(value: Json, settings: S): boolean
+  isUsable?(value: Value | undefined, settings: S): boolean
 }
 
 interface EmptyErrorState {
@@ -110,20 +108,23 @@ interface EmptyErrorState {
  * Wraps `monitor` so that it accepts a timely error when no usable part has arrived. Such an error is the correct
  * response, but it does not count as a test of the claim.
  */
-function excuseEmptyErrors(
+function excuseEmptyErrors<Value>(
   gatherer: string,
-  isUsable: (value: Json) => boolean,
+  isUsable: (value: Value | undefined) => boolean,
   monitor: Monitor<unknown>,
-): Monitor<EmptyErrorState> {
-  const updateRequests = (requests: EmptyErrorState['requests'], event: TraceEvent): EmptyErrorState['requests'] => {
+): Monitor<EmptyErrorState, GatherTrace<Value>> {
+  const updateRequests = (
+    requests: EmptyErrorState['requests'],
+    event: TraceEvent<GatherTrace<Value>>,
+  ): EmptyErrorState['requests'] => {
     if (event.type === 'operation.invoked') return requests.set(event.id, 'waiting')
     if (event.type === 'operation.completed') return requests.delete(event.id)
     if (event.type !== 'message.delivered' && event.type !== 'message.sent') return requests
-    const { type, call, value = null } = event.message
-    const isPart = event.type === 'message.delivered' && type === 'result' && isUsable(value)
-    const isError = event.type === 'message.sent' && type === 'error' && event.from === gatherer
-    if ((!isPart && !isError) || requests.get(Number(call)) !== 'waiting') return requests
-    return requests.set(Number(call), isPart ? 'usable' : 'empty')
+    const { message } = event
+    const isPart = event.type === 'message.delivered' && message.type === 'result' && isUsable(message.value)
+    const isError = event.type === 'message.sent' && message.type === 'error' && event.from === gatherer
+    if ((!isPart && !isError) || requests.get(message.call) !== 'waiting') return requests
+    return requests.set(message.call, isPart ? 'usable' : 'empty')
   }
   return {
     start: { state: monitor.start, requests: SortedMap.EMPTY, wasEmpty: false },
@@ -147,13 +148,13 @@ function excuseEmptyErrors(
   }
 }
 
-export function respondsInTime<S extends Settings>({
+export function respondsInTime<S extends Settings, Value = unknown>({
   gatherer,
   counterexample,
   sources,
   timeoutMs,
   isUsable = () => true,
-}: TimelinessOptions<S>): Claim<S> {
+}: TimelinessOptions<S, Value>): Claim<S> {
   const claim = succeedDespite(sources, {
     id: 'answers-in-time',
     title: { en: 'Response within the deadline', fr: 'Réponse avant la deadline' },
@@ -173,6 +174,10 @@ export function respondsInTime<S extends Settings>({
   return {
     ...claim,
     monitor: (settings, variant) =>
-      excuseEmptyErrors(gatherer(variant), (value) => isUsable(value, settings), claim.monitor(settings, variant)),
+      excuseEmptyErrors<Value>(
+        gatherer(variant),
+        (value) => isUsable(value, settings),
+        claim.monitor(settings, variant),
+      ),
   }
 }

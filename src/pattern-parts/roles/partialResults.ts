@@ -2,11 +2,11 @@
 // silently, or is replaced by an error.
 
 import type { NumberParameter } from '../../pattern-api/parameter.ts'
-import type { Json } from '../../sim/json.ts'
 import type { Settings } from '../../sim/run.ts'
-import type { Message } from '../../sim/trace.ts'
 import { choice, number } from '../parameters.ts'
 import { maxLatencyMs } from '../topologies.ts'
+import type { Gathered, GathererReply } from './gatherTrace.ts'
+import type { Body } from './messages.ts'
 
 /** The settings of a pattern that has the `deadline` and `gaps` parameters. */
 export type GathererSettings = Settings & { readonly deadline: number; readonly gaps: string }
@@ -44,11 +44,11 @@ export const gaps = choice(
  * required number of parts has arrived, in which case the response is never replaced by an error.
  */
 export function buildResponse(
-  value: Readonly<Record<string, Json>>,
+  value: Gathered,
   missing: readonly string[],
   isEnough: boolean,
   { gaps }: GathererSettings,
-): Message {
+): Body<GathererReply> {
   if (missing.length > 0 && !isEnough && gaps === 'refused') return { type: 'error' }
   return { type: 'response', value: { ...value, ...(missing.length > 0 && gaps !== 'hidden' && { missing }) } }
 }

@@ -3,18 +3,21 @@
 // `call` and the name of the `part`. The pattern chooses the parts and their sources; partialResults.ts handles missing
 // parts.
 
-import type { Role } from '../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../pattern-api/role.ts'
 import type { Json } from '../../sim/json.ts'
 import type { NodeInput } from '../../sim/model.ts'
-import type { Received, Signal } from '../../sim/node.ts'
+import type { Received } from '../../sim/node.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import type { Message } from '../../sim/trace.ts'
-import { cancelTimer, type Effect, send, startTimer, type TimerFired } from '../node/effects.ts'
+import { type Effect, type TimerFired, typedEffects } from '../node/effects.ts'
 import { idleOrBusyStates, type OpenCalls } from '../node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../node/reducerMachine.ts'
+import type { Failure, GathererTimer, GatherMessage, PartResult } from './gatherTrace.ts'
+import type { Call } from './messages.ts'
 import { buildResponse, type GathererSettings } from './partialResults.ts'
 
-export interface Part {
+const { send, startTimer, cancelTimer } = typedEffects<GatherMessage, GathererTimer>()
+
+export interface Part<Value = Json> {
   /** The nodes that were asked for this part, in order. */
   readonly sentTo: readonly string[]
   /** The nodes that responded with an error. */
@@ -26,11 +29,12 @@ export interface Part {
    * slow.
    */
   readonly isDue: boolean
-  /** Null until the part arrives. */
-  readonly value: Json
+  readonly hasArrived: boolean
+  /** The part's data, if it has arrived with any. */
+  readonly value?: Value | undefined
 }
 
-export type Parts = Readonly<Record<string, Part>>
+export type Parts<Value = Json> = Readonly<Record<string, Part<Value>>>
 
 interface OpenRequest {
   readonly client: string
@@ -50,7 +54,7 @@ interface GathererContext<S extends GathererSettings> extends OpenCalls<OpenRequ
   readonly missing: number
 }
 
-export interface GathererOptions<S extends GathererSettings>
+export interface GathererOptions<S extends GathererSettings, Value = Json, Combined = Readonly<Record<string, Json>>>
   extends Pick<Role, 'title' | 'messages'>,
     Partial<Pick<Role, 'parameters'>> {
   readonly id: string
@@ -59,20 +63,19 @@ export interface GathererOptions<S extends GathererSettings>
    * The node to ask for this part next. Null if none is left, or if the part must wait for another. `random` is a
    * 32-bit random number.
    */
-  nextSource(part: string, parts: Parts, node: NodeInfo<S>, random: number): string | null
+  nextSource(part: string, parts: Parts<Value>, node: NodeInfo<S>, random: number): string | null
   /** The delay after which a missing part is also requested from another source. Omit it to disable hedging. */
   hedgeAfterMs?(settings: S, variant: string): number
   /** How many parts must arrive before the gatherer responds. Default: all. */
   needed?(settings: S, variant: string): number
   /** Builds the response's fields from the parts; null if nothing usable can be built. */
-  combine?(parts: Parts, node: NodeInfo<S>): Readonly<Record<string, Json>> | null
+  combine?(parts: Parts<Value>, node: NodeInfo<S>): Combined | null
 }
 
-type PartEvent = Received<Message & { call: number; part: string; value?: Json }>
+type PartEvent = Received<PartResult | Failure>
+type GathererEvent = Received<Call<'request'>> | PartEvent | GathererTimer
 
-const NEW_PART: Part = { sentTo: [], failed: [], round: 0, isDue: true, value: null }
-
-export const hasArrived = ({ value }: Part) => value !== null
+const NEW_PART: Part = { sentTo: [], failed: [], round: 0, isDue: true, hasArrived: false }
 
 type Advance<S extends GathererSettings> = (
   context: GathererContext<S>,
@@ -93,12 +96,12 @@ function createAdvance<S extends GathererSettings>(options: GathererOptions<S>):
     const parts: Record<string, Part> = { ...before }
     const effects: Effect[] = []
     for (const [name, part] of Object.entries(before)) {
-      const to = part.isDue && !hasArrived(part) ? nextSource(name, parts, node, random) : null
+      const to = part.isDue && !part.hasArrived ? nextSource(name, parts, node, random) : null
       if (to === null) continue
       parts[name] = { ...part, sentTo: [...part.sentTo, to], round, isDue: false }
       effects.push(send(to, { type: 'part', call, part: name, attempt: part.sentTo.length + 1 }))
     }
-    const missing = Object.values(parts).filter((part) => !hasArrived(part))
+    const missing = Object.values(parts).filter((part) => !part.hasArrived)
     const request = { client, parts, missing: missing.length }
     if (isEnough(options, request, node) || missing.every(({ sentTo, failed }) => sentTo.length === failed.length))
       return finish(options, context, call, request)
@@ -140,13 +143,13 @@ function finish<S extends GathererSettings>(
 ): HandlerResult<GathererContext<S>> {
   const { node } = context
   const { client, parts } = request
-  const missing = Object.keys(parts).filter((name) => !hasArrived(parts[name] as Part))
+  const missing = Object.keys(parts).filter((name) => !parts[name]?.hasArrived)
   const count = Object.keys(parts).length - missing.length
   const combined = options.combine ? options.combine(parts, node) : {}
   // An empty result is a failure, even where partial results are allowed.
   const response =
     count === 0 || combined === null
-      ? { type: 'error' }
+      ? ({ type: 'error' } as const)
       : buildResponse({ ...combined, parts: count }, missing, isEnough(options, request, node), node.settings)
   const rounds = options.hedgeAfterMs ? [...new Set(Object.values(parts).map(({ round }) => round))] : []
   const callOfRound = rounds.reduce((remaining, round) => remaining.delete(round), context.callOfRound)
@@ -163,17 +166,17 @@ function finish<S extends GathererSettings>(
 /**
  * Returns a handler for a message about a part that is still missing. `change` says how the message updates the part.
  */
-function onPartEvent<S extends GathererSettings>(
+function onPartEvent<S extends GathererSettings, Event extends PartEvent>(
   advance: Advance<S>,
-  change: (part: Part, event: PartEvent) => Partial<Part>,
+  change: (part: Part, event: Event) => Partial<Part>,
 ) {
-  return (context: GathererContext<S>, event: PartEvent): HandlerResult<GathererContext<S>> => {
-    const { call, part: name } = event.message
+  return (context: GathererContext<S>, event: Event): HandlerResult<GathererContext<S>> => {
+    const { call, part: name = '' } = event.message
     const request = context.open.get(call)
     const part = request?.parts[name]
     // Also ignore replies from nodes that were not asked. They can occur when a duplicated client request reopens a
     // finished call.
-    if (!request || !part || hasArrived(part) || !part.sentTo.includes(event.from)) return {}
+    if (!request || !part || part.hasArrived || !part.sentTo.includes(event.from)) return {}
     const parts = { ...request.parts, [name]: { ...part, ...change(part, event) } }
     return advance(context, call, { ...request, parts }, event.random)
   }
@@ -185,7 +188,7 @@ function onPartEvent<S extends GathererSettings>(
  */
 function onHedgeTimer<S extends GathererSettings>(advance: Advance<S>) {
   return (before: GathererContext<S>, { about: round, random }: TimerFired): HandlerResult<GathererContext<S>> => {
-    const isLate = (part: Part) => part.round === round && !hasArrived(part)
+    const isLate = (part: Part) => part.round === round && !part.hasArrived
     const call = before.callOfRound.get(round) ?? -1
     const context = { ...before, callOfRound: before.callOfRound.delete(round) }
     const request = context.open.get(call)
@@ -200,7 +203,7 @@ function onHedgeTimer<S extends GathererSettings>(advance: Advance<S>) {
 
 function createGathererMachine<S extends GathererSettings>(options: GathererOptions<S>) {
   const advance = createAdvance(options)
-  return reducerMachine<GathererContext<S>, Signal<string>, S>({
+  return reducerMachine<GathererContext<S>, GathererEvent, S>({
     id: options.id,
     start: ({ disk: _, ...node }) => ({
       node,
@@ -210,20 +213,19 @@ function createGathererMachine<S extends GathererSettings>(options: GathererOpti
       missing: 0,
     }),
     on: {
-      request: (context, { message: { call }, from: client, random }: PartEvent) => {
+      request: (context, { message: { call }, from: client, random }) => {
         // Ignore a duplicate of a request that is already open.
         if (context.open.has(call)) return {}
         const parts = Object.fromEntries(options.partNames(context.node).map((name) => [name, NEW_PART]))
         const { update = {}, effects = [] } = advance(context, call, { client, parts }, random)
         return { update, effects: [startTimer(context.node.settings.deadline, 'deadline', call), ...effects] }
       },
-      // Null means that a part has not arrived, so a result without a value is stored as `true`.
-      result: onPartEvent(advance, (_, { message }) => ({ value: message.value ?? true })),
+      result: onPartEvent(advance, (_, { message }) => ({ hasArrived: true, value: message.value })),
       error: onPartEvent(advance, ({ failed }, { from }) =>
         failed.includes(from) ? {} : { failed: [...failed, from], isDue: true },
       ),
       patience: onHedgeTimer(advance),
-      deadline: (context, { about: call }: TimerFired) => {
+      deadline: (context, { about: call }) => {
         const request = context.open.get(call)
         return request ? finish(options, context, call, request) : {}
       },
@@ -234,7 +236,7 @@ function createGathererMachine<S extends GathererSettings>(options: GathererOpti
 
 export function createGathererRole<S extends GathererSettings>(options: GathererOptions<S>): Role {
   const { title, messages, parameters } = options
-  return {
+  return defineRole({
     title,
     kind: 'coordinator',
     machine: createGathererMachine(options),
@@ -250,5 +252,5 @@ export function createGathererRole<S extends GathererSettings>(options: Gatherer
     labels: [{ field: 'missing', title: { en: 'missing', fr: 'manque' }, states: ['gathering'] }],
     ...(messages && { messages }),
     ...(parameters && { parameters }),
-  }
+  })
 }

@@ -1,9 +1,8 @@
-// Tracks one scatter-gather request at a time. When it ends, the next request to start is tracked. This is a pure fold
-// over the trace, for the pictures and captions of patterns that use roles/scatterGather.ts. All times are in µs.
-import type { Json } from '../../sim/json.ts'
+import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import type { MessageDelivered, MessageSent, Outcome, TraceEvent } from '../../sim/trace.ts'
+import { type Gathered, type GatherTrace, gathererTimers } from '../roles/gatherTrace.ts'
 
-export interface TrackedPart {
+export interface TrackedPart<Value = unknown> {
   readonly name: string
   /** The nodes that the gatherer requested this part from, in order. `since` is the time of the first request. */
   readonly sentTo: readonly string[]
@@ -14,13 +13,13 @@ export interface TrackedPart {
   /** When the part arrived, if that was too late to be in the response. */
   readonly lateAt: number | null
   /** The part's value, whether it arrived in time or not. */
-  readonly value: Json
+  readonly value: Value | null
 }
 
-export interface TrackedRequest {
+export interface TrackedRequest<Value = unknown, Combined = unknown> {
   readonly call: number
   readonly since: number
-  readonly parts: readonly TrackedPart[]
+  readonly parts: readonly TrackedPart<Value>[]
   /**
    * When the gatherer sent its response, or when the request ended if that came first. Parts that arrive later are not
    * in the response.
@@ -29,12 +28,17 @@ export interface TrackedRequest {
   /** When the client received the response or timed out. */
   readonly endedAt: number | null
   readonly outcome: Outcome | null
-  readonly value: Json
+  readonly value: Gathered<Combined> | null
   /** When the gatherer last received an error for one of the parts. */
   readonly lastErrorAt: number | null
 }
 
 export const isMissing = ({ arrivedAt }: TrackedPart) => arrivedAt === null
+
+/** The request's deadline timer. It runs for as long as the gatherer waits for parts. */
+export function deadlineOf(gatherer: NodeSnapshot | undefined, request: TrackedRequest | null) {
+  return request ? gathererTimers.running(gatherer, `deadline ${request.call}`) : undefined
+}
 
 const NOT_REQUESTED = { sentTo: [], since: null, responder: null, arrivedAt: null, lateAt: null, value: null }
 
@@ -42,12 +46,12 @@ const NOT_REQUESTED = { sentTo: [], since: null, responder: null, arrivedAt: nul
  * Returns the tracked request updated with one trace event. `gatherer` is the id of the node that collects the parts,
  * and `parts` returns the names of the parts that a new request needs.
  */
-export function trackRequest(
-  request: TrackedRequest | null,
-  event: TraceEvent,
+export function trackRequest<Value, Combined>(
+  request: TrackedRequest<Value, Combined> | null,
+  event: TraceEvent<GatherTrace<Value, Combined>>,
   gatherer: string,
   parts: () => readonly string[],
-): TrackedRequest | null {
+): TrackedRequest<Value, Combined> | null {
   switch (event.type) {
     case 'operation.invoked': {
       // Keep tracking the current request until it ends.
@@ -69,26 +73,26 @@ export function trackRequest(
   }
 }
 
-function applyMessage(
-  request: TrackedRequest,
-  event: MessageSent | MessageDelivered,
+function applyMessage<Value, Combined>(
+  request: TrackedRequest<Value, Combined>,
+  event: MessageSent<GatherTrace<Value, Combined>> | MessageDelivered<GatherTrace<Value, Combined>>,
   gatherer: string,
-): TrackedRequest {
+): TrackedRequest<Value, Combined> {
   const { t, from, to, message } = event
-  const updatePart = (change: (part: TrackedPart) => TrackedPart) => ({
+  const updatePart = (name: string, change: (part: TrackedPart<Value>) => TrackedPart<Value>) => ({
     ...request,
-    parts: request.parts.map((part) => (part.name === message.part ? change(part) : part)),
+    parts: request.parts.map((part) => (part.name === name ? change(part) : part)),
   })
   if (event.type === 'message.sent' && from === gatherer) {
     // Apart from its requests for parts, the gatherer sends only its response to the client.
     if (message.type !== 'part') return { ...request, assembledAt: request.assembledAt ?? t }
-    return updatePart((part) => ({ ...part, sentTo: [...part.sentTo, to], since: part.since ?? t }))
+    return updatePart(message.part, (part) => ({ ...part, sentTo: [...part.sentTo, to], since: part.since ?? t }))
   }
   if (event.type === 'message.sent' || to !== gatherer) return request
   if (message.type === 'error') return { ...request, lastErrorAt: t }
   if (message.type !== 'result') return request
   const { value = null } = message
-  return updatePart((part) => {
+  return updatePart(message.part, (part) => {
     if (part.arrivedAt !== null || part.lateAt !== null) return part
     return request.assembledAt === null
       ? { ...part, responder: from, arrivedAt: t, value }

@@ -7,17 +7,24 @@ import type { CompositionSettings } from '../parameters.ts'
 import { responseTimeoutMs } from '../protocol/client.ts'
 import { gathererOf, partsOf } from '../protocol/composers.ts'
 import { priceOf, SERVICES, SHOPS } from '../protocol/services.ts'
+import type { CompositionTrace, PartData } from '../protocol/trace.ts'
+
+const isValid = ({ value }: { readonly value?: PartData }) => (value?.price ?? 0) > 0
 
 /** The state is the set of calls for which an offer of €0 has arrived. Tested once such a call is answered. */
 const validOfferMonitor = exercisedBy(
-  (event, { state }) => event.type === 'message.sent' && event.to === 'client' && state.has(Number(event.message.call)),
-  safetyMonitor<SortedMap<true>>(SortedMap.EMPTY, (calls, event, id, reportViolation) => {
+  (event, { state }) =>
+    event.type === 'message.sent' &&
+    event.to === 'client' &&
+    event.message.type !== 'renamed' &&
+    state.has(event.message.call),
+  safetyMonitor<SortedMap<true>, CompositionTrace>(SortedMap.EMPTY, (calls, event, id, reportViolation) => {
     if (event.type === 'operation.completed') return calls.delete(event.id)
-    if (event.type !== 'message.sent' && event.type !== 'message.delivered') return calls
-    const { type, call, value = null } = event.message
-    if (Number(priceOf({ value })) > 0) return calls
-    if (event.type === 'message.sent' && type === 'response') reportViolation(id)
-    return event.type === 'message.delivered' && type === 'result' ? calls.set(Number(call), true) : calls
+    if (event.type === 'message.sent' && event.message.type === 'response' && !isValid(event.message))
+      reportViolation(id)
+    if (event.type === 'message.delivered' && event.message.type === 'result' && !isValid(event.message))
+      return calls.set(event.message.call, true)
+    return calls
   }),
 )
 
@@ -47,7 +54,7 @@ export const claims: readonly Claim<CompositionSettings>[] = [
     count: (settings, variant) => partsOf(settings, variant).length,
     counterexample: 'the-gap-is-hidden',
   }),
-  respondsInTime<CompositionSettings>({
+  respondsInTime<CompositionSettings, PartData>({
     gatherer: gathererOf,
     isUsable: (value, { checkOffers }) => !checkOffers || priceOf({ value }) !== 0,
     sources: () => [...Object.keys(SERVICES), ...Object.keys(SHOPS)],

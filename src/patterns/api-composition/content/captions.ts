@@ -2,23 +2,28 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
-import type { TrackedPart, TrackedRequest } from '../../../pattern-parts/views/trackedRequest.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { CompositionSettings } from '../parameters.ts'
-import { customerNames, missedOffer, missingParts, requestFold } from '../picture/request.ts'
+import {
+  type CurrentRequest,
+  customerNames,
+  missedOffer,
+  missingParts,
+  type Request,
+  type RequestTrace,
+  requestFold,
+} from '../picture/request.ts'
 import { gathererOf, serviceOf } from '../protocol/composers.ts'
 import { priceOf } from '../protocol/services.ts'
 
 export function captions(settings: CompositionSettings, variant: string): Captions {
   const node = gathererOf(variant)
   return captionsFromFold(requestFold(settings, variant), (event, before, request) => {
-    if (event.type === 'message.dropped' && event.message.type === 'part' && event.message.call === request?.call)
-      return request?.assembledAt === null && { node, once: 'lost', says: TEXTS.lost(node, event.to) }
-    if (event.type === 'node.crashed' && event.node !== node && event.node !== 'client')
-      return { node: event.node, says: TEXTS.crashed(event.node) }
+    if (event.type === 'message.dropped' || event.type === 'node.crashed') return faultCaption(event, request, node)
     if (!request || request === before) return null
     if (event.type === 'operation.completed') {
       const caption = variant === 'withRules' ? describeOffer(request) : describePage(request, settings, variant)
@@ -26,17 +31,22 @@ export function captions(settings: CompositionSettings, variant: string): Captio
     }
     if (event.type === 'message.sent' && event.message.type === 'part')
       return { node, once: 'asks', says: (FAN_OUT_TEXTS[variant] ?? TEXTS.parallel)(request.parts.length) }
-    const missed = event.type === 'message.delivered' ? missedOffer(request) : null
-    return (
-      missed?.lateAt === event.t &&
-      priceOf(request) !== null && { node: missed.name, once: 'missed', says: tooLate(request, missed) }
-    )
+    return event.type === 'message.delivered' && lateOfferCaption(request, event.t)
   })
+}
+
+/** A source has crashed, or a call that the gatherer is waiting for is lost. */
+function faultCaption(event: TraceEvent<RequestTrace>, request: CurrentRequest, gatherer: string): Caption | null {
+  if (event.type === 'node.crashed' && event.node !== gatherer && event.node !== 'client')
+    return { node: event.node, says: TEXTS.crashed(event.node) }
+  if (event.type !== 'message.dropped' || event.message.type !== 'part') return null
+  const isAwaited = event.message.call === request?.call && request.assembledAt === null
+  return isAwaited ? { node: gatherer, once: 'lost', says: TEXTS.lost(gatherer, event.to) } : null
 }
 
 type Outcome = Omit<Caption, 'node'> | null
 
-function describePage(request: TrackedRequest, { gaps }: CompositionSettings, variant: string): Outcome {
+function describePage(request: Request, { gaps }: CompositionSettings, variant: string): Outcome {
   const { parts, outcome } = request
   const took = formatDuration(Number(request.endedAt) - request.since)
   const missing = missingParts(request)
@@ -60,22 +70,25 @@ function describePage(request: TrackedRequest, { gaps }: CompositionSettings, va
   return { once: 'whole', says: TEXTS.slowest(took, serviceOf(last)) }
 }
 
-function describeOffer(request: TrackedRequest): Outcome {
-  const price = priceOf(request)
+function describeOffer(request: Request): Outcome {
+  const { shop, price } = request.value ?? {}
   if (request.outcome === 'fail' && !request.parts.some((part) => part.arrivedAt !== null && Number(priceOf(part)) > 0))
     return { once: 'no offer', says: TEXTS.noOffer }
-  if (price === null) return null
-  const { shop } = request.value as { shop: string }
+  if (shop === undefined || price === undefined) return null
   const offers = request.parts.length - missingParts(request).length
   return price > 0
     ? { once: `chosen of ${offers}`, says: TEXTS.lowest(offers, shop, price) }
     : { once: 'invalid', explains: ['real-offers-win'], says: TEXTS.invalid(shop, price) }
 }
 
-function tooLate(request: TrackedRequest, part: TrackedPart): LocalizedText {
-  const price = Number(priceOf(part))
-  const after = formatDuration(Number(part.lateAt) - Number(request.assembledAt))
-  return TEXTS.tooLate(part.name, price, after, Number(priceOf(request) ?? price) - price)
+/** A cheaper offer than the chosen one has arrived at `t`, after the response. */
+function lateOfferCaption(request: Request, t: number): Caption | null {
+  const missed = missedOffer(request)
+  const chosenPrice = priceOf(request)
+  if (missed?.lateAt !== t || chosenPrice === null) return null
+  const price = priceOf(missed) ?? 0
+  const after = formatDuration(t - (request.assembledAt ?? t))
+  return { node: missed.name, once: 'missed', says: TEXTS.tooLate(missed.name, price, after, chosenPrice - price) }
 }
 
 const TEXTS = {

@@ -1,7 +1,10 @@
 // The challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, happens, once, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { CompositionSettings } from '../parameters.ts'
+import type { CompositionTrace } from '../protocol/trace.ts'
+
+const { happens } = typedConditions<CompositionTrace>()
 
 export const challenges: readonly Challenge<CompositionSettings>[] = [
   {
@@ -57,10 +60,7 @@ export const challenges: readonly Challenge<CompositionSettings>[] = [
     },
     limits: { most: 1, kinds: [...DELAY, 'slow', 'slowCall', 'pause'] },
     goal: once(
-      happens(
-        'operation.completed',
-        ({ value }) => (value as { names?: readonly string[] } | null)?.names?.length === 2,
-      ),
+      happens('operation.completed', ({ value }) => value?.names?.length === 2),
       {
         en: 'a page shows both the old name and the new one',
         fr: 'une page affiche à la fois l’ancien nom et le nouveau',

@@ -1,17 +1,19 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import type { CompositionTrace } from '../protocol/trace.ts'
 import { responseOf } from './walkthroughs/response.ts'
 
 const latencyMs = ({ metrics }: RunInstant) => Number(metrics.latencyP50Ms)
 
 const longestQueue = ({ trace }: RunInstant) =>
-  Math.max(...[...trace].map((event) => (event.type === 'node.context' ? Number(event.changes.queue ?? 0) : 0)))
+  Math.max(...[...trace].map((event) => serverFields.changedBy(event).queue ?? 0))
 
 const hasHeardFrom = ({ trace }: RunInstant, source: string) =>
   [...trace].some((event) => event.type === 'message.delivered' && event.from === source)
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<CompositionTrace> = [
   [
     { says: 'until the page is complete', holds: (end) => responseOf(end).parts === 5 },
     {

@@ -10,9 +10,9 @@ import { atNormalSize, centred, inRoomOf, shownIf } from '../../../drawing/layou
 import { note } from '../../../drawing/parts/text.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import { isMissing } from '../../../pattern-parts/views/trackedRequest.ts'
-import type { Json } from '../../../sim/json.ts'
 import { serviceOf } from '../protocol/composers.ts'
 import { SERVICES } from '../protocol/services.ts'
+import type { CompositionTrace } from '../protocol/trace.ts'
 import { type Props, piecesOf, pieceToken } from './pieces.ts'
 import { customerNames } from './request.ts'
 
@@ -26,9 +26,9 @@ const MISSING = { en: 'missing', fr: 'manquant' }
 const LONGEST_TEXT = 'Anna Holm'
 
 /** The sections that a response with this value gives the client. */
-export function sectionsOf(props: Props, value: Json): Section[] {
+export function sectionsOf(props: Props, value: CompositionTrace['result']): Section[] {
   const { folded, nameOf, lang } = props
-  const { shop, missing = [] } = value as { shop?: string; missing?: readonly string[] }
+  const { shop, missing = [] } = value ?? {}
   const hole = (piece: string, text: string) => ({
     token: { ...pieceToken(props, piece, null), isMissing: true },
     text,
@@ -43,7 +43,7 @@ export function sectionsOf(props: Props, value: Json): Section[] {
     const [piece = service] = piecesOf(props, service)
     if (missing.map(serviceOf).includes(service)) return hole(piece, MISSING[lang])
     const part = folded.request?.parts.find((part) => serviceOf(part.name) === service && !isMissing(part))
-    const text = hasTwoNames ? (part?.value as { name?: string } | null | undefined)?.name : undefined
+    const text = hasTwoNames ? part?.value?.name : undefined
     return part ? { token: pieceToken(props, piece, null), text } : []
   })
 }

@@ -13,15 +13,17 @@ import { note } from '../../../drawing/parts/text.ts'
 import { pool, queue } from '../../../drawing/parts/tokens.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { Link, MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
-import { partKeyOf, trackPartCalls } from '../../../pattern-parts/views/partCalls.ts'
-import type { Message } from '../../../sim/trace.ts'
+import { isAboutPart, partKeyOf, trackPartCalls } from '../../../pattern-parts/views/partCalls.ts'
+import { deadlineOf } from '../../../pattern-parts/views/trackedRequest.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { formatShortDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { gathererOf, partsOf, serviceOf } from '../protocol/composers.ts'
+import type { CompositionTrace } from '../protocol/trace.ts'
 import { page, sectionsOf } from './page.ts'
 import { type Composition, gatheredPieces, iconOf, type Props, piecesOf, pieceToken } from './pieces.ts'
-import { missingParts, requestFold } from './request.ts'
+import { missingParts, type RequestTrace, requestFold } from './request.ts'
 import { waterfall } from './waterfall.ts'
 
 const TEXTS = {
@@ -51,7 +53,7 @@ function elapsed({ folded: { request }, t, lang }: Props): string {
 function gatherer(props: Props & Form): Part {
   const { folded, snapshot, variant, lang, isTall } = props
   const id = gathererOf(variant)
-  const timer = snapshot.nodes[id]?.timers[`deadline ${folded.request?.call}`]
+  const timer = deadlineOf(snapshot.nodes[id], folded.request)
   const ring = timedSlot({ token: undefined, countdown: timer, size: 24 })
   const tokens = gatheredPieces(props)
   const isOffers = variant === 'withRules'
@@ -109,19 +111,18 @@ function links(props: Props & Form): Link[] {
   return [{ a: 'client', b: a }, ...sourcesOf(props).map((b) => ({ a, b })), ...others]
 }
 
-function lookOf(props: Props, message: Message): MessageLook {
-  const { type, call, part, value = null } = message
-  if (type === 'renamed') return { label: String(message.name) }
-  const key = part === undefined ? `request ${call}` : partKeyOf(message)
-  if (call !== props.folded.request?.call) return { key, isMinor: true }
+function lookOf(props: Props, message: CompositionTrace['message']): MessageLook {
+  if (message.type === 'renamed') return { label: message.name }
+  const key = isAboutPart(message) ? partKeyOf(message) : `request ${message.call}`
+  if (message.call !== props.folded.request?.call) return { key, isMinor: true }
   const size = props.variant === 'withRules' && { isLarge: true, largeSize: OFFER_SIZE }
-  if (type === 'response') return { cargo: sectionsOf(props, value).map(({ token }) => token), ...size }
-  if (type !== 'result') return { key }
-  const cargo = piecesOf(props, String(part)).map((piece) => pieceToken(props, piece, value))
+  if (message.type === 'response') return { cargo: sectionsOf(props, message.value).map(({ token }) => token), ...size }
+  if (message.type !== 'result') return { key }
+  const cargo = piecesOf(props, message.part).map((piece) => pieceToken(props, piece, message.value ?? null))
   return cargo.length > 1 ? { cargo } : { ...cargo[0], ...size }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<CompositionTrace> {
   const { folded, settings, variant, lang, isTall } = props
   const hasFailed = folded.request?.outcome === 'fail' || folded.request?.outcome === 'unknown'
   const failure = hasFailed && ({ tone: 'bad', note: { text: TEXTS.error[lang], tone: 'bad' } } as const)
@@ -148,8 +149,8 @@ function describe(props: Props): string {
   return TEXTS.summary(arrived, count, elapsed(props), shown.join(', '))[lang]
 }
 
-export const picture: Picture<Composition, CompositionSettings> = {
-  fold(settings, variant) {
+export const picture: Picture<Composition, CompositionSettings, CompositionTrace> = {
+  fold(settings, variant): TraceFold<Composition, RequestTrace> {
     const { next } = requestFold(settings, variant)
     return {
       start: { request: null, previous: null, held: {} },

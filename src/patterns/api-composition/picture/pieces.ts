@@ -3,12 +3,12 @@ import { messageColour, toneColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
 import { type PartCalls, partKeyOf } from '../../../pattern-parts/views/partCalls.ts'
-import { isMissing } from '../../../pattern-parts/views/trackedRequest.ts'
-import type { Json } from '../../../sim/json.ts'
+import { deadlineOf, isMissing } from '../../../pattern-parts/views/trackedRequest.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { gathererOf, partsOf, serviceOf } from '../protocol/composers.ts'
 import { priceOf } from '../protocol/services.ts'
+import type { CompositionTrace, PartData } from '../protocol/trace.ts'
 import type { CurrentRequest } from './request.ts'
 
 export interface Composition {
@@ -18,7 +18,7 @@ export interface Composition {
   readonly held: PartCalls
 }
 
-export type Props = SceneProps<Composition, CompositionSettings>
+export type Props = SceneProps<Composition, CompositionSettings, CompositionTrace>
 
 /** Paths on a 24 × 24 grid: a bag, a person, a tag, a van and a star. */
 const SERVICE_ICONS: Readonly<Record<string, string>> = {
@@ -38,7 +38,7 @@ export function piecesOf({ settings, variant }: Props, part: string): readonly s
   return partsOf(settings, variant === 'batched' ? 'parallel' : variant).filter((piece) => serviceOf(piece) === part)
 }
 
-export function pieceToken({ folded, lang, nameOf }: Props, piece: string, value: Json): Token {
+export function pieceToken({ folded, lang, nameOf }: Props, piece: string, value: PartData | null): Token {
   const price = priceOf({ value })
   const key = partKeyOf({ call: folded.request?.call ?? 0, part: piece })
   const look = price === null ? { icon: iconOf(serviceOf(piece)) } : { text: formatEuros(price, lang) }
@@ -50,10 +50,10 @@ export function pieceToken({ folded, lang, nameOf }: Props, piece: string, value
 export function gatheredPieces(props: Props): (Token | undefined)[] {
   const { folded, snapshot, settings, variant } = props
   const { request } = folded
-  const { status, timers = {} } = snapshot.nodes[gathererOf(variant)] ?? {}
-  const isGathering = `deadline ${request?.call}` in timers
+  const gatherer = snapshot.nodes[gathererOf(variant)]
+  const isGathering = deadlineOf(gatherer, request) !== undefined
   // A gatherer that has crashed during the request has lost its pieces.
-  const hasResponded = Boolean(request?.assembledAt) && request?.outcome !== 'unknown' && status !== 'crashed'
+  const hasResponded = Boolean(request?.assembledAt) && request?.outcome !== 'unknown' && gatherer?.status !== 'crashed'
   return partsOf(settings, variant).flatMap((name, index) =>
     piecesOf(props, name).map((piece) => {
       const part = request?.parts[index]

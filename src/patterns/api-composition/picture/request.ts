@@ -1,5 +1,6 @@
 // The request that the picture and the captions follow, and what can be read from it.
 
+import type { GatherMessage, GatherTrace } from '../../../pattern-parts/roles/gatherTrace.ts'
 import {
   isMissing,
   type TrackedPart,
@@ -10,25 +11,34 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { gathererOf, partsOf } from '../protocol/composers.ts'
 import { priceOf } from '../protocol/services.ts'
+import type { Combined, CompositionTrace, PartData } from '../protocol/trace.ts'
 
-export type CurrentRequest = TrackedRequest | null
+export type Request = TrackedRequest<PartData, Combined>
+export type CurrentRequest = Request | null
 
-export const requestFold = (settings: CompositionSettings, variant: string): TraceFold<CurrentRequest> => ({
+/** The trace without the changes of name, which belong to no request. */
+export interface RequestTrace extends CompositionTrace {
+  readonly message: GatherMessage<PartData, Combined>
+}
+
+export const requestFold = (
+  settings: CompositionSettings,
+  variant: string,
+): TraceFold<CurrentRequest, RequestTrace> => ({
   start: null,
   next: (request, event) => trackRequest(request, event, gathererOf(variant), () => partsOf(settings, variant)),
 })
 
-export function missingParts({ parts }: TrackedRequest): readonly string[] {
+export function missingParts({ parts }: Request): readonly string[] {
   return parts.filter(isMissing).map(({ name }) => name)
 }
 
-/** The distinct customer names on the page. There are two if the services disagree. */
-export function customerNames({ value }: TrackedRequest): readonly string[] {
-  return ((value ?? {}) as { names?: readonly string[] }).names ?? []
+export function customerNames({ value }: Request): readonly string[] {
+  return value?.names ?? []
 }
 
 /** The cheapest late offer, if it beats the chosen one. */
-export function missedOffer(request: TrackedRequest): TrackedPart | null {
+export function missedOffer(request: Request): TrackedPart<PartData> | null {
   const chosen = priceOf(request) ?? Number.POSITIVE_INFINITY
   const missed = request.parts.filter(
     (part) => part.lateAt !== null && Number(priceOf(part)) > 0 && Number(priceOf(part)) < chosen,

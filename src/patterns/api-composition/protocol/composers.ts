@@ -2,11 +2,11 @@
 // the best of several offers (Hohpe and Woolf, "Enterprise Integration Patterns", 2003).
 // Simplified: each part is requested only once, with no retries or hedging.
 
-import { type GathererOptions, hasArrived, type Part, type Parts } from '../../../pattern-parts/roles/scatterGather.ts'
+import type { GathererOptions, Part, Parts } from '../../../pattern-parts/roles/scatterGather.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { SERVICES, SHOPS } from './services.ts'
+import type { Offer, Page, PartData } from './trace.ts'
 
 export const gathererOf = (variant: string) => (variant === 'withRules' ? 'aggregator' : 'composer')
 
@@ -22,7 +22,7 @@ export const serviceOf = (part: string) => part.split(' ')[0] as string
 /** The services that need ids from the order. */
 const NEED_ORDER_IDS = ['customer', 'price']
 
-const isPending = (part: Part) => !hasArrived(part) && part.sentTo.length > part.failed.length
+const isPending = (part: Part) => !part.hasArrived && part.sentTo.length > part.failed.length
 
 /** The service to call for a part, or null if it was already called or must wait for another part. */
 function nextService(
@@ -32,37 +32,33 @@ function nextService(
   variant: string,
 ): string | null {
   if ((parts[name]?.sentTo.length ?? 0) > 0) return null
-  const lacksIds = idsFromOrder && parts.order !== undefined && !hasArrived(parts.order)
+  const lacksIds = idsFromOrder && parts.order !== undefined && !parts.order.hasArrived
   if (lacksIds && NEED_ORDER_IDS.includes(serviceOf(name))) return null
   if (variant === 'sequential' && Object.values(parts).some(isPending)) return null
   return serviceOf(name)
 }
 
-type Data = { readonly name?: string; readonly price?: number }
-
-const dataOf = ({ value }: Part) => value as Data | null
-
-export const composerOptions: Omit<GathererOptions<CompositionSettings>, 'title'> = {
+export const composerOptions: Omit<GathererOptions<CompositionSettings, PartData, Page>, 'title'> = {
   id: 'composer',
   partNames: ({ settings, variant }) => partsOf(settings, variant),
   nextSource: (name, parts, { settings, variant }) => nextService(name, parts, settings, variant),
   combine: (parts) => {
-    const names = Object.values(parts).flatMap((part) => dataOf(part)?.name ?? [])
+    const names = Object.values(parts).flatMap((part) => part.value?.name ?? [])
     return { names: [...new Set(names)] }
   },
 }
 
 /** Returns the cheapest offer, or null if there is none. Validation discards prices of 0 or less. */
-function bestOffer(parts: Parts, { checkOffers }: CompositionSettings): Readonly<Record<string, Json>> | null {
+function bestOffer(parts: Parts<PartData>, { checkOffers }: CompositionSettings): Offer | null {
   const offers = Object.entries(parts).flatMap(([shop, part]) => {
-    const price = dataOf(part)?.price
+    const price = part.value?.price
     return price === undefined || (checkOffers && price <= 0) ? [] : [{ shop, price }]
   })
   const [best] = offers.sort((a, b) => a.price - b.price)
   return best ?? null
 }
 
-export const aggregatorOptions: Omit<GathererOptions<CompositionSettings>, 'title'> = {
+export const aggregatorOptions: Omit<GathererOptions<CompositionSettings, PartData, Offer>, 'title'> = {
   id: 'aggregator',
   partNames: () => Object.keys(SHOPS),
   nextSource: (shop, parts) => (parts[shop]?.sentTo.length === 0 ? shop : null),

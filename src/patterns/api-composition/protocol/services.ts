@@ -3,16 +3,14 @@
 // Simplified: their only data is a name or a price.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { send } from '../../../pattern-parts/node/effects.ts'
+import type { PartRequest } from '../../../pattern-parts/roles/gatherTrace.ts'
 import type { ExtraHandlers, ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
-import type { Json } from '../../../sim/json.ts'
 import type { Received } from '../../../sim/node.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { CompositionSettings } from '../parameters.ts'
+import { type CompositionTrace, type PartData, type Renamed, send } from './trace.ts'
 
 /** The data of a service or a shop. `ms` is its median service time. */
-interface ServiceData {
-  readonly [field: string]: Json
+interface ServiceData extends PartData {
   readonly ms: number
 }
 
@@ -38,17 +36,17 @@ export const SHOPS: Readonly<Record<string, ServiceData>> = {
 const PER_ITEM_MS = 5
 
 /** The part "price 3" is a single price, whereas "price" is the whole batch. */
-export function typicalWorkMs({ ms }: ServiceData, part: Json | undefined, { items }: CompositionSettings): number {
+export function typicalWorkMs({ ms }: ServiceData, part: string, { items }: CompositionSettings): number {
   return ms + (part === 'price' ? items - 1 : 0) * PER_ITEM_MS
 }
 
-function durationMs(settings: CompositionSettings, random: number, { part }: Message, data: unknown): number {
-  return workMs(typicalWorkMs(data as ServiceData, part, settings), random, settings)
+function durationMs(settings: CompositionSettings, random: number, { part }: PartRequest, data: ServiceData): number {
+  return workMs(typicalWorkMs(data, part, settings), random, settings)
 }
 
-const logic: ServerLogic<ServiceData> = {
+const logic: ServerLogic<ServiceData, CompositionSettings, CompositionTrace> = {
   start: ({ id }) => SERVICES[id] ?? SHOPS[id] ?? { ms: 0 },
-  process: (data, { part = null }) => {
+  process: (data, { part }: PartRequest) => {
     const { ms: _, ...value } = data
     return { data, fields: { part, ...(Object.keys(value).length > 0 && { value }) } }
   },
@@ -56,31 +54,30 @@ const logic: ServerLogic<ServiceData> = {
 }
 
 /** The customer service changes the name, then notifies the order service. */
-const renameHandlers: ExtraHandlers<unknown, CompositionSettings> = () => ({
+const renameHandlers: ExtraHandlers<ServiceData, CompositionSettings> = () => ({
   rename: ({ data }) => ({
-    update: { data: { ...(data as ServiceData), name: NEW_NAME } },
+    update: { data: { ...data, name: NEW_NAME } },
     effects: [send('order', { type: 'renamed', name: NEW_NAME })],
   }),
-  renamed: ({ data }, { message }: Received<Message & { name: string }>) => ({
-    update: { data: { ...(data as ServiceData), name: message.name } },
+  renamed: ({ data }, { message }: Received<Renamed>) => ({
+    update: { data: { ...data, name: message.name } },
   }),
 })
 
-export const shopOptions: ServerOptions<unknown, CompositionSettings> = {
+export const shopOptions: ServerOptions<ServiceData, CompositionSettings, CompositionTrace> = {
   responses: { part: { type: 'result' } },
-  errors: { part: ({ part = null }) => ({ type: 'error', part }) },
+  errors: { part: ({ part }) => ({ type: 'error', part }) },
   durationMs,
   logic,
 }
 
 /** A service responds as a shop does, and also handles a change of name. */
-export const serviceOptions: ServerOptions<unknown, CompositionSettings> = {
+export const serviceOptions: ServerOptions<ServiceData, CompositionSettings, CompositionTrace> = {
   ...shopOptions,
   extraHandlers: renameHandlers,
 }
 
 /** The price of an offer in euros, or null if the part is not an offer or has not arrived. */
-export function priceOf({ value }: { readonly value: Json }): number | null {
-  const { price } = (value ?? {}) as { price?: number }
-  return price ?? null
+export function priceOf({ value }: { readonly value?: PartData | null | undefined }): number | null {
+  return value?.price ?? null
 }

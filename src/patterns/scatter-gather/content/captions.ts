@@ -4,50 +4,63 @@ import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import { isMissing, type TrackedRequest } from '../../../pattern-parts/views/trackedRequest.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
-import type { Outcome } from '../../../sim/trace.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { Outcome, TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import { type RequestStats, requestStats } from '../picture/requestStats.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 
 export function captions(settings: ScatterGatherSettings, variant: string): Captions {
   return combineCaptions(requestCaptions(settings, variant), stragglerCaptions(settings))
 }
 
-/** Points at the last empty slot, if its leaf has been slowed down. Otherwise the wait is too short to mention. */
-function stragglerCaptions(settings: ScatterGatherSettings): Captions<{ stats: RequestStats; slowed: string | null }> {
-  const fold = requestStats(settings)
+interface StragglerState {
+  readonly stats: RequestStats
+  /** The node that an intervention is slowing down, if any. */
+  readonly slowed: string | null
+}
+
+function nextSlowed(slowed: string | null, event: TraceEvent<ScatterGatherTrace>): string | null {
+  if (event.type === 'intervention.ended') return null
+  const line = event.type === 'intervention' ? parseLine(event.text) : null
+  return line?.ok && line.intervention.kind === 'slow' ? line.intervention.node : slowed
+}
+
+function stragglerFold(settings: ScatterGatherSettings): TraceFold<StragglerState, ScatterGatherTrace> {
+  const { start, next } = requestStats(settings)
   return {
-    start: { stats: fold.start, slowed: null },
-    next(before, event, emit, id) {
-      if (event.type === 'intervention.ended') return { ...before, slowed: null }
-      const line = event.type === 'intervention' ? parseLine(event.text) : null
-      const slowed = line?.ok && line.intervention.kind === 'slow' ? line.intervention.node : before.slowed
-      const stats = fold.next(before.stats, event, id)
-      const { tracked } = stats
-      const isResult = event.type === 'message.delivered' && tracked !== before.stats.tracked
-      const missing = isResult && tracked?.assembledAt === null ? tracked.parts.filter(isMissing) : []
-      if (missing.length === 1 && missing[0]?.sentTo.join() === slowed)
-        emit({
-          node: 'root',
-          once: 'last slot',
-          says: {
-            en: `The root is still waiting for @${slowed}.`,
-            fr: `La racine attend encore @${slowed}.`,
-          },
-        })
+    start: { stats: start, slowed: null },
+    next(before, event, id) {
+      const stats = next(before.stats, event, id)
+      const slowed = nextSlowed(before.slowed, event)
       return stats === before.stats && slowed === before.slowed ? before : { stats, slowed }
     },
   }
 }
 
-function requestCaptions(settings: ScatterGatherSettings, variant: string): Captions<RequestStats> {
+/** Points at the last empty slot, if its leaf has been slowed down. Otherwise the wait is too short to mention. */
+function stragglerCaptions(settings: ScatterGatherSettings): Captions {
+  return captionsFromFold(stragglerFold(settings), (event, before, { stats: { tracked }, slowed }) => {
+    const isResult = event.type === 'message.delivered' && tracked !== before.stats.tracked
+    const missing = isResult && tracked?.assembledAt === null ? tracked.parts.filter(isMissing) : []
+    if (missing.length !== 1 || missing[0]?.sentTo.join() !== slowed) return null
+    return {
+      node: 'root',
+      once: 'last slot',
+      says: { en: `The root is still waiting for @${slowed}.`, fr: `La racine attend encore @${slowed}.` },
+    }
+  })
+}
+
+function requestCaptions(settings: ScatterGatherSettings, variant: string): Captions {
   return captionsFromFold(requestStats(settings), (event, before, { tracked }) => {
     if (!tracked || tracked === before.tracked) return null
     if (event.type === 'operation.completed') return responseCaption(tracked, event.outcome, event.t)
     if (event.type !== 'message.sent' || event.message.type !== 'part') return null
     const { part, attempt } = event.message
-    if (Number(attempt) > 1) return extraCallCaption(tracked, Number(part), event.to, event.t)
+    if (attempt > 1) return extraCallCaption(tracked, Number(part), event.to, event.t)
     return { node: 'root', once: 'scattered', says: describeFanOut(tracked.parts.length, variant) }
   })
 }
@@ -86,14 +99,14 @@ function extraCallCaption({ parts, since, lastErrorAt }: TrackedRequest, part: n
   }
 }
 
-/** A leaf is reported as a straggler if the response took this many times longer than the other parts. */
-const STRAGGLER_FACTOR = 3
-
-function responseCaption({ parts, since }: TrackedRequest, outcome: Outcome, t: number): Caption | null {
-  const missing = parts.flatMap((part) => (isMissing(part) ? [part.name] : []))
-  const arrived = parts.length - missing.length
-  const after = formatDuration(t - since)
+function responseCaption(request: TrackedRequest, outcome: Outcome, t: number): Caption | null {
   if (outcome === 'unknown') return null
+  return request.parts.some(isMissing) ? incompleteCaption(request, outcome, t) : slowestPartCaption(request, t)
+}
+
+function incompleteCaption({ parts, since }: TrackedRequest, outcome: Outcome, t: number): Caption {
+  const arrived = parts.filter((part) => !isMissing(part)).length
+  const after = formatDuration(t - since)
   if (outcome === 'fail' && arrived === 0)
     return {
       node: 'root',
@@ -103,22 +116,28 @@ function responseCaption({ parts, since }: TrackedRequest, outcome: Outcome, t: 
         fr: `Aucune feuille n’a fourni sa partie : le client reçoit une erreur après ${after.fr}.`,
       },
     }
-  if (missing.length > 0)
-    return {
-      node: 'root',
-      once: `${outcome} with gaps`,
-      ...(outcome === 'fail' && { explains: ['answers-in-time'] }),
-      says:
-        outcome === 'fail'
-          ? {
-              en: `After ${after.en}, the root has ${arrived} of ${parts.length} parts. Partial results are not allowed, so the client receives an error.`,
-              fr: `Après ${after.fr}, la racine a ${arrived} parties sur ${parts.length}. Les résultats partiels étant interdits, le client reçoit une erreur.`,
-            }
-          : {
-              en: `After ${after.en}, the client receives a partial result with ${arrived} of ${parts.length} parts.`,
-              fr: `Après ${after.fr}, le client reçoit un résultat partiel, avec ${arrived} parties sur ${parts.length}.`,
-            },
-    }
+  return {
+    node: 'root',
+    once: `${outcome} with gaps`,
+    ...(outcome === 'fail' && { explains: ['answers-in-time'] }),
+    says:
+      outcome === 'fail'
+        ? {
+            en: `After ${after.en}, the root has ${arrived} of ${parts.length} parts. Partial results are not allowed, so the client receives an error.`,
+            fr: `Après ${after.fr}, la racine a ${arrived} parties sur ${parts.length}. Les résultats partiels étant interdits, le client reçoit une erreur.`,
+          }
+        : {
+            en: `After ${after.en}, the client receives a partial result with ${arrived} of ${parts.length} parts.`,
+            fr: `Après ${after.fr}, le client reçoit un résultat partiel, avec ${arrived} parties sur ${parts.length}.`,
+          },
+  }
+}
+
+/** A leaf is reported as a straggler if the response took this many times longer than the other parts. */
+const STRAGGLER_FACTOR = 3
+
+function slowestPartCaption({ parts, since }: TrackedRequest, t: number): Caption | null {
+  const after = formatDuration(t - since)
   const [last, before] = [...parts].sort((a, b) => Number(b.arrivedAt) - Number(a.arrivedAt))
   if (!last || !before || t - since < STRAGGLER_FACTOR * (Number(before.arrivedAt) - since)) return null
   const others = formatDuration(Number(before.arrivedAt) - since)

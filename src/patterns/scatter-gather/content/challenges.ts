@@ -1,6 +1,9 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { sends, times, violates } from '../../../pattern-parts/goals.ts'
+import { times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<ScatterGatherTrace>()
 
 export const challenges: readonly Challenge<ScatterGatherSettings>[] = [
   {

@@ -1,20 +1,22 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import { foldTrace } from '../../../pattern-parts/views/folds.ts'
+import type { Gathered } from '../../../pattern-parts/roles/gatherTrace.ts'
 import { type TrackedRequest, trackRequest } from '../../../pattern-parts/views/trackedRequest.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { partsOf } from '../protocol/root.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 
 /** The last request to five leaves. */
-const requestAt = ({ trace }: RunInstant) =>
-  foldTrace<TrackedRequest | null>(
-    { start: null, next: (request, event) => trackRequest(request, event, 'root', () => partsOf({ leaves: 5 })) },
-    trace,
-  )
+function requestAt({ trace }: RunInstant<ScatterGatherTrace>): TrackedRequest | null {
+  let request: TrackedRequest | null = null
+  for (const event of trace) request = trackRequest(request, event, 'root', () => partsOf({ leaves: 5 }))
+  return request
+}
 
-const responseOf = (now: RunInstant) => (requestAt(now)?.value ?? {}) as { parts?: number; missing?: string[] }
-const responders = (now: RunInstant) => requestAt(now)?.parts.map(({ responder }) => responder) ?? []
+const responseOf = (now: RunInstant<ScatterGatherTrace>): Partial<Gathered> => requestAt(now)?.value ?? {}
+const responders = (now: RunInstant<ScatterGatherTrace>) =>
+  requestAt(now)?.parts.map(({ responder }) => responder) ?? []
 
 function latenciesMs({ trace }: RunInstant): number[] {
   const since = new Map<number, number>()
@@ -27,7 +29,7 @@ function latenciesMs({ trace }: RunInstant): number[] {
 const lastLatencyMs = (now: RunInstant) => Number(latenciesMs(now).at(-1))
 const slowShare = (now: RunInstant) => latenciesMs(now).filter((ms) => ms > 500).length / latenciesMs(now).length
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<ScatterGatherTrace> = [
   [{ says: 'the results fill all five slots', holds: (end) => responseOf(end).parts === 5 }],
   [
     {

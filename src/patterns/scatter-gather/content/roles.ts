@@ -8,8 +8,9 @@ import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import { leafOptions } from '../protocol/leaf.ts'
 import { rootOptions } from '../protocol/root.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 
-const client = createClientRole<ScatterGatherSettings>({
+const client = createClientRole<ScatterGatherSettings, ScatterGatherTrace>({
   buildRequest: () => ({ to: 'root', message: { type: 'request' } }),
   timeoutMs: clientTimeoutMs,
   messages: {

@@ -12,19 +12,21 @@ import { label } from '../../../drawing/parts/text.ts'
 import { pool, queue } from '../../../drawing/parts/tokens.ts'
 import { values } from '../../../drawing/parts/values.ts'
 import type { Link, MessageLook, Picture, Scene } from '../../../drawing/picture.ts'
-import { type PartCalls, partKeyOf, trackPartCalls } from '../../../pattern-parts/views/partCalls.ts'
-import { isMissing, type TrackedPart } from '../../../pattern-parts/views/trackedRequest.ts'
-import type { Message } from '../../../sim/trace.ts'
+import type { PartRequest } from '../../../pattern-parts/roles/gatherTrace.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { isAboutPart, type PartCalls, partKeyOf, trackPartCalls } from '../../../pattern-parts/views/partCalls.ts'
+import { deadlineOf, isMissing, type TrackedPart } from '../../../pattern-parts/views/trackedRequest.ts'
 import { formatShortDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import { leavesOf } from '../protocol/root.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 import { latencyBars } from './latencyBars.ts'
 import { leafGrid } from './leafGrid.ts'
 import { type RequestStats, requestStats, slowThresholdUs } from './requestStats.ts'
 
 type State = RequestStats & { readonly held: PartCalls }
-type Props = SceneProps<State, ScatterGatherSettings>
+type Props = SceneProps<State, ScatterGatherSettings, ScatterGatherTrace>
 
 const TEXTS = {
   latency: { en: 'response time', fr: 'latence' },
@@ -45,10 +47,10 @@ const MIN_RATE_FOR_QUEUES = 5
 const isGrid = ({ settings }: Props) => settings.leaves > MAX_NAMED_LEAVES
 const perRowOf = ({ settings, isTall }: Props & Form) => Math.ceil(Math.sqrt(settings.leaves * (isTall ? 2 : 1)))
 const elapsedUs = ({ folded: { tracked }, t }: Props) => (tracked ? (tracked.endedAt ?? t) - tracked.since : 0)
-const callToken = (call: Message): Token => ({ key: partKeyOf(call), shape: 'request' })
+const callToken = (call: PartRequest): Token => ({ key: partKeyOf(call), shape: 'request' })
 
-function resultToken(props: Props, key: string, part: unknown): Token {
-  return { key, shape: 'cell', colour: messageColour('answer'), text: isGrid(props) ? undefined : String(part) }
+function resultToken(props: Props, key: string, part: string): Token {
+  return { key, shape: 'cell', colour: messageColour('answer'), text: isGrid(props) ? undefined : part }
 }
 
 function partToken(props: Props, part: TrackedPart): Token {
@@ -61,11 +63,10 @@ function partToken(props: Props, part: TrackedPart): Token {
 function slots(props: Props): (Token | undefined)[] {
   const { folded, snapshot, settings } = props
   const { tracked } = folded
-  const { status, timers = {} } = snapshot.nodes.root ?? {}
-  if (tracked && `deadline ${tracked.call}` in timers)
+  if (tracked && deadlineOf(snapshot.nodes.root, tracked))
     return tracked.parts.map((part) => (isMissing(part) ? undefined : partToken(props, part)))
   // A root that has crashed during the request has lost its parts.
-  if (!tracked?.assembledAt || tracked.outcome === 'unknown' || status === 'crashed')
+  if (!tracked?.assembledAt || tracked.outcome === 'unknown' || snapshot.nodes.root?.status === 'crashed')
     return Array.from({ length: settings.leaves })
   return tracked.parts.map((part) => ({
     ...partToken(props, part),
@@ -84,7 +85,7 @@ function root(props: Props & Form): Part {
 function namedLeaf({ folded, snapshot, settings, lang, isTall }: Props & Form, id: string): Part {
   const calls = (folded.held[id] ?? []).map(callToken)
   // A slow leaf also has calls that it has not read yet. They are not in its queue, as the inspector shows.
-  const waiting = calls.slice(settings.workers).slice(0, Number(snapshot.nodes[id]?.context.queue ?? 0))
+  const waiting = calls.slice(settings.workers).slice(0, serverFields.of(snapshot.nodes[id]).queue ?? 0)
   const hasQueue = settings.requestRate >= MIN_RATE_FOR_QUEUES
   return node(id, {
     name: isTall ? id.slice(1) : undefined,
@@ -131,18 +132,19 @@ function links(props: Props & Form): Link[] {
   return [{ a: 'client', b: 'root' }, ...leavesOf(props.settings).map(toLeaf)]
 }
 
-function lookOf(props: Props, message: Message): MessageLook {
+function lookOf(props: Props, message: ScatterGatherTrace['message']): MessageLook {
   const { tracked } = props.folded
-  const key = message.part === undefined ? `request ${message.call}` : partKeyOf(message)
+  const isPart = isAboutPart(message)
+  const key = isPart ? partKeyOf(message) : `request ${message.call}`
   if (!tracked || message.call !== tracked.call) return { key, isMinor: true }
-  if (isGrid(props)) return { key, isMinor: message.part !== undefined }
+  if (isGrid(props)) return { key, isMinor: isPart }
   if (message.type === 'result') return resultToken(props, key, message.part)
   if (message.type !== 'response') return { key }
   const listed = tracked.parts.filter((part) => !isMissing(part) || props.settings.gaps !== 'hidden')
   return { cargo: listed.map((part) => partToken(props, part)) }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ScatterGatherTrace> {
   const entrance = flow([node('client'), root(props)])
   const start = props.isTall
     ? column([figures(props), entrance], { anchor: 1 })
@@ -161,7 +163,7 @@ function describe(props: Props): string {
   return TEXTS.summary(arrived, settings.leaves, time, folded.slowResponses, folded.responses)[lang]
 }
 
-export const picture: Picture<State, ScatterGatherSettings> = {
+export const picture: Picture<State, ScatterGatherSettings, ScatterGatherTrace> = {
   fold(settings) {
     const { start, next } = requestStats(settings)
     return {

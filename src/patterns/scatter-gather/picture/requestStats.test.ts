@@ -5,10 +5,11 @@ import { type PartCalls, trackPartCalls } from '../../../pattern-parts/views/par
 import { isMissing } from '../../../pattern-parts/views/trackedRequest.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 import { requestStats } from './requestStats.ts'
 
 test.each(['a-hundred-leaves', 'hedged', 'the-gap-is-hidden', 'all-or-nothing'])('%s', (situation) => {
-  const { trace, settings, metrics } = simulateSituation(pattern, situation)
+  const { trace, settings, metrics } = simulateSituation<ScatterGatherTrace>(pattern, situation)
   const arrived = new Map<unknown, Set<unknown>>()
   const { start, next } = requestStats(settings as ScatterGatherSettings)
   let stats = start
@@ -28,7 +29,7 @@ test.each(['a-hundred-leaves', 'hedged', 'the-gap-is-hidden', 'all-or-nothing'])
 })
 
 test('each leaf holds as many calls as it reports, through hedges, a full queue and a crash', () => {
-  const { trace } = simulateSpec(pattern, {
+  const { trace } = simulateSpec<ScatterGatherTrace>(pattern, {
     variant: 'hedged',
     parameters: { requestRate: 20, workers: 1, queue: 5, serviceTime: 200, hedgingDelay: 20 },
     interventions: ['crash w2 at 1s', 'restart w2 at 1900ms'],

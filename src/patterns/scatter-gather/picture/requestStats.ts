@@ -7,6 +7,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import { partsOf } from '../protocol/root.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
 
 export interface RequestStats {
   readonly tracked: TrackedRequest | null
@@ -28,7 +29,7 @@ export function slowThresholdUs({ latency, serviceTime }: ScatterGatherSettings)
   return Math.ceil((3 * (4 * latency + serviceTime)) / 100) * 100 * US_PER_MS
 }
 
-export const requestStats = (settings: ScatterGatherSettings): TraceFold<RequestStats> => ({
+export const requestStats = (settings: ScatterGatherSettings): TraceFold<RequestStats, ScatterGatherTrace> => ({
   start: {
     tracked: null,
     open: SortedMap.EMPTY,
@@ -43,7 +44,7 @@ export const requestStats = (settings: ScatterGatherSettings): TraceFold<Request
     const stats = tracked === before.tracked ? before : { ...before, tracked }
     if (event.type === 'operation.invoked') return { ...stats, open: stats.open.set(event.id, event.t) }
     if (event.type === 'message.sent' && event.message.type === 'part')
-      return Number(event.message.attempt) > 1
+      return event.message.attempt > 1
         ? { ...stats, extraCalls: stats.extraCalls + 1 }
         : { ...stats, firstCalls: stats.firstCalls + 1 }
     if (event.type !== 'operation.completed') return stats

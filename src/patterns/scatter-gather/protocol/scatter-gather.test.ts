@@ -43,7 +43,15 @@ describe('response latency', () => {
       const settings = { jitter: 0, serviceTime: 10, slowTime: 1000, slowPercent, slowBy: 'leaf' } as const
       let fast = 0
       for (let draw = 0; draw < draws; draw++) {
-        if (partMs(settings, Math.floor((draw * 0x1_0000_0000) / draws), { type: 'part' }) === 10) fast += 1
+        if (
+          partMs(settings, Math.floor((draw * 0x1_0000_0000) / draws), {
+            type: 'part',
+            call: 1,
+            part: '1',
+            attempt: 1,
+          }) === 10
+        )
+          fast += 1
       }
       let all = 1
       for (let call = 0; call < calls; call++) all *= fast / draws

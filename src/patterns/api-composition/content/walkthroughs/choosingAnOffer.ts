@@ -3,6 +3,7 @@
 import type { Instant, Walkthrough, WalkthroughRun } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import type { CompositionSettings } from '../../parameters.ts'
+import type { CompositionTrace } from '../../protocol/trace.ts'
 import { hasResponded, REQUEST_MS, responseOf, SEND_REQUEST, twinOf } from './response.ts'
 
 const PARAMETERS = {
@@ -20,7 +21,7 @@ const SLOW_SHOP: Partial<WalkthroughRun<CompositionSettings>> = {
 }
 
 /** How long after the aggregator's response the offer of s3 arrived. */
-function lateMs({ trace }: Instant): number {
+function lateMs({ trace }: Instant<CompositionTrace>): number {
   let chosen = 0
   for (const event of trace) {
     if (event.type === 'message.sent' && event.message.type === 'response') chosen = event.t
@@ -31,7 +32,7 @@ function lateMs({ trace }: Instant): number {
 
 const SPEED = 0.035
 
-export const choosingAnOffer: Walkthrough<CompositionSettings> = {
+export const choosingAnOffer: Walkthrough<CompositionSettings, CompositionTrace> = {
   id: 'the-answer-looks-complete',
   title: { en: 'What can an aggregator hide?', fr: 'Que peut cacher un agrégateur ?' },
   minutes: 4,

@@ -2,6 +2,7 @@
 import type { RunInstant, Walkthrough, WalkthroughRun } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import type { CompositionSettings } from '../../parameters.ts'
+import type { CompositionTrace } from '../../protocol/trace.ts'
 import { hasResponded, REQUEST_MS, responseOf, SEND_REQUEST, toSeconds, twinOf } from './response.ts'
 
 /** The latencies are long enough for each message to be followed. */
@@ -18,7 +19,7 @@ const DELIVERY_DOWN: Partial<WalkthroughRun<CompositionSettings>> = {
 const latencyMs = ({ metrics }: RunInstant) => Math.round(Number(metrics.latencyP50Ms))
 const hasWaitedForDeadline = ({ t }: RunInstant) => t >= (REQUEST_MS + DEADLINE_MS) * US_PER_MS
 
-export const composingAPage: Walkthrough<CompositionSettings> = {
+export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> = {
   id: 'one-part-is-missing',
   title: {
     en: 'Should one failed service break the whole page?',

@@ -5,7 +5,9 @@ import {
   type Walkthrough,
   type WalkthroughRun,
 } from '../../../../pattern-api/walkthrough.ts'
+import { clientFields } from '../../../../pattern-parts/roles/client.ts'
 import type { ScatterGatherSettings } from '../../parameters.ts'
+import type { ScatterGatherTrace } from '../../protocol/trace.ts'
 
 const REQUEST_MS = 1000
 const HEDGING_DELAY_MS = 20
@@ -19,7 +21,7 @@ const STRAGGLER: Partial<WalkthroughRun<ScatterGatherSettings>> = {
   interventions: ['slow w14 +1s for 1 call at 500ms', `ask client request at ${REQUEST_MS}ms`],
 }
 
-const isAnswered = ({ nodes }: Instant) => nodes.client?.context.done === 1
+const isAnswered = ({ nodes }: Instant) => clientFields.of(nodes.client).done === 1
 const latencyMs = ({ metrics }: Pick<Instant, 'metrics'>) => Math.round(Number(metrics.latencyP50Ms))
 const calls = ({ metrics }: Instant) => Number(metrics.callsToLeaves)
 
@@ -38,15 +40,14 @@ function slowShare({ trace }: Instant): number {
 }
 
 /** The leaf that received the first hedged request. */
-function hedgeTarget({ trace }: Instant): string {
+function hedgeTarget({ trace }: Instant<ScatterGatherTrace>): string {
   for (const event of trace) {
-    if (event.type === 'message.sent' && event.message.type === 'part' && Number(event.message.attempt) > 1)
-      return event.to
+    if (event.type === 'message.sent' && event.message.type === 'part' && event.message.attempt > 1) return event.to
   }
   return ''
 }
 
-export const slowestDecides: Walkthrough<ScatterGatherSettings> = {
+export const slowestDecides: Walkthrough<ScatterGatherSettings, ScatterGatherTrace> = {
   id: 'slowest-decides',
   title: {
     en: 'How fast is a search across 100 servers?',
@@ -264,7 +265,11 @@ export const slowestDecides: Walkthrough<ScatterGatherSettings> = {
       nodes: ['w14', 'w40', 'root'],
       parts: ['latency', 'calls'],
       shows: 'picture',
-      holds: [isAnswered, (now) => hedgeTarget(now) === 'w40', (now) => now.twin?.nodes.client?.context.done === 0],
+      holds: [
+        isAnswered,
+        (now) => hedgeTarget(now) === 'w40',
+        (now) => clientFields.of(now.twin?.nodes.client).done === 0,
+      ],
       question: {
         asks: {
           en: 'That cost only one extra call. Now suppose every leaf is busy and takes 25 ms. How many calls does the root make for one request?',
