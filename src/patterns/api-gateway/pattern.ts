@@ -13,6 +13,7 @@ import { topology } from './content/topology.ts'
 import { singleEntryPoint } from './content/walkthroughs/singleEntryPoint.ts'
 import { type GatewaySettings, parameters, warnings } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
+import type { GatewayTrace } from './protocol/trace.ts'
 
 /** One request in four places an order. The others are reads. */
 function randomPath(random: Random): string {
@@ -32,7 +33,7 @@ function workload({ botShare }: GatewaySettings) {
       const isBot = random.chance(botShare)
       const user = `u${random.int(1, 8)}`
       const isForged = random.chance(FORGED_PERCENT)
-      const request = { type: 'request', path: randomPath(random) }
+      const request: GatewayTrace['operation'] = { type: 'request', path: randomPath(random) }
       if (!isBot) return { client: 'client', operation: { ...request, user } }
       return { client: 'bot', operation: isForged ? { ...request, token: 'forged' } : request }
     },

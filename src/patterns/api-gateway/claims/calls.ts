@@ -2,15 +2,12 @@
 
 import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { CLIENTS, isGateway } from '../protocol/nodes.ts'
+import { type GatewayTrace, isRequest } from '../protocol/trace.ts'
 
-const REQUEST_TYPES = ['request', 'rpc']
-
-/** Returns the event if it delivers a client's request to a gateway or, without one, to a service. */
-export function clientRequestOf(event: TraceEvent) {
-  const isRequest =
-    event.type === 'message.delivered' && CLIENTS.includes(event.from) && REQUEST_TYPES.includes(event.message.type)
-  return isRequest ? event : null
+/** Returns the request and its recipient, if the event delivers a client's request to a gateway or a service. */
+export function clientRequestOf(event: TraceEvent<GatewayTrace>) {
+  if (event.type !== 'message.delivered' || !CLIENTS.includes(event.from)) return null
+  return isRequest(event.message) ? { message: event.message, to: event.to } : null
 }
 
-export const isRequestToService = ({ message, to }: MessageSent) =>
-  REQUEST_TYPES.includes(message.type) && !isGateway(to)
+export const isRequestToService = ({ message, to }: MessageSent<GatewayTrace>) => isRequest(message) && !isGateway(to)

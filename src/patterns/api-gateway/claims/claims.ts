@@ -8,16 +8,17 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { GatewaySettings } from '../parameters.ts'
 import { maxResponseMs } from '../protocol/gateway.ts'
 import { CLIENTS, instanceIds, SERVICES } from '../protocol/nodes.ts'
+import { type GatewayTrace, isSuccess, statusOf } from '../protocol/trace.ts'
 import { rateLimitMonitor } from './rateLimitMonitor.ts'
 
 /** The state maps each call with an invalid token to the trace event that invoked it. Tested once one is refused with a 401. */
 const authenticationMonitor = exercisedBy(
-  (event) => event.type === 'message.sent' && event.message.status === 401,
-  safetyMonitor<SortedMap<number>>(SortedMap.EMPTY, (forged, event, id, violate) => {
+  (event) => event.type === 'message.sent' && statusOf(event.message) === 401,
+  safetyMonitor<SortedMap<number>, GatewayTrace>(SortedMap.EMPTY, (forged, event, id, violate) => {
     if (event.type === 'operation.invoked' && (event.operation.token ?? 'valid') !== 'valid')
       return forged.set(event.id, id)
-    if (event.type !== 'message.sent' || !['response', 'rpcResult'].includes(event.message.type)) return forged
-    const invoked = forged.get(Number(event.message.call))
+    if (event.type !== 'message.sent' || !isSuccess(event.message)) return forged
+    const invoked = forged.get(event.message.call)
     if (invoked !== undefined) violate(invoked, id)
     return forged
   }),

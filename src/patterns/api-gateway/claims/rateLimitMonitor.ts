@@ -6,6 +6,7 @@ import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentM
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { isGateway } from '../protocol/nodes.ts'
+import { type GatewayTrace, type Message, statusOf } from '../protocol/trace.ts'
 import { clientRequestOf } from './calls.ts'
 
 interface Arrival extends EventRef {
@@ -22,23 +23,23 @@ interface State {
   readonly admitted: PersistentMap<readonly EventRef[]>
 }
 
-const REJECTIONS = ['rejected', 'error', 'busy']
+const REJECTIONS: readonly Message['type'][] = ['rejected', 'error', 'busy']
 
 const keyOf = (second: number, user: string) => `${second} ${user}`
 
 /** No user gets more than `limit` calls through in less than a second. Tested once a call is refused with a 429. */
-export function rateLimitMonitor(limit: number): Monitor<unknown> {
+export function rateLimitMonitor(limit: number): Monitor<unknown, GatewayTrace> {
   const start: State = { arrived: SortedMap.EMPTY, decided: SortedMap.EMPTY, admitted: EMPTY }
-  const monitor = safetyMonitor(start, (state, event, id, violate) => {
+  const monitor = safetyMonitor<State, GatewayTrace>(start, (state, event, id, violate) => {
     const delivery = clientRequestOf(event)
     if (delivery) {
-      const call = Number(delivery.message.call)
+      const { call, user } = delivery.message
       if (state.arrived.has(call) || state.decided.has(call)) return state
-      const arrival = { t: event.t, id, user: String(delivery.message.user), node: delivery.to }
+      const arrival = { t: event.t, id, user, node: delivery.to }
       return { ...state, arrived: state.arrived.set(call, arrival) }
     }
     if (event.type !== 'message.sent') return state
-    const call = Number(event.message.call)
+    const { call } = event.message
     const arrival = state.arrived.get(call)
     if (arrival?.node !== event.from) return state
     const after = { ...state, arrived: state.arrived.delete(call), decided: state.decided.set(call, true) }
@@ -54,5 +55,5 @@ export function rateLimitMonitor(limit: number): Monitor<unknown> {
     }
     return { ...after, admitted: put(state.admitted, keyOf(second, arrival.user), [...during(0), moment]) }
   })
-  return exercisedBy((event) => event.type === 'message.sent' && event.message.status === 429, monitor)
+  return exercisedBy((event) => event.type === 'message.sent' && statusOf(event.message) === 429, monitor)
 }

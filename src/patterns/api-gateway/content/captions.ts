@@ -2,36 +2,51 @@
 // request that misses a gateway, and a bot that keeps being rejected.
 
 import type { Captions } from '../../../pattern-api/caption.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { isRequestToService } from '../claims/calls.ts'
 import type { GatewaySettings } from '../parameters.ts'
 import { CLIENTS, isGateway } from '../protocol/nodes.ts'
+import { type GatewayTrace, isCacheHit, statusOf } from '../protocol/trace.ts'
 
 /** After this many 429 responses, the bot is clearly flooding the API. */
 const FLOOD_REJECTIONS = 50
 
-/** The state is the number of 429 responses sent to the bot. */
-export function captions(settings: GatewaySettings): Captions<number> {
-  const texts = textsByStatus(formatDuration(settings.callTimeout * US_PER_MS))
-  return {
-    start: 0,
-    next(state, event, emit) {
-      if (event.type === 'message.dropped' && CLIENTS.includes(event.from) && isGateway(event.to))
-        emit({ node: event.to, once: 'unreachable', says: UNREACHABLE, explains: ['answers'] })
-      if (event.type !== 'message.sent') return state
-      if (isGateway(event.from) && isRequestToService(event)) emit({ node: event.from, once: 'routed', says: ROUTED })
-      const { status, cached } = event.message
-      const key = cached === true ? 'cached' : String(status)
-      const says = texts[key]
-      if (says) emit({ node: event.from, once: key, says })
-      if (status !== 429 || event.to !== 'bot') return state
-      if (state + 1 === FLOOD_REJECTIONS) emit({ node: event.from, says: FLOOD })
-      return state + 1
-    },
-  }
+export function captions(settings: GatewaySettings): Captions {
+  return combineCaptions(floodCaptions, responseCaptions(settings), requestCaptions)
 }
+
+const requestCaptions = eventCaptions<GatewayTrace>((event) => {
+  if (event.type === 'message.dropped' && CLIENTS.includes(event.from) && isGateway(event.to))
+    return { node: event.to, once: 'unreachable', says: UNREACHABLE, explains: ['answers'] }
+  const isRouted = event.type === 'message.sent' && isGateway(event.from) && isRequestToService(event)
+  return isRouted && { node: event.from, once: 'routed', says: ROUTED }
+})
+
+function responseCaptions({ callTimeout }: GatewaySettings): Captions {
+  const texts = textsByStatus(formatDuration(callTimeout * US_PER_MS))
+  return eventCaptions<GatewayTrace>((event) => {
+    if (event.type !== 'message.sent') return null
+    const key = isCacheHit(event.message) ? 'cached' : String(statusOf(event.message))
+    const says = texts[key]
+    return says && { node: event.from, once: key, says }
+  })
+}
+
+const botRejections: TraceFold<number, GatewayTrace> = {
+  start: 0,
+  next: (count, event) =>
+    event.type === 'message.sent' && event.to === 'bot' && statusOf(event.message) === 429 ? count + 1 : count,
+}
+
+const floodCaptions = captionsFromFold(
+  botRejections,
+  (event, before, after) =>
+    event.type === 'message.sent' && before < after && after === FLOOD_REJECTIONS && { node: event.from, says: FLOOD },
+)
 
 const ROUTED: LocalizedText = {
   en: 'A valid request passes every filter.',

@@ -1,7 +1,10 @@
 // The challenges of the API gateway pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { inOrder, once, sends, violates } from '../../../pattern-parts/goals.ts'
+import { inOrder, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { GatewaySettings } from '../parameters.ts'
+import type { GatewayTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<GatewayTrace>()
 
 export const challenges: readonly Challenge<GatewaySettings>[] = [
   {

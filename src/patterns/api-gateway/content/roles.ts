@@ -1,22 +1,19 @@
 // The roles (client, gateway and services): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { clientOptions } from '../protocol/client.ts'
-import { type GatewayContext, gatewayMachine } from '../protocol/gateway.ts'
+import { gatewayFields, gatewayMachine } from '../protocol/gateway.ts'
 import { httpServiceOptions, rpcServiceOptions } from '../protocol/services.ts'
 
 const client = createClientRole({ ...clientOptions })
 
-const gateway: Role = {
+const gateway = defineRole({
   title: { en: 'API gateway', fr: 'Passerelle API' },
   kind: 'guard',
   machine: gatewayMachine,
-  show: (context: GatewayContext) => ({
-    open: context.open.size,
-    broken: context.upstreams.filter(({ breaker }) => breaker.state === 'open').map(({ id }) => id),
-  }),
+  show: gatewayFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactive' }, tone: 'calm' },
     working: { title: { en: 'forwarding', fr: 'active' }, tone: 'good' },
@@ -54,7 +51,7 @@ const gateway: Role = {
       tone: 'command',
     },
   },
-}
+})
 
 const service = createServerRole({
   ...httpServiceOptions,

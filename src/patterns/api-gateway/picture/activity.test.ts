@@ -3,6 +3,7 @@ import { simulateSpec, situationSpec } from '../../../pattern-parts/testing/simu
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import pattern from '../pattern.ts'
 import { SERVICES } from '../protocol/nodes.ts'
+import type { Message } from '../protocol/trace.ts'
 import { activityFold } from './activity.ts'
 import { tripOf } from './trips.ts'
 
@@ -26,13 +27,15 @@ test('the opening pauses once every request has its response', () => {
   expect([count('operation.invoked'), count('operation.completed')]).toEqual([7, 7])
 })
 
-test.each([
-  [{ type: 'request', attempt: 1 }, [0, 1]],
-  [{ type: 'request', attempt: 2 }, []],
-  [{ type: 'rejected', status: 401 }, [0, 0.125, 0]],
-  [{ type: 'rejected', status: 429 }, [0, 0.375, 0]],
-  [{ type: 'response', status: 200, cached: true }, [0, 0.625, 0]],
-  [{ type: 'response', status: 200 }, [1, 0]],
+const REQUEST = { type: 'request', call: 1, method: 'GET', path: '/products/1', user: 'u1', token: 'valid' } as const
+
+test.each<[Message, number[]]>([
+  [{ ...REQUEST, attempt: 1 }, [0, 1]],
+  [{ ...REQUEST, attempt: 2 }, []],
+  [{ type: 'rejected', call: 1, status: 401 }, [0, 0.125, 0]],
+  [{ type: 'rejected', call: 1, status: 429 }, [0, 0.375, 0]],
+  [{ type: 'response', call: 1, status: 200, cached: true }, [0, 0.625, 0]],
+  [{ type: 'response', call: 1, status: 200 }, [1, 0]],
 ])('%o goes through the chain by %o', (message, trip) => {
   expect(tripOf(message, ['authentication', 'rateLimit', 'cache', 'routing'])).toEqual(trip)
 })

@@ -3,8 +3,9 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import { type Jobs, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import type { FilterId } from '../protocol/filters.ts'
+import { type GatewayTrace, isCacheHit, type Message, statusOf } from '../protocol/trace.ts'
 
 export type Stage = FilterId | 'routing'
 
@@ -24,11 +25,11 @@ export interface Activity {
 const STAGES_BY_STATUS: Readonly<Record<string, Stage>> = { 401: 'authentication', 429: 'rateLimit', 404: 'routing' }
 
 /** Returns the stage that gave this response without calling a service, if any. */
-export function stageOf({ status, cached }: Message): Stage | undefined {
-  return cached === true ? 'cache' : STAGES_BY_STATUS[String(status)]
+export function stageOf(message: Message): Stage | undefined {
+  return isCacheHit(message) ? 'cache' : STAGES_BY_STATUS[String(statusOf(message))]
 }
 
-export function activityFold(services: readonly string[]): TraceFold<Activity> {
+export function activityFold(services: readonly string[]): TraceFold<Activity, GatewayTrace> {
   const jobs = serverJobsFold(...services)
   return {
     start: { jobs: jobs.start, stopped: {}, results: {}, openOrders: SortedMap.EMPTY, orders: {} },
@@ -36,19 +37,19 @@ export function activityFold(services: readonly string[]): TraceFold<Activity> {
   }
 }
 
-function count(before: Activity, event: TraceEvent): Activity {
+function count(before: Activity, event: TraceEvent<GatewayTrace>): Activity {
   const { stopped, results, openOrders, orders } = before
   if (event.type === 'message.delivered' && event.message.type === 'rpc' && event.message.method === 'POST')
-    return { ...before, openOrders: openOrders.set(Number(event.message.call), true) }
+    return { ...before, openOrders: openOrders.set(event.message.call, true) }
   if (event.type === 'operation.completed') {
     const latest = [...(results[event.client] ?? []), { call: event.id, succeeded: event.outcome === 'ok' }]
     return { ...before, results: withKey(results, event.client, latest.slice(-RESULTS_SHOWN)) }
   }
   if (event.type !== 'message.sent') return before
   const { from, message } = event
-  if (message.type === 'rpcResult' && openOrders.has(Number(message.call))) {
+  if (message.type === 'rpcResult' && openOrders.has(message.call)) {
     const created = withKey(orders, from, (orders[from] ?? 0) + 1)
-    return { ...before, orders: created, openOrders: openOrders.delete(Number(message.call)) }
+    return { ...before, orders: created, openOrders: openOrders.delete(message.call) }
   }
   const stage = stageOf(message)
   if (!stage) return before

@@ -19,6 +19,8 @@ import { createRoute } from '../../../drawing/links/route.ts'
 import { sightMessages } from '../../../drawing/links/traffic.ts'
 import { type Countdown, drawCountdown } from '../../../drawing/parts/countdown.ts'
 import type { Tone } from '../../../pattern-api/role.ts'
+import type { Flight } from '../../../sim/replay/runSnapshot.ts'
+import { type GatewayTrace, statusOf } from '../protocol/trace.ts'
 import { type Stage, stageOf } from './activity.ts'
 import { SHARE_IN_CHAIN, tokenOf, tripOf, turnOf } from './trips.ts'
 
@@ -115,7 +117,8 @@ function drawTrips(
 ): Map<Stage, Tone> {
   const lit = new Map<Stage, Tone>()
   for (const { flight, kind, progress } of sightMessages(moment)) {
-    const { from, message, id } = flight
+    // The drawing kit knows no pattern's messages.
+    const { from, message, id } = flight as Flight<GatewayTrace>
     const trip = from === owner ? tripOf(message, stages) : []
     // A flight that is too short to follow is replayed here, as it is on its link.
     const isEcho = kind !== 'flying'
@@ -134,7 +137,7 @@ function drawTrips(
       else if (!lit.has(stage) && !isEcho) lit.set(stage, 'trying')
     }
     const token = tokenOf(message)
-    const look = isApproaching && ({ shape: 'request', isHollow: message.status === 401 } as const)
+    const look = isApproaching && ({ shape: 'request', isHollow: statusOf(message) === 401 } as const)
     const size = kind === 'stream' ? 8 : MESSAGE_SIZE[isCompact ? 'compact' : 'normal']
     const at = createRoute(trip.map(pointAt)).pointAt(travelled, LANE_OFFSET)
     drawToken(canvas, at, { ...token, ...look, key: isEcho ? `chain ${id}` : token.key }, { size, track: owner })

@@ -3,9 +3,10 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { isRequestToService } from '../claims/calls.ts'
+import { type GatewayTrace, isCacheHit, isRequest, statusOf } from '../protocol/trace.ts'
 
 /** Counts responses by status, cache hits, attempts sent to services, retries, created orders and access log lines. */
-export function metrics(trace: Iterable<TraceEvent>): Metrics {
+export function metrics(trace: Iterable<TraceEvent<GatewayTrace>>): Metrics {
   const counts: Record<string, number> = {
     status401: 0,
     status404: 0,
@@ -22,17 +23,18 @@ export function metrics(trace: Iterable<TraceEvent>): Metrics {
   const count = (metric: string, applies = true) => {
     if (applies && counts[metric] !== undefined) counts[metric] += 1
   }
-  const writes = new Set<unknown>()
+  const writes = new Set<number>()
   for (const event of trace) {
     count('logged', event.type === 'note')
     if (event.type !== 'message.sent') continue
-    const { type, call, status, cached, method, attempt } = event.message
-    count(`status${status}`)
-    count('fromCache', cached === true)
+    const { message } = event
+    const { type, call, attempt } = message
+    count(`status${statusOf(message)}`)
+    count('fromCache', isCacheHit(message))
     count('reached', isRequestToService(event))
     count('retried', isRequestToService(event) && attempt === 2)
     count('orders', type === 'rpcResult' && writes.has(call))
-    if (method === 'POST') writes.add(call)
+    if (isRequest(message) && message.method === 'POST') writes.add(call)
   }
   return counts
 }

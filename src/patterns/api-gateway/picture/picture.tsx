@@ -11,11 +11,12 @@ import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { GatewaySettings } from '../parameters.ts'
 import { CLIENTS, instanceIds, isGateway, SERVICES } from '../protocol/nodes.ts'
+import { type GatewayTrace, statusOf, timers } from '../protocol/trace.ts'
 import { type Activity, activityFold, RESULTS_SHOWN, type Stage, stageOf } from './activity.ts'
 import { chain, type Gate } from './chain.ts'
-import { isApproaching, progressOnLink, tokenOf } from './trips.ts'
+import { isApproaching, progressOnLink, requestToken, tokenOf } from './trips.ts'
 
-type Props = SceneProps<Activity, GatewaySettings>
+type Props = SceneProps<Activity, GatewaySettings, GatewayTrace>
 
 const STAGE_NAMES: Readonly<Record<Stage, LocalizedText>> = {
   authentication: { en: 'Authentication', fr: 'Authentification' },
@@ -69,9 +70,9 @@ function gatesOf(props: Props, owner: string): Gate[] {
 function filters(props: Props & Form, owner: string): Part {
   const { snapshot, settings, t, isTall } = props
   const isBrief = isTall ? neverTurns(props) : settings.gateways > 1 && settings.instances > 1
-  const timers = Object.entries(isGateway(owner) ? (snapshot.nodes[owner]?.timers ?? {}) : {})
-  const [, timeout] =
-    timers.find(([name, { set, due }]) => name.startsWith('callTimeout') && t - set > LATE * (due - set)) ?? []
+  const timeout = timers
+    .allRunning(snapshot.nodes[owner], 'callTimeout')
+    .find(({ set, due }) => t - set > LATE * (due - set))
   return chain({ owner, gates: gatesOf(props, owner), isBrief, timeout })
 }
 
@@ -87,7 +88,7 @@ function client({ folded, isTall }: Props & Form, id: string, labelsAt?: 'above'
 function service(props: Props & Form, id: string): Part {
   const { folded, settings, variant, lang, isTall } = props
   const { running, queue } = loadOf(folded.jobs, id)
-  const tokens = running.map((job) => tokenOf({ type: 'request', ...job }))
+  const tokens = running.map(requestToken)
   const created = folded.orders[id] ?? 0
   const note = queue.length > 0 ? `${queue.length} ${TEXTS.waiting[lang]}` : created > 0 && TEXTS.orders(created)[lang]
   return node(id, {
@@ -99,7 +100,7 @@ function service(props: Props & Form, id: string): Part {
   })
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<GatewayTrace> {
   const { settings, variant, t, lang, hidden, isTall } = props
   const clients = CLIENTS.filter((id) => !hidden.includes(id))
   const entryPoints = entryPointsOf(props)
@@ -117,7 +118,7 @@ function scene(props: Props & Form): Scene {
       const progress = entryPoints.includes(flight.from) ? progressOnLink(flight, t, stagesOf(props)) : undefined
       if (progress !== undefined && progress < 0) return null
       const token = tokenOf(flight.message)
-      const status = token.shape === 'error' ? flight.message.status?.toString() : undefined
+      const status = token.shape === 'error' ? statusOf(flight.message)?.toString() : undefined
       return { ...token, progress, label: token.isHollow ? TEXTS.forged[lang] : status }
     },
   }
@@ -135,7 +136,7 @@ function describe(props: Props): string {
   return [`${TEXTS.stopped[lang]}.`, ...chains, ...orders].join(' ')
 }
 
-export const picture: Picture<Activity, GatewaySettings> = {
+export const picture: Picture<Activity, GatewaySettings, GatewayTrace> = {
   fold: (settings, variant) => activityFold(servicesOf(settings, variant)),
   scene,
   describe,

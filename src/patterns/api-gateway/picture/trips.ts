@@ -1,22 +1,26 @@
 // The way of a message through the filter chain of its sender. Filters take no time in the simulation, so the picture
 // spends the first part of the resulting message's flight on them, and only the rest on its link.
 import type { Token } from '../../../drawing/canvas/token.ts'
+import type { CallHeader } from '../../../pattern-parts/roles/messages.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
-import type { Message } from '../../../sim/trace.ts'
+import { type GatewayTrace, isRequest, isSuccess, type Message } from '../protocol/trace.ts'
 import { type Stage, stageOf } from './activity.ts'
 
 export const SHARE_IN_CHAIN = 0.55
 
-const SUCCESSES = ['response', 'rpcResult']
+/** A retry has its own key. */
+export const requestToken = ({ call, attempt = 1 }: CallHeader): Token => ({
+  key: `call ${call} ${attempt}`,
+  shape: 'request',
+  isHollow: false,
+})
 
-const isRequest = ({ type }: Message) => type === 'request' || type === 'rpc'
-
-/** A retry has its own key, and so has an error, because the service may still be working on the first attempt. */
+/** A reply has its request's key, except for a timeout, because the service may still be working on the request. */
 export function tokenOf(message: Message): Token {
-  const { type, call, attempt = 1, token, status } = message
-  const key = `call ${call} ${status === 504 ? 'timeout' : attempt}`
-  if (isRequest(message)) return { key, shape: 'request', isHollow: token !== undefined && token !== 'valid' }
-  return { key, shape: SUCCESSES.includes(type) ? 'answer' : 'error' }
+  const token = requestToken(message)
+  if (isRequest(message)) return { ...token, isHollow: message.token !== 'valid' }
+  const key = message.status === 504 ? `call ${message.call} timeout` : token.key
+  return { key, shape: isSuccess(message) ? 'answer' : 'error' }
 }
 
 /** Returns where a message starts, turns back and ends, from 0 at the entrance to 1 at the exit. A retry skips the chain. */
@@ -37,12 +41,12 @@ export function turnOf(trip: readonly number[]): number {
 }
 
 /** Says whether the picture still shows the request on its way to the stage that has given this response. */
-export function isApproaching(flight: Flight, t: number, stages: readonly Stage[]): boolean {
+export function isApproaching(flight: Flight<GatewayTrace>, t: number, stages: readonly Stage[]): boolean {
   return flightProgress(flight, t) < SHARE_IN_CHAIN * turnOf(tripOf(flight.message, stages))
 }
 
 /** Returns how far along its link a message from a chain is, up to 1. It is negative while it is still in the chain. */
-export function progressOnLink(flight: Flight, t: number, stages: readonly Stage[]): number {
+export function progressOnLink(flight: Flight<GatewayTrace>, t: number, stages: readonly Stage[]): number {
   const inChain = tripOf(flight.message, stages).length > 0 ? SHARE_IN_CHAIN : 0
   return (flightProgress(flight, t) - inChain) / (1 - inChain)
 }

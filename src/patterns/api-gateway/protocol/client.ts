@@ -6,8 +6,9 @@ import type { GatewaySettings } from '../parameters.ts'
 import { maxResponseMs } from './gateway.ts'
 import { instanceIds } from './nodes.ts'
 import { protocolOf, requestFieldsOf, serviceOf } from './requests.ts'
+import type { GatewayTrace } from './trace.ts'
 
-export const clientOptions: ClientOptions<GatewaySettings> = {
+export const clientOptions: ClientOptions<GatewaySettings, GatewayTrace> = {
   buildRequest(operation, { id, variant, settings }, call) {
     const request = requestFieldsOf(operation, id)
     const gateways = instanceIds('gateway', settings.gateways)

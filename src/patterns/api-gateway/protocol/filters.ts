@@ -3,11 +3,12 @@
 // Status codes: RFC 9110, section 15, and RFC 6585 for 429.
 
 import { type Bucket, ceilToMs, tokenBucket } from '../../../pattern-parts/algorithms/rateLimiting.ts'
+import type { Body } from '../../../pattern-parts/roles/messages.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { GatewaySettings } from '../parameters.ts'
-import { isCacheable, isSafe, type Request } from './requests.ts'
+import { isCacheable, isSafe } from './requests.ts'
+import type { Request, StatusReply } from './trace.ts'
 
 export interface FilterState {
   /** The token bucket of each user. */
@@ -21,7 +22,7 @@ export const INITIAL_FILTER_STATE: FilterState = { buckets: EMPTY, cacheExpiry: 
 interface FilterResult {
   readonly filters: FilterState
   /** Ends the chain. If it is absent, the request passes. */
-  readonly response?: Message
+  readonly response?: Body<StatusReply>
 }
 
 /** `t` is in µs on the node's clock. */

@@ -17,18 +17,28 @@ import {
   nextAttempt,
   type RetryPolicy,
 } from '../../../pattern-parts/algorithms/retryPolicy.ts'
-import { type Effect, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Body } from '../../../pattern-parts/roles/messages.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import { merge } from '../../../sim/merge.ts'
 import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { GatewaySettings } from '../parameters.ts'
 import { type FilterState, INITIAL_FILTER_STATE, runFilters, updateCache } from './filters.ts'
 import { baseId } from './nodes.ts'
-import { isSafe, protocolOf, type Request, serviceOf } from './requests.ts'
+import { isSafe, protocolOf, serviceOf } from './requests.ts'
+import {
+  cancelTimer,
+  type GatewayTimer,
+  type Request,
+  type ServiceReply,
+  type StatusReply,
+  send,
+  startTimer,
+} from './trace.ts'
 
 const BACKOFF_MS = 100
 
@@ -55,11 +65,6 @@ const BREAKER: BreakerConfig = {
 /** The status that the client receives for each type of reply from a service. */
 const STATUS_BY_REPLY = { response: 200, rpcResult: 200, garbled: 502, busy: 503 } as const
 
-type Reply = { readonly type: keyof typeof STATUS_BY_REPLY; readonly call: number; readonly attempt: number }
-type Timer = TimerFired<'callTimeout'> | TimerFired<'wait'>
-
-const { send, startTimer, cancelTimer } = typedEffects<Message, Timer>()
-
 /** An instance of a service. */
 interface Upstream {
   readonly id: string
@@ -79,7 +84,7 @@ interface PendingRequest extends Attempts {
   readonly breakerSince: number
 }
 
-export interface GatewayContext extends OpenCalls<PendingRequest> {
+interface GatewayContext extends OpenCalls<PendingRequest> {
   readonly settings: GatewaySettings
   readonly filters: FilterState
   readonly upstreams: readonly Upstream[]
@@ -87,10 +92,20 @@ export interface GatewayContext extends OpenCalls<PendingRequest> {
   readonly forwarded: number
 }
 
+export const gatewayFields = shownFields(({ open, upstreams }: GatewayContext) => ({
+  open: open.size,
+  broken: upstreams.filter(({ breaker }) => breaker.state === 'open').map(({ id }) => id),
+}))
+
 type Result = HandlerResult<GatewayContext>
 
 /** Sends the response, and writes a line to the access log. */
-function respond({ logging }: GatewaySettings, client: string, request: Request, response: Message): readonly Effect[] {
+function respond(
+  { logging }: GatewaySettings,
+  client: string,
+  request: Request,
+  response: Body<StatusReply>,
+): readonly Effect[] {
   const { call, method, path, user } = request
   const sent = send(client, { ...response, call })
   return logging ? [sent, { type: 'note', params: { text: `${method} ${path} ${response.status} ${user}` } }] : [sent]
@@ -124,7 +139,8 @@ function forward(context: GatewayContext, pending: PendingRequest, elapsed: numb
   })
   const upstream = leastConnections(available)
   if (!upstream) {
-    const response = service === undefined ? { type: 'rejected', status: 404 } : { type: 'error', status: 503 }
+    const response: Body<StatusReply> =
+      service === undefined ? { type: 'rejected', status: 404 } : { type: 'error', status: 503 }
     return {
       update: { filters, open: open.delete(request.call) },
       effects: respond(settings, client, request, response),
@@ -155,7 +171,7 @@ function finishAttempt(
   context: GatewayContext,
   call: number,
   status: number,
-  { elapsed, random }: Pick<Timer, 'elapsed' | 'random'>,
+  { elapsed, random }: Pick<GatewayTimer, 'elapsed' | 'random'>,
 ): Result {
   const { settings, open } = context
   const pending = open.get(call)
@@ -175,20 +191,23 @@ function finishAttempt(
     }
   }
   const filters = failed ? context.filters : updateCache(context.filters, request, elapsed, settings)
-  const response = { type: failed ? 'error' : 'response', status }
+  const response: Body<StatusReply> = { type: failed ? 'error' : 'response', status }
   const effects = [cancelTimer('callTimeout', call), ...respond(settings, client, request, response)]
   return finishCall(context, call, effects, { upstreams, filters })
 }
 
 /** Only the reply to the current attempt counts. An earlier attempt may have gone to the same instance and timed out. */
-function handleReply(context: GatewayContext, event: Received<Reply>): Result {
+function handleReply(context: GatewayContext, event: Received<ServiceReply>): Result {
   const { call, attempt } = event.message
   const pending = context.open.get(call)
   const isCurrent = pending?.upstream === event.from && pending.attempt === attempt
   return isCurrent ? finishAttempt(context, call, STATUS_BY_REPLY[event.type], event) : {}
 }
 
-export const gatewayMachine = reducerMachine<GatewayContext, Received<Request | Reply> | Timer, GatewaySettings>({
+/** Clients reach a gateway only through HTTP. */
+type GatewayEvent = Received<Extract<Request, { type: 'request' }> | ServiceReply> | GatewayTimer
+
+export const gatewayMachine = reducerMachine<GatewayContext, GatewayEvent, GatewaySettings>({
   id: 'gateway',
   start: ({ settings, nodes }) => ({
     settings,

@@ -1,20 +1,10 @@
-// Client requests and their routing. The longest matching prefix selects the service, as in the Kubernetes Gateway API
-// (HTTPRoute, PathPrefix).
-// Simplified: its other criteria (exact paths, methods, headers, the age of a route) are left out.
-import type { Operation } from '../../../sim/trace.ts'
-
-/** `token` is the caller's credential. Any value other than `valid` stands for a forged token. */
-export type Request = {
-  type: 'request'
-  call: number
-  method: string
-  path: string
-  user: string
-  token: string
-}
+import type { GatewayTrace, Request } from './trace.ts'
 
 /** Builds the fields of a request from an operation, with defaults for those that it omits. */
-export function requestFieldsOf({ path = '/products/1', method, user, token = 'valid' }: Operation, client: string) {
+export function requestFieldsOf(
+  { path = '/products/1', method, user, token = 'valid' }: GatewayTrace['operation'],
+  client: string,
+) {
   const requestPath = String(path)
   const defaultMethod = requestPath === '/orders' ? 'POST' : 'GET'
   return {
