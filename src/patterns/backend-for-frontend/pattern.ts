@@ -15,6 +15,7 @@ import { parameters, warnings } from './parameters.ts'
 import { payloadChart } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
 import { appOf, backendOf, DEVICES, type Device } from './protocol/screens.ts'
+import type { BffTrace } from './protocol/trace.ts'
 
 const NAMES = {
   web: nodeName('the web app', 'l’appli Web'),
@@ -93,7 +94,7 @@ export default definePattern({
     next: (random, count) => {
       const client = DEVICES[count % DEVICES.length] as string
       const app = client === 'phone' && appOf(random.int(0, 1), random.int(1, versions))
-      return { client, operation: { type: 'request', ...(app && { app }) } }
+      return { client, operation: { type: 'request', ...(app && { app }) } satisfies BffTrace['operation'] }
     },
   }),
 })

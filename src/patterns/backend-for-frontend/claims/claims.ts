@@ -4,19 +4,26 @@ import { succeedDespite } from '../../../pattern-parts/claims/succeedDespite.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import type { BffSettings } from '../parameters.ts'
 import { FIRST_PRICE } from '../protocol/prices.ts'
 import { DEVICES, FIELDS, shownBy } from '../protocol/screens.ts'
+import type { BffTrace } from '../protocol/trace.ts'
 
-/** The web shows every field, so only a response to a smaller screen can have too many. */
-const isResponseToSmallScreen = (event: TraceEvent): event is MessageSent =>
-  event.type === 'message.sent' && event.message.type === 'response' && shownBy(event.to).length < FIELDS
+/**
+ * How many more fields the event sends than the device shows. Null unless it sends a response to a smaller screen than
+ * the web's, which shows every field.
+ */
+function excessFields(event: TraceEvent<BffTrace>): number | null {
+  if (event.type !== 'message.sent' || event.message.type !== 'response') return null
+  const shown = shownBy(event.to).length
+  return shown < FIELDS ? event.message.fields - shown : null
+}
 
 const overFetchingMonitor = exercisedBy(
-  isResponseToSmallScreen,
-  safetyMonitor(null, (_, event, id, violate) => {
-    if (isResponseToSmallScreen(event) && Number(event.message.fields) > shownBy(event.to).length) violate(id)
+  (event) => excessFields(event) !== null,
+  safetyMonitor<null, BffTrace>(null, (_, event, id, violate) => {
+    if ((excessFields(event) ?? 0) > 0) violate(id)
     return null
   }),
 )
@@ -37,20 +44,23 @@ interface Prices {
 /** Tested once a screen that was opened after a new price appeared shows a price. */
 const priceMonitor = exercisedBy(
   (_, { state }) => state.isTested,
-  safetyMonitor<Prices>({ latest: null, opened: SortedMap.EMPTY, isTested: false }, (state, event, id, violate) => {
-    const { latest, opened } = state
-    if (event.type === 'operation.invoked') return latest ? { ...state, opened: opened.set(event.id, latest) } : state
-    if (event.type !== 'operation.completed') return state
-    const { value: price } = event
-    if (typeof price !== 'number') return { ...state, opened: opened.delete(event.id) }
-    const before = opened.get(event.id)
-    if (before && price > before.price) violate(before.id, id)
-    return {
-      latest: price < (latest?.price ?? FIRST_PRICE) ? { price, id } : latest,
-      opened: opened.delete(event.id),
-      isTested: state.isTested || before !== undefined,
-    }
-  }),
+  safetyMonitor<Prices, BffTrace>(
+    { latest: null, opened: SortedMap.EMPTY, isTested: false },
+    (state, event, id, violate) => {
+      const { latest, opened } = state
+      if (event.type === 'operation.invoked') return latest ? { ...state, opened: opened.set(event.id, latest) } : state
+      if (event.type !== 'operation.completed') return state
+      const { value: price } = event
+      if (price === null) return { ...state, opened: opened.delete(event.id) }
+      const before = opened.get(event.id)
+      if (before && price > before.price) violate(before.id, id)
+      return {
+        latest: price < (latest?.price ?? FIRST_PRICE) ? { price, id } : latest,
+        opened: opened.delete(event.id),
+        isTested: state.isTested || before !== undefined,
+      }
+    },
+  ),
 )
 
 /** Whether the price service always responds before its timeout. Its work takes less than three times the median. */

@@ -1,71 +1,84 @@
 // Explains what the mobile app receives and how long it waits, and why a price is missing or inconsistent.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { MessageSent } from '../../../sim/trace.ts'
+import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import { withDecimalComma } from '../../../text/punctuation.ts'
 import type { BffSettings } from '../parameters.ts'
 import { bytesOf, FIELDS, fieldsSentTo, requestsPerScreen, shownBy } from '../protocol/screens.ts'
+import type { BffTrace } from '../protocol/trace.ts'
 
 interface ShownPrice {
   readonly device: string
   readonly price: number
 }
 
-interface State {
-  /** When each screen that the mobile app is loading was opened (µs). */
-  readonly openedAt: SortedMap<number>
-  /** The lowest price shown so far. */
-  readonly lowest: ShownPrice | null
+export function captions(settings: BffSettings, variant: string): Captions {
+  return combineCaptions(
+    stalePriceCaptions(settings),
+    loadTimeCaptions(requestsPerScreen(settings, variant)),
+    eventCaptions<BffTrace>((event) => event.type === 'message.sent' && replyCaption(event, settings, variant)),
+  )
 }
 
-export function captions(settings: BffSettings, variant: string): Captions<State> {
-  return {
-    start: { openedAt: SortedMap.EMPTY, lowest: null },
-    next(before, event, emit) {
-      const caption = event.type === 'message.sent' && replyCaption(event, settings, variant)
-      if (caption) emit(caption)
-      if (event.type === 'operation.invoked' && event.client === 'phone')
-        return { ...before, openedAt: before.openedAt.set(event.id, event.t) }
-      if (event.type !== 'operation.completed') return before
-      const { client, id, value, t } = event
-      const openedAt = before.openedAt.delete(id)
-      if (event.outcome !== 'ok') return { ...before, openedAt }
-      if (client === 'phone') {
-        const took = formatDuration(t - (before.openedAt.get(id) ?? t))
-        const trips = requestsPerScreen(settings, variant)
-        emit({
-          node: client,
-          once: 'loaded',
-          says: trips === 1 ? TEXTS.oneRoundTrip(took) : TEXTS.roundTrips(took, trips),
-        })
-      }
-      if (typeof value !== 'number') return { ...before, openedAt }
-      const { lowest } = before
-      const shown = { device: client, price: value }
-      if (lowest && value > lowest.price && !settings.oneRule)
-        emit({ node: client, once: 'prices', says: TEXTS.twoPrices(shown, lowest), explains: ['one-price'] })
-      return { openedAt, lowest: lowest && lowest.price <= value ? lowest : shown }
-    },
-  }
+/** When each screen that the mobile app is loading was opened (µs). */
+const openScreens: TraceFold<SortedMap<number>> = {
+  start: SortedMap.EMPTY,
+  next(openedAt, event) {
+    if (event.type === 'operation.invoked' && event.client === 'phone') return openedAt.set(event.id, event.t)
+    return event.type === 'operation.completed' ? openedAt.delete(event.id) : openedAt
+  },
+}
+
+function loadTimeCaptions(trips: number): Captions {
+  return captionsFromFold(openScreens, (event, openedAt) => {
+    if (event.type !== 'operation.completed' || event.outcome !== 'ok' || event.client !== 'phone') return null
+    const took = formatDuration(event.t - (openedAt.get(event.id) ?? event.t))
+    const says = trips === 1 ? TEXTS.oneRoundTrip(took) : TEXTS.roundTrips(took, trips)
+    return { node: 'phone', once: 'loaded', says }
+  })
+}
+
+function priceShownBy(event: TraceEvent<BffTrace>): ShownPrice | null {
+  return event.type === 'operation.completed' && event.value !== null
+    ? { device: event.client, price: event.value }
+    : null
+}
+
+const lowestPrice: TraceFold<ShownPrice | null, BffTrace> = {
+  start: null,
+  next(lowest, event) {
+    const shown = priceShownBy(event)
+    return shown && (!lowest || shown.price < lowest.price) ? shown : lowest
+  },
+}
+
+/** Prices only go down, so a screen that shows a higher one than an earlier screen is stale. */
+function stalePriceCaptions({ oneRule }: BffSettings): Captions {
+  return captionsFromFold(lowestPrice, (event, lowest) => {
+    const shown = priceShownBy(event)
+    if (oneRule || !shown || !lowest || shown.price <= lowest.price) return null
+    return { node: shown.device, once: 'prices', says: TEXTS.twoPrices(shown, lowest), explains: ['one-price'] }
+  })
 }
 
 /** The numbers cover all the responses of a screen. */
 function replyCaption(
-  { from: node, to, message }: MessageSent,
+  { from: node, to, message }: MessageSent<BffTrace>,
   settings: BffSettings,
   variant: string,
 ): Caption | null {
-  const { type, answer, price } = message
-  if (type === 'error')
+  if (message.type === 'error')
     return message.missing === 'price'
       ? { node, once: 'required', says: TEXTS.priceRequired(node), explains: ['others-unharmed'] }
       : null
-  if (type !== 'response') return null
-  if (price === null && answer === requestsPerScreen(settings, variant))
+  if (message.type !== 'response') return null
+  if (message.price === null && message.answer === requestsPerScreen(settings, variant))
     return { node, once: 'omitted', says: TEXTS.priceOmitted(node) }
   if (to === 'web' && variant === 'generic') return { node, once: 'web', says: TEXTS.everyField }
   if (to !== 'phone') return null

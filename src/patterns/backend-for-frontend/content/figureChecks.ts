@@ -1,9 +1,10 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { deviceFields } from '../protocol/device.ts'
 
 const loadMs = ({ metrics }: RunInstant) => Number(metrics.phoneMs)
-const priceOn = ({ nodes }: RunInstant, device: string) => nodes[device]?.context.price
+const priceOn = ({ nodes }: RunInstant, device: string) => deviceFields.of(nodes[device]).price
 const statesOf = ({ nodes }: RunInstant) => [nodes.web?.state, nodes.phone?.state, nodes.iot?.state].join()
 
 export const figureChecks: FigureChecks = [

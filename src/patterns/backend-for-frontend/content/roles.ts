@@ -1,18 +1,18 @@
 // The roles (device, backend and pricing service): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { type BackendContext, backendMachine } from '../protocol/backend.ts'
-import { type DeviceContext, deviceMachine } from '../protocol/device.ts'
-import { type PricesContext, pricesMachine } from '../protocol/prices.ts'
+import { backendFields, backendMachine } from '../protocol/backend.ts'
+import { deviceFields, deviceMachine } from '../protocol/device.ts'
+import { pricesFields, pricesMachine } from '../protocol/prices.ts'
 
 const PRICE_TITLE: LocalizedText = { en: 'Price (€)', fr: 'Prix (€)' }
 
-const device: Role = {
+const device = defineRole({
   title: { en: 'Client', fr: 'Client' },
   machine: deviceMachine,
   client: true,
-  show: (context: DeviceContext) => ({ open: context.open.size, done: context.done, price: context.price }),
+  show: deviceFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
     waiting: { title: { en: 'loading', fr: 'chargement' }, tone: 'waiting' },
@@ -32,17 +32,14 @@ const device: Role = {
       tone: 'request',
     },
   },
-}
+})
 
-const backend: Role = {
+const backend = defineRole({
   title: { en: 'Backend', fr: 'Backend' },
   machine: backendMachine,
   answersErrors: true,
   actions: { changePrice: { en: 'Cut the price in this backend', fr: 'Baisser le prix dans ce backend' } },
-  show: ({ formats, price, settings }: BackendContext) => ({
-    shapes: formats.length,
-    ...(!settings.oneRule && { price }),
-  }),
+  show: backendFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     working: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' },
@@ -68,14 +65,14 @@ const backend: Role = {
       tone: 'request',
     },
   },
-}
+})
 
-const prices: Role = {
+const prices = defineRole({
   title: { en: 'Pricing service', fr: 'Service de tarifs' },
   machine: pricesMachine,
   answersErrors: true,
   actions: { changePrice: { en: 'Cut the price', fr: 'Baisser le prix' } },
-  show: ({ price }: PricesContext) => ({ price }),
+  show: pricesFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     working: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' },
@@ -93,6 +90,6 @@ const prices: Role = {
       tone: 'error',
     },
   },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { device, backend, prices }

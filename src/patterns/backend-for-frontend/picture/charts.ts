@@ -3,6 +3,7 @@
 import type { Chart } from '../../../pattern-api/chart.ts'
 import type { BffSettings } from '../parameters.ts'
 import { fieldRange, requestsPerScreen, shownBy } from '../protocol/screens.ts'
+import type { BffTrace } from '../protocol/trace.ts'
 
 /** The number of fields in a response that the device displays. */
 function countShownFields(device: string, answer: number, settings: BffSettings, variant: string): number {
@@ -10,7 +11,7 @@ function countShownFields(device: string, answer: number, settings: BffSettings,
   return shownBy(device).filter((index) => index >= from && index < to).length
 }
 
-export const payloadChart = (settings: BffSettings, variant: string): Chart<null> => ({
+export const payloadChart = (settings: BffSettings, variant: string): Chart<null, BffTrace> => ({
   id: 'waste',
   title: { en: 'Mobile payload (kB)', fr: 'Payload mobile (ko)' },
   kind: 'count',
@@ -22,9 +23,9 @@ export const payloadChart = (settings: BffSettings, variant: string): Chart<null
   next: (_, event, record) => {
     if (event.type !== 'message.delivered' || event.to !== 'phone' || event.message.type !== 'response') return null
     const { bytes, fields, answer } = event.message
-    const shown = (Number(bytes) * countShownFields('phone', Number(answer), settings, variant)) / Number(fields)
+    const shown = (bytes * countShownFields('phone', answer, settings, variant)) / fields
     record('shown', shown / 1000)
-    record('wasted', (Number(bytes) - shown) / 1000)
+    record('wasted', (bytes - shown) / 1000)
     return null
   },
 })

@@ -9,7 +9,7 @@ import { fieldRange, shownBy } from '../protocol/screens.ts'
 /** The index of the price, which every device displays. */
 const PRICE_FIELD = 33
 
-export function fieldToken(device: string, call: unknown, field: number, lacksPrice: boolean): Token {
+export function fieldToken(device: string, call: number | undefined, field: number, lacksPrice: boolean): Token {
   const colour = shownBy(device).includes(field) ? messageColour('answer') : 'var(--node-outline)'
   return { key: `field ${call} ${field}`, shape: 'cell', colour, isMissing: lacksPrice && field === PRICE_FIELD }
 }

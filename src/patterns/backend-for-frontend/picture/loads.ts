@@ -1,5 +1,6 @@
 // Follows one screen of each device to its end. Screens that the device opens meanwhile are ignored.
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { BffTrace } from '../protocol/trace.ts'
 
 export interface Load {
   readonly call: number
@@ -14,7 +15,7 @@ export interface Load {
 /** By device. */
 export type Loads = Readonly<Record<string, Load>>
 
-export const loadsFold: TraceFold<Loads> = {
+export const loadsFold: TraceFold<Loads, BffTrace> = {
   start: {},
   next(loads, event) {
     if (event.type === 'operation.invoked') {
@@ -24,12 +25,12 @@ export const loadsFold: TraceFold<Loads> = {
     }
     if (event.type === 'operation.completed') {
       const load = loads[event.client]
-      const result = { t: event.t, isOk: event.outcome === 'ok', hasPrice: typeof event.value === 'number' }
+      const result = { t: event.t, isOk: event.outcome === 'ok', hasPrice: event.value !== null }
       return load?.call === event.id ? { ...loads, [event.client]: { ...load, result } } : loads
     }
     if (event.type !== 'message.delivered' || event.message.type !== 'response') return loads
     const load = loads[event.to]
     if (!load || load.result || load.call !== event.message.call) return loads
-    return { ...loads, [event.to]: { ...load, responses: Math.max(load.responses, Number(event.message.answer)) } }
+    return { ...loads, [event.to]: { ...load, responses: Math.max(load.responses, event.message.answer) } }
   },
 }

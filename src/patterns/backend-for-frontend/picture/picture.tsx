@@ -12,11 +12,14 @@ import { formatShortDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { BffSettings } from '../parameters.ts'
+import { backendFields } from '../protocol/backend.ts'
+import { deviceFields } from '../protocol/device.ts'
 import { backendOf, DEVICES, type Device, FIELDS, requestsPerScreen, shownBy } from '../protocol/screens.ts'
+import type { BffTrace } from '../protocol/trace.ts'
 import { fieldGrid, fieldsIn, fieldToken } from './fields.ts'
 import { type Loads, loadsFold } from './loads.ts'
 
-type Props = SceneProps<Loads, BffSettings>
+type Props = SceneProps<Loads, BffSettings, BffTrace>
 
 const TEXTS = {
   failed: { en: 'failed', fr: 'échec' },
@@ -48,9 +51,9 @@ function statusOf({ folded, lang, t }: Props, id: Device): Remark | undefined {
   return load.result.isOk ? { text: TEXTS.loaded(time)[lang], short: time } : { text: TEXTS.failed[lang], tone: 'bad' }
 }
 
-function priceOf({ snapshot, lang }: Props, id: string): string {
-  const price = snapshot.nodes[id]?.context.price
-  return typeof price === 'number' ? formatEuros(price, lang) : ''
+function priceOf({ snapshot, lang }: Props, id: Device): string {
+  const { price = null } = deviceFields.of(snapshot.nodes[id])
+  return price === null ? '' : formatEuros(price, lang)
 }
 
 function device(props: Props & Form, id: Device): Part {
@@ -75,22 +78,25 @@ function device(props: Props & Form, id: Device): Part {
 
 function backend(props: Props & Form, id: string): Part {
   const { snapshot, variant, lang, isTall } = props
-  const formats = Number(snapshot.nodes[id]?.context.shapes)
+  const { shapes: formats = 0, price } = backendFields.of(snapshot.nodes[id])
   // A backend has a price of its own only if there is no shared pricing service.
-  const text = priceOf(props, id) || (formats > 1 && props.settings.versions > 1 && TEXTS.formats(formats)[lang])
+  const text =
+    price !== undefined
+      ? formatEuros(price, lang)
+      : formats > 1 && props.settings.versions > 1 && TEXTS.formats(formats)[lang]
   return node(id, { name: isTall && variant === 'bff' ? 'BFF' : undefined, note: text ? { text } : false })
 }
 
-function lookOf({ settings, variant }: Props, { from, to, message }: Flight): MessageLook {
+function lookOf({ settings, variant }: Props, { from, to, message }: Flight<BffTrace>): MessageLook {
   if (from === 'prices' || to === 'prices') return { isMinor: true }
   if (message.type !== 'response') return {}
   const count = requestsPerScreen(settings, variant)
   const lacksPrice = message.price === null
-  const fields = fieldsIn(to, variant, Number(message.answer), count)
+  const fields = fieldsIn(to, variant, message.answer, count)
   return { cargo: fields.map((field) => fieldToken(to, message.call, field, lacksPrice)), isMinor: true }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<BffTrace> {
   const { topology, settings, variant, hidden } = props
   // What a story has not introduced takes no room, so that the rest can be larger.
   const devices = DEVICES.filter((id) => !hidden.includes(id))
@@ -121,4 +127,4 @@ function describe(props: Props): string {
   return sentences.join(' ')
 }
 
-export const picture: Picture<Loads, BffSettings> = { fold: () => loadsFold, scene, describe }
+export const picture: Picture<Loads, BffSettings, BffTrace> = { fold: () => loadsFold, scene, describe }

@@ -3,19 +3,16 @@
 // Simplified: it has all the product data except the price, and it handles any number of requests concurrently.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { idleOrBusyStates, type OpenCalls, requestIdBase } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { BffSettings } from '../parameters.ts'
-import type { PriceReply, PriceRequest, ScreenReply, ScreenRequest } from './messages.ts'
+import type { PriceReply, ScreenReply, ScreenRequest } from './messages.ts'
 import { changePrice, loadPricingRule, type PricingRule } from './prices.ts'
 import { bytesOf, fieldRange, requestsPerScreen, shownBy } from './screens.ts'
-
-type Timer = TimerFired<'ready'> | TimerFired<'priceTimeout'>
-
-const { send, work, startTimer, cancelTimer } = typedEffects<ScreenReply | PriceRequest, Timer>()
+import { type BackendTimer, cancelTimer, send, startTimer, work } from './trace.ts'
 
 interface Job {
   readonly request: ScreenRequest
@@ -24,13 +21,18 @@ interface Job {
   readonly fails: boolean
 }
 
-export interface BackendContext extends OpenCalls<Job>, PricingRule {
+interface BackendContext extends OpenCalls<Job>, PricingRule {
   readonly settings: BffSettings
   readonly variant: string
   readonly lastJobId: number
   /** The response formats served so far. A BFF has one for each build of its app. */
   readonly formats: readonly string[]
 }
+
+export const backendFields = shownFields(({ formats, price, settings }: BackendContext) => ({
+  shapes: formats.length,
+  ...(!settings.oneRule && { price }),
+}))
 
 type Result = HandlerResult<BackendContext>
 
@@ -52,7 +54,7 @@ function handleRequest(context: BackendContext, { message, from, fail, random }:
   }
 }
 
-function fetchPriceOrRespond(context: BackendContext, { about: jobId }: Timer): Result {
+function fetchPriceOrRespond(context: BackendContext, { about: jobId }: BackendTimer): Result {
   const { settings, open, price } = context
   const job = open.get(jobId)
   if (!job || job.fails || !includesPrice(context, job) || !settings.oneRule) return respond(context, jobId, price)
@@ -83,7 +85,7 @@ function respond(context: BackendContext, jobId: number, price: number | null): 
 
 export const backendMachine = reducerMachine<
   BackendContext,
-  Received<ScreenRequest | PriceReply> | Timer | Signal<'changePrice'>,
+  Received<ScreenRequest | PriceReply> | BackendTimer | Signal<'changePrice'>,
   BffSettings
 >({
   id: 'backend',

@@ -1,22 +1,20 @@
 // A client device. To load a screen, it fetches each resource in turn, and displays the screen after the last response.
 
-import { complete, type Effect, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { BffSettings } from '../parameters.ts'
 import type { ScreenReply, ScreenRequest } from './messages.ts'
 import { appOf, backendOf, type Device, requestsPerScreen } from './screens.ts'
-
-type Timer = TimerFired<'patience'>
-
-const { send, startTimer, cancelTimer } = typedEffects<ScreenRequest, Timer>()
+import { type BffTrace, cancelTimer, complete, type DeviceTimer, send, startTimer } from './trace.ts'
 
 /** The request that a loading screen is waiting on. */
 type PendingRequest = Pick<ScreenRequest, 'answer' | 'app'>
 
-export interface DeviceContext extends OpenCalls<PendingRequest> {
+interface DeviceContext extends OpenCalls<PendingRequest> {
   readonly id: Device
   readonly settings: BffSettings
   readonly variant: string
@@ -28,6 +26,9 @@ export interface DeviceContext extends OpenCalls<PendingRequest> {
   readonly price: number | null
 }
 
+export const deviceFields = shownFields(({ open, done, price }: DeviceContext) => ({ open: open.size, done, price }))
+
+type OpenScreen = Invoked<BffTrace['operation']>
 type Result = HandlerResult<DeviceContext>
 
 const newestApp = ({ id, settings }: DeviceContext) => (id === 'phone' ? appOf(0, settings.versions) : id)
@@ -35,7 +36,7 @@ const newestApp = ({ id, settings }: DeviceContext) => (id === 'phone' ? appOf(0
 const sendRequest = ({ id, variant }: DeviceContext, call: number, { answer, app }: PendingRequest): Effect =>
   send(backendOf(id, variant), { type: 'request', call, answer, app })
 
-function openScreen(context: DeviceContext, { id: call, operation }: Invoked): Result {
+function openScreen(context: DeviceContext, { id: call, operation }: OpenScreen): Result {
   const pending = { answer: 1, app: String(operation.app ?? newestApp(context)) }
   return {
     update: { open: context.open.set(call, pending) },
@@ -62,7 +63,11 @@ function handleReply(context: DeviceContext, { message }: Received<ScreenReply>)
   return finishCall(context, call, effects, { done: done + 1, last: 'filled', price })
 }
 
-export const deviceMachine = reducerMachine<DeviceContext, Invoked | Received<ScreenReply> | Timer, BffSettings>({
+export const deviceMachine = reducerMachine<
+  DeviceContext,
+  OpenScreen | Received<ScreenReply> | DeviceTimer,
+  BffSettings
+>({
   id: 'device',
   start: ({ id, settings, variant }) => ({
     id: id as Device,

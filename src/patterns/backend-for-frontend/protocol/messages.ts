@@ -9,7 +9,7 @@ export type ScreenRequest = {
 
 export type ScreenReply = { readonly call: number; readonly answer: number } & (
   | { readonly type: 'response'; readonly fields: number; readonly bytes: number; readonly price: number | null }
-  | { readonly type: 'error'; readonly missing?: string }
+  | { readonly type: 'error'; readonly missing?: 'price' }
 )
 
 export type PriceRequest = { readonly type: 'price'; readonly call: number }

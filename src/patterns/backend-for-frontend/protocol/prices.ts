@@ -2,12 +2,15 @@
 // Simplified: the service handles any number of requests concurrently.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { SYNC, typedEffects, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { BffSettings } from '../parameters.ts'
-import type { PriceReply, PriceRequest } from './messages.ts'
+import type { PriceRequest } from './messages.ts'
+import { type LookupDone, send, work } from './trace.ts'
 
 /** The rule stands for deployed code, so it is stored on disk and survives a crash. */
 export interface PricingRule {
@@ -17,23 +20,26 @@ export interface PricingRule {
 
 export const FIRST_PRICE = 10
 
-export const loadPricingRule = (disk: NodeInput['disk']): PricingRule => ({ price: Number(disk.price) || FIRST_PRICE })
+const priceRecords = diskRecords<number>()
+
+/** Corruption can turn a price of €1 into 0, which counts as no price. */
+export const loadPricingRule = (disk: NodeInput['disk']): PricingRule => ({
+  price: priceRecords.read('price', disk.price) || FIRST_PRICE,
+})
 
 /** Lowers the price by one euro. */
 export function changePrice({ price }: PricingRule): HandlerResult<PricingRule> {
   const next = Math.max(1, price - 1)
-  return { update: { price: next }, effects: [write('price', next), SYNC] }
+  return { update: { price: next }, effects: [priceRecords.write('price', next), SYNC] }
 }
 
-export interface PricesContext extends PricingRule {
+interface PricesContext extends PricingRule {
   readonly settings: BffSettings
   /** The number of requests in progress. */
   readonly working: number
 }
 
-type LookupDone = Signal<'found', { readonly to: string; readonly call: number; readonly fails: boolean }>
-
-const { send, work } = typedEffects<PriceReply, LookupDone>()
+export const pricesFields = shownFields(({ price }: PricesContext) => ({ price }))
 
 export const pricesMachine = reducerMachine<
   PricesContext,

@@ -1,6 +1,7 @@
 // A story about what a general-purpose API costs a mobile app, what a BFF saves, and what must stay out of a BFF.
 import type { Instant, RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { BffSettings } from '../../parameters.ts'
+import { deviceFields } from '../../protocol/device.ts'
 import { DEVICES, FIELDS, shownBy } from '../../protocol/screens.ts'
 
 /** No background traffic and no jitter, so that every duration is exact. */
@@ -15,7 +16,7 @@ const loadMs = ({ metrics }: RunInstant, device = 'phone') => Math.round(Number(
 const loadSeconds = (now: RunInstant) => Math.round(loadMs(now) / 100) / 10
 const payloadKB = ({ metrics }: RunInstant, device = 'phone') => Number(metrics[`${device}Bytes`]) / 1000
 const hasLoaded = ({ metrics }: RunInstant) => metrics.phoneMs !== null
-const priceOn = ({ nodes }: RunInstant, device: string) => Number(nodes[device]?.context.price)
+const priceOn = ({ nodes }: RunInstant, device: string) => Number(deviceFields.of(nodes[device]).price)
 
 const isMuchSlower = (now: Instant) => now.twin !== undefined && loadMs(now) > 1.5 * loadMs(now.twin)
 
