@@ -15,6 +15,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { RegistrySettings } from '../parameters.ts'
 import { maxStaleMs } from '../protocol/leases.ts'
+import type { RegistryTrace } from '../protocol/trace.ts'
 
 export const isServer = (node: string) => /^s\d+$/.test(node)
 
@@ -23,7 +24,7 @@ export function propagationMs(settings: RegistrySettings): number {
   return (settings.clientCache ? settings.fetchInterval : 0) + 3 * maxLatencyMs(settings)
 }
 
-const calledServer = (event: TraceEvent) =>
+const calledServer = (event: TraceEvent<RegistryTrace>) =>
   event.type === 'message.sent' && event.message.type === 'request' && isServer(event.to) ? event.to : null
 
 interface DeadServers {
@@ -34,7 +35,7 @@ interface DeadServers {
 }
 
 /** Tested once a caller has received a list without a dead server, or makes a call after that server's time limit. */
-export function noCallToDeadServer(settings: RegistrySettings): Monitor<DeadServers> {
+export function noCallToDeadServer(settings: RegistrySettings): Monitor<DeadServers, RegistryTrace> {
   const limitUs = (maxStaleMs(settings) + propagationMs(settings)) * US_PER_MS
   return {
     start: { down: {}, isTested: false, evidence: null },
@@ -51,7 +52,7 @@ export function noCallToDeadServer(settings: RegistrySettings): Monitor<DeadServ
           return { ...state, down: withoutKey(down, event.node) }
         case 'message.delivered': {
           if (state.isTested || event.message.type !== 'servers') return state
-          const listed = event.message.servers as readonly string[]
+          const listed = event.message.servers
           return Object.keys(down).some((server) => !listed.includes(server)) ? { ...state, isTested: true } : state
         }
         default: {
@@ -81,13 +82,13 @@ interface Newcomers {
 }
 
 /** A new server's turn depends on the traffic, so its deadline is set once there have been two rounds of requests. */
-export function newcomerIsCalled(settings: RegistrySettings): Monitor<Newcomers> {
+export function newcomerIsCalled(settings: RegistrySettings): Monitor<Newcomers, RegistryTrace> {
   const trackDisturbance = createDisturbanceTracker({ harmless: ['do', 'skew', 'fail'], observers: ['registry'] })
   const tripsUs = 4 * maxLatencyMs(settings) * US_PER_MS
   // If its registration is lost, the server registers again after its next renewal is refused.
   const discoveryUs = (settings.renewInterval + propagationMs(settings)) * US_PER_MS + tripsUs
   const enough = 2 * (settings.servers + 1)
-  const trackServers = (state: Newcomers, event: TraceEvent, id: number): Newcomers => {
+  const trackServers = (state: Newcomers, event: TraceEvent<RegistryTrace>, id: number): Newcomers => {
     const { waiting, disturbance } = state
     if (event.type === 'node.joined')
       return { ...state, waiting: { ...waiting, [event.node]: { t: event.t, id, requests: 0, lastRequest: 0 } } }

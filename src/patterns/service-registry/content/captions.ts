@@ -1,117 +1,98 @@
 // Captions for registration, eviction and self-preservation.
 
-import type { Captions } from '../../../pattern-api/caption.ts'
-import { withoutKey } from '../../../pattern-parts/node/records.ts'
+import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { RegistrySettings } from '../parameters.ts'
+import { callerFields } from '../protocol/caller.ts'
+import type { RegistryTrace } from '../protocol/trace.ts'
+import {
+  cutOffInstances,
+  evictedBy,
+  forgottenBy,
+  type Listing,
+  listing,
+  newcomers,
+  type RenewalCount,
+  renewalCount,
+} from './folds.ts'
 
-interface CaptionState {
-  readonly listed: readonly string[]
-  readonly renewals: number | null
-  readonly threshold: number
-  /** The time of each instance's last message to the registry (µs). */
-  readonly lastSeen: Readonly<Record<string, number>>
-  readonly deregistering: string | null
-  /** The instances that have been evicted since the caller's list last lost one. */
-  readonly evicted: readonly string[]
-  readonly cut: readonly string[]
-  /** The registry's new state, held until the context event that carries its count. */
-  readonly newState: string | null
-  /** The join time of each instance that has not received a request yet (µs). */
-  readonly joined: Readonly<Record<string, number>>
+type Event = TraceEvent<RegistryTrace>
+
+export function captions(settings: RegistrySettings): Captions {
+  const listingCaptions = captionsFromFold(listing, (event, before) => [
+    ...departureCaptions(event, before),
+    ...expiryCaptions(event, before, settings),
+    ...evictionCaptions(event, before, settings),
+  ])
+  return combineCaptions(listingCaptions, preservationCaptions, newcomerCaptions, cutCaptions)
 }
 
-export const captions = ({ lease, rules }: RegistrySettings): Captions<CaptionState> => ({
-  start: {
-    listed: [],
-    renewals: null,
-    threshold: 0,
-    lastSeen: {},
-    deregistering: null,
-    evicted: [],
-    cut: [],
-    newState: null,
-    joined: {},
-  },
-  next(state, event, emit) {
-    switch (event.type) {
-      case 'intervention': {
-        const [, node] = /^cut registry--(\w+) /.exec(event.text) ?? []
-        if (node === undefined) return state
-        const cut = [...state.cut, node]
-        emit({ node: 'registry', says: TEXTS.cutOff(mentionAll(cut, 'de')) })
-        return { ...state, cut }
-      }
-      case 'node.joined':
-        return { ...state, joined: { ...state.joined, [event.node]: event.t } }
-      case 'node.crashed':
-        if (state.listed.includes(event.node)) emit({ node: event.node, says: TEXTS.crashed(event.node) })
-        return state
-      case 'node.restarted':
-        return event.node === 'registry' ? { ...state, listed: [], renewals: null } : state
-      case 'message.delivered':
-        if (event.to !== 'registry' || event.message.type === 'lookup') return state
-        if (event.message.type === 'cancel') emit({ node: event.from, says: TEXTS.deregistered(event.from) })
-        return {
-          ...state,
-          lastSeen: { ...state.lastSeen, [event.from]: event.t },
-          deregistering: event.message.type === 'cancel' ? event.from : null,
-        }
-      case 'message.sent': {
-        const { servers } = event.message
-        const newcomer = Array.isArray(servers) && Object.keys(state.joined).find((id) => servers.includes(id))
-        if (newcomer) emit({ node: event.from, once: `listed ${newcomer}`, says: TEXTS.listed(event.to, newcomer) })
-        const since = event.message.type === 'request' ? state.joined[event.to] : undefined
-        if (since === undefined) return state
-        emit({ node: event.from, says: TEXTS.discovered(event.to, formatDuration(event.t - since)) })
-        return { ...state, joined: withoutKey(state.joined, event.to) }
-      }
-      case 'message.dropped':
-        if (event.reason === 'crashed' && event.message.type === 'request' && state.listed.includes(event.to))
-          emit({ node: event.to, once: `lost ${event.to}`, says: TEXTS.lost(event.to) })
-        return state
-      case 'node.state':
-        if (event.node !== 'registry' || event.previous === null) return state
-        return { ...state, newState: event.state }
-      case 'node.context': {
-        if (event.node !== 'registry') {
-          const expired = findOmitted(state.listed, event.changes.knows)
-          // A server that registered while the list was on its way is missing from it too.
-          if (expired !== undefined && event.t - (state.lastSeen[expired] ?? 0) >= lease * US_PER_MS)
-            emit({ node: 'registry', once: `expired ${expired}`, says: TEXTS.expired(expired) })
-          const { knows } = event.changes
-          const dropped = Array.isArray(knows) ? state.evicted.filter((id) => !knows.includes(id)) : []
-          if (dropped.length === 0) return state
-          if (rules === 'eureka') emit({ node: event.node, says: TEXTS.refreshed(event.node, mentionAll(dropped)) })
-          return { ...state, evicted: [] }
-        }
-        const now = { ...state, ...event.changes, newState: null } as CaptionState
-        if (state.newState === 'preserving')
-          emit({ node: 'registry', explains: ['no-call-to-the-long-dead'], says: TEXTS.preserving(now) })
-        if (state.newState === 'watching') emit({ node: 'registry', says: TEXTS.watching })
-        const evicted = state.listed.filter((id) => !now.listed.includes(id) && id !== state.deregistering)
-        const [first] = evicted
-        if (first)
-          emit({
-            node: 'registry',
-            explains: ['requests-succeed'],
-            says: TEXTS.evicted(mentionAll(evicted), formatDuration(event.t - (state.lastSeen[first] ?? 0))),
-          })
-        return first ? { ...now, evicted: [...state.evicted, ...evicted] } : now
-      }
-      default:
-        return state
-    }
-  },
+/** An instance deregisters, or crashes while it is listed. */
+function departureCaptions(event: Event, { listed }: Listing): Caption[] {
+  if (event.type === 'message.delivered' && event.message.type === 'cancel')
+    return [{ node: event.from, says: TEXTS.deregistered(event.from) }]
+  if (event.type === 'node.crashed' && listed.includes(event.node))
+    return [{ node: event.node, says: TEXTS.crashed(event.node) }]
+  const isLostRequest =
+    event.type === 'message.dropped' && event.reason === 'crashed' && event.message.type === 'request'
+  return isLostRequest && listed.includes(event.to)
+    ? [{ node: event.to, once: `lost ${event.to}`, says: TEXTS.lost(event.to) }]
+    : []
+}
+
+/** A caller receives a list that omits a registered instance, because its lease has expired. */
+function expiryCaptions(event: Event, { listed, lastSeen }: Listing, { lease }: RegistrySettings): Caption[] {
+  const { knows } = callerFields.changedBy(event)
+  const omitted = knows && knows.length > 1 ? listed.find((id) => !knows.includes(id)) : undefined
+  // A server that registered while the list was on its way is missing from it too.
+  if (omitted === undefined || event.t - (lastSeen[omitted] ?? 0) < lease * US_PER_MS) return []
+  return [{ node: 'registry', once: `expired ${omitted}`, says: TEXTS.expired(omitted) }]
+}
+
+/** The registry evicts instances, and the caller later drops them too. */
+function evictionCaptions(event: Event, before: Listing, { rules }: RegistrySettings): Caption[] {
+  if (event.type !== 'node.context') return []
+  const { node, t } = event
+  const evicted = evictedBy(event, before)
+  const [first] = evicted
+  if (first) {
+    const silence = formatDuration(t - (before.lastSeen[first] ?? 0))
+    return [{ node, explains: ['requests-succeed'], says: TEXTS.evicted(mentionAll(evicted), silence) }]
+  }
+  const forgotten = forgottenBy(event, before)
+  return forgotten.length > 0 && rules === 'eureka'
+    ? [{ node, says: TEXTS.refreshed(node, mentionAll(forgotten)) }]
+    : []
+}
+
+const preservationCaptions = captionsFromFold(renewalCount, (event, { newState }, count) => {
+  if (event.type !== 'node.context' || event.node !== 'registry') return null
+  if (newState === 'preserving')
+    return { node: 'registry', explains: ['no-call-to-the-long-dead'], says: TEXTS.preserving(count) }
+  return newState === 'watching' && { node: 'registry', says: TEXTS.watching }
 })
 
-/** Returns a registered instance that is missing from a lookup's result. */
-function findOmitted(listed: readonly string[], returned: unknown): string | undefined {
-  return Array.isArray(returned) && returned.length > 1 ? listed.find((id) => !returned.includes(id)) : undefined
-}
+/** A new instance appears in a list, and then receives its first request. */
+const newcomerCaptions = captionsFromFold(newcomers, (event, joinedAt) => {
+  if (event.type !== 'message.sent') return null
+  const { message, from, to, t } = event
+  if (message.type === 'servers') {
+    const id = Object.keys(joinedAt).find((newcomer) => message.servers.includes(newcomer))
+    return id !== undefined && { node: from, once: `listed ${id}`, says: TEXTS.listed(to, id) }
+  }
+  const since = message.type === 'request' ? joinedAt[to] : undefined
+  return since !== undefined && { node: from, says: TEXTS.discovered(to, formatDuration(t - since)) }
+})
+
+const cutCaptions = captionsFromFold(
+  cutOffInstances,
+  (_, before, cut) => cut !== before && { node: 'registry', says: TEXTS.cutOff(mentionAll(cut, 'de')) },
+)
 
 const TEXTS = {
   crashed: (node: string): LocalizedText => ({
@@ -150,7 +131,7 @@ const TEXTS = {
     en: `The registry evicts ${nodes.en} after ${silent.en} without a heartbeat.`,
     fr: `Le registre évince ${nodes.fr} après ${silent.fr} sans heartbeat.`,
   }),
-  preserving: ({ renewals, threshold }: CaptionState): LocalizedText => ({
+  preserving: ({ renewals, threshold }: RenewalCount): LocalizedText => ({
     en: `The registry counted ${renewals} heartbeats and needs more than ${threshold}. It suspects the network, enters self-preservation and stops evicting.`,
     fr: `Le registre a compté ${renewals} heartbeats, or il en faut plus de ${threshold}. Il soupçonne le réseau, passe en autopréservation et suspend les évictions.`,
   }),

@@ -1,18 +1,20 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { registryFields } from '../protocol/registry.ts'
+import type { RegistryTrace } from '../protocol/trace.ts'
 import { cached, failedRequests, listed, requestTimes } from './walkthroughs/measurements.ts'
 
-const isCalled = (now: RunInstant, instance: string) => requestTimes(now, instance).length > 0
+const isCalled = (now: RunInstant<RegistryTrace>, instance: string) => requestTimes(now, instance).length > 0
 const isForgotten = (now: RunInstant, instance: string) => ![...listed(now), ...cached(now)].includes(instance)
 
 /** True if the client sent a request to the instance after the registry had removed it. */
-function isCalledAfterEviction(now: RunInstant, instance: string): boolean {
-  const evictedAt = now.nodes.registry?.changedAt.listed ?? now.t
+function isCalledAfterEviction(now: RunInstant<RegistryTrace>, instance: string): boolean {
+  const evictedAt = registryFields.changedAt(now.nodes.registry).listed ?? now.t
   return requestTimes(now, instance).some((t) => t > evictedAt)
 }
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<RegistryTrace> = [
   [
     {
       says: 'ignore the new instance and keep calling the dead one',

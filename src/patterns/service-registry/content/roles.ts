@@ -1,16 +1,16 @@
 // The roles (client, router, registry and service instance): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { REQUEST_STYLES, RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
-import { type CallerContext, callerMachine } from '../protocol/caller.ts'
-import { isConsul, renewalThreshold } from '../protocol/leases.ts'
-import { type RegistryContext, registryMachine } from '../protocol/registry.ts'
+import { callerFields, callerMachine } from '../protocol/caller.ts'
+import { registryFields, registryMachine } from '../protocol/registry.ts'
 import { instanceOptions } from '../protocol/server.ts'
 
-const caller: Omit<Role, 'title'> = {
+const caller = defineRole({
+  title: { en: 'Client', fr: 'Client' },
   machine: callerMachine,
-  show: (context: CallerContext) => ({ knows: context.instances, open: context.open.size }),
+  show: callerFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
     waiting: { title: { en: 'waiting for a response', fr: 'attend une réponse' }, tone: 'waiting' },
@@ -27,21 +27,17 @@ const caller: Omit<Role, 'title'> = {
       tone: 'probe',
     },
   },
-}
+})
 
-const client: Role = { ...caller, title: { en: 'Client', fr: 'Client' }, client: true }
+const client: Role = { ...caller, client: true }
 
 const router: Role = { ...caller, title: { en: 'Router', fr: 'Routeur' }, kind: 'router' }
 
-const registry: Role = {
+const registry = defineRole({
   title: { en: 'Registry', fr: 'Registre' },
   kind: 'database',
   machine: registryMachine,
-  show: ({ leases, updatedAt, lastRenewals, expected, settings }: RegistryContext) => ({
-    listed: leases.map(({ id }) => id),
-    left: leases.map(({ expiresAt }) => Math.round(expiresAt - updatedAt)),
-    ...(!isConsul(settings) && { renewals: lastRenewals, threshold: renewalThreshold(expected, settings) }),
-  }),
+  show: registryFields.show,
   states: {
     watching: { title: { en: 'normal mode', fr: 'mode normal' }, tone: 'good' },
     preserving: {
@@ -74,7 +70,7 @@ const registry: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 const sharedServer = createServerRole({
   ...instanceOptions,

@@ -4,13 +4,18 @@ import type { Chart } from '../../../pattern-api/chart.ts'
 import { nodeFieldsChart } from '../../../pattern-api/defaultCharts.ts'
 import type { RegistrySettings } from '../parameters.ts'
 import { isConsul } from '../protocol/leases.ts'
+import { registryFields } from '../protocol/registry.ts'
 
 const renewals = nodeFieldsChart('registry', {
   id: 'renewals',
   title: { en: 'Heartbeats per 6 s window', fr: 'Heartbeats par fenêtre de 6 s' },
   series: [
-    { id: 'renewals', title: { en: 'received', fr: 'reçus' }, tone: 'good' },
-    { id: 'threshold', title: { en: 'self-preservation threshold', fr: 'seuil d’autopréservation' }, tone: 'warning' },
+    { id: registryFields.name('renewals'), title: { en: 'received', fr: 'reçus' }, tone: 'good' },
+    {
+      id: registryFields.name('threshold'),
+      title: { en: 'self-preservation threshold', fr: 'seuil d’autopréservation' },
+      tone: 'warning',
+    },
   ],
 })
 

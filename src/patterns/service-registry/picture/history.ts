@@ -1,7 +1,8 @@
 // What the picture needs beyond the snapshot: each instance's requests, its last heartbeat, and the caller's failures.
 import { type Jobs, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { Message, TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { InstanceList, RegistryTrace } from '../protocol/trace.ts'
 
 export interface History {
   readonly jobs: Jobs
@@ -12,9 +13,9 @@ export interface History {
   readonly copy: number
 }
 
-export const copyOf = ({ fetch, call }: Message): number => Number(fetch ?? call)
+export const copyOf = ({ fetch, call }: InstanceList): number => fetch ?? call ?? -1
 
-function record(history: History, event: TraceEvent): History {
+function record(history: History, event: TraceEvent<RegistryTrace>): History {
   if (event.type === 'operation.completed' && event.outcome !== 'ok')
     return { ...history, failures: history.failures + 1 }
   if (event.type !== 'message.delivered') return history
@@ -22,7 +23,7 @@ function record(history: History, event: TraceEvent): History {
   return event.message.type === 'servers' ? { ...history, copy: copyOf(event.message) } : history
 }
 
-export function historyFold(instances: readonly string[]): TraceFold<History> {
+export function historyFold(instances: readonly string[]): TraceFold<History, RegistryTrace> {
   const jobs = serverJobsFold(...instances)
   return {
     start: { jobs: jobs.start, failures: 0, heardAt: {}, copy: -1 },

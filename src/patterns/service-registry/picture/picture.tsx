@@ -19,10 +19,13 @@ import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { RegistrySettings } from '../parameters.ts'
+import { callerFields } from '../protocol/caller.ts'
 import { leaseDurationMs } from '../protocol/leases.ts'
+import { registryFields } from '../protocol/registry.ts'
+import type { RegistryTrace } from '../protocol/trace.ts'
 import { copyOf, type History, historyFold } from './history.ts'
 
-type Props = SceneProps<History, RegistrySettings>
+type Props = SceneProps<History, RegistrySettings, RegistryTrace>
 
 const TEXTS = {
   instances: { en: 'Instances', fr: 'Instances' },
@@ -45,18 +48,16 @@ const instancesOf = ({ servers }: RegistrySettings) => ids('s', servers + 1)
 /** A long list leaves no room for notes or wide gaps. */
 const isLong = ({ settings }: Props) => settings.servers > 8
 const callerOf = ({ variant }: Props) => (variant === 'serverSide' ? 'router' : 'client')
-const cachedBy = (props: Props) => (props.snapshot.nodes[callerOf(props)]?.context.knows ?? []) as readonly string[]
+const cachedBy = (props: Props) => callerFields.of(props.snapshot.nodes[callerOf(props)]).knows ?? []
 const isPreserving = ({ snapshot }: Props) => snapshot.nodes.registry?.state === 'preserving'
 
 /** The time left on an instance's lease (ms), which is negative once it has expired, or null if it is not listed. */
 function timeLeftOf({ snapshot, folded, t }: Props, id: string): number | null {
-  const { context, changedAt } = snapshot.nodes.registry ?? {}
-  const { listed = [], left = [] } = (context ?? {}) as { listed?: string[]; left?: number[] }
+  const { listed = [], left = [] } = registryFields.of(snapshot.nodes.registry)
+  const changedAt = registryFields.changedAt(snapshot.nodes.registry)
   const leftMs = left[listed.indexOf(id)]
   // A heartbeat can renew a lease to the value that is already shown, which is not reported as a change.
-  return leftMs === undefined
-    ? null
-    : leftMs - (t - Math.max(changedAt?.left ?? 0, folded.heardAt[id] ?? 0)) / US_PER_MS
+  return leftMs === undefined ? null : leftMs - (t - Math.max(changedAt.left ?? 0, folded.heardAt[id] ?? 0)) / US_PER_MS
 }
 
 const describeLease = ({ lang }: Props, leftMs: number) =>
@@ -134,15 +135,15 @@ function links(props: Props): Link[] {
   })
 }
 
-function message({ message }: Flight): MessageLook {
-  if (message.type === 'servers')
-    return { cargo: (message.servers as string[]).map((id) => entry(copyOf(message), id)) }
+function message({ message }: Flight<RegistryTrace>): MessageLook {
+  if (message.type === 'servers') return { cargo: message.servers.map((id) => entry(copyOf(message), id)) }
   if (message.type === 'lookup') return { isMinor: true, isFaded: true }
   if (message.type === 'renew') return { label: 'heartbeat' }
-  return message.call === undefined ? {} : { key: `call ${message.call}` }
+  const isCall = message.type === 'request' || message.type === 'response' || message.type === 'error'
+  return isCall ? { key: `call ${message.call}` } : {}
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<RegistryTrace> {
   const { folded, settings, lang, isTall } = props
   const caller = node(callerOf(props), {
     holds: list(props, named('cache', note(TEXTS[settings.clientCache ? 'cache' : 'lastList'][lang])), cachedEntry),
@@ -180,7 +181,7 @@ function describe(props: Props): string {
   return `${[...registry, ...leases].join(', ')}. ${cache.join(', ')}. ${folded.failures} ${TEXTS.failed[lang]}.`
 }
 
-export const picture: Picture<History, RegistrySettings> = {
+export const picture: Picture<History, RegistrySettings, RegistryTrace> = {
   fold: (settings) => historyFold(instancesOf(settings)),
   scene,
   describe,

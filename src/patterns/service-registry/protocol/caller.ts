@@ -2,15 +2,25 @@
 // either refreshes a cached list periodically, like Eureka's DiscoveryClient, or queries the registry for each request.
 // Simplified: a failed request is not retried on another instance, and the cache is already filled when a run starts.
 
-import type { AnyStateMachine } from 'xstate'
-import { cancelTimer, complete, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
-import type { Invoked, Received, Signal } from '../../../sim/node.ts'
+import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { Outcome } from '../../../sim/trace.ts'
 import type { RegistrySettings } from '../parameters.ts'
+import {
+  type CallerTimer,
+  cancelTimer,
+  complete,
+  type InstanceList,
+  type RegistryTrace,
+  type Reply,
+  type Request,
+  send,
+  startTimer,
+} from './trace.ts'
 
 interface Call {
   /** The node to respond to, or null for the client's own operation. */
@@ -19,7 +29,7 @@ interface Call {
   readonly isSent: boolean
 }
 
-export interface CallerContext extends OpenCalls<Call> {
+interface CallerContext extends OpenCalls<Call> {
   readonly settings: RegistrySettings
   /** False for a client that leaves discovery to the router. */
   readonly discovers: boolean
@@ -31,15 +41,9 @@ export interface CallerContext extends OpenCalls<Call> {
   readonly knownFetch: number
 }
 
-type CallMessage<Type extends string> = { readonly type: Type; readonly call: number }
-type Reply = CallMessage<'response'> | CallMessage<'error'>
-/** Echoes the lookup: it has `fetch` for a cache refresh, and `call` otherwise. */
-type InstanceList = CallMessage<'servers'> & { readonly fetch?: number; readonly servers: readonly string[] }
-type CallerEvent =
-  | Invoked
-  | Received<CallMessage<'request'> | Reply | InstanceList>
-  | Signal<'fetch'>
-  | TimerFired<'callTimeout'>
+export const callerFields = shownFields(({ instances, open }: CallerContext) => ({ knows: instances, open: open.size }))
+
+type CallerEvent = Invoked<RegistryTrace['operation']> | Received<Request | Reply | InstanceList> | CallerTimer
 
 const usesCache = ({ settings, discovers }: CallerContext) => discovers && settings.clientCache
 
@@ -48,7 +52,9 @@ const fetchList = (settings: RegistrySettings, fetch: number) => [
   startTimer(settings.fetchInterval, 'fetch'),
 ]
 
-const OUTCOMES: Readonly<Record<string, Outcome>> = { response: 'ok', error: 'fail' }
+type Ending = Reply['type'] | 'timeout'
+
+const OUTCOMES: Readonly<Record<Ending, Outcome>> = { response: 'ok', error: 'fail', timeout: 'unknown' }
 
 function startCall(context: CallerContext, call: number, from: string | null): HandlerResult<CallerContext> {
   const { open, settings, discovers } = context
@@ -72,18 +78,16 @@ function callNext(context: CallerContext, call: number, servers: readonly string
 }
 
 /** Completes the client's operation, or forwards the result to the client. */
-function finish(context: CallerContext, call: number, type: 'response' | 'error' | 'timeout') {
+function finish(context: CallerContext, call: number, type: Ending) {
   const from = context.open.get(call)?.from ?? null
   const result =
-    from === null
-      ? complete(call, OUTCOMES[type] ?? 'unknown')
-      : send(from, { type: type === 'response' ? type : 'error', call })
+    from === null ? complete(call, OUTCOMES[type]) : send(from, { type: type === 'response' ? type : 'error', call })
   return finishCall(context, call, [cancelTimer('callTimeout', call), result])
 }
 
 const handleReply = (context: CallerContext, { message, type }: Received<Reply>) => finish(context, message.call, type)
 
-export const callerMachine: AnyStateMachine = reducerMachine<CallerContext, CallerEvent, RegistrySettings>({
+export const callerMachine = reducerMachine<CallerContext, CallerEvent, RegistrySettings>({
   id: 'caller',
   start: ({ id, settings, variant, nodes, restarted }) => {
     const discovers = id === 'router' || variant === 'clientSide'
@@ -104,7 +108,8 @@ export const callerMachine: AnyStateMachine = reducerMachine<CallerContext, Call
         const isNewer = context.knownFetch < fetch && fetch <= context.lastFetch
         return isNewer ? { update: { instances: servers, knownFetch: fetch } } : {}
       }
-      const sent = context.open.get(call)?.isSent === false ? callNext(context, call, servers) : {}
+      const sent =
+        call !== undefined && context.open.get(call)?.isSent === false ? callNext(context, call, servers) : {}
       return { ...sent, update: { instances: servers, ...sent.update } }
     },
     response: handleReply,

@@ -5,9 +5,11 @@
 // to copy from and ignores lookups for a while, whereas Consul reloads its table from disk and grants new leases.
 // Eureka's response caches and its recount every 15 minutes (`updateRenewalThreshold`) are left out.
 import { setup } from 'xstate'
-import { type Effect, SYNC, send, startTimer, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import { effects, type Received, type Signal } from '../../../sim/node.ts'
@@ -19,17 +21,20 @@ import {
   type Lease,
   leaseDurationMs,
   RENEWAL_WINDOW_MS,
+  renewalThreshold,
   selectEvictions,
   shouldPreserve,
 } from './leases.ts'
+import { type Lookup, type Registration, type RegistryTimer, send, startTimer } from './trace.ts'
 
 /** How long Eureka ignores lookups after a restart: a tenth of `waitTimeInMsWhenSyncEmpty`. */
 const WARM_UP_MS = 30_000
 
 /** The disk key under which Consul stores the ids of its instances. */
 const TABLE_KEY = 'servers'
+const tableRecords = diskRecords<readonly string[]>()
 
-export interface RegistryContext {
+interface RegistryContext {
   readonly settings: RegistrySettings
   readonly leases: readonly Lease[]
   /** When the leases were last updated, in ms on the registry's clock. */
@@ -45,8 +50,15 @@ export interface RegistryContext {
   readonly readyAt: number
 }
 
-type RegistryMessage = Received<{ type: 'register' } | { type: 'renew' } | { type: 'cancel' } | { type: 'lookup' }>
-type RegistryEvent = RegistryMessage | Signal<'sweep'> | Signal<'countRenewals'>
+export const registryFields = shownFields(
+  ({ leases, updatedAt, lastRenewals, expected, settings }: RegistryContext) => ({
+    listed: leases.map(({ id }) => id),
+    left: leases.map(({ expiresAt }) => Math.round(expiresAt - updatedAt)),
+    ...(!isConsul(settings) && { renewals: lastRenewals, threshold: renewalThreshold(expected, settings) }),
+  }),
+)
+
+type RegistryEvent = Received<Registration | Lookup> | RegistryTimer
 type Result = HandlerResult<RegistryContext>
 
 const START_WINDOW = startTimer(RENEWAL_WINDOW_MS, 'countRenewals')
@@ -55,12 +67,12 @@ const scheduleEviction = (settings: RegistrySettings) => startTimer(evictionInte
 
 function persist(settings: RegistrySettings, leases: readonly Lease[]): readonly Effect[] {
   const instances = leases.map(({ id }) => id)
-  return isConsul(settings) ? [write(TABLE_KEY, instances), SYNC] : []
+  return isConsul(settings) ? [tableRecords.write(TABLE_KEY, instances), SYNC] : []
 }
 
 function initialContext({ settings, nodes, now, restarted, disk }: NodeInput<RegistrySettings>): RegistryContext {
   const present = nodes.filter(({ member }) => member !== 'away')
-  const instances = restarted ? ((disk[TABLE_KEY] ?? []) as readonly string[]) : idsOf(present, 'server')
+  const instances = restarted ? (tableRecords.read(TABLE_KEY, disk[TABLE_KEY]) ?? []) : idsOf(present, 'server')
   return {
     settings,
     leases: instances.map((id) => ({ id, expiresAt: now + leaseDurationMs(settings, false) })),
@@ -79,14 +91,14 @@ function start({ settings, leases }: RegistryContext): Result {
   }
 }
 
-function grantLease({ leases, settings }: RegistryContext, { from, now }: RegistryMessage, renewed: boolean) {
+function grantLease({ leases, settings }: RegistryContext, { from, now }: Received<Registration>, renewed: boolean) {
   const granted = { id: from, expiresAt: now + leaseDurationMs(settings, renewed) }
   return leases.some(({ id }) => id === from)
     ? leases.map((lease) => (lease.id === from ? granted : lease))
     : [...leases, granted]
 }
 
-function register(context: RegistryContext, event: RegistryMessage): Result {
+function register(context: RegistryContext, event: Received<Registration>): Result {
   const leases = grantLease(context, event, false)
   return {
     update: { leases, updatedAt: event.now, expected: context.expected + leases.length - context.leases.length },
@@ -94,12 +106,12 @@ function register(context: RegistryContext, event: RegistryMessage): Result {
   }
 }
 
-function renewLease(context: RegistryContext, event: RegistryMessage): Result {
+function renewLease(context: RegistryContext, event: Received<Registration>): Result {
   if (!context.leases.some(({ id }) => id === event.from)) return { effects: [send(event.from, { type: 'unknown' })] }
   return { update: { leases: grantLease(context, event, true), updatedAt: event.now, renewals: context.renewals + 1 } }
 }
 
-function deregister({ leases, expected, settings }: RegistryContext, { from, now }: RegistryMessage): Result {
+function deregister({ leases, expected, settings }: RegistryContext, { from, now }: Received<Registration>): Result {
   const remaining = leases.filter(({ id }) => id !== from)
   return {
     update: { leases: remaining, updatedAt: now, expected: expected - leases.length + remaining.length },
@@ -109,7 +121,7 @@ function deregister({ leases, expected, settings }: RegistryContext, { from, now
 
 function sendInstances(
   { leases, settings, readyAt }: RegistryContext,
-  { from, now, message }: RegistryMessage,
+  { from, now, message }: Received<Lookup>,
 ): Result {
   if (now < readyAt) return {}
   return { effects: [send(from, { ...message, type: 'servers', servers: discoverableIds(leases, now, settings) })] }

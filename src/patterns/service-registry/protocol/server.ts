@@ -2,10 +2,10 @@
 // Simplified: acknowledgements are left out. After a crash, an instance resumes its heartbeats, and registers again only
 // if the registry rejects one.
 
-import { send, startTimer } from '../../../pattern-parts/node/effects.ts'
 import type { ExtraHandlers, Lifecycle, ServerOptions } from '../../../pattern-parts/roles/server.ts'
 import { between } from '../../../sim/random.ts'
 import type { RegistrySettings } from '../parameters.ts'
+import { type RegistryTrace, send, startTimer } from './trace.ts'
 
 const register = send('registry', { type: 'register' })
 
@@ -25,7 +25,7 @@ const registrationHandlers: ExtraHandlers<unknown, RegistrySettings> = () => ({
   unknown: () => ({ effects: [register] }),
 })
 
-export const instanceOptions: ServerOptions<unknown, RegistrySettings> = {
+export const instanceOptions: ServerOptions<unknown, RegistrySettings, RegistryTrace> = {
   extraHandlers: registrationHandlers,
   lifecycle,
 }

@@ -3,6 +3,7 @@
 import type { RunInstant, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import type { RegistrySettings } from '../../parameters.ts'
+import type { RegistryTrace } from '../../protocol/trace.ts'
 import { QUIET } from '../situations.ts'
 import { cached, failedRequests, listed, requestTimes } from './measurements.ts'
 
@@ -24,10 +25,10 @@ const UNPROTECTED = {
 const PROTECTED = { ...UNPROTECTED, selfPreservation: true }
 
 const isEvicted = (now: RunInstant, node: string) => !listed(now).includes(node)
-const lastCallMs = (now: RunInstant) => (requestTimes(now, 's3').at(-1) ?? 0) / US_PER_MS
+const lastCallMs = (now: RunInstant<RegistryTrace>) => (requestTimes(now, 's3').at(-1) ?? 0) / US_PER_MS
 const countFailures = (now: RunInstant) => ({ failed: failedRequests(now) })
 
-export const eviction: Walkthrough<RegistrySettings> = {
+export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
   id: 'silent-is-not-dead',
   title: { en: 'When should a registry evict an instance?', fr: 'Quand un registre doit-il évincer une instance ?' },
   minutes: 5,
