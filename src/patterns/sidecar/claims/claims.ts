@@ -8,16 +8,18 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { nodesOf } from '../content/topology.ts'
 import type { SidecarSettings } from '../parameters.ts'
 import { CIRCUIT_OPEN_MS, maxResponseMs } from '../protocol/forwarding.ts'
+import { type SidecarTrace, timers } from '../protocol/trace.ts'
 import { BATCH_SIZE } from '../protocol/volume.ts'
 import { executedOrder, executions, logLines, removedLines } from './folds.ts'
 import { podCalls } from './podCalls.ts'
 
 const noLineLost = exercisedBy(
   (event) => removedLines(event).length > 0,
-  safetyMonitor(logLines.start, (lines, event, id, violate) => {
+  safetyMonitor(logLines.start, (lines, event: TraceEvent<SidecarTrace>, id, violate) => {
     for (const line of removedLines(event)) {
       const written = lines.unshipped.get(line)
       if (written) violate(written.id, id)
@@ -45,8 +47,8 @@ function linesArrive(settings: SidecarSettings, variant: string): Monitor<unknow
 
 /** Tested by a timeout, after which the caller cannot know whether the order was executed. */
 const executedOnce = exercisedBy(
-  (event) => event.type === 'timer.fired' && event.node !== 'client' && event.timer.startsWith('patience '),
-  safetyMonitor(executions.start, (before, event, id, violate) => {
+  (event) => event.type === 'timer.fired' && event.node !== 'client' && timers.hasType(event.timer, 'patience'),
+  safetyMonitor(executions.start, (before, event: TraceEvent<SidecarTrace>, id, violate) => {
     const order = executedOrder(event)
     const first = order === null ? undefined : before.first.get(order)
     if (first !== undefined) violate(first, id)

@@ -5,8 +5,9 @@ import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
-import { lineOf } from '../protocol/volume.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
+import { lineOf, volumeFields } from '../protocol/volume.ts'
 
 /** Both maps are keyed by line number. */
 interface LogLines {
@@ -15,7 +16,7 @@ interface LogLines {
   readonly received: SortedMap<true>
 }
 
-export const logLines: TraceFold<LogLines> = {
+export const logLines: TraceFold<LogLines, SidecarTrace> = {
   start: { unshipped: SortedMap.EMPTY, received: SortedMap.EMPTY },
   next: (before, event, id) => {
     let { unshipped, received } = before
@@ -23,7 +24,7 @@ export const logLines: TraceFold<LogLines> = {
       for (const line of event.keys.map(lineOf))
         if (!received.has(line) && !unshipped.has(line)) unshipped = unshipped.set(line, { t: event.t, id })
     } else if (event.type === 'message.delivered' && event.message.type === 'logs') {
-      for (const line of event.message.lines as readonly number[]) {
+      for (const line of event.message.lines) {
         unshipped = unshipped.delete(line)
         received = received.set(line, true)
       }
@@ -33,7 +34,7 @@ export const logLines: TraceFold<LogLines> = {
 }
 
 /** The lines that this event removes from the volume. */
-export function removedLines(event: TraceEvent): readonly number[] {
+export function removedLines(event: TraceEvent<SidecarTrace>): readonly number[] {
   const isRemoval = (event.type === 'disk.erased' || event.type === 'disk.lost') && event.node === 'volume'
   return isRemoval ? event.keys.map(lineOf) : []
 }
@@ -46,12 +47,12 @@ interface Executions {
 }
 
 /** The service executes an order when it sends a `response`. An `error` means that it did nothing. */
-export function executedOrder(event: TraceEvent): number | null {
-  const isExecution = event.type === 'message.sent' && event.from === 'service' && event.message.type === 'response'
-  return isExecution ? Number(event.message.call) : null
+export function executedOrder(event: TraceEvent<SidecarTrace>): number | null {
+  if (event.type !== 'message.sent' || event.from !== 'service') return null
+  return event.message.type === 'response' ? event.message.call : null
 }
 
-export const executions: TraceFold<Executions> = {
+export const executions: TraceFold<Executions, SidecarTrace> = {
   start: { first: SortedMap.EMPTY, duplicates: 0 },
   next: (before, event, id) => {
     const order = executedOrder(event)
@@ -71,7 +72,7 @@ export interface Totals {
   readonly lost: number
 }
 
-export const totals: TraceFold<Totals> = {
+export const totals: TraceFold<Totals, SidecarTrace> = {
   start: { failed: 0, bypasses: 0, lines: logLines.start, lost: 0 },
   next: (before, event, id) => {
     if (event.type === 'operation.completed' && event.outcome !== 'ok') return { ...before, failed: before.failed + 1 }
@@ -87,7 +88,7 @@ export const totals: TraceFold<Totals> = {
   },
 }
 
-export const countLostLines = (trace: Iterable<TraceEvent>): number => foldTrace(totals, trace).lost
+export const countLostLines = (trace: Iterable<TraceEvent<TraceTypes>>): number => foldTrace(totals, trace).lost
 
 /** A crashed volume shows no context, but its disk survives. */
 export function linesOnVolume({
@@ -95,5 +96,5 @@ export function linesOnVolume({
 }: {
   readonly nodes: Readonly<Record<string, NodeSnapshot>>
 }): number {
-  return Number(volume?.context.lines ?? Object.keys(volume?.disk ?? {}).length)
+  return volumeFields.of(volume).lines ?? Object.keys(volume?.disk ?? {}).length
 }

@@ -3,6 +3,8 @@
 
 import type { OperationScope } from '../../../pattern-parts/claims/operationsSucceed.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
 
 interface PodState {
   /** When each container last restarted, in µs. */
@@ -14,7 +16,7 @@ interface PodState {
 
 export const podCalls: OperationScope<PodState> = {
   start: { restarted: {}, isStopping: false, calls: SortedMap.EMPTY },
-  next: (pod, event) => {
+  next: (pod, event: TraceEvent<SidecarTrace>) => {
     const { calls } = pod
     switch (event.type) {
       case 'operation.invoked':
@@ -23,9 +25,9 @@ export const podCalls: OperationScope<PodState> = {
           ? pod
           : { ...pod, calls: calls.set(event.id, false) }
       case 'message.sent': {
-        const call = Number(event.message.call)
-        const isBegun = event.from === 'app' && event.message.type === 'request' && calls.has(call)
-        return isBegun ? { ...pod, calls: calls.set(call, true) } : pod
+        const { from, message } = event
+        const isBegun = from === 'app' && message.type === 'request' && calls.has(message.call)
+        return isBegun ? { ...pod, calls: calls.set(message.call, true) } : pod
       }
       case 'operation.completed':
         return { ...pod, calls: calls.delete(event.id) }

@@ -1,51 +1,78 @@
 // Captions for a full volume, and for the order in which a pod's containers start and stop.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { NodeState, TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { SidecarSettings } from '../parameters.ts'
 import { isTimeoutAt } from '../picture/history.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
 
-export function captions({ nativeSidecar, keepEveryLine, proxyStart }: SidecarSettings): Captions<boolean> {
-  return {
-    start: false,
-    next(hasSidecarExited, event, emit) {
-      if (event.type === 'intervention' && event.text.startsWith('crash pod ')) emit({ node: 'app', says: POD_CRASHED })
-      if (event.type === 'disk.failed' && event.node === 'volume')
-        emit({
-          node: 'volume',
-          once: 'full',
-          ...(keepEveryLine
-            ? { says: ORDER_REJECTED }
-            : { says: LINE_DROPPED, explains: ['no-log-lost', 'logs-arrive'] }),
-        })
-      if (event.type === 'message.sent' && event.message.type === 'forbidden')
-        emit({ node: event.from, says: FORBIDDEN })
-      if (event.type === 'message.sent' && event.from === 'sidecar' && event.message.type === 'request')
-        emit({ node: 'sidecar', ...(Number(event.message.attempt) % 10 === 1 ? FORWARDED : RETRIED) })
-      if (event.type === 'message.dropped' && event.from === 'app' && event.to === 'sidecar') emit(CALL_LOST)
-      if (isTimeoutAt('app', event)) emit(APP_TIMED_OUT)
-      if (isTimeoutAt('sidecar', event))
-        emit({ node: 'sidecar', once: 'timeout', says: TIMED_OUT, explains: ['no-duplicate-order'] })
-      if (event.type !== 'node.state') return hasSidecarExited
-      const { node, state, previous } = event
-      if (node === 'sidecar' && state === 'ready' && previous === 'starting' && proxyStart > 0)
-        emit({ node, says: nativeSidecar ? APP_MAY_START : SIDECAR_LATE })
-      if (node === 'app' && state === 'ready' && !nativeSidecar && proxyStart > 0)
-        emit({ node, says: APP_TOO_EARLY, explains: ['requests-succeed'] })
-      if (node === 'sidecar' && state === 'ended')
-        emit(
-          nativeSidecar
-            ? { node, says: STOPPED_AFTER_APP }
-            : { node, says: STOPPED_WITH_APP, explains: ['requests-succeed'] },
-        )
-      if (node === 'app' && state === 'ended' && !nativeSidecar && !hasSidecarExited)
-        emit({ node, says: STILL_RUNNING, explains: ['job-completes'] })
-      return node === 'sidecar' ? state === 'ended' : hasSidecarExited
-    },
-  }
+export function captions(settings: SidecarSettings): Captions {
+  return combineCaptions(
+    eventCaptions<SidecarTrace>((event) => volumeCaption(event, settings)),
+    eventCaptions(callCaption),
+    lifecycleCaptions(settings),
+  )
 }
 
-// The last digit of a call's attempt number is the sidecar's own attempt.
+function volumeCaption(event: TraceEvent<SidecarTrace>, { keepEveryLine }: SidecarSettings): Caption | null {
+  if (event.type !== 'disk.failed' || event.node !== 'volume') return null
+  return keepEveryLine
+    ? { node: 'volume', once: 'full', says: ORDER_REJECTED }
+    : { node: 'volume', once: 'full', says: LINE_DROPPED, explains: ['no-log-lost', 'logs-arrive'] }
+}
+
+function callCaption(event: TraceEvent<SidecarTrace>): Caption | null {
+  if (isTimeoutAt('app', event)) return APP_TIMED_OUT
+  if (isTimeoutAt('sidecar', event))
+    return { node: 'sidecar', once: 'timeout', says: TIMED_OUT, explains: ['no-duplicate-order'] }
+  if (event.type === 'message.dropped' && event.from === 'app' && event.to === 'sidecar') return CALL_LOST
+  if (event.type !== 'message.sent') return null
+  const { from: node, message } = event
+  if (message.type === 'forbidden') return { node, says: FORBIDDEN }
+  if (message.type !== 'request' || node !== 'sidecar') return null
+  // The last digit of a call's attempt number is the sidecar's own attempt.
+  const { attempt = 0 } = message
+  return { node, ...(attempt % 10 === 1 ? FORWARDED : RETRIED) }
+}
+
+/** True while the sidecar has exited. */
+const sidecarExit: TraceFold<boolean> = {
+  start: false,
+  next: (hasExited, event) =>
+    event.type === 'node.state' && event.node === 'sidecar' ? event.state === 'ended' : hasExited,
+}
+
+function lifecycleCaptions(settings: SidecarSettings): Captions {
+  return captionsFromFold(sidecarExit, (event, hasExited) => {
+    if (event.type === 'intervention' && event.text.startsWith('crash pod ')) return { node: 'app', says: POD_CRASHED }
+    if (event.type !== 'node.state') return null
+    if (event.state === 'ready') return startCaption(event, settings)
+    return event.state === 'ended' && exitCaption(event, settings, hasExited)
+  })
+}
+
+function startCaption({ node, previous }: NodeState, { nativeSidecar, proxyStart }: SidecarSettings): Caption | null {
+  if (proxyStart === 0) return null
+  if (node === 'sidecar' && previous === 'starting') return { node, says: nativeSidecar ? APP_MAY_START : SIDECAR_LATE }
+  return node === 'app' && !nativeSidecar ? { node, says: APP_TOO_EARLY, explains: ['requests-succeed'] } : null
+}
+
+function exitCaption(
+  { node }: NodeState,
+  { nativeSidecar }: SidecarSettings,
+  hasSidecarExited: boolean,
+): Caption | null {
+  if (node === 'sidecar')
+    return nativeSidecar
+      ? { node, says: STOPPED_AFTER_APP }
+      : { node, says: STOPPED_WITH_APP, explains: ['requests-succeed'] }
+  const isLeftRunning = node === 'app' && !nativeSidecar && !hasSidecarExited
+  return isLeftRunning ? { node, says: STILL_RUNNING, explains: ['job-completes'] } : null
+}
+
 const FORWARDED: Caption = {
   once: 'forwarded',
   says: {

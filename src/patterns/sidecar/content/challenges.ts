@@ -1,6 +1,9 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { ends, once, sends, times, violates } from '../../../pattern-parts/goals.ts'
+import { ends, once, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { SidecarSettings } from '../parameters.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<SidecarTrace>()
 
 export const challenges: readonly Challenge<SidecarSettings>[] = [
   {

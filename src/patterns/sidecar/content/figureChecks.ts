@@ -4,13 +4,14 @@ import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { countLostLines, linesOnVolume } from '../claims/folds.ts'
 import { history } from '../picture/history.ts'
+import { collectorFields } from '../protocol/logShipping.ts'
 
 const failedOrders = ({ metrics }: RunInstant) => Number(metrics.failed)
-const collected = ({ nodes }: RunInstant) => Number(nodes.collector?.context.received)
+const collected = ({ nodes }: RunInstant) => Number(collectorFields.of(nodes.collector).received)
 
 /** The types of the responses that a container has received, in order. */
 function responsesAt({ trace }: RunInstant, container: string): string {
-  return (foldTrace(history, trace).responses[container] ?? []).map(({ message }) => message.type).join()
+  return (foldTrace(history, trace).responses[container] ?? []).map(({ type }) => type).join()
 }
 
 export const figureChecks: FigureChecks = [

@@ -1,16 +1,17 @@
 // The roles (the client, and the nodes of both variants): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { REQUEST_STYLES, RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import type { SidecarSettings } from '../parameters.ts'
 import { appMachine, inboundProxyMachine, outboundProxyMachine } from '../protocol/containers.ts'
-import { type HopContext, maxResponseMs } from '../protocol/forwarding.ts'
-import { type CollectorContext, collectorMachine, loggingAppOptions, shipperMachine } from '../protocol/logShipping.ts'
-import { type VolumeContext, volumeMachine } from '../protocol/volume.ts'
+import { containerFields, maxResponseMs } from '../protocol/forwarding.ts'
+import { collectorFields, collectorMachine, loggingAppOptions, shipperMachine } from '../protocol/logShipping.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
+import { volumeFields, volumeMachine } from '../protocol/volume.ts'
 
-const client = createClientRole<SidecarSettings>({
+const client = createClientRole<SidecarSettings, SidecarTrace>({
   // The log shipper variant has no service behind the app, so there is nothing to bypass.
   buildRequest: ({ type }, { variant }) => ({
     to: type === 'bypass' && variant === 'proxy' ? 'sidecar2' : 'app',
@@ -33,12 +34,11 @@ const loggingApp = createServerRole({
   },
 })
 
-const volume: Role = {
+const volume = defineRole({
   title: { en: 'Shared volume', fr: 'Volume partagé' },
   kind: 'database',
   machine: volumeMachine,
-  // A line that is still being written may turn out not to fit.
-  show: ({ lines, settings }: VolumeContext) => ({ lines: Math.min(lines.size, settings.diskSize) }),
+  show: volumeFields.show,
   states: {
     free: { title: { en: 'has space', fr: 'disponible' }, tone: 'calm' },
     full: { title: { en: 'full', fr: 'plein' }, tone: 'bad' },
@@ -65,9 +65,9 @@ const volume: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
-const shipper: Role = {
+const shipper = defineRole({
   title: { en: 'Log shipper', fr: 'Agent de collecte des logs' },
   kind: 'worker',
   machine: shipperMachine,
@@ -99,13 +99,13 @@ const shipper: Role = {
       tone: 'command',
     },
   },
-}
+})
 
-const collector: Role = {
+const collector = defineRole({
   title: { en: 'Log collector', fr: 'Collecteur de logs' },
   kind: 'database',
   machine: collectorMachine,
-  show: ({ received }: CollectorContext) => ({ received }),
+  show: collectorFields.show,
   states: { ready: { title: { en: 'ready', fr: 'prêt' }, tone: 'good' } },
   fields: { received: { en: 'Lines received since startup', fr: 'Lignes reçues depuis le démarrage' } },
   labels: [{ field: 'received', title: { en: 'lines', fr: 'lignes' } }],
@@ -116,10 +116,13 @@ const collector: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
-const CONTAINER: Pick<Role, 'show' | 'states' | 'fields'> = {
-  show: ({ open, held }: HopContext) => ({ open: open.size + held.size }),
+export const outboundProxy = defineRole({
+  title: { en: 'Sidecar proxy', fr: 'Proxy sidecar' },
+  kind: 'guard',
+  machine: outboundProxyMachine,
+  show: containerFields.show,
   states: {
     starting: { title: { en: 'starting', fr: 'démarre' }, tone: 'waiting' },
     ready: { title: { en: 'running', fr: 'en marche' }, tone: 'good' },
@@ -127,13 +130,14 @@ const CONTAINER: Pick<Role, 'show' | 'states' | 'fields'> = {
     ended: { title: { en: 'stopped', fr: 'à l’arrêt' }, tone: 'neutral' },
   },
   fields: { open: { en: 'Calls in progress', fr: 'Appels en cours' } },
-}
+})
 
 export const app: Role = {
-  ...CONTAINER,
+  ...outboundProxy,
+  kind: 'server',
   title: { en: 'App', fr: 'Application' },
   // The app stays in this state only while it waits for a native sidecar.
-  states: { ...CONTAINER.states, starting: { title: { en: 'not started', fr: 'pas lancée' }, tone: 'neutral' } },
+  states: { ...outboundProxy.states, starting: { title: { en: 'not started', fr: 'pas lancée' }, tone: 'neutral' } },
   machine: appMachine,
   actions: {
     stop: { en: 'Stop the pod', fr: 'Arrêter le pod' },
@@ -168,17 +172,9 @@ export const app: Role = {
   },
 }
 
-export const outboundProxy: Role = {
-  ...CONTAINER,
-  title: { en: 'Sidecar proxy', fr: 'Proxy sidecar' },
-  kind: 'guard',
-  machine: outboundProxyMachine,
-}
-
 const inboundProxy: Role = {
-  ...CONTAINER,
+  ...outboundProxy,
   title: { en: 'Service’s sidecar proxy', fr: 'Proxy sidecar du service' },
-  kind: 'guard',
   machine: inboundProxyMachine,
 }
 

@@ -7,6 +7,7 @@ import { node } from '../../../drawing/parts/node.ts'
 import { pool } from '../../../drawing/parts/tokens.ts'
 import type { MessageLook, Scene } from '../../../drawing/picture.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
+import { isRequestOrReply, type SidecarTrace } from '../protocol/trace.ts'
 import { lineOf } from '../protocol/volume.ts'
 import { count, linksOf, type Props, pod, regionOf } from './pod.ts'
 
@@ -20,19 +21,19 @@ const LINE = { shape: 'cell', colour: messageColour('command') } as const
 
 const lineToken = (line: number): Token => ({ ...LINE, key: `line ${line}` })
 
-function message({ message, sent, due }: Flight): MessageLook | null {
-  const { type, call } = message
-  const lines = (message.lines ?? []) as number[]
+function message({ message, sent, due }: Flight<SidecarTrace>): MessageLook | null {
   // A batch shows its number of lines. They stay on the volume until the collector has acknowledged them.
-  if ((type === 'lines' || type === 'logs') && lines.length > 0)
+  if ((message.type === 'lines' || message.type === 'logs') && message.lines.length > 0) {
+    const { lines } = message
     return { ...LINE, key: `batch ${lines[0]}`, text: String(lines.length), isLarge: true, largeSize: BATCH_WIDTH }
-  if (type === 'write') return { ...lineToken(Number(call)), isMinor: true }
-  if (type === 'request' || type === 'response' || type === 'error') return { key: `call ${call}` }
+  }
+  if (message.type === 'write') return { ...lineToken(message.call), isMinor: true }
+  if (isRequestOrReply(message)) return { key: `call ${message.call}` }
   // The rest of the talk with the volume is routine, unless a fault delays it.
-  return type === 'full' || due > sent ? { isMinor: true } : null
+  return message.type === 'full' || due > sent ? { isMinor: true } : null
 }
 
-export function logShippingScene(props: Props & Form): Scene {
+export function logShippingScene(props: Props & Form): Scene<SidecarTrace> {
   const { folded, settings, snapshot, hidden, lang, isCompact } = props
   const lines = Object.keys(snapshot.nodes.volume?.disk ?? {}).map(lineOf)
   const volume = node('volume', {

@@ -3,6 +3,7 @@ import type { Picture } from '../../../drawing/picture.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { linesOnVolume } from '../claims/folds.ts'
 import type { SidecarSettings } from '../parameters.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
 import { type History, history } from './history.ts'
 import { logShippingScene } from './logShipping.ts'
 import { COUNTS, type Props } from './pod.ts'
@@ -23,7 +24,7 @@ function describe(props: Props): string {
   const { folded, settings, snapshot, variant, nameOf, lang } = props
   const container = (id: string) => {
     const responses = folded.responses[id] ?? []
-    const errors = responses.filter(({ message }) => message.type === 'error').length
+    const errors = responses.filter(({ type }) => type === 'error').length
     return [nameOf(id), notableStateOf(props, id), TEXTS.errors(errors, responses.length)[lang]]
       .filter(Boolean)
       .join(', ')
@@ -38,7 +39,7 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}. ${folded.totals.failed} ${COUNTS.failed[lang]}.`
 }
 
-export const picture: Picture<History, SidecarSettings> = {
+export const picture: Picture<History, SidecarSettings, SidecarTrace> = {
   fold: () => history,
   scene: (props) => (props.variant === 'proxy' ? proxyingScene(props) : logShippingScene(props)),
   describe,

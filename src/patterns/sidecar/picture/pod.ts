@@ -9,9 +9,10 @@ import { note } from '../../../drawing/parts/text.ts'
 import type { Link } from '../../../drawing/picture.ts'
 import type { Region } from '../../../drawing/regions.ts'
 import type { SidecarSettings } from '../parameters.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
 import type { History } from './history.ts'
 
-export type Props = SceneProps<History, SidecarSettings>
+export type Props = SceneProps<History, SidecarSettings, SidecarTrace>
 
 export const COUNTS = {
   failed: { en: 'failed', fr: 'en échec' },

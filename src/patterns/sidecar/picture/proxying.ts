@@ -11,6 +11,8 @@ import type { Link, Scene } from '../../../drawing/picture.ts'
 import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { app, outboundProxy } from '../content/roles.ts'
+import { containerFields } from '../protocol/forwarding.ts'
+import { isRequestOrReply, type SidecarTrace, timers } from '../protocol/trace.ts'
 import { type Arrival, KEPT_ARRIVALS } from './history.ts'
 import { count, linksOf, type Props, pod, regionOf } from './pod.ts'
 
@@ -18,9 +20,9 @@ const MAX_SLOTS = 3
 /** The links inside a pod stay short, unlike those that cross the network. */
 const LOCAL_SPREAD = { x: 0, y: 0.25 }
 const CALLERS = ['app', 'sidecar']
-const SHAPES: Readonly<Record<string, Token['shape']>> = { response: 'answer', error: 'error' }
+const SHAPES: Partial<Record<Arrival['type'], Token['shape']>> = { response: 'answer', error: 'error' }
 
-function tokenOf({ message: { type, call } }: Arrival): Token {
+function tokenOf({ type, call }: Arrival): Token {
   return { key: `call ${call}`, shape: SHAPES[type] ?? 'request' }
 }
 
@@ -32,9 +34,8 @@ function passingThrough({ folded: { calls, responses }, settings, t }: Props, id
 
 /** The orders for which the app has no response yet. Each runs down with its timeout. */
 function awaitedByApp({ snapshot, t }: Props): Token[] {
-  const length = Math.min(MAX_SLOTS, Number(snapshot.nodes.app?.context.open ?? 0))
-  const timeouts = Object.entries(snapshot.nodes.app?.timers ?? {}).filter(([name]) => name.startsWith('patience '))
-  const timesLeft = timeouts.map(([, timer]) => timeLeftOf(timer, t))
+  const length = Math.min(MAX_SLOTS, containerFields.of(snapshot.nodes.app).open ?? 0)
+  const timesLeft = timers.ofType(snapshot.nodes.app, 'patience').map((timer) => timeLeftOf(timer, t))
   return Array.from({ length }, (_, slot) => ({
     key: `awaited ${slot}`,
     shape: 'request',
@@ -80,7 +81,7 @@ function podOf(props: Props, id: string, main: string, proxy: string, tokens: re
   return pod(id, stretched(LOCAL_SPREAD, column(containers, { gap: 'link', anchor: 0 })))
 }
 
-export function proxyingScene(props: Props): Scene {
+export function proxyingScene(props: Props): Scene<SidecarTrace> {
   const { totals, executions, jobs } = props.folded
   const running = loadOf(jobs, 'service').running.map(({ call }): Token => ({ key: `call ${call}`, shape: 'request' }))
   const isBypass = ({ a, b }: Link) => a === 'client' && b === 'sidecar2'
@@ -97,8 +98,10 @@ export function proxyingScene(props: Props): Scene {
       !isBypass(link) ? link : totals.bypasses > 0 ? { ...link, look: 'unused' } : [],
     ),
     // A message inside a pod takes no time, so its token glides across, and leaves only a faint trail if it cannot.
-    message: ({ message: { call }, sent, due }) =>
-      call === undefined ? { isMinor: true } : { key: `call ${call}`, isMinor: due === sent, isFaded: due === sent },
+    message: ({ message, sent, due }) =>
+      isRequestOrReply(message)
+        ? { key: `call ${message.call}`, isMinor: due === sent, isFaded: due === sent }
+        : { isMinor: true },
     neverTurns: true,
   }
 }

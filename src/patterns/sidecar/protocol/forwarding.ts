@@ -10,18 +10,16 @@ import {
   nextAttempt,
   type RetryPolicy,
 } from '../../../pattern-parts/algorithms/retryPolicy.ts'
-import { cancelTimer, type Effect, send, startTimer } from '../../../pattern-parts/node/effects.ts'
+import type { Effect } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reduceEach } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { CallHeader } from '../../../pattern-parts/roles/messages.ts'
+import type { Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { SidecarSettings } from '../parameters.ts'
+import { type CallTimer, cancelTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
-/** `attempt` has one digit for each hop so far. `by` is the identity in the caller's certificate. */
-type CallMessage = Message & { readonly call: number; readonly attempt?: number; readonly by?: string }
-
-export type Incoming = Pick<Received<CallMessage>, 'message' | 'from' | 'elapsed' | 'random'>
-export type CallTimer = Signal<'patience' | 'again', { readonly about: string }>
+export type Incoming<M extends Request | Reply = Request> = Pick<Received<M>, 'message' | 'from' | 'elapsed' | 'random'>
 
 type OpenCall = Attempts & Pick<Incoming, 'message' | 'from'>
 
@@ -50,6 +48,8 @@ export interface HopContext {
   readonly circuitOpenUntil: number
 }
 
+export const containerFields = shownFields(({ open, held }: HopContext) => ({ open: open.size + held.size }))
+
 type Result = HandlerResult<HopContext>
 
 const MAX_CONSECUTIVE_ERRORS = 5
@@ -75,14 +75,14 @@ export function initialContext(settings: SidecarSettings, hop: Hop): HopContext 
 }
 
 /** A request arrives with an attempt number of at most two digits. */
-const keyOf = ({ call, attempt = 0 }: CallMessage) => call * RADIX * RADIX + attempt
+const keyOf = ({ call, attempt = 0 }: CallHeader) => call * RADIX * RADIX + attempt
 
-/** Timers are named after the call and the attempt: `patience 7 12` is a timeout, and `again 7 12` a backoff. */
+/** What a call's timers are about: its id and its attempt. */
 const labelOf = (key: number) => `${Math.floor(key / (RADIX * RADIX))} ${key % (RADIX * RADIX)}`
 
 function keyOfLabel(label: string): number {
   const [call = 0, attempt = 0] = label.split(' ').map(Number)
-  return keyOf({ type: 'request', call, attempt })
+  return keyOf({ call, attempt })
 }
 
 const retryPolicyOf = ({ settings, hop }: HopContext): RetryPolicy => ({
@@ -91,7 +91,10 @@ const retryPolicyOf = ({ settings, hop }: HopContext): RetryPolicy => ({
   budget: null,
 })
 
-export function reply({ from, message: { call, attempt } }: Pick<Incoming, 'from' | 'message'>, type: string): Effect {
+export function reply(
+  { from, message: { call, attempt } }: Pick<Incoming, 'from' | 'message'>,
+  type: Reply['type'],
+): Effect {
   return send(from, { type, call, ...(attempt !== undefined && { attempt }) })
 }
 
@@ -114,7 +117,7 @@ export function forwardHeld(context: HopContext): Result {
   return reduceEach(context, { held: SortedMap.EMPTY }, context.held.values(), forward)
 }
 
-function completeCall({ open }: HopContext, key: number, type: string, update: Partial<HopContext>): Result {
+function completeCall({ open }: HopContext, key: number, type: Reply['type'], update: Partial<HopContext>): Result {
   return {
     update: { ...update, open: open.delete(key) },
     effects: [cancelTimer('patience', labelOf(key)), reply(open.get(key) as OpenCall, type)],
@@ -140,9 +143,9 @@ function failAttempt(context: HopContext, key: number, event: Pick<Incoming, 'el
   }
 }
 
-export function handleResponse(context: HopContext, response: Incoming): Result {
+export function handleResponse(context: HopContext, response: Incoming<Reply>): Result {
   const { type, call, attempt = 0 } = response.message
-  const key = keyOf({ type, call, attempt: Math.floor(attempt / RADIX) })
+  const key = keyOf({ call, attempt: Math.floor(attempt / RADIX) })
   // The call has been abandoned or retried since.
   if (context.open.get(key)?.attempt !== attempt % RADIX) return {}
   if (type === 'error') return failAttempt(context, key, response)

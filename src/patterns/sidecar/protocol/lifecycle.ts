@@ -4,15 +4,14 @@
 // same time as the app, and keeps running if only the app exits.
 // Simplified: there is no kubelet, so the containers signal each other. A request to an app that has not started waits,
 // whereas Kubernetes would route it to another pod. A proxy stops immediately, without draining.
-import { type AnyStateMachine, setup } from 'xstate'
-import { enqueueEffects, send, startTimer, work } from '../../../pattern-parts/node/effects.ts'
+import { setup } from 'xstate'
+import { enqueueEffects } from '../../../pattern-parts/node/effects.ts'
 import { handlerActions } from '../../../pattern-parts/node/handlerActions.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import { effects, type Signal } from '../../../sim/node.ts'
+import { effects, type NodeMachine, type Received, type Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { SidecarSettings } from '../parameters.ts'
 import {
-  type CallTimer,
   forward,
   forwardHeld,
   type Hop,
@@ -24,10 +23,23 @@ import {
   reply,
   sendRetry,
 } from './forwarding.ts'
+import {
+  type CallTimer,
+  type LifecycleMessage,
+  type Passed,
+  type Reply,
+  type Request,
+  type StartUpTimer,
+  send,
+  startTimer,
+  work,
+} from './trace.ts'
 
 /** A proxy receives `passed` once its overhead has elapsed. It then raises `call` for a request, or `result` otherwise. */
-type CallEvent = Signal<'request' | 'response' | 'error' | 'forbidden' | 'passed' | 'call' | 'result', Incoming>
-type ContainerEvent = CallEvent | CallTimer | Signal<'up' | 'probe' | 'probeAgain' | 'ready' | 'stop' | 'finish'>
+type CallEvent = Received<Request | Reply> | Passed | Signal<'call' | 'result', Pick<Passed, 'message' | 'from'>>
+/** `stop` and `finish` are also the operator's actions. */
+type LifecycleEvent = Signal<LifecycleMessage['type'] | 'finish'> | StartUpTimer
+type ContainerEvent = CallEvent | CallTimer | LifecycleEvent
 
 type HopOf = (settings: SidecarSettings) => Hop
 
@@ -44,7 +56,10 @@ const base = setup({
     drained: ({ context }) => context.open.size === 0,
     circuitOpen: ({ context, event }) => event.elapsed < context.circuitOpenUntil,
     noCertificate: ({ context, event }) =>
-      context.hop.requiresCertificate === true && 'message' in event && event.message.by === undefined,
+      context.hop.requiresCertificate === true &&
+      'message' in event &&
+      event.message.type === 'request' &&
+      event.message.by === undefined,
   },
 })
 
@@ -84,7 +99,7 @@ const container = base.extend({
   },
 })
 
-export function createAppMachine(hopOf: HopOf): AnyStateMachine {
+export function createAppMachine(hopOf: HopOf): NodeMachine<HopContext> {
   return container.createMachine({
     id: 'app',
     context: ({ input: { settings } }) => initialContext(settings, hopOf(settings)),
@@ -115,7 +130,7 @@ export function createAppMachine(hopOf: HopOf): AnyStateMachine {
   })
 }
 
-export function createProxyMachine(id: string, initial: 'starting' | 'ready', hopOf: HopOf): AnyStateMachine {
+export function createProxyMachine(id: string, initial: 'starting' | 'ready', hopOf: HopOf): NodeMachine<HopContext> {
   return container.createMachine({
     id,
     context: ({ input: { settings } }) => initialContext(settings, hopOf(settings)),

@@ -3,16 +3,25 @@
 // Simplified: the collector loses nothing. The sidecar removes the lines that it has shipped, whereas those products
 // remember an offset and rely on log rotation.
 
-import { send, startTimer } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { ExtraHandlers, ServerContext, ServerOptions } from '../../../pattern-parts/roles/server.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import type { Received } from '../../../sim/node.ts'
 import type { Settings } from '../../../sim/run.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { SidecarSettings } from '../parameters.ts'
-import { BATCH_SIZE, type BatchMessage, type LineMessage } from './volume.ts'
+import {
+  type Batch,
+  type Request,
+  type ShipTimer,
+  type SidecarTrace,
+  send,
+  startTimer,
+  type WriteReply,
+} from './trace.ts'
+import { BATCH_SIZE } from './volume.ts'
 
-type OrderEvent = Received<LineMessage<string>>
+type OrderEvent = Received<Request>
 
 interface AppContext extends ServerContext {
   /** The orders whose log line is being written. */
@@ -25,20 +34,26 @@ const logBeforeAccepting: ExtraHandlers = (accept) => ({
     update: { held: held.set(order.message.call, order) },
     effects: [send('volume', { type: 'write', call: order.message.call })],
   }),
-  written: (context: AppContext, { message: { call }, elapsed, random }: OrderEvent): HandlerResult<AppContext> => {
+  written: (
+    context: AppContext,
+    { message: { call }, elapsed, random }: Received<WriteReply>,
+  ): HandlerResult<AppContext> => {
     const { held = SortedMap.EMPTY } = context
     const order = held.get(call)
     if (!order) return {}
     const { update, effects } = accept(context, { ...order, elapsed, random })
     return { update: { ...update, held: held.delete(call) }, ...(effects && { effects }) }
   },
-  full: ({ held = SortedMap.EMPTY }: AppContext, { message: { call } }: OrderEvent): HandlerResult<AppContext> => {
+  full: (
+    { held = SortedMap.EMPTY }: AppContext,
+    { message: { call } }: Received<WriteReply>,
+  ): HandlerResult<AppContext> => {
     const order = held.get(call)
     return order ? { update: { held: held.delete(call) }, effects: [send(order.from, { type: 'error', call })] } : {}
   },
 })
 
-export const loggingAppOptions: ServerOptions<unknown, Settings> = {
+export const loggingAppOptions: ServerOptions<unknown, Settings, SidecarTrace> = {
   extraHandlers: logBeforeAccepting,
 }
 
@@ -52,7 +67,7 @@ const READ = send('volume', { type: 'read' })
 
 export const shipperMachine = reducerMachine<
   ShipperContext,
-  Signal<'ship'> | Received<BatchMessage<'lines'> | BatchMessage<'stored'>>,
+  ShipTimer | Received<Batch<'lines' | 'stored'>>,
   SidecarSettings
 >({
   id: 'shipper',
@@ -75,11 +90,13 @@ export const shipperMachine = reducerMachine<
   },
 })
 
-export interface CollectorContext {
+interface CollectorContext {
   readonly received: number
 }
 
-export const collectorMachine = reducerMachine<CollectorContext, Received<BatchMessage<'logs'>>>({
+export const collectorFields = shownFields(({ received }: CollectorContext) => ({ received }))
+
+export const collectorMachine = reducerMachine<CollectorContext, Received<Batch<'logs'>>>({
   id: 'collector',
   start: () => ({ received: 0 }),
   on: {

@@ -2,19 +2,15 @@
 // Simplified: a line is a record with its order's number, and each is synced to disk. The volume is a node, which stands
 // in for the machine's kernel.
 
-import { erase, SYNC, send, write } from '../../../pattern-parts/node/effects.ts'
+import { erase, SYNC, write } from '../../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { SidecarSettings } from '../parameters.ts'
+import { type Batch, type Read, send, type Write } from './trace.ts'
 
-/** A message about one log line, which is identified by the number of its order. */
-export type LineMessage<Type extends string> = { readonly type: Type; readonly call: number }
-export type BatchMessage<Type extends string> = { readonly type: Type; readonly lines: readonly number[] }
-
-type VolumeEvent =
-  | Received<LineMessage<'write'> | BatchMessage<'remove'> | { readonly type: 'read' }>
-  | Signal<'diskFull'>
+type VolumeEvent = Received<Write | Read | Batch<'remove'>> | Signal<'diskFull'>
 
 /** The maximum number of lines in one read. */
 export const BATCH_SIZE = 50
@@ -22,13 +18,18 @@ export const BATCH_SIZE = 50
 export const keyOf = (line: number) => `line ${line}`
 export const lineOf = (key: string) => Number(key.slice('line '.length))
 
-export interface VolumeContext {
+interface VolumeContext {
   readonly settings: SidecarSettings
   /** The set of line numbers, oldest first. */
   readonly lines: SortedMap<true>
   /** The latest write, and whether a line has already been dropped to make room for it. */
   readonly writing: { readonly from: string; readonly call: number; readonly hasMadeRoom: boolean } | null
 }
+
+// A line that is still being written may turn out not to fit.
+export const volumeFields = shownFields(({ lines, settings }: VolumeContext) => ({
+  lines: Math.min(lines.size, settings.diskSize),
+}))
 
 const writeLine = (from: string, call: number) => [
   write(keyOf(call), true),
