@@ -5,7 +5,8 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../..
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { capacityOf, hasCache, maxNetworkMs, pageWorkMs, QUEUE_SIZE, timeoutMs } from '../protocol/architectures.ts'
-import { consistency } from './consistency.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
+import { type Consistency, consistency } from './consistency.ts'
 
 const readConsistency: Claim<ShopSettings> = {
   id: 'same-answers',
@@ -29,7 +30,7 @@ const readConsistency: Claim<ShopSettings> = {
   monitor: () =>
     exercisedBy(
       (_, { state }) => state.checkedPages > 0,
-      safetyMonitor(consistency.start, (before, event, id, violate) => {
+      safetyMonitor<Consistency, ShopTrace>(consistency.start, (before, event, id, violate) => {
         const after = consistency.next(before, event, id)
         if (after.lastWrong) violate(after.lastWrong.learnedAt, id)
         return after

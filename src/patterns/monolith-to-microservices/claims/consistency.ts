@@ -2,6 +2,7 @@
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { OperationCompleted } from '../../../sim/trace.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 import { userOf } from '../protocol/workload.ts'
 
 interface Account {
@@ -30,7 +31,7 @@ export interface Consistency {
 
 const NEW_ACCOUNT: Account = { confirmed: 0, known: 0, learnedAt: 0 }
 
-export const consistency: TraceFold<Consistency> = {
+export const consistency: TraceFold<Consistency, ShopTrace> = {
   start: {
     accounts: new Map(),
     open: SortedMap.EMPTY,
@@ -51,7 +52,7 @@ export const consistency: TraceFold<Consistency> = {
   },
 }
 
-function recordCompletion(before: Consistency, event: OperationCompleted, id: number): Consistency {
+function recordCompletion(before: Consistency, event: OperationCompleted<ShopTrace>, id: number): Consistency {
   const invoked = before.open.get(event.id)
   if (!invoked || event.outcome !== 'ok') return before
   const { user, known, learnedAt } = invoked
@@ -71,7 +72,7 @@ function recordCompletion(before: Consistency, event: OperationCompleted, id: nu
       accounts: withKnownOrders(Math.max(confirmed, known + 1), { confirmed }),
     }
   }
-  const shown = (event.value as { readonly orders: number }).orders
+  const shown = event.value?.orders ?? 0
   const accounts = withKnownOrders(shown, {})
   const checked = { ...before, accounts, checkedPages: before.checkedPages + (known > 0 ? 1 : 0) }
   if (shown >= known) return checked

@@ -1,39 +1,40 @@
 // Captions for a growing queue, a change of routing, a crashed monolith, and a page that lacks an order.
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
-import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { NodeContext } from '../../../sim/trace.ts'
 import { type Consistency, consistency } from '../claims/consistency.ts'
 import { BOTTLENECK_QUEUE, QUEUE_SIZE } from '../protocol/architectures.ts'
+import { facadeFields } from '../protocol/facade.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 
-const shop: TraceFold<{ readonly pages: Consistency; readonly isMonolithDown: boolean }> = {
-  start: { pages: consistency.start, isMonolithDown: false },
-  next: ({ pages, isMonolithDown }, event, id) => {
+export function captions(): Captions {
+  return combineCaptions(
+    monolithCaptions,
+    eventCaptions((event) => event.type === 'node.context' && (queueCaption(event) ?? routingCaption(event))),
+    captionsFromFold(
+      consistency,
+      (_, before, { lastWrong }) => lastWrong && lastWrong !== before.lastWrong && wrongPageCaption(lastWrong),
+    ),
+  )
+}
+
+const isMonolithDown: TraceFold<boolean, ShopTrace> = {
+  start: false,
+  next(isDown, event) {
     const isChange = (event.type === 'node.crashed' || event.type === 'node.restarted') && event.node === 'shop'
-    return {
-      pages: consistency.next(pages, event, id),
-      isMonolithDown: isChange ? event.type === 'node.crashed' : isMonolithDown,
-    }
+    return isChange ? event.type === 'node.crashed' : isDown
   },
 }
 
-export function captions(): Captions {
-  return captionsFromFold(shop, (event, { pages: before }, { pages: { lastWrong }, isMonolithDown }) => {
-    if (isMonolithDown && event.type === 'message.dropped' && event.to === 'shop') return LOST
-    if (
-      isMonolithDown &&
-      event.type === 'message.sent' &&
-      event.from === 'products' &&
-      event.message.type === 'response'
-    )
-      return UNAFFECTED
-    if (event.type === 'node.context') return queueCaption(event) ?? routingCaption(event)
-    if (event.type === 'message.sent' && event.to === 'shop' && event.message.type === 'request')
-      return !isMonolithDown && IN_PROCESS
-    return lastWrong && lastWrong !== before.lastWrong && wrongPageCaption(lastWrong)
-  })
-}
+const monolithCaptions = captionsFromFold(isMonolithDown, (event, isDown) => {
+  if (event.type === 'message.dropped') return isDown && event.to === 'shop' && LOST
+  if (event.type !== 'message.sent') return null
+  if (isDown) return event.from === 'products' && event.message.type === 'response' && UNAFFECTED
+  return event.to === 'shop' && event.message.type === 'request' && IN_PROCESS
+})
 
 const IN_PROCESS: Caption = {
   once: 'monolith',
@@ -60,7 +61,9 @@ const LOST: Caption = {
   },
 }
 
-function queueCaption({ node, changes: { queue } }: NodeContext): Caption | null {
+function queueCaption(event: NodeContext): Caption | null {
+  const { node } = event
+  const { queue } = serverFields.changedBy(event)
   if (queue === BOTTLENECK_QUEUE)
     return {
       node,
@@ -82,7 +85,9 @@ function queueCaption({ node, changes: { queue } }: NodeContext): Caption | null
   }
 }
 
-function routingCaption({ node, t, changes: { share } }: NodeContext): Caption | null {
+function routingCaption(event: NodeContext): Caption | null {
+  const { node, t } = event
+  const { share } = facadeFields.changedBy(event)
   if (share === undefined || t === 0) return null
   return {
     node,

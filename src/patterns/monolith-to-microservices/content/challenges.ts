@@ -1,6 +1,9 @@
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { DELAY, ends, LOSS, once, sends, times, violates } from '../../../pattern-parts/goals.ts'
+import { DELAY, ends, LOSS, once, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { ShopSettings } from '../parameters.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<ShopTrace>()
 
 export const challenges: readonly Challenge<ShopSettings>[] = [
   {

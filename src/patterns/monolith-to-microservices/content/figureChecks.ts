@@ -1,25 +1,27 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { US_PER_S } from '../../../sim/time.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 
-const queueAt = ({ nodes }: RunInstant, server: string) => Number(nodes[server]?.context.queue ?? 0)
+const queueAt = ({ nodes }: RunInstant, server: string) => serverFields.of(nodes[server]).queue ?? 0
 const longestQueue = (now: RunInstant) => Math.max(...Object.keys(now.nodes).map((id) => queueAt(now, id)))
 const storesOrders = ({ nodes }: RunInstant, server: string) => Object.keys(nodes[server]?.disk ?? {}).length > 0
 
 /** The types of the messages that a server has received, or that were lost on their way to it, since a time (µs). */
 function typesAt(
-  { trace }: RunInstant,
+  { trace }: RunInstant<ShopTrace>,
   fate: 'message.delivered' | 'message.dropped',
   server: string,
   since = 0,
-): string[] {
+): ShopTrace['message']['type'][] {
   return [...trace].flatMap((event) =>
     event.type === fate && event.to === server && event.t > since ? event.message.type : [],
   )
 }
 
-export const figureChecks: FigureChecks = [
+export const figureChecks: FigureChecks<ShopTrace> = [
   [
     { says: 'watch the queue grow', holds: (end) => queueAt(end, 'shop') >= 20 },
     { says: 'the queue disappears', set: { requestRate: 20 }, holds: (end) => longestQueue(end) <= 1 },

@@ -1,18 +1,19 @@
 // The roles (client, servers and proxies): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { REQUEST_STYLES } from '../../../pattern-parts/roles/messages.ts'
 import { createServerRole, type ServerOptions } from '../../../pattern-parts/roles/server.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { calleesOf, timeoutMs } from '../protocol/architectures.ts'
-import { facadeMachine } from '../protocol/facade.ts'
+import { facadeFields, facadeMachine } from '../protocol/facade.ts'
 import { balancerMachine, cacheMachine, gatewayMachine } from '../protocol/proxies.ts'
-import type { ProxyContext } from '../protocol/proxy.ts'
+import { proxyFields } from '../protocol/proxy.ts'
 import { monolithOptions, productServiceOptions, userServiceOptions } from '../protocol/servers.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 import { userOf } from '../protocol/workload.ts'
 
-const client: Role = createClientRole<ShopSettings>({
+const client: Role = createClientRole<ShopSettings, ShopTrace>({
   buildRequest: (operation, { settings, variant }) => ({
     to: calleesOf(settings, variant).client?.[0] as string,
     message: { type: operation.type, user: userOf(operation) },
@@ -28,7 +29,7 @@ const client: Role = createClientRole<ShopSettings>({
   },
 })
 
-function createSingleWorkerRole<Data>(options: ServerOptions<Data, ShopSettings>): Role {
+function createSingleWorkerRole<Data>(options: ServerOptions<Data, ShopSettings, ShopTrace>): Role {
   const role = createServerRole(options)
   // With a single worker, being saturated is normal.
   return { ...role, states: { ...role.states, saturated: { title: { en: 'busy', fr: 'occupé' }, tone: 'good' } } }
@@ -48,7 +49,7 @@ const products = createSingleWorkerRole({
 
 /** What the roles of all proxies have in common. */
 const PROXY = {
-  show: ({ open }: ProxyContext<unknown>) => ({ open: open.size }),
+  show: proxyFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'calm' },
     waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'waiting' },
@@ -56,28 +57,28 @@ const PROXY = {
   fields: { open: { en: 'Requests in progress', fr: 'Requêtes en cours' } },
 } satisfies Pick<Role, 'show' | 'states' | 'fields'>
 
-const gateway: Role = {
+const gateway = defineRole({
   ...PROXY,
   title: { en: 'API gateway', fr: 'Passerelle API' },
   kind: 'router',
   machine: gatewayMachine,
-}
+})
 
-const balancer: Role = {
+const balancer = defineRole({
   ...PROXY,
   title: { en: 'Load balancer', fr: 'Load balancer (répartiteur de charge)' },
   kind: 'router',
   machine: balancerMachine,
-}
+})
 
-const cache: Role = {
+const cache = defineRole({
   ...PROXY,
   title: { en: 'Cache', fr: 'Cache' },
   kind: 'cache',
   machine: cacheMachine,
-}
+})
 
-const facade: Role = {
+const facade = defineRole({
   ...PROXY,
   title: { en: 'Migration gateway', fr: 'Passerelle de migration' },
   kind: 'router',
@@ -86,8 +87,8 @@ const facade: Role = {
     moveMore: { en: 'Migrate another 25% of users', fr: 'Migrer 25 % d’utilisateurs de plus' },
     rollBack: { en: 'Roll back to the monolith', fr: 'Revenir au monolithe (rollback)' },
   },
-  show: (context: ProxyContext<number>) => ({ ...PROXY.show(context), share: context.state }),
+  show: facadeFields.show,
   fields: { ...PROXY.fields, share: { en: 'Migrated users (%)', fr: 'Utilisateurs migrés (%)' } },
-}
+})
 
 export const roles: Readonly<Record<string, Role>> = { client, shop, gateway, users, products, balancer, cache, facade }

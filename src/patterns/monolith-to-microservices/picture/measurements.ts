@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Consistency, consistency } from '../claims/consistency.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { calleesOf } from '../protocol/architectures.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 import { type Traffic, traffic } from './traffic.ts'
 
 interface Measurements {
@@ -13,7 +14,7 @@ interface Measurements {
   readonly consistency: Consistency
 }
 
-export const measurements: TraceFold<Measurements> = {
+export const measurements: TraceFold<Measurements, ShopTrace> = {
   start: { traffic: traffic.start, consistency: consistency.start },
   next: (before, event, id) => ({
     traffic: traffic.next(before.traffic, event, id),
@@ -32,10 +33,10 @@ export interface Activity extends Measurements {
 }
 
 /** A lost request is listed at once, because its timeout is long enough for full queues. */
-function nextResults(results: Results, event: TraceEvent): Results {
+function nextResults(results: Results, event: TraceEvent<ShopTrace>): Results {
   const record = (result: Results[number]) =>
     [...results.filter(({ call }) => call !== result.call), result].slice(-RESULTS_SHOWN)
-  if (event.type === 'message.dropped') return record({ call: Number(event.message.call), outcome: 'lost' })
+  if (event.type === 'message.dropped') return record({ call: event.message.call, outcome: 'lost' })
   if (event.type !== 'operation.completed') return results
   return record({ call: event.id, outcome: event.outcome === 'ok' ? 'ok' : 'failed' })
 }
@@ -46,7 +47,7 @@ export function serversOf(settings: ShopSettings, variant: string): string[] {
   return Object.values(callees).flatMap((ids) => ids.filter((id) => !callees[id]))
 }
 
-export function activityFold(settings: ShopSettings, variant: string): TraceFold<Activity> {
+export function activityFold(settings: ShopSettings, variant: string): TraceFold<Activity, ShopTrace> {
   const jobs = serverJobsFold(...serversOf(settings, variant))
   return {
     start: { ...measurements.start, jobs: jobs.start, results: [] },

@@ -3,14 +3,14 @@
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { processCountOf } from '../protocol/architectures.ts'
 import { measurements } from './measurements.ts'
 import { perSecond } from './traffic.ts'
 
 export function metrics(
-  trace: Iterable<TraceEvent>,
+  trace: Iterable<TraceEvent<TraceTypes>>,
   untilUs: number,
   settings: ShopSettings,
   variant: string,

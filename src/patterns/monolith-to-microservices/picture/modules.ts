@@ -12,9 +12,10 @@ import { note } from '../../../drawing/parts/text.ts'
 import { type Job, loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { hasReplicas, pageWorkMs } from '../protocol/architectures.ts'
+import { type ShopTrace, timers } from '../protocol/trace.ts'
 import type { Activity } from './measurements.ts'
 
-export type Props = SceneProps<Activity, ShopSettings>
+export type Props = SceneProps<Activity, ShopSettings, ShopTrace>
 
 const MODULES = {
   users: { name: { en: 'Users', fr: 'Utilisateurs' }, colour: seriesColour(4), time: 'userTime' },
@@ -41,8 +42,7 @@ export function tokenOf(props: Props, { call }: Job): Token {
 function progressIn(props: Props, server: string, module: ModuleId): number | null {
   const { snapshot, folded, settings, t } = props
   const [job] = loadOf(folded.jobs, server).running
-  // A server's only timer is its work in progress.
-  const [work] = Object.values(snapshot.nodes[server]?.timers ?? {})
+  const work = timers.running(snapshot.nodes[server], 'done')
   if (!job || !work) return null
   const progress = Math.min(1, (t - work.set) / (work.due - work.set))
   if (server !== 'shop') return progress

@@ -15,6 +15,9 @@ import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { formatShortDuration } from '../../../text/durations.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { BOTTLENECK_QUEUE, calleesOf, hasCache, QUEUE_SIZE } from '../protocol/architectures.ts'
+import { SHARE_KEY, shareRecords } from '../protocol/facade.ts'
+import { orderRecords } from '../protocol/servers.ts'
+import type { ShopTrace } from '../protocol/trace.ts'
 import { type Activity, activityFold, RESULTS_SHOWN, serversOf } from './measurements.ts'
 import { modulesOf, type Props, tokenOf } from './modules.ts'
 import { perSecond, worstLatencyUs } from './traffic.ts'
@@ -46,11 +49,11 @@ const unitOf = ({ lang }: Props, id: keyof typeof TEXTS, value: string) =>
 
 /** The percentage of users that the gateway sends to the services. A crashed gateway has it on its disk. */
 function migratedShare({ snapshot: { nodes }, settings }: Props): number {
-  return Number(nodes.gateway?.disk.share?.value ?? settings.movedShare)
+  return shareRecords.read(SHARE_KEY, nodes.gateway?.disk[SHARE_KEY]?.value) ?? settings.movedShare
 }
 
 const countOrders = ({ snapshot }: Props, id: string) =>
-  sum(Object.values(snapshot.nodes[id]?.disk ?? {}), ({ value }) => Number(value))
+  sum(Object.entries(snapshot.nodes[id]?.disk ?? {}), ([key, { value }]) => orderRecords.read(key, value))
 
 /** Once there is an order on either side, both show their store, so that an empty one is seen to be empty. */
 function storedOrders(props: Props, id: string): Part {
@@ -156,17 +159,18 @@ function links(props: Props): Link[] {
 }
 
 /** A page that lacks one of its user's orders is hollow and red. */
-function message({ folded }: Props, { message: { call, value }, to }: Flight): MessageLook {
-  const { orders = Number.POSITIVE_INFINITY } = (value ?? {}) as { orders?: number }
-  const isStale = to === 'client' && orders < (folded.consistency.open.get(Number(call))?.known ?? 0)
+function lookOf({ folded }: Props, { message, to }: Flight<ShopTrace>): MessageLook {
+  const { call } = message
+  const orders = message.type === 'response' && to === 'client' ? message.value?.orders : undefined
+  const isStale = orders !== undefined && orders < (folded.consistency.open.get(call)?.known ?? 0)
   return { key: `call ${call}`, ...(isStale && { colour: toneColour('bad'), isHollow: true }) }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<ShopTrace> {
   return {
     content: tree(props, 'client'),
     links: links(props),
-    message: (flight) => message(props, flight),
+    message: (flight) => lookOf(props, flight),
   }
 }
 
@@ -179,4 +183,4 @@ function describe(props: Props): string {
   return `${[measures.join(', '), ...queues].join('. ')}.`
 }
 
-export const picture: Picture<Activity, ShopSettings> = { fold: activityFold, scene, describe }
+export const picture: Picture<Activity, ShopSettings, ShopTrace> = { fold: activityFold, scene, describe }

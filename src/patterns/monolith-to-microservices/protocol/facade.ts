@@ -4,15 +4,22 @@
 // the monolith's pages; a real monolith would call the new service itself.
 
 import { murmur3 } from '../../../pattern-parts/algorithms/murmur3.ts'
-import { SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { HandlerResult } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import { between } from '../../../sim/random.ts'
-import { createProxyMachine, type ProxyContext } from './proxy.ts'
-import type { Request } from './workload.ts'
+import { createProxyMachine, type ProxyContext, proxyFields } from './proxy.ts'
+import type { Request } from './trace.ts'
 
 /** The state is the percentage of users that have been migrated. */
 type Context = ProxyContext<number>
+
+export const facadeFields = shownFields((context: Context) => ({ ...proxyFields.show(context), share: context.state }))
+
+export const SHARE_KEY = 'share'
+export const shareRecords = diskRecords<number>()
 
 /** A user's hash never changes, so raising the share never moves a user back. */
 export const isMigrated = (user: string, share: number): boolean => murmur3(user) % 100 < share
@@ -31,13 +38,13 @@ function serversFor({ settings, state: share }: Context, { message, random }: Re
 /** The share is persisted, because a restart would otherwise reroute users. */
 const setShare = (share: number): HandlerResult<Context> => ({
   update: { state: share },
-  effects: [write('share', share), SYNC],
+  effects: [shareRecords.write(SHARE_KEY, share), SYNC],
 })
 
 export const facadeMachine = createProxyMachine<number>({
   id: 'gateway',
   accepts: ['request', 'order'],
-  start: ({ disk, settings }) => (typeof disk.share === 'number' ? disk.share : settings.movedShare),
+  start: ({ disk, settings }) => shareRecords.read(SHARE_KEY, disk[SHARE_KEY]) ?? settings.movedShare,
   route: (context, received) => ({ servers: serversFor(context, received) }),
   actionHandlers: { moveMore: ({ state }) => setShare(Math.min(100, state + 25)), rollBack: () => setShare(0) },
 })

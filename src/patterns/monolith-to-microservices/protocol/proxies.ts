@@ -1,7 +1,8 @@
 // The API gateway, the load balancer and the cache. Each is a proxy (proxy.ts) with its own way of routing.
 
 import { roundRobin } from '../../../pattern-parts/algorithms/loadBalancing.ts'
-import { createProxyMachine, type Page } from './proxy.ts'
+import { createProxyMachine } from './proxy.ts'
+import type { Page } from './trace.ts'
 import { VISITOR } from './workload.ts'
 
 export const gatewayMachine = createProxyMachine<null>({

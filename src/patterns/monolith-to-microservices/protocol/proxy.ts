@@ -2,20 +2,16 @@
 // sequence, and merges their responses. The first error or a timeout fails the request.
 // Simplified: a proxy adds network hops but no processing time, so it is never the bottleneck. It never retries.
 
-import type { AnyStateMachine } from 'xstate'
-import { cancelTimer, send, startTimer, type TimerFired } from '../../../pattern-parts/node/effects.ts'
 import { finishCall, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, type Reducer, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
-import type { Json } from '../../../sim/json.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
+import type { Body } from '../../../pattern-parts/roles/messages.ts'
 import type { NodeInput } from '../../../sim/model.ts'
-import type { Received, Signal } from '../../../sim/node.ts'
+import type { NodeMachine, Received, Signal } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import type { Message } from '../../../sim/trace.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { calleesOf, timeoutMs } from './architectures.ts'
-import type { Request } from './workload.ts'
-
-export type Page = Readonly<Record<string, Json>>
+import { cancelTimer, type Page, type ProxyTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
 interface Call {
   readonly caller: string
@@ -30,6 +26,8 @@ export interface ProxyContext<State> extends OpenCalls<Call>, Pick<NodeInput<Sho
   readonly state: State
 }
 
+export const proxyFields = shownFields(({ open }: ProxyContext<unknown>) => ({ open: open.size }))
+
 /** The servers to call. If there are none, `page` is the response. */
 interface Route<State> {
   readonly servers: readonly string[]
@@ -40,7 +38,7 @@ interface Route<State> {
 interface ProxyOptions<State> {
   readonly id: string
   /** The types of request that reach it. */
-  readonly accepts: readonly string[]
+  readonly accepts: readonly Request['type'][]
   start(input: NodeInput<ShopSettings>): State
   route(context: ProxyContext<State>, received: Received<Request>): Route<State>
   /** Returns the proxy's state after the last server has responded. */
@@ -49,8 +47,6 @@ interface ProxyOptions<State> {
   readonly actionHandlers?: Reducer<ProxyContext<State>>['on']
 }
 
-type ServerResponse = Received<Message & { readonly call: number; readonly value?: Page }>
-
 export function createProxyMachine<State>({
   id,
   accepts,
@@ -58,7 +54,7 @@ export function createProxyMachine<State>({
   route,
   onResponse,
   actionHandlers,
-}: ProxyOptions<State>): AnyStateMachine {
+}: ProxyOptions<State>): NodeMachine<ProxyContext<State>> {
   type Context = ProxyContext<State>
 
   function accept(context: Context, received: Received<Request>): HandlerResult<Context> {
@@ -74,24 +70,32 @@ export function createProxyMachine<State>({
     }
   }
 
-  function finish(context: Context, call: number, response: Message, state = context.state): HandlerResult<Context> {
+  function finish(
+    context: Context,
+    call: number,
+    response: Body<Reply>,
+    state = context.state,
+  ): HandlerResult<Context> {
     const caller = context.open.get(call)?.caller
     return caller
       ? finishCall(context, call, [cancelTimer('timeout', call), send(caller, { ...response, call })], { state })
       : {}
   }
 
-  function handleResponse(
-    context: Context,
-    { message: { type, call, value }, from, elapsed }: ServerResponse,
-  ): HandlerResult<Context> {
+  function handleResponse(context: Context, { message, from, elapsed }: Received<Reply>): HandlerResult<Context> {
+    const { call } = message
     const open = context.open.get(call)
     if (open?.servers[0] !== from) return {}
-    if (type === 'error') return finish(context, call, { type })
-    const page = { ...open.page, ...value }
+    if (message.type === 'error') return finish(context, call, { type: 'error' })
+    const page = { ...open.page, ...message.value }
     const servers = open.servers.slice(1)
     if (!servers[0])
-      return finish(context, call, { type, value: page }, onResponse?.(context.state, open.request, page, elapsed))
+      return finish(
+        context,
+        call,
+        { type: 'response', value: page },
+        onResponse?.(context.state, open.request, page, elapsed),
+      )
     return {
       update: { open: context.open.set(call, { ...open, servers, page }) },
       effects: [send(servers[0], open.request)],
@@ -114,7 +118,7 @@ export function createProxyMachine<State>({
       ...Object.fromEntries(accepts.map((type) => [type, accept])),
       response: handleResponse,
       error: handleResponse,
-      timeout: (context, { about }: TimerFired) => finish(context, about, { type: 'error' }),
+      timeout: (context, { about }: ProxyTimer) => finish(context, about, { type: 'error' }),
       ...actionHandlers,
     },
     ...idleOrBusyStates('waiting'),

@@ -3,13 +3,18 @@
 // note in the trace.
 
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { type Effect, SYNC, write } from '../../../pattern-parts/node/effects.ts'
+import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
+import { type Effect, SYNC } from '../../../pattern-parts/node/effects.ts'
 import type { ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { pageWorkMs, QUEUE_SIZE } from './architectures.ts'
+import type { Page, Request, ShopTrace } from './trace.ts'
 
-const PRODUCT = { price: 20 }
+const PRODUCT: Page = { price: 20 }
+
+/** A user's number of orders. */
+export const orderRecords = diskRecords<number>()
 
 interface Orders {
   /** Each user's number of orders, under the same keys as on the disk. */
@@ -18,21 +23,20 @@ interface Orders {
 }
 
 /** Stores orders, and responds to a page request with their number and `otherFields`. */
-function orderStore(otherFields: object): ServerLogic<Orders> {
+function orderStore(otherFields: Page): ServerLogic<Orders, ShopSettings, ShopTrace> {
   return {
     start: ({ id, disk, settings, variant }) => {
       const isShadow = id === 'users' && variant === 'migration' && settings.orderData === 'dualWrite'
       return { counts: disk, sendsEmail: !isShadow || settings.muteCopy === false }
     },
-    process: (data, { type, user }) => {
+    process: (data, { type, user }: Request) => {
       const key = `orders/${user}`
-      const stored = data.counts[key]
-      const orders = typeof stored === 'number' ? stored : 0
+      const orders = orderRecords.read(key, data.counts[key]) ?? 0
       if (type === 'request') return { data, fields: { value: { orders, ...otherFields } } }
       const email: Effect[] = data.sendsEmail ? [{ type: 'note', params: { text: `e-mail → ${user}` } }] : []
       return {
         data: { ...data, counts: { ...data.counts, [key]: orders + 1 } },
-        effects: [write(key, orders + 1), SYNC, ...email],
+        effects: [orderRecords.write(key, orders + 1), SYNC, ...email],
       }
     },
   }
@@ -41,9 +45,9 @@ function orderStore(otherFields: object): ServerLogic<Orders> {
 const SINGLE_WORKER = { workers: 1, queue: QUEUE_SIZE }
 
 function orderServerOptions(
-  otherFields: object,
+  otherFields: Page,
   requestMs: (settings: ShopSettings) => number,
-): ServerOptions<Orders, ShopSettings> {
+): ServerOptions<Orders, ShopSettings, ShopTrace> {
   return {
     fixed: SINGLE_WORKER,
     responses: { request: { type: 'response' }, order: { type: 'response' } },
@@ -58,7 +62,7 @@ export const monolithOptions = orderServerOptions(PRODUCT, pageWorkMs)
 
 export const userServiceOptions = orderServerOptions({}, ({ userTime }) => userTime)
 
-export const productServiceOptions: ServerOptions<null, ShopSettings> = {
+export const productServiceOptions: ServerOptions<null, ShopSettings, ShopTrace> = {
   fixed: SINGLE_WORKER,
   durationMs: (settings, random) => workMs(settings.productTime, random, settings),
   logic: { start: null, process: (data) => ({ data, fields: { value: PRODUCT } }) },

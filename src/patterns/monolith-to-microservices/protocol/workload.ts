@@ -2,10 +2,8 @@
 
 import { ids } from '../../../pattern-parts/topologies.ts'
 import type { Workload } from '../../../sim/model.ts'
-import type { Message, Operation } from '../../../sim/trace.ts'
 import type { ShopSettings } from '../parameters.ts'
-
-export type Request = Message & { readonly call: number; readonly user: string }
+import type { ShopTrace } from './trace.ts'
 
 /** Stands for every visitor who is not signed in. */
 export const VISITOR = 'visitor'
@@ -14,7 +12,7 @@ export const VISITOR = 'visitor'
 const USERS: readonly string[] = ids('u', 8)
 
 /** A visitor cannot order, so an order without a user is placed for u1. */
-export function userOf({ type, user = VISITOR }: Operation): string {
+export function userOf({ type, user = VISITOR }: ShopTrace['operation']): string {
   return type === 'order' && user === VISITOR ? 'u1' : String(user)
 }
 
@@ -24,7 +22,7 @@ export function workload({ publicShare }: ShopSettings, variant: string): Worklo
   return {
     next: (random, count) => {
       const user = USERS[random.int(0, USERS.length - 1)] as string
-      const operation =
+      const operation: ShopTrace['operation'] =
         variant === 'migration'
           ? { type: count % 3 === 0 ? 'order' : 'request', user }
           : { type: 'request', user: publicAmong(count + 1) > publicAmong(count) ? VISITOR : user }

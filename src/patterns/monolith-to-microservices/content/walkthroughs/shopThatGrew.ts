@@ -1,12 +1,13 @@
 // A story about what each step from a monolith to microservices gains, and what it costs.
 
 import type { Instant, Question, Step, Walkthrough } from '../../../../pattern-api/walkthrough.ts'
+import { serverFields } from '../../../../pattern-parts/roles/server.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import type { ShopSettings } from '../../parameters.ts'
 
 const served = ({ metrics }: Instant): number => Number(metrics.servedLastSecond)
 const latencyMs = ({ metrics }: Instant): number => Number(metrics.lastLatencyMs)
-const queueLength = ({ nodes }: Instant, node: string): number => Number(nodes[node]?.context.queue)
+const queueLength = ({ nodes }: Instant, node: string): number => Number(serverFields.of(nodes[node]).queue)
 
 const numbers: NonNullable<Step['numbers']> = ({ metrics }) => ({
   requested: Number(metrics.askedLastSecond),
