@@ -11,9 +11,13 @@ import { noisyNeighbour } from './content/walkthroughs/noisyNeighbour.ts'
 import { type DatabaseSettings, parameters, warnings } from './parameters.ts'
 import { charts } from './picture/charts.ts'
 import { metrics } from './picture/metrics.ts'
+import type { DatabaseTrace } from './protocol/trace.ts'
 
 /** Reports are spread evenly among the requests. Of the other requests, two in three are orders. */
-function nthRequest({ requestRate, reportRate }: DatabaseSettings, index: number) {
+function nthRequest(
+  { requestRate, reportRate }: DatabaseSettings,
+  index: number,
+): { client: string; operation: DatabaseTrace['operation'] } {
   const reportsAmongFirst = (count: number) => Math.floor((count * Math.min(requestRate, reportRate)) / requestRate)
   if (reportsAmongFirst(index + 1) > reportsAmongFirst(index))
     return { client: 'reports', operation: { type: 'report' } }

@@ -11,6 +11,7 @@ import { US_PER_S } from '../../../sim/time.ts'
 import type { MessageSent, OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
 import type { DatabaseSettings } from '../parameters.ts'
 import { databasesOf } from '../protocol/nodes.ts'
+import type { DatabaseTrace, Kind } from '../protocol/trace.ts'
 
 export interface Activity {
   readonly jobs: Jobs
@@ -29,9 +30,9 @@ export interface Activity {
 }
 
 /** True for the operations that never need the Reports service. */
-export const isOrderOrPayment = (type: string): boolean => ['order', 'payment', 'buy'].includes(type)
+export const isOrderOrPayment = (type: Kind): boolean => type === 'order' || type === 'payment' || type === 'buy'
 
-export function activityFold(settings: DatabaseSettings, variant: string): TraceFold<Activity> {
+export function activityFold(settings: DatabaseSettings, variant: string): TraceFold<Activity, DatabaseTrace> {
   const jobsFold = serverJobsFold(...databasesOf(variant, settings))
   return {
     start: {
@@ -51,7 +52,7 @@ export function activityFold(settings: DatabaseSettings, variant: string): Trace
   }
 }
 
-function recordEvent(activity: Activity, event: TraceEvent): Activity {
+function recordEvent(activity: Activity, event: TraceEvent<DatabaseTrace>): Activity {
   switch (event.type) {
     case 'operation.invoked': {
       const open = isOrderOrPayment(event.operation.type) ? activity.open.set(event.id, true) : activity.open
@@ -66,14 +67,14 @@ function recordEvent(activity: Activity, event: TraceEvent): Activity {
   }
 }
 
-function recordPurchase(activity: Activity, { from, message }: MessageSent): Activity {
+function recordPurchase(activity: Activity, { from, message }: MessageSent<DatabaseTrace>): Activity {
   const { purchases, unpaid } = activity
   const call = String(message.call)
   if (from !== 'ordersDb') return { ...activity, unpaid: withoutKey(unpaid, call) }
   return call in unpaid ? activity : { ...activity, purchases: purchases + 1, unpaid: { ...unpaid, [call]: true } }
 }
 
-function recordOutcome(activity: Activity, { id, client, outcome, t }: OperationCompleted): Activity {
+function recordOutcome(activity: Activity, { id, client, outcome, t }: OperationCompleted<DatabaseTrace>): Activity {
   const next = {
     ...activity,
     open: activity.open.delete(id),

@@ -10,6 +10,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { DatabaseSettings } from '../parameters.ts'
+import type { DatabaseTrace } from '../protocol/trace.ts'
 import { isOrderOrPayment } from './activity.ts'
 
 /** The Reports service and the databases that only it uses. */
@@ -50,13 +51,13 @@ interface IsolationState {
   readonly failure: readonly number[] | null
 }
 
-function involvesReports(event: TraceEvent): boolean {
+function involvesReports(event: TraceEvent<DatabaseTrace>): boolean {
   if (event.type === 'operation.invoked') return event.client === 'reports'
   const parsed = event.type === 'intervention' ? parseLine(event.text) : null
   return parsed?.ok === true && affectsReports(parsed.intervention)
 }
 
-function succeedInTime({ callTimeout }: DatabaseSettings): Monitor<IsolationState> {
+function succeedInTime({ callTimeout }: DatabaseSettings): Monitor<IsolationState, DatabaseTrace> {
   // A service that is paused does not time out, so the deadline falls just after the timeout that it should have had.
   const withinUs = (callTimeout + 1) * US_PER_MS
   return {

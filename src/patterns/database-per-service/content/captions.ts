@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { type Activity, activityFold } from '../claims/activity.ts'
 import type { DatabaseSettings } from '../parameters.ts'
+import type { DatabaseTrace } from '../protocol/trace.ts'
 
 export function captions(settings: DatabaseSettings, variant: string): Captions {
   return captionsFromFold(activityFold(settings, variant), (event, before, after) => {
@@ -28,7 +29,11 @@ const timedOut = (service: string): LocalizedText => ({
 })
 
 /** Explains why another service's query has to wait, if reports hold every connection. */
-function describeExhaustion(event: TraceEvent, { jobs, serviceOf }: Activity, connections: number): Caption | null {
+function describeExhaustion(
+  event: TraceEvent<DatabaseTrace>,
+  { jobs, serviceOf }: Activity,
+  connections: number,
+): Caption | null {
   if (event.type !== 'message.delivered' || event.message.type !== 'query' || event.from === 'reports') return null
   const { running } = loadOf(jobs, event.to)
   if (running.length < connections || running.some(({ call }) => lookUp(serviceOf, String(call)) !== 'reports'))

@@ -1,7 +1,10 @@
 // Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { ends, inOrder, LOSS, once, sends, violates } from '../../../pattern-parts/goals.ts'
+import { ends, inOrder, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { DatabaseSettings } from '../parameters.ts'
+import type { DatabaseTrace } from '../protocol/trace.ts'
+
+const { sends } = typedConditions<DatabaseTrace>()
 
 export const challenges: readonly Challenge<DatabaseSettings>[] = [
   {

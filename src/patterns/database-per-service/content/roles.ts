@@ -1,16 +1,16 @@
 // The roles (service and database): how their states, fields and messages are displayed.
 
-import type { Role } from '../../../pattern-api/role.ts'
+import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
 import { databaseOptions } from '../protocol/database.ts'
-import { type ServiceContext, serviceMachine } from '../protocol/service.ts'
+import { serviceFields, serviceMachine } from '../protocol/service.ts'
 
-const service: Role = {
+const service = defineRole({
   title: { en: 'Service', fr: 'Service' },
   kind: 'server',
   machine: serviceMachine,
   client: true,
-  show: (context: ServiceContext) => ({ open: context.open.size }),
+  show: serviceFields.show,
   states: {
     idle: { title: { en: 'idle', fr: 'inactif' }, tone: 'neutral' },
     waiting: { title: { en: 'waiting for data', fr: 'en attente' }, tone: 'waiting' },
@@ -33,7 +33,7 @@ const service: Role = {
       tone: 'answer',
     },
   },
-}
+})
 
 const server = createServerRole({
   ...databaseOptions,

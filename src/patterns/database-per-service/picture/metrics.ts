@@ -2,12 +2,12 @@
 
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { activityFold, countRecentSuccesses } from '../claims/activity.ts'
 import type { DatabaseSettings } from '../parameters.ts'
 
 export function metrics(
-  trace: Iterable<TraceEvent>,
+  trace: Iterable<TraceEvent<TraceTypes>>,
   untilUs: number,
   settings: DatabaseSettings,
   variant: string,

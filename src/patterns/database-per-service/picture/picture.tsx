@@ -16,9 +16,10 @@ import { lookUp } from '../../../sim/persistentMap.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { DatabaseSettings } from '../parameters.ts'
 import { databasesOf, SERVICES } from '../protocol/nodes.ts'
+import type { DatabaseTrace } from '../protocol/trace.ts'
 import { RESULTS_SHOWN, type Results, resultsFold } from './results.ts'
 
-type Props = SceneProps<Results, DatabaseSettings>
+type Props = SceneProps<Results, DatabaseSettings, DatabaseTrace>
 
 const TEXTS = {
   database: { en: 'Database', fr: 'Base' },
@@ -38,9 +39,9 @@ const MAX_SLOTS = 12
 const TALL_SIZES = { result: 14, waiting: 14, connection: 22 }
 const REPORT = { shape: 'command', colour: messageColour('vote') } as const
 
-const isReport = ({ folded }: Props, call: unknown) => lookUp(folded.activity.serviceOf, String(call)) === 'reports'
+const isReport = ({ folded }: Props, call: number) => lookUp(folded.activity.serviceOf, String(call)) === 'reports'
 
-const lookOf = (props: Props, call: unknown) => (isReport(props, call) ? REPORT : ({ shape: 'request' } as const))
+const lookOf = (props: Props, call: number) => (isReport(props, call) ? REPORT : ({ shape: 'request' } as const))
 
 /** The database keeps working on a query after its service has given up. */
 function queryToken(props: Props, job: Job): Token {
@@ -121,7 +122,7 @@ function linkOf({ isTall }: Form, { a, b }: Link): Link {
   return a === 'reports' ? { a, b, colour: REPORT.colour } : { a, b }
 }
 
-function scene(props: Props & Form): Scene {
+function scene(props: Props & Form): Scene<DatabaseTrace> {
   const { topology, settings, variant, hidden } = props
   const fanOf = (ids: readonly string[], draw: typeof service) =>
     fan(ids.map((id) => !hidden.includes(id) && draw(props, id)))
@@ -144,4 +145,4 @@ function describe(props: Props): string {
   return [...databases, TEXTS.outcome(failures, Object.keys(unpaid).length)[lang]].join(' ')
 }
 
-export const picture: Picture<Results, DatabaseSettings> = { fold: resultsFold, scene, describe }
+export const picture: Picture<Results, DatabaseSettings, DatabaseTrace> = { fold: resultsFold, scene, describe }

@@ -3,16 +3,17 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { OperationCompleted } from '../../../sim/trace.ts'
 import { type Activity, activityFold } from '../claims/activity.ts'
 import type { DatabaseSettings } from '../parameters.ts'
+import type { DatabaseTrace } from '../protocol/trace.ts'
 
 export const RESULTS_SHOWN = 5
 
 export interface Results {
   readonly activity: Activity
   /** Oldest first. */
-  readonly byService: Readonly<Record<string, readonly OperationCompleted[]>>
+  readonly byService: Readonly<Record<string, readonly OperationCompleted<DatabaseTrace>[]>>
 }
 
-export function resultsFold(settings: DatabaseSettings, variant: string): TraceFold<Results> {
+export function resultsFold(settings: DatabaseSettings, variant: string): TraceFold<Results, DatabaseTrace> {
   const { start, next } = activityFold(settings, variant)
   return {
     start: { activity: start, byService: {} },

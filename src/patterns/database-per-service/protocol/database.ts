@@ -4,20 +4,21 @@
 import { workMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import type { ServerLogic, ServerOptions } from '../../../pattern-parts/roles/server.ts'
 import type { DatabaseSettings } from '../parameters.ts'
+import type { DatabaseTrace, Query } from './trace.ts'
 
 interface Schema {
   readonly isRenamed: boolean
 }
 
-const schema: ServerLogic<Schema> = {
+const schema: ServerLogic<Schema, DatabaseSettings, DatabaseTrace> = {
   start: { isRenamed: false },
-  process: (data, { kind }) => ({ data, fails: data.isRenamed && kind === 'payment', fields: { kind } }),
+  process: (data, { kind }: Query) => ({ data, fails: data.isRenamed && kind === 'payment', fields: { kind } }),
   onAction: () => ({ isRenamed: true }),
 }
 
-export const databaseOptions: ServerOptions<Schema, DatabaseSettings> = {
+export const databaseOptions: ServerOptions<Schema, DatabaseSettings, DatabaseTrace> = {
   logic: schema,
-  durationMs: (settings, random, { kind }) =>
+  durationMs: (settings, random, { kind }: Query) =>
     workMs(kind === 'report' ? settings.reportTime : settings.serviceTime, random, settings),
   responses: { query: { type: 'rows' } },
   errors: { query: { type: 'error' } },

@@ -2,23 +2,19 @@
 // their data: all three for a customer's page, and Orders then Payments for a purchase.
 // Simplified: nothing is undone if the second half of a purchase fails. A saga would do that.
 
-import { complete, type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
 import { callsWithTimeout, idleOrBusyStates, type OpenCalls } from '../../../pattern-parts/node/openCalls.ts'
 import { type HandlerResult, reducerMachine } from '../../../pattern-parts/node/reducerMachine.ts'
+import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Invoked, Received } from '../../../sim/node.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { DatabaseSettings } from '../parameters.ts'
 import { databaseOf, SERVICES } from './nodes.ts'
+import { complete, type DatabaseTrace, type Kind, type PartRequest, type Reply, send, type Timeout } from './trace.ts'
 
-/** A `query` goes to a database, and a `part` to another service. `kind` is the type of the client's operation. */
-type Request<Type> = { readonly type: Type; readonly call: number; readonly kind: string }
-type Reply = { readonly type: 'rows' | 'answer' | 'error'; readonly call: number }
-/** The timer's name appears in released traces. */
-type Timeout = TimerFired<'patience'>
-type ServiceEvent = Invoked | Received<Request<'part'>> | Received<Reply> | Timeout
+type Operation = Invoked<DatabaseTrace['operation']>
+type ServiceEvent = Operation | Received<PartRequest | Reply> | Timeout
 
-const { send } = typedEffects<Request<'query' | 'part'> | Reply, Timeout>()
-const calls = callsWithTimeout('patience')
+const calls = callsWithTimeout('patience' satisfies Timeout['type'])
 
 interface Call {
   /** The service to reply to, or null if the request came from a client. */
@@ -29,21 +25,23 @@ interface Call {
   readonly next: string | null
 }
 
-export interface ServiceContext extends OpenCalls<Call> {
+interface ServiceContext extends OpenCalls<Call> {
   readonly id: string
   readonly variant: string
   readonly settings: DatabaseSettings
 }
 
+export const serviceFields = shownFields(({ open }: ServiceContext) => ({ open: open.size }))
+
 type Result = HandlerResult<ServiceContext>
 
 /** Requests the data that `owner` owns, either from this service's database or from that service. */
-function requestData({ id, variant, settings }: ServiceContext, owner: string, call: number, kind: string) {
+function requestData({ id, variant, settings }: ServiceContext, owner: string, call: number, kind: Kind) {
   const to = owner === id ? databaseOf(id, variant, settings) : owner
   return { to, effect: send(to, { type: owner === id ? 'query' : 'part', call, kind }) }
 }
 
-function startOperation(service: ServiceContext, { id, operation: { type } }: Invoked): Result {
+function startOperation(service: ServiceContext, { id, operation: { type } }: Operation): Result {
   const { id: self, variant, settings } = service
   const isSplitPurchase = variant !== 'shared' && type === 'buy'
   const others = variant !== 'shared' && type === 'page' ? SERVICES.filter((other) => other !== self) : []
@@ -59,7 +57,7 @@ function startOperation(service: ServiceContext, { id, operation: { type } }: In
   }
 }
 
-function queryForCaller(service: ServiceContext, { message: { call, kind }, from }: Received<Request<'part'>>): Result {
+function queryForCaller(service: ServiceContext, { message: { call, kind }, from }: Received<PartRequest>): Result {
   if (service.open.has(call)) return {}
   const { to, effect } = requestData(service, service.id, call, kind)
   return { update: { open: service.open.set(call, { caller: from, awaited: [to], next: null }) }, effects: [effect] }
