@@ -9,6 +9,7 @@ import type { Design } from './design.ts'
 import { captionsOf } from './measurements/captions.ts'
 import { chartsOf } from './measurements/charts.ts'
 import { metricsOf } from './measurements/metrics.ts'
+import { asDesignEvents } from './messages.ts'
 import { claimsOf } from './objectives/claimsOf.ts'
 
 const UNTIL_MS = 30_000
@@ -33,7 +34,7 @@ export function compileDesign(design: Design): Pattern {
     situations: [],
     charts: () => chartsOf(design),
     captions: () => captionsOf(design),
-    metrics: (trace) => metricsOf(design, trace),
+    metrics: (trace) => metricsOf(design, asDesignEvents(trace)),
     untilMs: UNTIL_MS,
     speed: 1,
   })

@@ -22,7 +22,8 @@
 // - a dead letter at `disk.synced` of "dead ID". Its record then stays, and it is never delivered or acknowledged.
 // The queue works from its memory, and rewrites a message's record at each delivery. It forgets a message only if it
 // crashes while the record is missing or damaged (`disk.lost`, `disk.corrupted`).
-import type { Operation } from '../sim/trace.ts'
+import type { Json } from '../sim/json.ts'
+import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { Client } from './design.ts'
 
 /** `degraded` means that an optional step failed. Only a cache answers `hit` or `miss`. */
@@ -121,13 +122,40 @@ export type DeliveryReply =
 
 export type DesignMessage = Request | Reply | Fill | Check | CheckReply | Poll | Delivery | DeliveryReply
 
+export interface DesignTrace extends TraceTypes {
+  readonly message: DesignMessage
+  /** A user can type any value for an argument. */
+  readonly operation: { readonly type: string; readonly route?: Json; readonly key?: Json }
+  readonly result: Result | null
+}
+
+/** For the trace of a design's run that comes from code that handles every pattern, such as the kernel. */
+export const asDesignEvents = (trace: Iterable<TraceEvent<TraceTypes>>) => trace as Iterable<TraceEvent<DesignTrace>>
+
+/** What a node shows. Each kind of component has only some of these fields. */
+export type DesignFields = {
+  readonly pending?: number
+  readonly busy?: number
+  readonly queued?: number
+  readonly openBreakers?: readonly string[]
+  readonly entries?: number
+  readonly avoided?: readonly string[]
+  readonly messages?: number
+  readonly deadLetters?: number
+}
+
+/** The id of the client's operation that a message follows from, if any. */
+export function requestOf(message: DesignMessage): number | null {
+  return message.type === 'check' || message.type === 'health' || message.type === 'poll' ? null : message.request
+}
+
 export function resultOf(reply: Reply | DeliveryReply): Result {
   if (reply.type === 'response') return reply.result
   return reply.type === 'error' || reply.type === 'nack' ? reply.failure : 'done'
 }
 
 /** The route of a client's operation. An `ask` that names none uses the client's first route. */
-export function routeOf(client: Client, { route }: Operation): string {
+export function routeOf(client: Client, { route }: DesignTrace['operation']): string {
   return route === undefined ? (Object.keys(client.routes)[0] as string) : String(route)
 }
 

@@ -15,7 +15,7 @@ import { traceHash } from '../sim/traceHash.ts'
 import { compileDesign } from './compileDesign.ts'
 import type { Design } from './design.ts'
 import { measureDesign } from './measurements/measureDesign.ts'
-import { type DesignMessage, idIn } from './messages.ts'
+import { asDesignEvents, type DesignMessage, idIn } from './messages.ts'
 import { designOf } from './testing.ts'
 
 /** Faults and traffic last this long. The rest of a run lets the system drain. */
@@ -120,7 +120,7 @@ const messagesOf = (trace: readonly TraceEvent[], type: 'message.sent' | 'messag
 
 /** Every request is either a success or a counted failure, and its time is attributed exactly once. */
 function expectMeasurementsToAddUp(design: Design, trace: readonly TraceEvent[]): void {
-  const { requests, failures, time } = measureDesign(design, trace, { untilUs: UNTIL_US })
+  const { requests, failures, time } = measureDesign(design, asDesignEvents(trace), { untilUs: UNTIL_US })
   const endedAt = new Map(eventsOfType(trace, 'operation.completed').map(({ id, t }) => [id, t]))
   const waitsUs = eventsOfType(trace, 'operation.invoked').map(({ id, t }) => (endedAt.get(id) ?? UNTIL_US) - t)
   expect(requests.started).toBe(waitsUs.length)

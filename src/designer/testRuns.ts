@@ -5,12 +5,12 @@ import { US_PER_MS } from '../sim/time.ts'
 import type { Outcome } from '../sim/trace.ts'
 import { compileDesign } from './compileDesign.ts'
 import type { Design } from './design.ts'
-import type { DesignMessage, Result } from './messages.ts'
+import type { DesignMessage, DesignTrace, Result } from './messages.ts'
 import { designOf } from './testing.ts'
 
 export type TestDesign = Parameters<typeof designOf>[0]
 
-export interface DesignRun extends RunResult {
+export interface DesignRun extends RunResult<DesignTrace> {
   readonly design: Design
   /** The requests that completed, in that order. */
   readonly requests: readonly CompletedRequest[]
@@ -31,7 +31,7 @@ type Sent<Type> = Extract<DesignMessage, { type: Type }> & Readonly<{ from: stri
 /** Simulates a design whose network adds no latency, unless it says otherwise. Throws if the run reaches a limit. */
 export function runDesign(written: TestDesign, spec: RunSpec): DesignRun {
   const design = designOf({ network: { latencyMs: 0 }, objectives: [], ...written })
-  const result = simulateSpec(compileDesign(design), spec)
+  const result = simulateSpec<DesignTrace>(compileDesign(design), spec)
   const { trace } = result
   const last = trace.at(-1)
   if (last?.type === 'limit') throw new Error(`The run reached a limit: ${JSON.stringify(last)}`)

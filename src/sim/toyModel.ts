@@ -5,6 +5,7 @@ import type { Claim } from './claim.ts'
 import { HELD } from './claim.ts'
 import type { Model, NodeInput } from './model.ts'
 import { effects, type Invoked, type Received, type Signal } from './node.ts'
+import type { TraceEvent } from './trace.ts'
 
 type ToyMessage = { type: 'GREETING'; count: number } | { type: 'ECHO'; id: number }
 
@@ -111,7 +112,7 @@ const claims: readonly Claim[] = [
     promised: () => true,
     monitor: (settings) => ({
       start: { last: 0, count: 0 },
-      next: (state, event, id) => {
+      next: (state, event: TraceEvent, id) => {
         const previous = state as { last: number; count: number }
         if (event.type !== 'message.sent' || event.message.type !== 'GREETING') return previous
         return { last: id, count: Number(event.message.count) }

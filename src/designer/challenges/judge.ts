@@ -9,6 +9,8 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { compileDesign } from '../compileDesign.ts'
 import type { Design, Objective } from '../design.ts'
 import { requireDesign } from '../document/readDesign.ts'
+import type { DesignTrace } from '../messages.ts'
+import { asDesignEvents } from '../messages.ts'
 import { objectivesById } from '../objectives/claimsOf.ts'
 import { describeObjective } from '../objectives/wording.ts'
 import { attemptRun } from './attemptRun.ts'
@@ -47,7 +49,7 @@ export function findFailure(run: Run): LocalizedText | null {
   const objectiveOf = (id: string) => objectivesById(design).get(id) as Objective
   const degradedPercent = playUntilFault(simulation, run)
   if (degradedPercent > DEGRADED_PERCENT_MAX) return texts.degradedTooEarly(Math.round(degradedPercent))
-  const batches: TraceEvent[][] = []
+  const batches: TraceEvent<DesignTrace>[][] = []
   for (let isDone = false; !isDone; simulation.discardTrace()) {
     isDone = simulation.advance(run.until, BATCH_SIZE).done
     const violated = simulation.verdicts().find(({ verdict }) => verdict === 'violated')
@@ -57,11 +59,11 @@ export function findFailure(run: Run): LocalizedText | null {
       // The last requests of the window may still succeed, and count in the measurement.
       const settledAt = Math.min(run.until, 'percent' in objective ? at + objective.withinMs * US_PER_MS : at)
       if (settledAt > simulation.now) simulation.advance(settledAt, EVENTS_MAX)
-      const measured = measureFailure(design, objective, [...batches, simulation.trace].flat(), at)
+      const measured = measureFailure(design, objective, [...batches.flat(), ...asDesignEvents(simulation.trace)], at)
       const { failure } = describeObjective(objective)
       return { en: `${failure.en} ${measured.en}`, fr: `${failure.fr} ${measured.fr}` }
     }
-    batches.push(simulation.trace.filter(isMeasured))
+    batches.push([...asDesignEvents(simulation.trace)].filter(isMeasured))
     if (simulation.start > EVENTS_MAX || simulation.trace.at(-1)?.type === 'limit') return texts.tooManyEvents
   }
   // A claim that is still pending is waiting for a request or a message that came too late to count.

@@ -3,6 +3,7 @@ import type { Monitor } from '../../sim/claim.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Design, Objective } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
 import { databaseCallsMonitor } from '../objectives/databaseCalls.ts'
 import { canChangeFaults, recoveryMonitor, successMonitor } from '../objectives/success.ts'
@@ -10,7 +11,7 @@ import { targetIn } from '../objectives/successWindows.ts'
 import * as texts from './texts.ts'
 
 /** True for the events that `measureFailure` needs. */
-export function isMeasured(event: TraceEvent): boolean {
+export function isMeasured(event: TraceEvent<DesignTrace>): boolean {
   if (event.type === 'message.sent') return event.message.type === 'request'
   return event.type === 'operation.invoked' || event.type === 'operation.completed' || canChangeFaults(event)
 }
@@ -18,7 +19,7 @@ export function isMeasured(event: TraceEvent): boolean {
 export function measureFailure(
   design: Design,
   objective: Objective,
-  events: readonly TraceEvent[],
+  events: readonly TraceEvent<DesignTrace>[],
   atUs: number,
 ): LocalizedText {
   const stateOf = <State>({ start, next }: Monitor<State>) =>

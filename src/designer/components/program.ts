@@ -1,11 +1,11 @@
 // Builds the program that the nodes of one kind of component run.
 
 import { requestIdBase } from '../../pattern-parts/node/openCalls.ts'
-import type { Json } from '../../sim/json.ts'
 import type { NodeInput, Program } from '../../sim/model.ts'
 import type { Signal } from '../../sim/node.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { Component, Design } from '../design.ts'
+import type { DesignFields } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { CALL_HANDLERS } from '../policies/calls.ts'
 import { dependenciesOf, initialStateOf } from '../policies/dependency.ts'
@@ -18,7 +18,7 @@ export interface Behaviour<C extends Component = Component, Data = unknown> {
   onStart?(turn: Turn<C, Data>): void
   readonly on: Handlers<C, Data>
   /** The fields that users see, beyond those that all kinds share. */
-  show?(state: NodeState<C, Data>): Readonly<Record<string, Json>>
+  show?(state: NodeState<C, Data>): DesignFields
 }
 
 /**
@@ -100,8 +100,10 @@ function refresh(state: NodeState, { show }: Behaviour): void {
   const tripped = guarded.filter(({ index }) => dependencyStates[index]?.breaker?.state !== 'closed')
   const isClient = component.kind === 'client'
   state.context = {
-    ...(isClient ? { pending: attempts.size } : { busy, queued: waiting.size }),
-    ...(guarded.length > 0 && { openBreakers: tripped.map(({ target }) => target.id) }),
+    ...(isClient
+      ? ({ pending: attempts.size } satisfies DesignFields)
+      : ({ busy, queued: waiting.size } satisfies DesignFields)),
+    ...(guarded.length > 0 && ({ openBreakers: tripped.map(({ target }) => target.id) } satisfies DesignFields)),
     ...show?.(state),
   }
   if (isClient) state.value = 'sending'

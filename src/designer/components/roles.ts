@@ -1,11 +1,11 @@
 // One role for each kind of component: its program, and how its states, fields and messages are displayed.
 import type { MessageStyle, NodeKind, Role } from '../../pattern-api/role.ts'
 import { REQUEST_STYLES, RESPONSE_STYLES } from '../../pattern-parts/roles/messages.ts'
-import type { Json } from '../../sim/json.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Component, Design } from '../design.ts'
 import { KIND_NAMES } from '../kindNames.ts'
-import type { DesignMessage } from '../messages.ts'
+import type { DesignFields, DesignMessage } from '../messages.ts'
+import { designFields } from '../shownFields.ts'
 import { cache } from './cache.ts'
 import { client } from './client.ts'
 import { database } from './database.ts'
@@ -42,7 +42,7 @@ const SERVER_STATES: Role['states'] = {
   saturated: { title: { en: 'all workers busy', fr: 'workers occupés' }, tone: 'warning' },
 }
 
-const FIELDS: Readonly<Record<string, LocalizedText>> = {
+const FIELDS: Readonly<Record<keyof DesignFields, LocalizedText>> = {
   pending: { en: 'Pending requests', fr: 'Requêtes en cours' },
   busy: { en: 'Busy workers', fr: 'Workers occupés' },
   queued: { en: 'Queued requests', fr: 'Requêtes en file' },
@@ -129,12 +129,12 @@ function roleOf(kind: Component['kind'], design: Design): Role {
     answersErrors: !isClient,
     highVolume: true,
     syncMs: SYNC_MS,
-    show: (fields: Readonly<Record<string, Json>>) => fields,
+    show: designFields.show,
     states: isClient ? CLIENT_STATES : SERVER_STATES,
     fields: FIELDS,
     labels: [
-      { field: 'queued', title: { en: 'queue', fr: 'file' }, states: ['saturated'] },
-      { field: 'messages', title: { en: 'messages', fr: 'messages' } },
+      { field: designFields.name('queued'), title: { en: 'queue', fr: 'file' }, states: ['saturated'] },
+      { field: designFields.name('messages'), title: { en: 'messages', fr: 'messages' } },
     ],
     messages: MESSAGES,
   }

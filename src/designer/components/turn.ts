@@ -8,14 +8,14 @@ import type { Signal } from '../../sim/node.ts'
 import type { SortedMap } from '../../sim/sortedMap.ts'
 import type { Outcome } from '../../sim/trace.ts'
 import type { Client, Component } from '../design.ts'
-import type { DesignMessage, Failure, Result, Subject } from '../messages.ts'
+import type { DesignFields, DesignMessage, Failure, Result, Subject } from '../messages.ts'
 import type { Dependency, DependencyState, Replica } from '../policies/dependency.ts'
 
 /** Every kind of component has these same fields, which keeps the shared code fast. `Data` is what one kind adds. */
 export interface NodeState<C extends Component = Component, Data = unknown> extends MachineSnapshot {
   /** The state and the fields that users see. See program.ts for when they are refreshed. */
   value: string
-  context: Readonly<Record<string, Json>>
+  context: DesignFields
   isRefreshDue: boolean
   readonly component: C
   /** The components that it calls, by id. */
@@ -190,7 +190,7 @@ export class Turn<C extends Component = Component, Data = unknown> {
     this.actions.push(SYNC)
   }
 
-  complete(id: number, outcome: Outcome, value: Json): void {
+  complete(id: number, outcome: Outcome, value: Result): void {
     this.perform('complete', { id, outcome, value })
   }
 

@@ -11,6 +11,7 @@ import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { mention } from '../../text/mentions.ts'
 import type { Design } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { canChangeFaults } from '../objectives/success.ts'
 import { WINDOW_US } from '../objectives/successWindows.ts'
@@ -40,13 +41,13 @@ const STUCK_AFTER_US = 4 * US_PER_S
 /** A share counts once it has been on the same side of its target for this many periods. */
 const STEADY_PERIODS = 3
 
-export function captionsOf(design: Design): Captions<Story> {
+export function captionsOf(design: Design): Captions<Story, DesignTrace> {
   const components = componentsByNode(design)
   const successFold = recentSuccessOf(design)
   const newsIn = createNewsReader(design)
   const trackDisturbance = createDisturbanceTracker({ harmless: [] })
 
-  function withFaults(story: Story, event: TraceEvent, id: number): Story {
+  function withFaults(story: Story, event: TraceEvent<DesignTrace>, id: number): Story {
     const disturbance = trackDisturbance(story.disturbance, event, id)
     const changed = { ...story, disturbance, quietUntil: event.t + GLANCE_US }
     if (!isFaultFree(disturbance)) return { ...changed, repairedAt: null, known: [], waiting: [] }

@@ -5,8 +5,10 @@ import { countChart } from '../../pattern-api/defaultCharts.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { ServerComponent } from '../components/turn.ts'
 import type { Design } from '../design.ts'
-import { type Cause, type DesignMessage, isFailure, type Result } from '../messages.ts'
+import type { DesignFields, DesignTrace } from '../messages.ts'
+import { type Cause, isFailure } from '../messages.ts'
 import { componentsByNode, nodeIdsOf } from '../nodeIds.ts'
+import { designFields } from '../shownFields.ts'
 
 export function chartsOf(design: Design): readonly Chart[] {
   const servers = design.components.filter((component) => component.kind !== 'client')
@@ -28,7 +30,7 @@ const TONES = ['calm', 'trying', 'good', 'waiting', 'leading', 'vote'] as const
 /** Plots a field with one line per component, summed over its replicas. The state is the field's value on each node. */
 function levelChart(
   components: readonly ServerComponent[],
-  field: string,
+  field: keyof DesignFields,
   title: LocalizedText,
   scale: (total: number, component: ServerComponent) => number = (total) => total,
 ): Chart<ReadonlyMap<string, number>> {
@@ -46,7 +48,7 @@ function levelChart(
     next(values, event, record) {
       if (event.type !== 'node.context' && event.type !== 'node.crashed') return values
       const component = byNode.get(event.node) as ServerComponent | undefined
-      const value = event.type === 'node.context' ? event.changes[field] : 0
+      const value = event.type === 'node.context' ? designFields.changedBy(event)[field] : 0
       if (!component || typeof value !== 'number') return values
       const updated = new Map(values).set(event.node, value)
       const total = nodeIdsOf(component).reduce((sum, node) => sum + (updated.get(node) ?? 0), 0)
@@ -67,18 +69,18 @@ const CAUSES: Readonly<Record<Cause, Omit<Series, 'id'>>> = {
   bulkhead: { title: { en: 'bulkhead', fr: 'cloison' }, tone: 'calm' },
 }
 
-const FAILURES: Chart = countChart({
+const FAILURES: Chart = countChart<DesignTrace>({
   id: 'failures',
   title: { en: 'Failures by cause', fr: 'Échecs par cause' },
   minValues: 1,
   series: Object.entries(CAUSES).map(([id, series]) => ({ id, ...series })),
   seriesOf(event) {
-    const result = event.type === 'operation.completed' ? (event.value as Result | null) : null
+    const result = event.type === 'operation.completed' ? event.value : null
     return result !== null && isFailure(result) && result.cause
   },
 })
 
-const CACHE_LOOKUPS: Chart = countChart({
+const CACHE_LOOKUPS: Chart = countChart<DesignTrace>({
   id: 'lookups',
   title: { en: 'Cache lookups', fr: 'Lectures du cache' },
   series: [
@@ -86,7 +88,7 @@ const CACHE_LOOKUPS: Chart = countChart({
     { id: 'miss', title: { en: 'misses', fr: 'défauts de cache' }, tone: 'warning' },
   ],
   seriesOf(event) {
-    const message = event.type === 'message.sent' ? (event.message as DesignMessage) : null
+    const message = event.type === 'message.sent' ? event.message : null
     return message?.type === 'response' && (message.result === 'hit' || message.result === 'miss') && message.result
   },
 })

@@ -1,6 +1,7 @@
 // Measures a period of a design's run, in one pass over its trace.
 import type { OperationInvoked, TraceEvent } from '../../sim/trace.ts'
 import type { Design } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { acceptedMessage, messagesIn } from '../objectives/queueEvents.ts'
 import { ComponentMeter } from './componentMeter.ts'
@@ -13,13 +14,13 @@ interface MeasureOptions {
   readonly fromUs?: number
   readonly untilUs: number
   /** Chooses the requests that `requests`, `failures` and `time` cover. Default: those that started in the period. */
-  readonly includes?: (request: OperationInvoked) => boolean
+  readonly includes?: (request: OperationInvoked<DesignTrace>) => boolean
 }
 
 /** `trace` must begin at the start of the run, whatever the period. */
 export function measureDesign(
   design: Design,
-  trace: Iterable<TraceEvent>,
+  trace: Iterable<TraceEvent<DesignTrace>>,
   { fromUs = 0, untilUs, includes = ({ t }) => t >= fromUs }: MeasureOptions,
 ): Measurements {
   const servers = design.components.filter((component) => component.kind !== 'client')
@@ -44,7 +45,7 @@ export function measureDesign(
 }
 
 /** Follows the messages in the queues. */
-function trackMessages(event: TraceEvent, meterAt: (node: string) => ComponentMeter): void {
+function trackMessages(event: TraceEvent<DesignTrace>, meterAt: (node: string) => ComponentMeter): void {
   if (event.type === 'message.sent') {
     const id = acceptedMessage(event)
     if (id !== null) meterAt(event.from).acceptMessage(id, event.t)

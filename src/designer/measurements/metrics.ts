@@ -3,13 +3,14 @@ import type { Metrics } from '../../pattern-api/metrics.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Design } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 
 /**
  * `latencyMeanMs` covers the successes. `ID.received` counts the requests that reached a component, including retries.
  * For a worker it counts deliveries, and for a client the replies.
  */
-export function metricsOf(design: Design, trace: Iterable<TraceEvent>): Metrics {
+export function metricsOf(design: Design, trace: Iterable<TraceEvent<DesignTrace>>): Metrics {
   const counters = new Map(design.components.map((component) => [component, { received: 0 }]))
   const receivers = new Map(
     [...componentsByNode(design)].map(([node, component]) => [

@@ -5,6 +5,7 @@ import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Design, SuccessTarget } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { type Target, targetIn, WINDOW_US } from '../objectives/successWindows.ts'
 
 /** Shares are updated this often, which leaves time to read them. */
@@ -32,7 +33,7 @@ export interface RecentSuccess extends Counts {
   readonly history: readonly number[]
 }
 
-export function recentSuccessOf(design: Design): TraceFold<readonly RecentSuccess[]> {
+export function recentSuccessOf(design: Design): TraceFold<readonly RecentSuccess[], DesignTrace> {
   const targets = design.objectives.filter((objective) => 'percent' in objective)
   const empty = { open: SortedMap.EMPTY, end: PERIOD_US, succeeded: 0, total: 0, periods: [], history: [] }
   return {
@@ -66,7 +67,7 @@ export function roundShare(percent: number): number {
   return percent > 99 ? Math.floor(10 * percent) / 10 : Math.floor(percent)
 }
 
-function count(before: RecentSuccess, event: TraceEvent): RecentSuccess {
+function count(before: RecentSuccess, event: TraceEvent<DesignTrace>): RecentSuccess {
   const { target, open, succeeded, total } = before
   if (event.type === 'operation.invoked' && target.counts(event))
     return { ...before, open: open.set(event.id, event.t) }

@@ -2,19 +2,23 @@
 import type { OperationCompleted, OperationInvoked, TraceEvent } from '../../sim/trace.ts'
 import type { Client, Design } from '../design.ts'
 import { findComponent } from '../document/wiring.ts'
+import type { DesignTrace } from '../messages.ts'
 import { routeOf } from '../messages.ts'
 
 export interface TracedRequest {
-  readonly invoked: OperationInvoked
+  readonly invoked: OperationInvoked<DesignTrace>
   /** Null if it is still waiting when the events end. */
-  readonly completed: OperationCompleted | null
+  readonly completed: OperationCompleted<DesignTrace> | null
   /** How long the client waited, or has waited so far. */
   readonly durationUs: number
 }
 
 /** Returns the requests in the order in which they started. */
-export function listRequests(events: Iterable<TraceEvent>): TracedRequest[] {
-  const requests = new Map<number, { invoked: OperationInvoked; completed: OperationCompleted | null }>()
+export function listRequests(events: Iterable<TraceEvent<DesignTrace>>): TracedRequest[] {
+  const requests = new Map<
+    number,
+    { invoked: OperationInvoked<DesignTrace>; completed: OperationCompleted<DesignTrace> | null }
+  >()
   let lastUs = 0
   for (const event of events) {
     lastUs = event.t

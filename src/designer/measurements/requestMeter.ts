@@ -1,13 +1,14 @@
 // Measures what became of the clients' requests: their outcomes, the causes of their failures, and where their time went.
 import { US_PER_MS } from '../../sim/time.ts'
 import type { OperationCompleted, OperationInvoked } from '../../sim/trace.ts'
-import { isFailure, type Result } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
+import { isFailure } from '../messages.ts'
 import type { Activity, FailureCount, Measurements } from './measurements.ts'
 import type { Span } from './spans.ts'
 import { type AddTime, attributeCalls } from './timeSpent.ts'
 
 interface OpenRequest {
-  readonly invoked: OperationInvoked
+  readonly invoked: OperationInvoked<DesignTrace>
   /** The client's attempts. */
   readonly calls: Span[]
 }
@@ -19,7 +20,7 @@ export class RequestMeter {
   /** By component and activity. */
   private readonly totalUs = new Map<string, Map<Activity, number>>()
 
-  start(invoked: OperationInvoked): void {
+  start(invoked: OperationInvoked<DesignTrace>): void {
     this.requests.started += 1
     this.open.set(invoked.id, { invoked, calls: [] })
   }
@@ -30,12 +31,12 @@ export class RequestMeter {
     if (request?.invoked.client === span.from && !isCopy) request.calls.push(span)
   }
 
-  complete({ id, client, t, value }: OperationCompleted): void {
+  complete({ id, client, t, value }: OperationCompleted<DesignTrace>): void {
     const request = this.open.get(id)
     if (!request) return
     this.open.delete(id)
     attributeCalls(client, request.calls, request.invoked.t, t, this.addTime)
-    const result = value as Result | null
+    const result = value
     if (result === null) return this.countFailure({ cause: 'client-down', at: client, caller: null })
     if (isFailure(result)) return this.countFailure(result)
     this.requests.ok += 1

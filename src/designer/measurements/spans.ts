@@ -7,7 +7,8 @@ import {
   type TraceEvent,
 } from '../../sim/trace.ts'
 import type { Design } from '../design.ts'
-import { type Delivery, type DesignMessage, idIn, type Request, type Result, resultOf } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
+import { type Delivery, idIn, type Request, type Result, requestOf, resultOf } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 
 type WaitEnd = 'reply' | 'timeout' | 'crash'
@@ -58,7 +59,7 @@ export class SpanTracker {
     for (const node of this.components.keys()) this.waits.set(node, new Map())
   }
 
-  add(event: TraceEvent): void {
+  add(event: TraceEvent<DesignTrace>): void {
     switch (event.type) {
       case 'message.sent':
         return this.onSent(event)
@@ -81,8 +82,8 @@ export class SpanTracker {
     }
   }
 
-  private onSent(event: MessageSent): void {
-    const message = event.message as DesignMessage
+  private onSent(event: MessageSent<DesignTrace>): void {
+    const message = event.message
     if (message.type === 'request' || message.type === 'delivery') return this.begin(event, message)
     const span = 'job' in message && message.type !== 'health' && this.open.get(message.job)
     if (!span) return
@@ -91,14 +92,14 @@ export class SpanTracker {
     this.end(span, event.t)
   }
 
-  private onDuplicated(event: MessageDuplicated): void {
-    const message = event.message as DesignMessage
+  private onDuplicated(event: MessageDuplicated<DesignTrace>): void {
+    const message = event.message
     if (message.type === 'request' || message.type === 'delivery') return this.begin(event, message)
     const span = this.returning.get(event.of)
     if (span) this.returning.set(event.id, span)
   }
 
-  private begin(event: MessageSent | MessageDuplicated, message: Request | Delivery): void {
+  private begin(event: MessageSent<DesignTrace> | MessageDuplicated<DesignTrace>, message: Request | Delivery): void {
     const { id, from, to, t } = event
     const original = event.type === 'message.duplicated' ? this.open.get(event.of) : undefined
     const parent = message.type === 'request' && message.parent !== null ? this.open.get(message.parent) : undefined
@@ -125,7 +126,7 @@ export class SpanTracker {
     this.report(span, 'sent', t)
   }
 
-  private onDelivered({ id, t }: MessageDelivered): void {
+  private onDelivered({ id, t }: MessageDelivered<DesignTrace>): void {
     const arriving = this.open.get(id)
     if (arriving) {
       arriving.arrivedUs = t
@@ -175,11 +176,15 @@ export function isAbandoned(span: Span): boolean {
 }
 
 /** Returns the spans of one request, in the order in which they began. `trace` may start with that request. */
-export function spansOfRequest(design: Design, trace: Iterable<TraceEvent>, request: number): readonly Span[] {
+export function spansOfRequest(
+  design: Design,
+  trace: Iterable<TraceEvent<DesignTrace>>,
+  request: number,
+): readonly Span[] {
   const spans: Span[] = []
   const tracker = new SpanTracker(design, (span, phase) => {
     if (phase === 'sent') spans.push(span)
   })
-  for (const event of trace) if (!isSending(event) || event.message.request === request) tracker.add(event)
+  for (const event of trace) if (!isSending(event) || requestOf(event.message) === request) tracker.add(event)
   return spans
 }

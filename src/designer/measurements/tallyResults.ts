@@ -1,6 +1,7 @@
 // Counts the results that some nodes gave. Unlike `measureDesign`, it can start anywhere in a trace.
 import type { TraceEvent } from '../../sim/trace.ts'
-import { type DesignMessage, isFailure, type Result, resultOf } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
+import { isFailure, type Result, resultOf } from '../messages.ts'
 import type { FailureCount } from './measurements.ts'
 
 interface ResultTally {
@@ -12,7 +13,7 @@ interface ResultTally {
   readonly failures: readonly FailureCount[]
 }
 
-export function tallyResults(events: Iterable<TraceEvent>, nodes: readonly string[]): ResultTally {
+export function tallyResults(events: Iterable<TraceEvent<DesignTrace>>, nodes: readonly string[]): ResultTally {
   const counts = { total: 0, done: 0, degraded: 0, hit: 0, miss: 0 }
   const failures = new Map<string, FailureCount>()
   for (const event of events) {
@@ -32,9 +33,9 @@ export function tallyResults(events: Iterable<TraceEvent>, nodes: readonly strin
   }
 }
 
-function resultIn(event: TraceEvent, nodes: readonly string[]): Result | null {
-  if (event.type === 'operation.completed' && nodes.includes(event.client)) return event.value as Result | null
+function resultIn(event: TraceEvent<DesignTrace>, nodes: readonly string[]): Result | null {
+  if (event.type === 'operation.completed' && nodes.includes(event.client)) return event.value
   if (event.type !== 'message.sent' || !nodes.includes(event.from)) return null
-  const message = event.message as DesignMessage
+  const message = event.message
   return 'job' in message && message.type !== 'health' ? resultOf(message) : null
 }

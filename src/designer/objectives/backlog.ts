@@ -3,6 +3,7 @@ import { HELD, type Monitor, NOT_EXERCISED, withDeadline } from '../../sim/claim
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { DesignTrace } from '../messages.ts'
 import { acceptedMessage, messagesIn } from './queueEvents.ts'
 
 export interface Backlog {
@@ -18,7 +19,7 @@ export interface Backlog {
 }
 
 /** `nodes` are the replicas of the queues that the objective is about. */
-export function backlogMonitor(nodes: ReadonlySet<string>, withinMs: number): Monitor<Backlog> {
+export function backlogMonitor(nodes: ReadonlySet<string>, withinMs: number): Monitor<Backlog, DesignTrace> {
   const limitUs = Math.round(withinMs * US_PER_MS)
   const { EMPTY } = SortedMap
   return {
@@ -40,7 +41,12 @@ export function backlogMonitor(nodes: ReadonlySet<string>, withinMs: number): Mo
   }
 }
 
-function followMessages(nodes: ReadonlySet<string>, before: Backlog, event: TraceEvent, id: number): Backlog {
+function followMessages(
+  nodes: ReadonlySet<string>,
+  before: Backlog,
+  event: TraceEvent<DesignTrace>,
+  id: number,
+): Backlog {
   switch (event.type) {
     case 'message.sent': {
       const message = acceptedMessage(event)

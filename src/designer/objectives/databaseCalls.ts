@@ -1,6 +1,7 @@
 // The monitor of the `database-calls` objective: in each window, the calls sent to databases are at most a multiple of
 // the new requests. Every attempt counts, even if it is lost or rejected.
 import { HELD, type Monitor, NOT_EXERCISED } from '../../sim/claim.ts'
+import type { DesignTrace } from '../messages.ts'
 import { WINDOW_REQUESTS_MIN, WINDOW_US, windowEnd } from './successWindows.ts'
 
 interface CallWindow {
@@ -14,7 +15,7 @@ interface CallWindow {
 }
 
 /** `nodes` are the replicas of all the databases. */
-export function databaseCallsMonitor(nodes: ReadonlySet<string>, perRequest: number): Monitor<CallWindow> {
+export function databaseCallsMonitor(nodes: ReadonlySet<string>, perRequest: number): Monitor<CallWindow, DesignTrace> {
   const isTested = ({ requests }: CallWindow) => requests >= WINDOW_REQUESTS_MIN
   const isExceeded = (window: CallWindow) => isTested(window) && window.calls / window.requests > perRequest
   return {

@@ -2,16 +2,16 @@
 import { atMostOne } from '../../pattern-parts/claims/monitors.ts'
 import { exercisedBy, type Monitor } from '../../sim/claim.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
-import type { DesignMessage } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
 
 export function duplicateWriteMonitor(): Monitor<unknown> {
   return exercisedBy((event) => appliedWrite(event) !== null, atMostOne(appliedWrite))
 }
 
 /** Returns what identifies a write that a database has applied, and the id of the message that confirms it. */
-function appliedWrite(event: TraceEvent): readonly [write: string, confirmation: string] | null {
+function appliedWrite(event: TraceEvent<DesignTrace>): readonly [write: string, confirmation: string] | null {
   if (event.type !== 'message.sent') return null
-  const message = event.message as DesignMessage
+  const message = event.message
   if (message.type !== 'written' || !message.applied) return null
   return [`${event.from} ${message.request} ${message.path}`, String(event.id)]
 }

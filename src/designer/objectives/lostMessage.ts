@@ -3,6 +3,7 @@
 import { exercisedBy, type Monitor, safetyMonitor } from '../../sim/claim.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { DesignTrace } from '../messages.ts'
 import { acceptedMessage, messagesIn } from './queueEvents.ts'
 
 interface Replica {
@@ -20,7 +21,7 @@ export function lostMessageMonitor(nodes: ReadonlySet<string>): Monitor<unknown>
   const start: Readonly<Record<string, Replica>> = Object.fromEntries([...nodes].map((node) => [node, EMPTY_REPLICA]))
   return exercisedBy(
     (event) => event.type === 'message.sent' && acceptedMessage(event) !== null,
-    safetyMonitor(start, (replicas, event, id, reportViolation) => {
+    safetyMonitor<typeof start, DesignTrace>(start, (replicas, event, id, reportViolation) => {
       const node = nodeOf(event)
       const before = node === null ? undefined : replicas[node]
       const after = before && followReplica(before, event, id)
@@ -34,7 +35,7 @@ export function lostMessageMonitor(nodes: ReadonlySet<string>): Monitor<unknown>
 }
 
 /** Returns the node of an event that may change what a queue holds. */
-function nodeOf(event: TraceEvent): string | null {
+function nodeOf(event: TraceEvent<DesignTrace>): string | null {
   switch (event.type) {
     case 'message.sent':
       return acceptedMessage(event) === null ? null : event.from
@@ -50,7 +51,7 @@ function nodeOf(event: TraceEvent): string | null {
   }
 }
 
-function followReplica(before: Replica, event: TraceEvent, id: number): Replica {
+function followReplica(before: Replica, event: TraceEvent<DesignTrace>, id: number): Replica {
   const { accepted, durable, isDown } = before
   switch (event.type) {
     case 'message.sent':

@@ -10,10 +10,11 @@ import {
 import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { DesignTrace } from '../messages.ts'
 import { countRequest, judgeWindows, type SuccessWindows, type Target, windowsFrom } from './successWindows.ts'
 
 /** The target must be met in every window of the run, whatever the faults. */
-export function successMonitor(target: Target): Monitor<SuccessWindows> {
+export function successMonitor(target: Target): Monitor<SuccessWindows, DesignTrace> {
   return {
     start: windowsFrom(0),
     next: (windows, event, id) => countRequest(target, windows, event, id),
@@ -28,7 +29,7 @@ interface Recovery {
 }
 
 /** The windows begin `afterMs` after the last fault has ended. A new fault discards those that are undecided. */
-export function recoveryMonitor(target: Target, afterMs: number): Monitor<Recovery> {
+export function recoveryMonitor(target: Target, afterMs: number): Monitor<Recovery, DesignTrace> {
   const trackDisturbance = createDisturbanceTracker({ harmless: [] })
   return {
     start: { disturbance: UNDISTURBED, windows: null },
@@ -50,14 +51,14 @@ export function recoveryMonitor(target: Target, afterMs: number): Monitor<Recove
   }
 }
 
-export function canChangeFaults({ type }: TraceEvent): boolean {
+export function canChangeFaults({ type }: TraceEvent<DesignTrace>): boolean {
   return (
     type === 'intervention' || type === 'intervention.ended' || type === 'node.crashed' || type === 'node.restarted'
   )
 }
 
 /** True for a fault that has no duration, such as a lost disk. */
-function isInstantFault(event: TraceEvent): boolean {
+function isInstantFault(event: TraceEvent<DesignTrace>): boolean {
   if (event.type !== 'intervention') return false
   const parsed = parseLine(event.text)
   return parsed.ok && isFault(parsed.intervention) && !('from' in parsed.intervention)

@@ -6,6 +6,7 @@ import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { OperationCompleted, OperationInvoked, TraceEvent } from '../../sim/trace.ts'
 import type { Client, Design, SuccessTarget } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { routeOf } from '../messages.ts'
 
 export const WINDOW_US = 5 * US_PER_S
@@ -49,19 +50,24 @@ export function windowEnd(from: number, t: number): number {
 
 /** An objective's target, and which requests it is about. */
 export interface Target extends SuccessTarget {
-  counts(request: OperationInvoked): boolean
+  counts(request: OperationInvoked<DesignTrace>): boolean
 }
 
 export function targetIn({ components }: Design, target: SuccessTarget): Target {
   const { percent, withinMs, client, route } = target
   const clients = new Map(components.flatMap((one) => (one.kind === 'client' ? [[one.id, one] as const] : [])))
-  const counts = (request: OperationInvoked) =>
+  const counts = (request: OperationInvoked<DesignTrace>) =>
     (client === undefined || client === request.client) &&
     (route === undefined || route === routeOf(clients.get(request.client) as Client, request.operation))
   return { percent, withinMs, counts }
 }
 
-export function countRequest(target: Target, before: SuccessWindows, event: TraceEvent, id: number): SuccessWindows {
+export function countRequest(
+  target: Target,
+  before: SuccessWindows,
+  event: TraceEvent<DesignTrace>,
+  id: number,
+): SuccessWindows {
   if (event.type !== 'operation.invoked' && event.type !== 'operation.completed') return before
   if (event.t < before.from) return before
   const undecided: Window[] = []
@@ -127,14 +133,14 @@ function emptyWindow(end: number): Window {
 
 function startRequest(
   { end, started, succeeded, open, evidence }: Window,
-  event: OperationInvoked,
+  event: OperationInvoked<DesignTrace>,
   id: number,
 ): Window {
   const { t } = event
   return { end, started: started + 1, succeeded, open: open.set(event.id, { t, id }), lastStartedAt: t, evidence }
 }
 
-function completeRequest(window: Window, event: OperationCompleted, id: number): Window {
+function completeRequest(window: Window, event: OperationCompleted<DesignTrace>, id: number): Window {
   const { end, started, succeeded, open, lastStartedAt, evidence } = window
   const request = open.get(event.id)
   if (!request) return window

@@ -5,7 +5,8 @@ import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Connection, Design } from '../design.ts'
 import { type RecentSuccess, recentSuccessOf } from '../measurements/recentSuccess.ts'
-import { type Cause, type DesignMessage, type Failure, isFailure, type Result } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
+import { type Cause, type Failure, isFailure } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { type LateMessages, lateMessagesOf } from './lateMessages.ts'
 
@@ -26,19 +27,19 @@ export interface Activity {
 /** A story highlights a connection by this id. */
 export const connectionId = ({ from, to }: Pick<Connection, 'from' | 'to'>): string => `${from}>${to}`
 
-export function activityOf(design: Design): TraceFold<Activity> {
+export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
   const successFold = recentSuccessOf(design)
   const lateFold = lateMessagesOf(design)
   const components = componentsByNode(design)
   const idOf = (node: string) => components.get(node)?.id ?? node
 
-  function counterOf(event: TraceEvent): string | null {
+  function counterOf(event: TraceEvent<DesignTrace>): string | null {
     if (event.type === 'operation.invoked') return `new ${idOf(event.client)}`
     // A client's ended requests are counted as `degraded ID` and `other ID`.
     if (event.type === 'operation.completed')
       return `${event.value === 'degraded' ? 'degraded' : 'other'} ${idOf(event.client)}`
     if (event.type !== 'message.sent') return null
-    const message = event.message as DesignMessage
+    const message = event.message
     if (message.type === 'request' || message.type === 'delivery')
       return connectionId({ from: idOf(event.from), to: idOf(event.to) })
     const isLookup = message.type === 'response' && (message.result === 'hit' || message.result === 'miss')
@@ -67,11 +68,11 @@ export function activityOf(design: Design): TraceFold<Activity> {
   }
 }
 
-function failureIn(event: TraceEvent): Failure | null {
+function failureIn(event: TraceEvent<DesignTrace>): Failure | null {
   if (event.type === 'message.sent') {
-    const message = event.message as DesignMessage
+    const message = event.message
     return message.type === 'error' || message.type === 'nack' ? message.failure : null
   }
-  const result = event.type === 'operation.completed' ? (event.value as Result | null) : null
+  const result = event.type === 'operation.completed' ? event.value : null
   return result !== null && isFailure(result) ? result : null
 }

@@ -6,6 +6,7 @@ import type { Link } from '../../drawing/picture.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { Connection, Design } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
+import { designFields } from '../shownFields.ts'
 import { type Activity, connectionId } from './activity.ts'
 import { TEXTS } from './texts.ts'
 
@@ -48,8 +49,7 @@ export function troubleOf(
   connection: Connection,
   { snapshot, folded, t }: Props,
 ): Trouble | null {
-  const hasOpened = (node: string) =>
-    (snapshot.nodes[node]?.context.openBreakers as readonly string[] | undefined)?.includes(connection.to)
+  const hasOpened = (node: string) => designFields.of(snapshot.nodes[node]).openBreakers?.includes(connection.to)
   const caller = connection.breaker && components.find(({ id }) => id === connection.from)
   if (caller && nodeIdsOf(caller).some(hasOpened)) return 'breaker'
   const failure = folded.failures[connectionId(connection)]

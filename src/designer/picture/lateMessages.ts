@@ -2,6 +2,7 @@
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { Design } from '../design.ts'
+import type { DesignTrace } from '../messages.ts'
 import { type Backlog, backlogMonitor } from '../objectives/backlog.ts'
 import { queueNodes } from '../objectives/claimsOf.ts'
 import { messagesIn } from '../objectives/queueEvents.ts'
@@ -11,7 +12,7 @@ export interface LateMessages {
   readonly deadLetters: number
 }
 
-export function lateMessagesOf(design: Design): TraceFold<LateMessages> {
+export function lateMessagesOf(design: Design): TraceFold<LateMessages, DesignTrace> {
   const queues = design.components.filter(({ kind }) => kind === 'queue').map(({ id }) => id)
   const watches = design.objectives
     .filter((objective) => objective.kind === 'backlog')

@@ -4,6 +4,7 @@ import { isAlive } from '../../sim/replay/nodeSnapshot.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { Component } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
+import { designFields } from '../shownFields.ts'
 
 export interface Load {
   readonly replicas: number
@@ -23,7 +24,8 @@ const LATELY_US = 3 * US_PER_S
 
 export function loadOf(component: Component, { snapshot, t }: Pick<SceneProps, 'snapshot' | 't'>): Load {
   const nodes = nodeIdsOf(component).flatMap((id) => snapshot.nodes[id] ?? [])
-  const total = (field: string) => nodes.reduce((sum, { context }) => sum + Number(context[field] ?? 0), 0)
+  const total = (field: 'messages' | 'queued' | 'busy') =>
+    nodes.reduce((sum, node) => sum + (designFields.of(node)[field] ?? 0), 0)
   const field = component.kind === 'queue' ? 'messages' : 'queued'
   const waiting = total(field)
   return {
@@ -36,7 +38,10 @@ export function loadOf(component: Component, { snapshot, t }: Pick<SceneProps, '
     waiting,
     capacity: capacityOf(component),
     hasWaitedLately:
-      waiting > 0 || nodes.some(({ before, changedAt }) => before[field] && t - (changedAt[field] ?? 0) < LATELY_US),
+      waiting > 0 ||
+      nodes.some(
+        (node) => designFields.before(node)[field] && t - (designFields.changedAt(node)[field] ?? 0) < LATELY_US,
+      ),
   }
 }
 

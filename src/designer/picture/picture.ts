@@ -9,7 +9,7 @@ import { linkedConnections } from '../components/topology.ts'
 import type { Design } from '../design.ts'
 import { requireDesign } from '../document/readDesign.ts'
 import { positionsOf } from '../layout/positions.ts'
-import type { DesignMessage } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
 import { type Activity, activityOf } from './activity.ts'
 import { componentPart, describeComponent } from './components.ts'
 import { linkOf, troubleOf } from './connections.ts'
@@ -38,8 +38,8 @@ export function pictureOf(written: DesignDocument): Picture<Activity> {
 }
 
 /** Work flows forwards, and only errors flow back. Everything else appears when playback is slow enough to follow it. */
-function message(flight: Flight): MessageLook {
-  const { type } = flight.message as DesignMessage
+function message(flight: Flight<DesignTrace>): MessageLook {
+  const { type } = flight.message
   if (type === 'request' || type === 'delivery') return { shape: 'request' }
   return type === 'error' || type === 'nack' ? {} : { isMinor: true, skipsStreams: true }
 }

@@ -3,7 +3,7 @@ import { DISTURBED, HELD, NOT_EXERCISED, SUSPENDED } from '../../sim/claim.ts'
 import type { EventRef } from '../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, Untyped } from '../../sim/trace.ts'
 import { runMonitor } from '../testing/simulate.ts'
 import { finishesInTime } from './finishesInTime.ts'
 
@@ -16,10 +16,10 @@ const fault = (ms: number, text: string) => at(ms, { type: 'intervention', text 
 const crash = (ms: number) => at(ms, { type: 'node.crashed', node: 'worker' })
 const restart = (ms: number) => at(ms, { type: 'node.restarted', node: 'worker' })
 
-type Options = Partial<Parameters<typeof finishesInTime<SortedMap<EventRef>>>[0]>
+type Options = Partial<Parameters<typeof finishesInTime<SortedMap<EventRef>, Untyped>>[0]>
 
 function judge(history: readonly TraceEvent[], options: Options = {}) {
-  const monitor = finishesInTime<SortedMap<EventRef>>({
+  const monitor = finishesInTime<SortedMap<EventRef>, Untyped>({
     start: SortedMap.EMPTY,
     next: (items, event, id) => {
       if (event.type !== 'message.sent') return items

@@ -4,7 +4,7 @@ import { callsWithoutTimeout } from '../../designer/document/warnings.ts'
 import { stepsOf, targetsOf } from '../../designer/document/wiring.ts'
 import { measureDesign } from '../../designer/measurements/measureDesign.ts'
 import type { ComponentMeasurements, Measurements } from '../../designer/measurements/measurements.ts'
-import type { DesignMessage, Failure } from '../../designer/messages.ts'
+import type { DesignTrace, Failure, Reply } from '../../designer/messages.ts'
 import { componentsByNode } from '../../designer/nodeIds.ts'
 import { type Target, targetIn, WINDOW_US, windowEnd } from '../../designer/objectives/successWindows.ts'
 import { describeObjective } from '../../designer/objectives/wording.ts'
@@ -18,7 +18,7 @@ import type { ViolationCause } from './weakPoints.ts'
 
 /** `at` is the time of the violation (µs), and `evidence` has the ids of the events that prove it. */
 interface TracedViolation {
-  readonly trace: Iterable<TraceEvent>
+  readonly trace: Iterable<TraceEvent<DesignTrace>>
   readonly at: number
   readonly evidence: readonly number[]
   /** When the run's fault ended (µs). Only a `recovery` objective needs it. */
@@ -70,9 +70,10 @@ function causeOfFailedRequests(
   const endUs = windowEnd(firstWindowUs, period.fromUs)
   const window = { fromUs: endUs - WINDOW_US, untilUs: endUs }
   const { counts, withinMs } = targetIn(design, objective)
-  const isInWindow = (request: OperationInvoked) => request.t >= window.fromUs && request.t < endUs && counts(request)
+  const isInWindow = (request: OperationInvoked<DesignTrace>) =>
+    request.t >= window.fromUs && request.t < endUs && counts(request)
   const { total, failed, late } = sortRequests(violation, isInWindow, withinMs * US_PER_MS)
-  const includes = ({ id }: OperationInvoked) => failed.has(id) || late.has(id)
+  const includes = ({ id }: OperationInvoked<DesignTrace>) => failed.has(id) || late.has(id)
   const measured = measureDesign(design, violation.trace, { ...period, includes })
   // A request that is still waiting at the end of the period is explained by where it waits.
   const errors = measured.failures.filter(({ cause }) => cause !== 'unanswered')
@@ -124,16 +125,16 @@ function sortRequests(
 
 /** Measures from the moment when the message was accepted. */
 function causeOfBacklog(design: Design, violation: TracedViolation): ViolationCause {
-  const acceptance = firstEvidence(violation) as MessageSent
+  const acceptance = firstEvidence(violation) as MessageSent<DesignTrace>
   const period = { fromUs: acceptance.t, untilUs: violation.at }
   const measured = measureDesign(design, violation.trace, period)
   const components = componentsByNode(design)
   const { id: queue, leaseMs } = components.get(acceptance.from) as Queue
-  const { job: message } = acceptance.message as DesignMessage & { job: number }
+  const { job: message } = acceptance.message as Extract<Reply, { type: 'stored' }>
   let deliveries = 0
   let lastFailure: Failure | null = null
   for (const event of eventsUntil(violation)) {
-    const sent = event.type === 'message.sent' ? (event.message as DesignMessage) : null
+    const sent = event.type === 'message.sent' ? event.message : null
     if (sent?.type === 'delivery' && sent.message === message) deliveries += 1
     if (sent?.type === 'nack' && sent.message === message) lastFailure = sent.failure
   }
@@ -162,14 +163,14 @@ function causeOfBacklog(design: Design, violation: TracedViolation): ViolationCa
 
 /** Names the first repetition on the way to the write: a retry, or a redelivery. */
 function explainDuplicate(design: Design, violation: TracedViolation): LocalizedText {
-  const first = firstEvidence(violation) as MessageSent
-  const { request, path } = first.message as DesignMessage & { request: number; path: string }
+  const first = firstEvidence(violation) as MessageSent<DesignTrace>
+  const { request, path } = first.message as Extract<Reply, { type: 'written' }>
   const components = componentsByNode(design)
   const idOf = (node: string) => components.get(node)?.id ?? node
   const written = texts.writtenTwice(idOf(first.from), first.t, violation.at)
   for (const event of eventsUntil(violation)) {
     if (event.type !== 'message.sent') continue
-    const sent = event.message as DesignMessage
+    const sent = event.message
     if ((sent.type !== 'request' && sent.type !== 'delivery') || sent.request !== request) continue
     if (sent.path !== '' && !`${path}.`.startsWith(`${sent.path}.`)) continue
     const [from, to] = [idOf(event.from), idOf(event.to)]
@@ -237,13 +238,13 @@ function notable<Item>(items: readonly Item[], sizeOf: (item: Item) => number): 
   return items.filter((item, index) => index === 0 || sizeOf(item) >= NOTABLE_SHARE * total).slice(0, NAMED_MAX)
 }
 
-function firstEvidence({ trace, evidence }: TracedViolation): TraceEvent {
+function firstEvidence({ trace, evidence }: TracedViolation): TraceEvent<DesignTrace> {
   let id = 0
   for (const event of trace) if (id++ === evidence[0]) return event
   throw new Error('A violation has no evidence.')
 }
 
-function* eventsUntil({ trace, at }: TracedViolation): Generator<TraceEvent> {
+function* eventsUntil({ trace, at }: TracedViolation): Generator<TraceEvent<DesignTrace>> {
   for (const event of trace) {
     if (event.t > at) return
     yield event

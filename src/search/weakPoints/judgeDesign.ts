@@ -2,7 +2,8 @@
 // can run it.
 import type { Design, Objective } from '../../designer/design.ts'
 import { requireDesign } from '../../designer/document/readDesign.ts'
-import type { DesignMessage } from '../../designer/messages.ts'
+import type { DesignTrace } from '../../designer/messages.ts'
+import { asDesignEvents } from '../../designer/messages.ts'
 import { componentsByNode } from '../../designer/nodeIds.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
@@ -92,14 +93,18 @@ function isDecided(simulation: Simulation, id: string, objective: Objective, unt
 }
 
 /** True if the run has a fault, and no request or message was sent to its component, or by it. */
-function missesTraffic(design: Design, { interventions: [fault] }: Run, trace: Iterable<TraceEvent>): boolean {
+function missesTraffic(
+  design: Design,
+  { interventions: [fault] }: Run,
+  trace: Iterable<TraceEvent<DesignTrace>>,
+): boolean {
   if (!fault) return false
   const components = componentsByNode(design)
   const faulty = components.get(nodeOf(fault))
   if (!faulty) return false
   for (const event of trace) {
     if (event.type !== 'message.sent') continue
-    const { type } = event.message as DesignMessage
+    const { type } = event.message
     const involvesFaulty = components.get(event.to) === faulty || components.get(event.from) === faulty
     if (involvesFaulty && (type === 'request' || type === 'delivery')) return false
   }
@@ -111,8 +116,10 @@ function nodeOf(fault: Intervention): string {
   return 'node' in fault ? fault.node : ''
 }
 
-function traceOf(pattern: Pattern, run: Run, simulation: Simulation): Iterable<TraceEvent> {
-  return simulation.start === 0 ? simulation.trace : fullTrace({ ...run, until: simulation.now }, pattern)
+function traceOf(pattern: Pattern, run: Run, simulation: Simulation): Iterable<TraceEvent<DesignTrace>> {
+  return asDesignEvents(
+    simulation.start === 0 ? simulation.trace : fullTrace({ ...run, until: simulation.now }, pattern),
+  )
 }
 
 function explainViolations(design: Design, pattern: Pattern, run: Run, simulation: Simulation): ObjectiveViolation[] {

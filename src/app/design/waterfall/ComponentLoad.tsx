@@ -2,6 +2,7 @@
 import type { ServerComponent } from '../../../designer/components/turn.ts'
 import { tallyResults } from '../../../designer/measurements/tallyResults.ts'
 import { componentsByNode, nodeIdsOf } from '../../../designer/nodeIds.ts'
+import { designFields } from '../../../designer/shownFields.ts'
 import { describeFailure } from '../../../search/weakPoints/causeTexts.ts'
 import { nameComponents } from '../../../search/weakPoints/componentNames.ts'
 import { recording } from '../../../session/store.ts'
@@ -56,8 +57,8 @@ function Occupancy({ server }: { readonly server: ServerComponent }) {
   const t = useTexts(waterfallTexts)
   const { nodes } = useFrame().snapshot
   const { replicas, workers, queue } = server
-  const sumOf = (field: string) =>
-    nodeIdsOf(server).reduce((sum, id) => sum + Number(nodes[id]?.context[field] ?? 0), 0)
+  const sumOf = (field: 'busy' | 'queued') =>
+    nodeIdsOf(server).reduce((sum, id) => sum + (designFields.of(nodes[id])[field] ?? 0), 0)
   return (
     <section className={css.section}>
       <h4>{t.load(replicas)}</h4>

@@ -4,7 +4,6 @@ import type { Design } from '../../../designer/design.ts'
 import { routeOfRequest, type TracedRequest } from '../../../designer/measurements/requestList.ts'
 import { spansOfRequest } from '../../../designer/measurements/spans.ts'
 import { waterfallOf } from '../../../designer/measurements/waterfall.ts'
-import type { Result } from '../../../designer/messages.ts'
 import { describeFailure } from '../../../search/weakPoints/causeTexts.ts'
 import { nameComponents } from '../../../search/weakPoints/componentNames.ts'
 import type { Side } from '../../../session/side.ts'
@@ -44,7 +43,7 @@ export function RequestWaterfall({ design, side, request }: Props) {
 function describeOutcome(design: Design, { completed, durationUs }: TracedRequest, language: Language): string {
   const t = waterfallTexts[language]
   if (!completed) return t.waiting(durationUs)
-  const result = completed.value as Result | null
+  const result = completed.value
   if (typeof result === 'string') return result === 'degraded' ? t.degraded(durationUs) : t.succeeded(durationUs)
   const cause = describeFailure(result ?? { cause: 'client-down', at: completed.client, caller: null })
   return t.failed(durationUs, nameComponents(cause, design)[language])

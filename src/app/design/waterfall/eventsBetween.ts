@@ -1,3 +1,4 @@
+import type { DesignTrace } from '../../../designer/messages.ts'
 import type { Recording } from '../../../sim/replay/recording.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 
@@ -6,7 +7,7 @@ export function* eventsBetween(
   { events, countAt }: Recording,
   fromUs: number,
   untilUs = Number.POSITIVE_INFINITY,
-): Generator<TraceEvent> {
+): Generator<TraceEvent<DesignTrace>> {
   const end = countAt(untilUs)
-  for (let id = countAt(fromUs - 1); id < end; id++) yield events.at(id) as TraceEvent
+  for (let id = countAt(fromUs - 1); id < end; id++) yield events.at(id) as TraceEvent<DesignTrace>
 }

@@ -3,11 +3,13 @@ import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { Design } from '../../design.ts'
 import { measureDesign } from '../../measurements/measureDesign.ts'
+import { asDesignEvents } from '../../messages.ts'
 
 const WINDOW_S = 3
 
 export function loadOf(design: Design, id: string, { trace, t }: RunInstant) {
-  const measured = measureDesign(design, trace, { fromUs: t - WINDOW_S * US_PER_S, untilUs: t }).components[id]
+  const measured = measureDesign(design, asDesignEvents(trace), { fromUs: t - WINDOW_S * US_PER_S, untilUs: t })
+    .components[id]
   if (!measured) throw new Error(`The design has no server ${id}.`)
   return {
     perSecond: Math.round(measured.received / WINDOW_S),
@@ -22,7 +24,7 @@ export function loadOf(design: Design, id: string, { trace, t }: RunInstant) {
 export function failurePercent({ trace, t }: RunInstant, route?: string): number {
   const included = new Set<number>()
   const ended = { all: 0, failed: 0 }
-  for (const event of trace) {
+  for (const event of asDesignEvents(trace)) {
     if (event.type === 'operation.invoked' && (!route || event.operation.route === route)) included.add(event.id)
     if (event.type !== 'operation.completed' || !included.has(event.id) || event.t <= t - WINDOW_S * US_PER_S) continue
     ended.all += 1
