@@ -2,18 +2,16 @@
 
 import type { Condition, Goal, GoalPart } from '../pattern-api/challenge.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
-import type { Json } from '../sim/json.ts'
 import type { Outcome, TraceEvent, TraceTypes } from '../sim/trace.ts'
+import type { EventOf } from '../sim/violation.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export const LOSS: readonly InterventionKind[] = ['partition', 'cut', 'drop', 'dropMessage']
 export const DELAY: readonly InterventionKind[] = ['delay', 'delayMessage']
 export const NETWORK: readonly InterventionKind[] = [...LOSS, ...DELAY]
 
-type EventOf<Type, T extends TraceTypes> = TraceEvent<T> & { readonly type: Type }
-
 /** Met by an event of this type for which `matches` returns true. */
-export function happens<Type extends TraceEvent['type'], T extends TraceTypes = TraceTypes>(
+export function happens<Type extends TraceEvent<TraceTypes>['type'], T extends TraceTypes = TraceTypes>(
   type: Type,
   matches: (event: EventOf<Type, T>) => boolean,
 ): Condition {
@@ -27,23 +25,10 @@ export function enters(state: string, node?: string): Condition {
   return happens('node.state', (event) => event.state === state && (node ?? event.node) === event.node)
 }
 
-/** Met when a displayed field of `node` (or of any node) takes a matching value. */
-export function shows(field: string, matches: (value: Json) => boolean, node?: string): Condition {
-  return happens('node.context', (event) => {
-    const value = event.changes[field]
-    return value !== undefined && matches(value) && (node ?? event.node) === event.node
-  })
-}
-
-/** Met when `node` (or any node) sends a message of this type. */
-export function sends(type: string, node?: string): Condition {
-  return happens('message.sent', ({ message, from }) => message.type === type && (node ?? from) === from)
-}
-
 /** Returns `happens` and `sends` for a pattern's own messages, timers and operations. */
 export function typedConditions<T extends TraceTypes>() {
   return {
-    happens: <Type extends TraceEvent['type']>(type: Type, matches: (event: EventOf<Type, T>) => boolean) =>
+    happens: <Type extends TraceEvent<TraceTypes>['type']>(type: Type, matches: (event: EventOf<Type, T>) => boolean) =>
       happens(type, matches),
     /** Met when `node` (or any node) sends a message of this type. */
     sends: (type: T['message']['type'], node?: string) =>

@@ -1,7 +1,8 @@
 import type { ElectionSettings } from '../../patterns/leader-election/parameters.ts'
 import { coordinatorTimeoutMs, timingOf } from '../../patterns/leader-election/protocol/timing.ts'
+import type { ElectionTrace } from '../../patterns/leader-election/protocol/trace.ts'
 import { displayLeader, ELECTION_TIMERS, heartbeatInterval, leaderField, startElection } from '../common/elections.ts'
-import type { Contract } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 import { nodesAbove, nodesBelow } from './ranks.ts'
 
 const role = 'bullyNode'
@@ -39,7 +40,7 @@ const messages = {
   },
 }
 
-export const contract: Contract = {
+export const contract = defineContract<ElectionTrace>()({
   role,
   states: ['follower', 'electing', 'waiting', 'leader'],
   fields: { leader: leaderField },
@@ -93,4 +94,4 @@ export const contract: Contract = {
     },
   },
   display: displayLeader,
-}
+})

@@ -1,5 +1,7 @@
+import type { BreakerTrace } from '../../patterns/circuit-breaker/protocol/trace.ts'
 import { call } from '../common/callField.ts'
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const why: Field = {
   type: { oneOf: ['error', 'timeout'] },
@@ -24,7 +26,7 @@ function display({ input, display: { state, fields }, previous, handler, sent }:
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<BreakerTrace>()({
   role: 'breaker',
   others: ['service'],
   states: ['closed', 'open', 'halfOpen'],
@@ -128,4 +130,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -11,7 +11,9 @@ import {
   type ParticipantRecord,
   participantFields,
 } from '../../patterns/two-phase-commit/protocol/participant.ts'
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { TwoPhaseTrace } from '../../patterns/two-phase-commit/protocol/trace.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 import { helpers } from './helpers.ts'
 
 const tx: Field = {
@@ -31,7 +33,7 @@ function display({ input, event, previous, disk }: StepSummary): Display {
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<TwoPhaseTrace>()({
   role: 'participant',
   others: [COORDINATOR],
   settings: {
@@ -140,4 +142,4 @@ export const contract: Contract = {
   },
   helpers,
   display,
-}
+})

@@ -56,14 +56,14 @@ export const heartbeatInterval: Setting = {
   },
 }
 
-export const startElection: IncomingEvent = {
+export const startElection = {
   isAction: true,
   help: {
     en: 'An operator asks this node to start an election now.',
     fr: 'Un opérateur demande à ce nœud de lancer une élection sans attendre.',
   },
   fields: {},
-}
+} satisfies IncomingEvent
 
 export const ELECTION_TIMERS = {
   electionTimeout: {

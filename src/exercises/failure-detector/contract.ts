@@ -1,5 +1,7 @@
 import { idsOf } from '../../pattern-parts/topologies.ts'
-import type { Contract, Display, StepSummary } from '../contract.ts'
+import type { HeartbeatTrace } from '../../patterns/heartbeat/protocol/trace.ts'
+import type { Display, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 /** The picture drains each server's gauge from `since`, over the timeout in `patience`. */
 function display({ input, display: { fields }, previous, handler, event, elapsed }: StepSummary): Display {
@@ -17,7 +19,7 @@ function display({ input, display: { fields }, previous, handler, event, elapsed
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<HeartbeatTrace>()({
   role: 'watcher',
   others: ['node'],
   fields: {
@@ -55,4 +57,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -1,5 +1,7 @@
 import { BEFORE_FIRST_TOKEN } from '../../patterns/split-brain/protocol/messages.ts'
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { SplitBrainTrace } from '../../patterns/split-brain/protocol/trace.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const token: Field = {
   type: 'integer',
@@ -27,7 +29,7 @@ function display({ previous, sent, disk }: StepSummary): Display {
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<SplitBrainTrace>()({
   role: 'storage',
   others: ['node'],
   settings: {},
@@ -118,4 +120,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

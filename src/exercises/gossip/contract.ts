@@ -1,7 +1,9 @@
 import { neighboursOf } from '../../patterns/peer-to-peer/protocol/neighbours.ts'
-import type { Contract, Display, Fields, StepSummary } from '../contract.ts'
+import type { GossipTrace } from '../../patterns/peer-to-peer/protocol/trace.ts'
+import type { Display, Fields, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
-const update: Fields = {
+const update = {
   news: {
     type: 'integer',
     help: {
@@ -16,7 +18,7 @@ const update: Fields = {
       fr: 'L’identifiant du nœud qui a publié la mise à jour, ou une chaîne vide s’il n’y en a pas encore.',
     },
   },
-}
+} satisfies Fields
 
 /** The picture draws a line from the node that delivered the update. */
 function display({ display: { fields }, previous, event }: StepSummary): Display {
@@ -27,7 +29,7 @@ function display({ display: { fields }, previous, event }: StepSummary): Display
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<GossipTrace>()({
   role: 'peer',
   neighbours: ({ id, nodes, settings }) => neighboursOf(id, nodes, Number(settings.neighbours)),
   fields: update,
@@ -84,4 +86,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -4,9 +4,11 @@ import {
   SHOWN_KEYS,
   type StoredValue,
 } from '../../patterns/idempotence/protocol/service.ts'
-import type { Contract, Display, Fields, StepSummary } from '../contract.ts'
+import type { IdempotenceTrace } from '../../patterns/idempotence/protocol/trace.ts'
+import type { Display, Fields, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
-const attemptFields: Fields = {
+const attemptFields = {
   call: {
     type: 'integer',
     help: {
@@ -21,7 +23,7 @@ const attemptFields: Fields = {
       fr: 'Le numéro de la tentative. Le client ignore les réponses à ses tentatives précédentes.',
     },
   },
-}
+} satisfies Fields
 
 /** The picture and the node's label show what is on the disk. */
 function display({ display: { fields }, disk }: StepSummary): Display {
@@ -38,7 +40,7 @@ function display({ display: { fields }, disk }: StepSummary): Display {
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<IdempotenceTrace>()({
   role: 'service',
   others: ['client'],
   fields: {
@@ -152,4 +154,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -1,7 +1,9 @@
 import { idsOf } from '../../pattern-parts/topologies.ts'
 import { checkPeriodMs, type LoadBalancingSettings } from '../../patterns/load-balancing/parameters.ts'
+import type { LoadBalancingTrace } from '../../patterns/load-balancing/protocol/trace.ts'
 import { call } from '../common/callField.ts'
-import type { Contract, Display, Field, JsonObject, StepSummary } from '../contract.ts'
+import type { Display, Field, JsonObject, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const checkNumber: Field = {
   type: 'integer',
@@ -21,7 +23,7 @@ function display({ input, display: { fields } }: StepSummary): Display {
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<LoadBalancingTrace>()({
   role: 'balancer',
   others: ['server'],
   fields: {
@@ -134,4 +136,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

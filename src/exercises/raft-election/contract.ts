@@ -1,5 +1,7 @@
+import type { ElectionTrace } from '../../patterns/leader-election/protocol/trace.ts'
 import { displayLeader, ELECTION_TIMERS, heartbeatInterval, leaderField, startElection } from '../common/elections.ts'
-import type { Contract, Display, Field, Fields, StepSummary } from '../contract.ts'
+import type { Display, Field, Fields, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const role = 'raftNode'
 
@@ -21,13 +23,13 @@ const votedFor: Field = {
   },
 }
 
-const vote: Fields = {
+const vote = {
   term,
   voteGranted: {
     type: 'boolean',
     help: { en: 'True if the sender votes for the candidate.', fr: 'Vrai si l’expéditeur vote pour le candidat.' },
   },
-}
+} satisfies Fields
 
 /** Every node both sends and receives each of these. */
 export const messages = {
@@ -65,7 +67,7 @@ export function displayElection(step: StepSummary): Display {
   return { state, fields: { ...fields, votes: state === 'follower' ? [] : (fields.votes ?? []) } }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<ElectionTrace>()({
   role,
   states: ['follower', 'candidate', 'leader'],
   fields: {
@@ -97,4 +99,4 @@ export const contract: Contract = {
   timers: ELECTION_TIMERS,
   records: { currentTerm, votedFor },
   display: displayElection,
-}
+})

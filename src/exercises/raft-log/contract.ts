@@ -1,8 +1,10 @@
 // The contract of `raft-election`, plus the log. Everything that it adds to the memory and to the servers' messages is
 // optional, so that an answer to that exercise runs here unchanged. The claims report what such an answer leaves out.
 import { formatEntry } from '../../patterns/consensus/protocol/fields.ts'
+import type { ConsensusTrace } from '../../patterns/consensus/protocol/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import type { Contract, Display, Field, StepSummary, ValueType } from '../contract.ts'
+import type { Display, Field, StepSummary, ValueType } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 import { displayElection, contract as election, messages as electionMessages } from '../raft-election/contract.ts'
 import type { LogEntry } from '../raft-election/trace.ts'
 
@@ -107,7 +109,7 @@ function display(step: StepSummary): Display {
   return { state, fields: { ...others, members, log, committed } }
 }
 
-export const contract = {
+export const contract = defineContract<ConsensusTrace>()({
   ...election,
   role,
   fields: {
@@ -182,4 +184,4 @@ export const contract = {
   },
   showsBeforeSending: true,
   display,
-} satisfies Contract
+})

@@ -1,6 +1,9 @@
 // The contract of `raft-log`, plus the result of a command. What it adds is optional, so that an answer to that exercise
 // runs here unchanged.
-import type { Contract, Display, StepSummary } from '../contract.ts'
+
+import type { ConsensusTrace } from '../../patterns/consensus/protocol/trace.ts'
+import type { Display, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 import { contract as raft } from '../raft-log/contract.ts'
 import { isJsonObject } from '../valueType.ts'
 
@@ -14,7 +17,7 @@ function display(step: StepSummary): Display {
   return { state, fields: { ...fields, data: pairs.map(([key, value]) => `${key}=${JSON.stringify(value)}`) } }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<ConsensusTrace>()({
   ...raft,
   fields: {
     ...raft.fields,
@@ -65,4 +68,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

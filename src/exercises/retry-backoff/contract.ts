@@ -1,4 +1,6 @@
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { RetryTrace } from '../../patterns/retry/protocol/trace.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const call: Field = {
   type: 'integer',
@@ -17,7 +19,7 @@ function display({ openOperations }: StepSummary): Display {
   return { state: openOperations > 0 ? 'waiting' : 'idle', fields: { open: openOperations } }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<RetryTrace>()({
   role: 'client',
   others: ['service'],
   settings: {
@@ -105,4 +107,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -2,7 +2,9 @@ import { idsOf } from '../../pattern-parts/topologies.ts'
 import { KEY_PREFIX, sagaOfKey } from '../../patterns/saga/protocol/ledger.ts'
 import { CLIENT } from '../../patterns/saga/protocol/messages.ts'
 import { parseProgress } from '../../patterns/saga/protocol/sagaMachine.ts'
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { SagaTrace } from '../../patterns/saga/protocol/trace.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const saga: Field = { type: 'integer', help: { en: 'The id of the saga.', fr: 'L’identifiant de la saga.' } }
 
@@ -16,7 +18,7 @@ function display({ disk }: StepSummary): Display {
   return { state, fields: { underWay, rollingBack } }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<SagaTrace>()({
   role: 'orchestrator',
   others: ['service'],
   settings: {
@@ -132,4 +134,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})

@@ -1,6 +1,8 @@
 import { type AcceptorState, BLANK } from '../../patterns/paxos/protocol/acceptor.ts'
 import { numberOf, type Propose, requestedValue } from '../../patterns/paxos/protocol/messages.ts'
-import type { Contract, Display, Field, StepSummary } from '../contract.ts'
+import type { PaxosTrace } from '../../patterns/paxos/protocol/trace.ts'
+import type { Display, Field, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 const ballot: Field = {
   type: 'integer',
@@ -97,7 +99,7 @@ function displayAcceptor({ display, disk }: StepSummary): Display {
   return { state: fields.promised > 0 ? 'promised' : 'idle', fields }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<PaxosTrace>()({
   role: 'proposer',
   extraRoles: ['acceptor'],
   others: ['acceptor'],
@@ -172,4 +174,4 @@ export const contract: Contract = {
     },
   },
   display: (step) => (step.input.role === 'proposer' ? displayProposer(step) : displayAcceptor(step)),
-}
+})

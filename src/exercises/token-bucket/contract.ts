@@ -1,5 +1,7 @@
+import type { RateLimiterTrace } from '../../patterns/rate-limiter/protocol/trace.ts'
 import { call } from '../common/callField.ts'
-import type { Contract, Display, StepSummary } from '../contract.ts'
+import type { Display, StepSummary } from '../contract.ts'
+import { defineContract } from '../defineContract.ts'
 
 /** The picture refills the bucket from the time `at`, and the node's label counts the rejections. */
 function display({ display: { state, fields }, previous, sent, elapsed }: StepSummary): Display {
@@ -16,7 +18,7 @@ function display({ display: { state, fields }, previous, sent, elapsed }: StepSu
   }
 }
 
-export const contract: Contract = {
+export const contract = defineContract<RateLimiterTrace>()({
   role: 'limiter',
   fields: {
     tokens: {
@@ -85,4 +87,4 @@ export const contract: Contract = {
     },
   },
   display,
-}
+})
