@@ -12,7 +12,14 @@ import { resolveMentions } from '../../text/mentions.ts'
 import { findNeededFaults, type NeededFault } from './neededFaults.ts'
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
-import { DECISIVE_FAULT, describeNoRemedy, FAULTS_NOT_TESTED, NO_FAULT_NEEDED, REMEDIES_NOT_TESTED } from './texts.ts'
+import {
+  DECISIVE_FAULT,
+  describeMessageFault,
+  describeNoRemedy,
+  FAULTS_NOT_TESTED,
+  NO_FAULT_NEEDED,
+  REMEDIES_NOT_TESTED,
+} from './texts.ts'
 
 const STEPS_MAX = 6
 
@@ -25,12 +32,13 @@ export interface Findings {
   readonly areAllRemediesTested: boolean
 }
 
+export const hasRemedies = ({ program, design }: Run): boolean => program === undefined && !design
+
 /** Takes up to a few seconds, so the page calls it in a worker. `at` is the time of the violation (µs). */
 export function testViolation(run: Run, pattern: Pattern, claim: Claim, at: number, eventsMax?: number): Findings {
   const neededFaults = findNeededFaults(run, pattern, claim, at, createReplayer(pattern, claim.id, eventsMax))
   const replayer = createReplayer(pattern, claim.id, eventsMax)
-  const hasRemedies = run.program === undefined && !run.design
-  const remedies = hasRemedies ? testRemedies(run, pattern, claim, replayer) : null
+  const remedies = hasRemedies(run) ? testRemedies(run, pattern, claim, replayer) : null
   return { neededFaults, remedies, areAllRemediesTested: replayer.isComplete() }
 }
 
@@ -58,9 +66,9 @@ export interface Explanation extends Pick<Account, 'what' | 'marks' | 'diagram'>
 export function explain(run: Run, pattern: Pattern, claim: Claim, account: Account, findings?: Findings): Explanation {
   const { what, marks, diagram } = account
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
-  const faults = (findings?.neededFaults ?? []).map(({ fault, isDecisive }) => ({
-    at: startTime(fault),
-    says: resolveMentions(describeFault(fault), topology),
+  const faults = (findings?.neededFaults ?? []).map(({ fault, isDecisive, sent }) => ({
+    at: Math.max(startTime(fault), sent?.t ?? 0),
+    says: resolveMentions(sent ? describeMessageFault(fault, sent, pattern) : describeFault(fault), topology),
     fault,
     ...(isDecisive && { note: DECISIVE_FAULT }),
   }))

@@ -6,6 +6,7 @@ import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { isFault } from '../../sim/interventionCategory.ts'
 import type { Run } from '../../sim/run.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { EventOf } from '../../sim/violation.ts'
 import { withValidInterventions } from '../validInterventions.ts'
 import { accountIn } from './account.ts'
 import type { Replayer } from './replay.ts'
@@ -14,6 +15,8 @@ export interface NeededFault {
   readonly fault: Intervention
   /** True if the run without this one fault has no violation. Otherwise, other faults can take its place. */
   readonly isDecisive: boolean
+  /** For a fault on a single message: the event that sent it. */
+  readonly sent?: EventOf<'message.sent'> | undefined
 }
 
 /**
@@ -60,11 +63,19 @@ export function findNeededFaults(
     count = needed.length
     removeEach((violatedAt) => violatedAt !== undefined)
   }
+  const trace = needed.some(isOnMessage) ? (replayer.replay(run)?.trace ?? []) : []
+  const sendings = trace.filter((event) => event.type === 'message.sent')
   const result = allFaults
     .filter((fault) => needed.includes(fault))
-    .map((fault) => ({ fault, isDecisive: violatedWithout(fault, allFaults) === undefined }))
+    .map((fault) => ({
+      fault,
+      isDecisive: violatedWithout(fault, allFaults) === undefined,
+      sent: isOnMessage(fault) ? sendings.find(({ id }) => id === fault.message) : undefined,
+    }))
   return replayer.isComplete() ? result : null
 }
+
+const isOnMessage = (fault: Intervention) => fault.kind === 'dropMessage' || fault.kind === 'delayMessage'
 
 function findInvolvedNodes(run: Run, pattern: Pattern, claim: Claim, { replay }: Replayer): string[] {
   const { marks, steps } = accountIn(run, pattern, replay(run)?.trace ?? [], claim)

@@ -2,11 +2,14 @@
 import type { Pattern, Variant } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
 import type { Claim } from '../../sim/claim.ts'
+import type { Intervention } from '../../sim/intervention.ts'
 import type { ParameterValue } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
+import type { EventOf } from '../../sim/violation.ts'
 import { formatDuration } from '../../text/durations.ts'
 import { joinWithAnd } from '../../text/grammar.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
+import { messageInSentence } from '../../text/messageNames.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { NNBSP } from '../../text/punctuation.ts'
 
@@ -78,6 +81,20 @@ export function describeMeasuredCost(before: RunCost, after: RunCost): Localized
 export const NO_MEASURED_COST: LocalizedText = {
   en: 'We measured no cost in this run.',
   fr: 'Aucun coût n’a été mesuré dans cette exécution.',
+}
+
+/** Names the message that a fault loses or delays, and its two ends. */
+export function describeMessageFault(
+  fault: Intervention,
+  { from, to, message }: EventOf<'message.sent'>,
+  { messages }: Pattern,
+): LocalizedText {
+  const { en, fr } = inBoth((lang) => messageInSentence(messages, message.type, lang))
+  const delay = fault.kind === 'delayMessage' && formatDuration(fault.byUs)
+  return {
+    en: `@${from} sends ${en} to @${to}, but the network ${delay ? `delays it by ${delay.en}` : 'loses it'}.`,
+    fr: `@${from} envoie ${fr} à @${to}, mais le réseau ${delay ? `retarde ce message de ${delay.fr}` : 'perd ce message'}.`,
+  }
 }
 
 export const DECISIVE_FAULT: LocalizedText = {
