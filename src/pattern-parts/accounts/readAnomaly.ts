@@ -22,6 +22,7 @@ export interface ReadAnomaly<T extends TraceTypes = TraceTypes> {
 export function findReadAnomaly<T extends TraceTypes>(
   calls: readonly RegisterCall<T>[],
   cited: readonly RegisterCall<T>[],
+  prefersReads = false,
 ): ReadAnomaly<T> {
   const reads = cited.filter(({ kind }) => kind === 'read').toSorted((a, b) => b.end - a.end)
   const read = required(reads[0])
@@ -30,7 +31,10 @@ export function findReadAnomaly<T extends TraceTypes>(
   const unwritten = reads.map((one) => findUnwritten(one, sameKey)).find((anomaly) => anomaly)
   return (
     unwritten ??
-    findOutdated(read, sameKey, cited) ?? { kind: read.values.length > 1 ? 'siblings' : 'contradiction', read }
+    findOutdated(read, sameKey, cited, prefersReads) ?? {
+      kind: read.values.length > 1 ? 'siblings' : 'contradiction',
+      read,
+    }
   )
 }
 
@@ -58,6 +62,7 @@ function findOutdated<T extends TraceTypes>(
   read: RegisterCall<T>,
   calls: readonly RegisterCall<T>[],
   cited: readonly RegisterCall<T>[],
+  prefersReads: boolean,
 ): ReadAnomaly<T> | undefined {
   const sources = writesOf(read, calls).filter((write) => !hasFailed(write))
   const lastSource = sources.toSorted((a, b) => (a.end < b.end ? -1 : 1)).at(-1)
@@ -65,8 +70,8 @@ function findOutdated<T extends TraceTypes>(
   const [firstSign] = calls.filter((call) => sharesValue(call, read)).toSorted((a, b) => (a.end < b.end ? -1 : 1))
   const signs = sources.length === 1 && read.values.length === 1 ? [lastSource, firstSign] : [lastSource]
   const earlier = cited.filter((call) => call.end < read.start && !sharesValue(call, read))
-  // A write is the simpler witness, so the writes come first.
-  const witnesses = (['write', 'read'] as const).flatMap((kind) =>
+  // A write is the simpler witness, so by default the writes come first.
+  const witnesses = (prefersReads ? ['read', 'write'] : ['write', 'read']).flatMap((kind) =>
     earlier.filter((call) => call.kind === kind).reverse(),
   )
   for (const older of signs)

@@ -21,6 +21,8 @@ interface WrongReadOptions<T extends TraceTypes> {
   findCauses?(anomaly: ReadAnomaly<T>): readonly AccountStep[]
   /** The values to show for a call, if `accessOf` encodes them. */
   shownValues?(call: RegisterCall<T>): readonly Json[]
+  /** For monotonic reads: compares the read with an earlier read, even if an acknowledged write also shows it to be stale. */
+  readonly prefersReads?: boolean
 }
 
 const MAX_BARS = 4
@@ -29,12 +31,12 @@ const MAX_BARS = 4
 export function explainWrongRead<T extends TraceTypes>(
   violation: Violation<Settings, T>,
   accessOf: AccessOf<T>,
-  { findCauses, shownValues }: WrongReadOptions<T> = {},
+  { findCauses, shownValues, prefersReads }: WrongReadOptions<T> = {},
 ): Account {
   const calls = registerCallsOf(violation, accessOf)
   const evidence = new Set(violation.event.evidence)
   const cited = calls.filter(({ start }) => evidence.has(start))
-  const anomaly = findReadAnomaly(calls, cited)
+  const anomaly = findReadAnomaly(calls, cited, prefersReads)
   const shown = (call: RegisterCall<T>) => ({ ...call, values: shownValues?.(call) ?? call.values })
   const read = shown(anomaly.read)
   const witness = anomaly.witness && shown(anomaly.witness)
