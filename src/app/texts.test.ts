@@ -9,6 +9,7 @@ import { detailTexts } from './lab/inspector/detailTexts.ts'
 import { logTexts } from './lab/log/texts.ts'
 import { shareTexts } from './lab/share/texts.ts'
 import { stageMenuTexts } from './lab/stage/menu/texts.ts'
+import { whyTexts } from './lab/why/texts.ts'
 import { shortcutTexts } from './shell/help/shortcutTexts.ts'
 import { en as sharedEn, fr as sharedFr } from './ui/i18n/allTexts.ts'
 
@@ -23,6 +24,7 @@ const [en, fr] = [sharedEn, sharedFr].map(({ language: lang, ...shared }) => ({
   // `leaders` and `sent` take a list, so they cannot be called with dummy numbers.
   differences: { ...differenceTexts[lang], leaders: differenceTexts[lang].leaders(['n1']) },
   log: logTexts[lang],
+  why: whyTexts[lang],
   narration: { ...narrationTexts[lang], sent: narrationTexts[lang].sent('n1', 'ping', ['n2']) },
 })) as [object, object]
 

@@ -9,6 +9,7 @@ import { type DrawnLinks, drawLinks } from './links/drawLinks.ts'
 import type { Moment } from './moment.ts'
 import type { Picture } from './picture.ts'
 import { drawRegions } from './regions.ts'
+import { drawViolationMarks } from './violation/marks.ts'
 
 /** Its lengths are in the picture's own units, each of which is `fit.scale` px. */
 export interface Drawing extends Size, DrawnLinks {
@@ -86,7 +87,17 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const globalFaults = moment.faultTags.global.map(({ text }) => text).join(' · ')
     if (globalFaults !== '')
       drawText(canvas, 'faults', { x: width / 2, y: MARGIN.top / 2 }, globalFaults, { style: 'note', hue: 'bad' })
-    const shown = highlight(shapes.filter(isShown), moment.highlighted, scene.neverDims)
+    const { violationMarks = [] } = moment
+    if (violationMarks.length > 0) {
+      const obstacles = shapes.flatMap(({ footprint }) => footprint?.box ?? [])
+      const placeOf = (id: string) => places.get(id)
+      drawViolationMarks(canvas, violationMarks, { ...moment, ...fit, width, height, obstacles, placeOf })
+    }
+    const shown = highlight(
+      shapes.filter(isShown),
+      violationMarks.length > 0 ? [] : moment.highlighted,
+      scene.neverDims,
+    )
     const inParts = shown.flatMap(({ message, x, y }) => (message === undefined ? [] : { id: message, x, y }))
     const messages = [...links.messages, ...inParts]
     return { width, height, fit, shapes: shown, places, omitted: scene.omits ?? [], ...links, messages }

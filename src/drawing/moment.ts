@@ -7,6 +7,7 @@ import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { EventLookup } from '../sim/replay/traceBuffer.ts'
 import type { Settings } from '../sim/run.ts'
 import type { TraceTypes, Untyped } from '../sim/trace.ts'
+import type { Mark } from '../sim/violation.ts'
 import type { Language } from '../text/localizedText.ts'
 import type { FaultIcon } from './canvas/faultIcons.ts'
 
@@ -44,6 +45,8 @@ export interface FaultTag {
 export interface Moment<State = unknown> extends SceneProps<State, Settings, Untyped> {
   /** The nodes and parts that stay bright while the rest is dimmed. */
   readonly highlighted: readonly string[]
+  /** What to point out about a violation. Nothing is dimmed while there are any. */
+  readonly violationMarks?: readonly Mark[] | undefined
   /** The id of the message that the user has selected. */
   readonly selectedMessage?: number | undefined
   readonly events: EventLookup

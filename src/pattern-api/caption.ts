@@ -18,8 +18,8 @@ export interface Caption {
   /** Merges repetitions: if consecutive captions belong to the same series, only the first is shown. */
   readonly series?: string
   /**
-   * The ids of the claims whose violation this event can explain. If one of them is violated later, this caption is
-   * given as the reason. The counterexample search also injects faults around this event.
+   * The ids of the claims whose violation this event can explain. A challenge reports it as a near miss, and the
+   * counterexample search injects faults around it.
    */
   readonly explains?: readonly string[]
 }

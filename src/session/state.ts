@@ -101,10 +101,19 @@ export interface SessionState {
   readonly playbackStart: PlaybackStart
   /** How the twin (the second run of a comparison) differs from the open run, or null if there is no twin. */
   readonly comparison: Comparison | null
+  /** The claim whose violation is being explained. It stays through edits, even if the claim then holds. */
+  readonly why: OpenWhy | null
   /** The walkthrough step being shown, or null in the lab (the screen where the user edits runs freely). */
   readonly walkthrough: OpenStep | null
   /** The time (µs) up to which the twin has been simulated, or Infinity if playback need not wait for it. */
   readonly twinFrontier: number
+}
+
+interface OpenWhy {
+  /** It may come from a link, and then be the id of no claim. */
+  readonly claim: string
+  /** True until the playhead has been moved to the violation, which may first have to be simulated. */
+  readonly shouldSeek: boolean
 }
 
 /** A walkthrough step that is open, with what its address needs. */
@@ -118,6 +127,7 @@ export interface OpenOptions {
   readonly playing?: boolean
   /** Opens the run next to a twin. */
   readonly comparison?: Comparison
+  readonly why?: OpenWhy
   /** The walkthrough step that the run belongs to. */
   readonly walkthrough?: OpenStep
   /** Edit history to restore. The run must be its current branch. */
@@ -153,6 +163,8 @@ export interface SessionActions {
   showLesson(lesson: LessonVisit): void
   /** Shows the open run next to a twin with these differences, or alone if `comparison` is null. */
   compare(comparison: Comparison | null): void
+  /** Opens the explanation of a violation, or closes it if `why` is null. */
+  showWhy(why: OpenWhy | null): void
   /**
    * Validates an edit, records it for undo and shows the new run. Every edit goes through here. If the edit takes effect
    * near the end of the run, the run is extended in the same undo step. `atUs` is when it takes effect, by default the
@@ -237,6 +249,7 @@ export const INITIAL_STATE: SessionState = {
   otherEngine: null,
   playbackStart: { atUs: 0, speed: 1, playing: false },
   comparison: null,
+  why: null,
   walkthrough: null,
   twinFrontier: Number.POSITIVE_INFINITY,
 }

@@ -96,6 +96,7 @@ type OpenAction =
   | 'showStartPage'
   | 'showLesson'
   | 'compare'
+  | 'showWhy'
 
 type ChooseRun = (pattern: Pattern) => { readonly run: Run; readonly options: OpenOptions }
 
@@ -150,7 +151,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
   function show({ run, pattern, exercise }: LoadedRun, options: OpenOptions): readonly RunProblem[] {
     const [problem, ...otherProblems] = checkRun(run, pattern)
     if (problem) return reject([problem, ...otherProblems])
-    const { atUs = 0, speed = 'auto', playing = true, comparison = null, walkthrough = null } = options
+    const { atUs = 0, speed = 'auto', playing = true, comparison = null, walkthrough = null, why = null } = options
     const { history = { past: [], tree: createTree(run), future: [] } } = options
     const playbackStart = { atUs, speed, playing }
     branches.reset(history, pattern, {
@@ -159,6 +160,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
       ...NO_NOTICES,
       playbackStart,
       walkthrough,
+      why,
       ...comparisonState(comparison),
     })
     return []
@@ -220,6 +222,7 @@ function createOpenActions(context: ActionContext): Pick<SessionActions, OpenAct
     compare(comparison) {
       if (get().run) set(comparisonState(comparison))
     },
+    showWhy: (why) => set({ why }),
   }
 }
 

@@ -4,6 +4,7 @@
 import type { MarkingJob } from '../marking/jobs.ts'
 import { designKey } from '../runs/designOfRun.ts'
 import type { Answer, Check } from '../runs/grading/answer.ts'
+import type { ViolationJob } from '../runs/why/violationJob.ts'
 import type { Attempt } from '../search/attempt.ts'
 import type { DesignJob } from '../search/weakPoints/judgeDesign.ts'
 import type { Coverage } from '../sim/coverage.ts'
@@ -68,13 +69,14 @@ export type FromWorker =
   /** The response to a ping. The worker also sends one unprompted as soon as its code has loaded. */
   | { readonly type: 'pong' }
 
-/** A job for a worker that searches, grades or marks. Such a worker is sent one job at a time. */
+/** A job for a worker that searches, grades, marks or explains. Such a worker is sent one job at a time. */
 export type ToJobWorker =
   | { readonly type: 'attempt'; readonly attempt: Attempt }
   | { readonly type: 'grade'; readonly answer: Answer }
   | { readonly type: 'checkSeed'; readonly run: Run }
   | { readonly type: 'mark'; readonly job: MarkingJob }
   | { readonly type: 'judgeDesign'; readonly job: DesignJob }
+  | { readonly type: 'testViolation'; readonly job: ViolationJob }
 
 /** Every job ends with `result` or `failed`. Before that, a `grade` job sends each `check`, in order. */
 export type FromJobWorker<Result = unknown> =

@@ -40,6 +40,10 @@ async function runJob(request: ToJobWorker): Promise<unknown> {
     const { judgeDesign } = await import('../search/weakPoints/judgeDesign.ts')
     return judgeDesign(request.job)
   }
+  if (request.type === 'testViolation') {
+    const { runViolationJob } = await import('../runs/why/violationJob.ts')
+    return runViolationJob(request.job)
+  }
   const { gradeAnswer } = await import('../runs/grading/gradeAnswer.ts')
   for await (const check of gradeAnswer(request.answer)) respond({ type: 'check', check })
   return null
@@ -53,7 +57,8 @@ self.onmessage = async ({ data }: MessageEvent<ToWorker | ToJobWorker>) => {
     data.type !== 'grade' &&
     data.type !== 'mark' &&
     data.type !== 'checkSeed' &&
-    data.type !== 'judgeDesign'
+    data.type !== 'judgeDesign' &&
+    data.type !== 'testViolation'
   )
     return receive(data)
   try {

@@ -4,7 +4,9 @@ import { describe, expect, test } from 'vitest'
 import type { Pattern, Situation } from '../../src/pattern-api/definePattern.ts'
 import { simulateSpec } from '../../src/pattern-parts/testing/simulate.ts'
 import { registry } from '../../src/patterns/registry.ts'
+import { accountOf } from '../../src/runs/why/account.ts'
 import { createCaptionFold } from '../../src/session/playback/captionFold.ts'
+import { createHeadlineFinder, withHeadlines } from '../../src/session/playback/headlines.ts'
 import { createAutoPace } from '../../src/session/playback/pace.ts'
 import { presentationOf, withoutSkipped } from '../../src/session/playback/presentation.ts'
 import { createTraceBuffer } from '../../src/sim/replay/traceBuffer.ts'
@@ -31,7 +33,8 @@ function playOpening(pattern: Pattern) {
   const fold = createCaptionFold(pattern.captions(settings, run.variant))
   fold.advance(createTraceBuffer(trace), Number.POSITIVE_INFINITY)
   const presentation = presentationOf(situation)
-  const captions = presentation ? withoutSkipped(fold.captions, presentation) : fold.captions
+  const headlines = createHeadlineFinder((events, id) => accountOf(run, pattern, events, id))(createTraceBuffer(trace))
+  const captions = withHeadlines(presentation ? withoutSkipped(fold.captions, presentation) : fold.captions, headlines)
   const pace = createAutoPace({
     keyEvents: captions,
     flights: fold.flights,

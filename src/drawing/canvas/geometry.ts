@@ -61,6 +61,13 @@ export function contains(box: Box, { x, y }: Point): boolean {
   return x >= box.left && x <= box.right && y >= box.top && y <= box.bottom
 }
 
+/** Returns the area that two boxes have in common. */
+export function overlapOf(a: Box, b: Box): number {
+  const width = Math.min(a.right, b.right) - Math.max(a.left, b.left)
+  const height = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top)
+  return Math.max(0, width) * Math.max(0, height)
+}
+
 export function distanceBetween(a: Point, b: Point): number {
   const dx = b.x - a.x
   const dy = b.y - a.y

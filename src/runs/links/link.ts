@@ -43,6 +43,8 @@ export interface LinkOptions {
   readonly atUs?: number | null
   /** The link opens the run next to a twin with these differences. */
   readonly comparison?: Comparison | null
+  /** The link opens the explanation of this claim's violation. */
+  readonly explainedClaim?: string | undefined
 }
 
 /**
@@ -52,7 +54,7 @@ export interface LinkOptions {
 export async function writeLink(
   run: Run,
   pattern: Pattern,
-  { atUs = null, comparison = null }: LinkOptions = {},
+  { atUs = null, comparison = null, explainedClaim }: LinkOptions = {},
 ): Promise<{ readonly hash: string; readonly tooLong: boolean }> {
   const options = new URLSearchParams()
   const compare = comparison ? printComparison(comparison) : []
@@ -60,6 +62,7 @@ export async function writeLink(
   const packedCompare = comparison?.design && { compare }
   if (!packedCompare) for (const line of compare) options.append('compare', line)
   if (atUs !== null) options.append('at', printTime(atUs))
+  if (explainedClaim !== undefined) options.append('why', explainedClaim)
   // The replacement prepends `&` unless there are no options.
   const suffix = `${String(options).replace(/^(?=.)/, '&')}&${END_MARKER}`
   const readable = writeReadable(run, pattern) + suffix
@@ -94,6 +97,7 @@ type ReadFailure = Extract<ReadResult, { readonly ok: false }>
  * The result of reading a link.
  *
  * - `atUs`: the time at which the link opens.
+ * - `explainedClaim`: the link's `why`, which is not checked, because only a simulation tells if the claim is violated.
  * - `card`: the id of a pattern, or of a part of one, if the link contains nothing else.
  * - `walkthrough`: the walkthrough step that the link points to.
  * - `partial`: for an invalid link, the run without its unreadable parts.
@@ -101,7 +105,12 @@ type ReadFailure = Extract<ReadResult, { readonly ok: false }>
  * - `firstStep`: for a link to an unknown step, the start of its walkthrough.
  */
 export type LinkReadResult =
-  | (ReadSuccess & { readonly atUs: number | null; readonly card: string | null; readonly walkthrough?: StepRef })
+  | (ReadSuccess & {
+      readonly atUs: number | null
+      readonly card: string | null
+      readonly explainedClaim?: string
+      readonly walkthrough?: StepRef
+    })
   | (ReadFailure & {
       readonly partial?: Extract<PartialReadResult, { readonly ok: true }>
       readonly pattern?: Pattern
@@ -135,9 +144,15 @@ export async function readExtractedLink(
   const result = 'why' in draft ? ({ ok: false, why: draft.why } as const) : await readDraft(draft, load)
   const isIncomplete = isTruncated(link, draft)
   const playheadTime = readPlayheadTime(link)
+  const explainedClaim = link.params.find(([name]) => name === 'why')?.[1]
   // `playheadTime` is an error message if the link's `at` is invalid.
   if (result.ok && !isIncomplete && (playheadTime === null || typeof playheadTime === 'number'))
-    return { ...result, atUs: playheadTime, card: link.params.length === 0 ? link.id : null }
+    return {
+      ...result,
+      atUs: playheadTime,
+      card: link.params.length === 0 ? link.id : null,
+      ...(explainedClaim && { explainedClaim }),
+    }
   const pattern = (await load(link.id).catch(() => null)) ?? undefined
   const why = isIncomplete
     ? errorTexts.truncatedLink
@@ -213,10 +228,11 @@ const RESERVED_NAMES = [
   'note',
   'at',
   'compare',
+  'why',
 ]
 
 /** The only names that a packed link may have. Everything else about its run is inside `z`. */
-const PACKED_LINK_NAMES = ['z', 'at', 'compare']
+const PACKED_LINK_NAMES = ['z', 'at', 'compare', 'why']
 
 /**
  * If the failure is an unknown parameter, returns an error whose suggestions include the reserved names, since it may

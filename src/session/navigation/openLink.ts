@@ -40,7 +40,7 @@ export async function openLink(
 }
 
 async function openValidLink(session: SessionActions, link: ValidLink, options: OpenOptions): Promise<boolean> {
-  const { run, otherEngine, comparison, atUs, card, walkthrough, dropped } = link
+  const { run, otherEngine, comparison, atUs, card, walkthrough, dropped, explainedClaim } = link
   // Each of the session's `open` actions returns a list of problems, which is empty on success.
   if (walkthrough) return (await session.openWalkthrough(run.pattern, walkthrough)).length === 0
   if (card !== null) return (await session.openPattern(card)).length === 0
@@ -48,7 +48,8 @@ async function openValidLink(session: SessionActions, link: ValidLink, options: 
   // A challenge starts paused, and so does a run from another engine version, which may play differently here.
   const paused = otherEngine === null && !run.challenge ? {} : { playing: false }
   const twinOptions = comparison ? { comparison } : {}
-  const isOpen = (await session.open(run, { ...options, ...position, ...paused, ...twinOptions })).length === 0
+  const why = explainedClaim ? { why: { claim: explainedClaim, shouldSeek: atUs === null }, playing: false } : {}
+  const isOpen = (await session.open(run, { ...options, ...position, ...paused, ...twinOptions, ...why })).length === 0
   if (isOpen && dropped) session.showToast(describeDropped(dropped, run.until))
   return isOpen
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Captions } from '../../pattern-api/caption.ts'
 import { createRecording } from '../../sim/replay/recording.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
-import { captionAt, captionNear, createCaptionFold } from './captionFold.ts'
+import { captionAt, createCaptionFold } from './captionFold.ts'
 
 /** Emits a caption for each note event, with the number of notes before it. */
 const numberedNotes = {
@@ -63,15 +63,4 @@ test('discards captions after a fork and gives the same result as folding from s
     [...before.slice(0, 8000), noteEvent(8000, 'b')].map((_, index) => `${index < 8000 ? 'a' : 'b'} ${index}`),
   )
   expect(captionsBeforeFork).toHaveLength(9000)
-})
-
-test('finds the caption just before the evidence of a violation', () => {
-  const { fold, recording } = foldAll([
-    noteEvent(10_000, 'a'),
-    noteEvent(20_000, 'b'),
-    sentEvent(30_000, 'n1', 31_000),
-    sentEvent(900_000, 'n1', 901_000),
-  ])
-  expect(captionNear(fold.captions, recording.events, [3, 2])?.says.en).toBe('b 1')
-  expect(captionNear(fold.captions, recording.events, [3])).toBeUndefined()
 })

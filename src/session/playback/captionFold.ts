@@ -75,11 +75,10 @@ export function createCaptionFold({ start, next }: Captions): CaptionFold {
     // `captions` is replaced only if a caption is emitted, because callers use its identity as a cache key.
     const updated = [...captions]
     const emit = (caption: Caption) => {
-      const { t } = trace.at(index) as TraceEvent
+      const timed = timeCaption(caption, trace, index)
       // Keep only the last caption of an instant.
-      if (updated.at(-1)?.t === t) updated.pop()
-      const transitUs = transitTimeAt(trace, index, caption.node)
-      updated.push({ ...caption, index, t, transitUs, readingS: readingTimeOf(caption.says) })
+      if (updated.at(-1)?.t === timed.t) updated.pop()
+      updated.push(timed)
       captions = updated
     }
     while (index < end) {
@@ -104,12 +103,19 @@ export function createCaptionFold({ start, next }: Captions): CaptionFold {
   }
 }
 
+/** `index` is the id of the event that the caption describes. */
+export function timeCaption(caption: Caption, events: EventLookup, index: number): TimedCaption {
+  const { t } = events.at(index) as TraceEvent
+  const transitUs = transitTimeAt(events, index, caption.node)
+  return { ...caption, index, t, transitUs, readingS: readingTimeOf(caption.says) }
+}
+
 /** In wall-clock seconds: the time to notice a new caption, and to read each of its words. */
 const NOTICE_S = 1
 const WORD_S = 0.3
 
 /** The pace is the same in both languages, so it allows for the average of the two texts. */
-function readingTimeOf({ en, fr }: LocalizedText): number {
+export function readingTimeOf({ en, fr }: LocalizedText): number {
   const words = `${en} ${fr}`.split(' ').length / 2
   return NOTICE_S + words * WORD_S
 }
@@ -118,25 +124,6 @@ function readingTimeOf({ en, fr }: LocalizedText): number {
 export function captionAt(captions: readonly TimedCaption[], t: number): TimedCaption | undefined {
   return captions[partitionPoint(captions.length, (index) => (captions[index] as TimedCaption).t > t) - 1]
 }
-
-/**
- * Returns the caption that most closely precedes one of the events with these `ids`, if it is within `MAX_GAP_US` of
- * it.
- */
-export function captionNear(
-  captions: readonly TimedCaption[],
-  events: EventLookup,
-  ids: readonly number[],
-): TimedCaption | undefined {
-  const candidates = ids.flatMap((id) => {
-    const t = events.at(id)?.t
-    const caption = t === undefined ? undefined : captionAt(captions, t)
-    return t !== undefined && caption && t - caption.t <= MAX_GAP_US ? [{ caption, gapUs: t - caption.t }] : []
-  })
-  return candidates.sort((a, b) => a.gapUs - b.gapUs || b.caption.t - a.caption.t)[0]?.caption
-}
-
-const MAX_GAP_US = 50 * US_PER_MS
 
 /** How many events to search backwards for a previous message. */
 const LOOKBACK_EVENTS = 500

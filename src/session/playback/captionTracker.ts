@@ -1,10 +1,14 @@
 // Computes the captions of the open run in short slices between frames, so that playback can slow down ahead of them.
 
 import { BLANK_PAGE } from '../../exercises/blank-page/card.ts'
+import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { designKey } from '../../runs/designOfRun.ts'
+import { accountOf } from '../../runs/why/account.ts'
+import type { Run } from '../../sim/run.ts'
 import { createConstantPace, type Pace } from '../../view/frame.ts'
 import type { Session } from '../store.ts'
 import { type CaptionFold, createCaptionFold, type TimedCaption } from './captionFold.ts'
+import { createHeadlineFinder, type Headline, withHeadlines } from './headlines.ts'
 import { createAutoPace, createPaceBetween, createSteadyPace, withMaximumDuration } from './pace.ts'
 import { openPresentation, type Presentation, withoutSkipped } from './presentation.ts'
 import { withoutSceneSetting } from './storyCaptions.ts'
@@ -12,6 +16,8 @@ import { withoutSceneSetting } from './storyCaptions.ts'
 export interface CaptionTracker {
   /** Returns the captions computed so far. */
   captions(): readonly TimedCaption[]
+  /** Returns the violations in the part of the run that has been simulated. */
+  headlines(): readonly Headline[]
   presentation(): Presentation | undefined
   /** Returns the pace at the automatic speed, when nothing has told playback where to stop. */
   autoPace(): Pace
@@ -28,7 +34,7 @@ export interface CaptionTracker {
 const SLICE_MS = 3
 const EVENTS_PER_CLOCK_CHECK = 512
 
-const NO_CAPTIONS: readonly TimedCaption[] = []
+const NO_CAPTIONS: readonly never[] = []
 
 export function createCaptionTracker({ useSession, recording }: Session, now: () => number): CaptionTracker {
   let fold: CaptionFold | null = null
@@ -52,13 +58,26 @@ export function createCaptionTracker({ useSession, recording }: Session, now: ()
     return presentationMemo([state.run, state.walkthrough, state.comparison], () => openPresentation(state))
   }
 
+  const findHeadlines = createHeadlineFinder((trace, id) => {
+    const { run, pattern } = useSession.getState()
+    return accountOf(run as Run, pattern as Pattern, trace, id)
+  })
+  function headlines(): readonly Headline[] {
+    const { run, outdated } = useSession.getState()
+    // An account reads the run's settings, which do not match an outdated trace.
+    return run && !outdated ? findHeadlines(recording().events) : NO_CAPTIONS
+  }
+
   const captionsMemo = createMemo<readonly TimedCaption[]>()
   function captions(): readonly TimedCaption[] {
     const all = fold?.captions ?? NO_CAPTIONS
+    // A story tells of a violation in its own words, and in its own time.
     if (useSession.getState().walkthrough)
       return captionsMemo([all], () => withoutSceneSetting(all, recording().events))
     const presented = presentation()
-    return presented ? captionsMemo([all, presented], () => withoutSkipped(all, presented)) : all
+    return captionsMemo([all, presented, headlines()], () =>
+      withHeadlines(presented ? withoutSkipped(all, presented) : all, headlines()),
+    )
   }
 
   function paceInputs() {
@@ -86,6 +105,7 @@ export function createCaptionTracker({ useSession, recording }: Session, now: ()
   const paceMemo = createMemo<Pace>()
   return {
     captions,
+    headlines,
     presentation,
     autoPace,
     pace(speed, startUs, stopUs, maxSeconds) {

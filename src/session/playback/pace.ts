@@ -12,6 +12,8 @@ export interface KeyEvent {
   readonly transitUs: number
   /** The wall-clock seconds needed to read its caption. */
   readonly readingS: number
+  /** Gives it all that time, even if its messages must then nearly stand still. */
+  readonly mustBeRead?: boolean
 }
 
 /** When a situation starts playing, when its main event happens, and when its point is made (µs). */
@@ -111,7 +113,7 @@ function periodsOf({ keyEvents, defaultSpeed, stopUs, milestones, hasEmptyOpenin
   }
   const silentTimes = milestones ? [0, milestones.startUs, milestones.endUs] : [0]
   const events = [...silentTimes.map(silentAt), ...keyEvents].sort((a, b) => a.t - b.t)
-  return events.flatMap(({ t, transitUs, readingS }, index) => {
+  return events.flatMap(({ t, transitUs, readingS, mustBeRead }, index) => {
     const to = events[index + 1]?.t ?? stopUs
     if (to === undefined) return { from: t, to: t + transitUs, seconds: FLIGHT_S }
     // Skip an event that shares its instant with the next one, or a last event at or after the stop time.
@@ -120,7 +122,7 @@ function periodsOf({ keyEvents, defaultSpeed, stopUs, milestones, hasEmptyOpenin
     const transits = (to - t) / transitUs
     const quietS = t === milestones?.startUs ? LONGEST_OPENING_S : QUIET_S
     const wanted = clamp(transits * FLIGHT_S, readingS, Math.max(quietS, readingS + AFTER_READING_S))
-    return { from: t, to, seconds: Math.min(wanted, transits * LONGEST_FLIGHT_S) }
+    return { from: t, to, seconds: mustBeRead ? wanted : Math.min(wanted, transits * LONGEST_FLIGHT_S) }
   })
 }
 

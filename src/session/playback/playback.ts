@@ -10,6 +10,7 @@ import type { TimedCaption } from './captionFold.ts'
 import { createCaptionTracker } from './captionTracker.ts'
 import { findStepTime } from './eventStepping.ts'
 import { createFramePublisher, nodeInterventionsOf } from './frames.ts'
+import type { Headline } from './headlines.ts'
 import { MAX_FRAME_MS } from './pace.ts'
 import type { Presentation } from './presentation.ts'
 
@@ -63,6 +64,8 @@ export interface Playback {
   readonly frames: FrameSource
   /** Returns the captions of the open run that have been computed so far. */
   captions(): readonly TimedCaption[]
+  /** Returns the violations of the open run that have been simulated so far, in order of time. */
+  headlines(): readonly Headline[]
   /**
    * True if, at time `t` (µs), the run has moved on from what the caption describes: at the automatic speed, its reading
    * time would be over. This does not depend on the chosen speed, nor on how the playhead got there.
@@ -213,6 +216,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     usePlayback,
     frames: publisher.frames,
     captions: captionTracker.captions,
+    headlines: captionTracker.headlines,
     isOutdated: (caption, t) => captionTracker.autoPace().seconds(caption.t, t) > caption.readingS,
     playhead: () => Math.floor(head.t),
   }
@@ -335,7 +339,7 @@ function createActions(
   }
 }
 
-export const { usePlayback, frames, captions, isOutdated, playhead } = createPlayback({
+export const { usePlayback, frames, captions, headlines, isOutdated, playhead } = createPlayback({
   session: { useSession, recording, reportPlayhead, getHistory },
   now: () => performance.now(),
   nextFrame: (paint) => requestAnimationFrame(paint),

@@ -12,7 +12,10 @@ import { type StageTexts, stageTexts } from '../stage/texts.ts'
 
 /** What stays the same from one frame to the next. */
 export interface PictureSubject
-  extends Pick<Moment, 'highlighted' | 'hidden' | 'selectedPart' | 'selectedMessage' | 'reducesMotion'> {
+  extends Pick<
+    Moment,
+    'highlighted' | 'violationMarks' | 'hidden' | 'selectedPart' | 'selectedMessage' | 'reducesMotion'
+  > {
   readonly patternStyles: PatternStyles
   readonly topology: Topology
   readonly settings: Settings

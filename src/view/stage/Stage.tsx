@@ -6,6 +6,7 @@ import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { EventLookup, Trace } from '../../sim/replay/traceBuffer.ts'
 import type { Settings } from '../../sim/run.ts'
+import type { Mark } from '../../sim/violation.ts'
 import { nodeNamer } from '../../text/nodeNames.ts'
 import type { FrameSource } from '../frame.ts'
 import type { RoutedLink } from '../geometry/targets.ts'
@@ -21,6 +22,7 @@ import { cutOf, describeLink, hasLinkFault, isPartitioned } from './nodes/labelT
 import { StageLabels } from './nodes/StageLabels.tsx'
 import { StageLink } from './nodes/StageLink.tsx'
 import { StageNode } from './nodes/StageNode.tsx'
+import { ViolationMarks } from './nodes/ViolationMarks.tsx'
 import { BoundaryLine, PartitionSides, usePartitionBoundary } from './partition/Partition.tsx'
 import styles from './Stage.module.css'
 import { StageAnnouncer } from './StageAnnouncer.tsx'
@@ -43,6 +45,8 @@ interface Props extends ToolInputProps {
   /** Returns the pattern's captions for a range of event indices. */
   captions?(start: number, end: number): readonly string[]
   readonly reducedMotion: boolean
+  /** What to point out about a violation. Nothing is dimmed while there are any. Must be referentially stable. */
+  readonly violationMarks?: readonly Mark[] | undefined
   /** Custom node drawings, by role. Must be referentially stable. */
   readonly glyphs?: Glyphs
   /**
@@ -65,7 +69,8 @@ const NO_GLYPHS: Glyphs = {}
 const NO_OVERLAY: StageOverlay = {}
 
 export function Stage(props: Props) {
-  const { topology, patternStyles, frames, lang, selection, markedNodes, tool } = props
+  const { topology, patternStyles, frames, lang, selection, markedNodes, highlightedNodes, violationMarks, tool } =
+    props
   const texts = stageTexts[lang]
   const { glyphs = NO_GLYPHS, overlay = NO_OVERLAY, settings, variant } = props
   const viewport = useRef<HTMLDivElement>(null)
@@ -81,7 +86,10 @@ export function Stage(props: Props) {
   const { width, height } = layout
   const boundary = usePartitionBoundary(faults.partition, layout.nodes, width, height)
   const selectedMessage = selection?.kind === 'message' ? selection.id : null
-  const isDimmed = useMemo(() => createDimmer(props.highlightedNodes, layout), [props.highlightedNodes, layout])
+  const isDimmed = useMemo(
+    () => createDimmer(violationMarks?.length ? [] : highlightedNodes, layout),
+    [violationMarks, highlightedNodes, layout],
+  )
   const messages = useStagePainter(root, canvas, { ...props, texts, layout, faults, selectedMessage, isDimmed })
   const input = useToolInput(props, {
     patternStyles: props.patternStyles,
@@ -146,12 +154,13 @@ export function Stage(props: Props) {
               glyph={glyphs[node.role]}
               selected={isSameSelection(selection, { kind: 'node', id: node.id })}
               marked={markedNodes.includes(node.id)}
-              highlighted={props.highlightedNodes.includes(node.id)}
+              highlighted={highlightedNodes.includes(node.id)}
               dimmed={isDimmed(node.id)}
               tabbable={isSameSelection(input.tabStop, { kind: 'node', id: node.id })}
             />
           ))}
           {overlay.Over && <OverlayLayer {...sharedProps} {...overlayProps} Draw={overlay.Over} layout={layout} />}
+          {violationMarks && <ViolationMarks marks={violationMarks} layout={layout} lang={lang} nameOf={nameOf} />}
         </svg>
         {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: a canvas is not focusable */}
         <canvas className={styles.messages} style={{ fontSize: layout.labelSize }} ref={canvas} aria-hidden="true" />

@@ -1,11 +1,17 @@
 // Shows the caption at the playhead, which explains what a node is doing and why, and fades it once the run has moved on.
-// While playback is paused, the most recent event appears below it. A situation's conclusion replaces both.
+// While playback is paused, the most recent event appears below it. A situation's conclusion replaces both, and so
+// does the headline of a violation, or a step of its explanation.
 
 import { useRef } from 'react'
 import { captionAt } from '../../../session/playback/captionFold.ts'
-import { captions, isOutdated, usePlayback } from '../../../session/playback/playback.ts'
+import { isHeadline } from '../../../session/playback/headlines.ts'
+import { captions, headlines, isOutdated, usePlayback } from '../../../session/playback/playback.ts'
+import { useSession } from '../../../session/store.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useFrame } from '../playback/useFrame.ts'
+import { useShownStep } from '../why/useShownStep.ts'
+import { WhyButton } from '../why/WhyButton.tsx'
 import css from './Caption.module.css'
 import { Conclusion } from './Conclusion.tsx'
 import type { NarrationContext } from './describeEvent.ts'
@@ -31,7 +37,15 @@ export function Caption({ pattern, topology }: Props) {
 function CurrentCaption({ pattern, topology }: Props) {
   const { language, format } = useMessages()
   const { t, playing } = useFrame()
+  const step = useShownStep((shown) => shown.step)
+  const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = captionAt(captions(), t)
+  if (step) return <Headline says={step.says} />
+  if (isHeadline(caption)) {
+    // Several claims can be violated at one instant.
+    const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)
+    return explained ? <Headline says={explained.says} /> : <Headline says={caption.says} claim={caption.claim} />
+  }
   // During playback, raw events change too fast to be read. They are only shown if the run has nothing better.
   if (!caption) return playing && captions().length > 0 ? null : <LastEvent pattern={pattern} topology={topology} />
   const text = formatCaption(caption.says, language)
@@ -47,5 +61,15 @@ function CurrentCaption({ pattern, topology }: Props) {
         </div>
       )}
     </div>
+  )
+}
+
+/** It is never cut off, and never fades. With a `claim`, it offers to explain the violation. */
+function Headline({ says, claim }: { readonly says: LocalizedText; readonly claim?: string }) {
+  const { language } = useMessages()
+  return (
+    <p className={css.headline} data-headline>
+      <span>{formatCaption(says, language)}</span> {claim && <WhyButton claim={claim} />}
+    </p>
   )
 }

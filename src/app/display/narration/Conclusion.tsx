@@ -1,8 +1,9 @@
 // Says what a situation has shown and what to try next, and offers to replay it or to play on.
-import { usePlayback } from '../../../session/playback/playback.ts'
+import { headlines, usePlayback } from '../../../session/playback/playback.ts'
 import type { Presentation } from '../../../session/playback/presentation.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { WhyButton } from '../why/WhyButton.tsx'
 import css from './Conclusion.module.css'
 import { narrationTexts } from './texts.ts'
 
@@ -12,10 +13,11 @@ interface Props {
   onLeave(): void
 }
 
-export function Conclusion({ presentation: { conclusion, tryThis }, onLeave }: Props) {
+export function Conclusion({ presentation: { conclusion, tryThis, endUs }, onLeave }: Props) {
   const { language } = useMessages()
   const texts = narrationTexts[language]
   const { replay, play } = usePlayback.getState()
+  const violation = headlines().find(({ t }) => t <= endUs)
   const leaveWith = (action: () => void) => () => {
     onLeave()
     action()
@@ -31,6 +33,7 @@ export function Conclusion({ presentation: { conclusion, tryThis }, onLeave }: P
         )}
       </div>
       <div className={css.buttons}>
+        {violation && <WhyButton claim={violation.claim} />}
         <button type="button" className={controls.button} onClick={leaveWith(replay)}>
           {texts.replay}
         </button>

@@ -8,6 +8,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Side } from '../../../session/side.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { Settings } from '../../../sim/run.ts'
+import type { Mark } from '../../../sim/violation.ts'
 import type { Frame } from '../../../view/frame.ts'
 import { createMomentBuilder } from '../../../view/picture/moment.ts'
 import { PictureView } from '../../../view/picture/PictureView.tsx'
@@ -25,6 +26,8 @@ export interface PictureOptions {
   readonly venue: Venue
   /** The ids of the nodes and parts to draw attention to. */
   readonly highlighted: readonly string[]
+  /** Must be referentially stable. */
+  readonly violationMarks?: readonly Mark[] | undefined
   /** The ids of the nodes and parts to leave out. */
   readonly hidden?: readonly string[] | undefined
   readonly selectedMessage?: number | undefined
@@ -50,7 +53,7 @@ const MAX_SCALES: Readonly<Record<Venue, number>> = { lab: 1, story: 1.25, proje
 
 export function AnimatedPicture(props: Props) {
   const { picture, side, pattern, topology, settings, variant, foldAt, size, venue } = props
-  const { selectedPart, selectedMessage, onSelectPart } = props
+  const { selectedPart, selectedMessage, violationMarks, onSelectPart } = props
   const { language: lang } = useMessages()
   const reducesMotion = useMedia('(prefers-reduced-motion: reduce)')
   const highlighted = useStableList(props.highlighted)
@@ -63,6 +66,7 @@ export function AnimatedPicture(props: Props) {
       lang,
       reducesMotion,
       highlighted,
+      violationMarks,
       hidden,
       selectedPart,
       selectedMessage,
@@ -77,6 +81,7 @@ export function AnimatedPicture(props: Props) {
     lang,
     reducesMotion,
     highlighted,
+    violationMarks,
     hidden,
     selectedPart,
     selectedMessage,

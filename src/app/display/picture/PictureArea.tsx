@@ -1,11 +1,12 @@
 // Shows a pattern's picture in a story or on the projector.
 import type { Side } from '../../../session/side.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
+import type { PictureOptions } from './AnimatedPicture.tsx'
 import css from './PictureArea.module.css'
 import { SidePicture } from './SidePicture.tsx'
 import { usePicture } from './usePicture.ts'
 
-interface Props {
+interface Props extends Pick<PictureOptions, 'violationMarks'> {
   readonly side: Side
   /** The ids of the nodes and parts to draw attention to. */
   readonly highlighted?: readonly string[]
@@ -13,7 +14,7 @@ interface Props {
   readonly hidden?: readonly string[] | undefined
 }
 
-export function PictureArea({ side, highlighted = [], hidden }: Props) {
+export function PictureArea({ side, highlighted = [], violationMarks, hidden }: Props) {
   const picture = usePicture(side)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
   return (
@@ -24,6 +25,7 @@ export function PictureArea({ side, highlighted = [], hidden }: Props) {
           picture={picture}
           venue={projectorMode ? 'projector' : 'story'}
           highlighted={highlighted}
+          violationMarks={violationMarks}
           hidden={hidden}
           selectedPart={highlighted[0]}
         />

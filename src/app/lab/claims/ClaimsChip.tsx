@@ -1,5 +1,6 @@
 // Sums up the claims at the playhead in one chip, which opens their list. It turns red when a claim is violated.
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { closeRightPanel, showRightTab } from '../../ui/state/panels.ts'
@@ -14,7 +15,10 @@ export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
   const texts = useClaimTexts()
   const compact = useCompact()
   const verdicts = useVerdicts(pattern)
-  const isListShown = useUiStore(({ rightOpen, rightTab }) => !compact && rightOpen && rightTab === 'claims')
+  const isCovered = useSession(({ why }) => why !== null)
+  const isListShown = useUiStore(
+    ({ rightOpen, rightTab }) => !compact && !isCovered && rightOpen && rightTab === 'claims',
+  )
   if (verdicts.length === 0) return null
   const { kind, count } = summarizeVerdicts(verdicts)
   const label = texts.chip[kind](count)

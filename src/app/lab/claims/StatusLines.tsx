@@ -1,17 +1,17 @@
-// The lines below a claim's title: its status, the reason for a violation, and why the claim is not guaranteed.
+// The lines below a claim's title: its status, what went wrong, and why the claim is not guaranteed.
 import { useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { captions } from '../../../session/playback/playback.ts'
+import { headlines } from '../../../session/playback/playback.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import { formatCaption } from '../../display/narration/formatCaption.ts'
+import { WhyButton } from '../../display/why/WhyButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './Claims.module.css'
 import { objectiveTexts } from './objectiveTexts.ts'
 import { statusTexts } from './statusTexts.ts'
-import { describeExpectedViolation, describeUnmetAssumption, withDropTimes } from './unmetAssumption.ts'
+import { describeMissingGuarantee, describeUnmetAssumption, withDropTimes } from './unmetAssumption.ts'
 import type { ClaimVerdict } from './useVerdicts.ts'
 import { VerdictText } from './VerdictText.tsx'
-import { findViolationReason } from './violationReason.ts'
 
 export interface ClaimProps extends ClaimVerdict {
   readonly pattern: Pattern
@@ -31,20 +31,21 @@ export function StatusLines({ pattern, claim, promised, status, detailed = false
     if (!run || promised) return null
     if (run.design) return objectiveTexts[language].notPromisedHelp
     if (kind === 'violated')
-      return describeExpectedViolation({ run: withDropTimes(run, recording()), at: since }, pattern, claim, language)
+      return describeMissingGuarantee({ run: withDropTimes(run, recording()), at: since }, pattern, claim, language)
     return texts.notGuaranteed(describeUnmetAssumption(run, pattern, claim, language))
   }, [run, promised, kind, since, pattern, claim, language, texts])
   const help = { ...texts.help, ...(run?.design && texts.objectiveHelp) }
-  const reason = kind === 'violated' && findViolationReason(pattern, claim, status, captions(), recording().events)
+  const violation = kind === 'violated' && headlines().find((headline) => headline.claim === claim.id)
   return (
     <div className={css.status}>
       <p>
         <VerdictText claim={claim} promised={promised} status={status} />
       </p>
-      {reason && <p className={css.reason}>{formatCaption(reason.says, language)}</p>}
+      {violation && <p className={css.reason}>{formatCaption(violation.says, language)}</p>}
       {kind === 'suspended' && <p>{claim.suspension?.[language]}</p>}
       {detailed && kind !== 'held' && kind !== 'violated' && kind !== 'suspended' && <p>{help[kind]}</p>}
       {unmetAssumption && (detailed || kind === 'held' || kind === 'violated') && <p>{unmetAssumption}</p>}
+      {violation && <WhyButton claim={claim.id} />}
     </div>
   )
 }

@@ -14,7 +14,6 @@ const en = {
     pending: 'The objective will be missed unless the system catches up in time.',
   },
   /** `cause` is one of `causes`, and starts with its own punctuation. */
-  expected: (cause: string) => `Expected${cause}.`,
   notGuaranteed: (cause: string) => `Not guaranteed${cause}.`,
   causes: {
     off: (names: string, count: number) => `, because ${names} ${enFormat.plural(count, 'is', 'are')} off`,
@@ -44,7 +43,6 @@ const fr: typeof en = {
     notExercised: 'Il est encore trop tôt pour évaluer cet objectif.',
     pending: 'L’objectif sera manqué si le système ne se rattrape pas à temps.',
   },
-  expected: (cause) => `C’était prévisible${cause}.`,
   notGuaranteed: (cause) => `Non garantie${cause}.`,
   causes: {
     off: (names, count) =>

@@ -9,7 +9,7 @@ import leaderElection from '../../../patterns/leader-election/pattern.ts'
 import logicalClocks from '../../../patterns/logical-clocks/pattern.ts'
 import { describeViolationCause } from '../../../search/result.ts'
 import type { Run } from '../../../sim/run.ts'
-import { describeExpectedViolation, describeUnmetAssumption, withDropTimes } from './unmetAssumption.ts'
+import { describeMissingGuarantee, describeUnmetAssumption, withDropTimes } from './unmetAssumption.ts'
 
 function counterexampleOf(pattern: Pattern, claimId: string, changes: Partial<Run>) {
   const claim = pattern.claims.find(({ id }) => id === claimId)
@@ -60,21 +60,21 @@ describe('the explanation of a violation', () => {
     const interventions = [{ kind: 'diskLose', node: 'n1', at: WIPED_AT }] as const
     const { claim, run } = counterexampleOf(leaderElection, 'votes-survive-restart', { interventions, ...changes })
     return {
-      page: describeExpectedViolation({ run, at }, leaderElection, claim, 'en'),
+      page: describeMissingGuarantee({ run, at }, leaderElection, claim, 'en'),
       search: describeViolationCause({ run, at, why: claim.title }, leaderElection, claim).en,
     }
   }
 
   test('cites a fault that has already started', () => {
     expect(explain(WIPED_AT, { parameters: {} })).toEqual({
-      page: 'Expected with this kind of fault (wiped disk).',
+      page: 'Not guaranteed with this kind of fault (wiped disk).',
       search: expect.stringContaining('these faults break the claim’s assumptions'),
     })
   })
 
   test('cites the safeguard if the fault starts later', () => {
     expect(explain(WIPED_AT - 1)).toEqual({
-      page: 'Expected, because “Votes on disk” is off.',
+      page: 'Not guaranteed, because “Votes on disk” is off.',
       search: expect.stringContaining('these settings do not meet the claim’s assumptions'),
     })
   })

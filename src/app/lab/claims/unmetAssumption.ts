@@ -30,15 +30,20 @@ export function withDropTimes(run: Run, recording: Recording): Run {
   return { ...run, interventions }
 }
 
-/** Says why a violation was expected. Returns null if the claim's assumptions held until then. */
-export function describeExpectedViolation(
+/**
+ * Says why a violated claim was not guaranteed, which need not be why it was violated. Returns null if its assumptions
+ * held until then.
+ */
+export function describeMissingGuarantee(
   { run, at }: Pick<Violation, 'run' | 'at'>,
   pattern: Pattern,
   claim: Claim,
   lang: Language,
 ): string | null {
   if (isGuaranteedAt(run, pattern, claim, at)) return null
-  return statusTexts[lang].expected(describeUnmetAssumption(withoutLaterInterventions(run, at), pattern, claim, lang))
+  return statusTexts[lang].notGuaranteed(
+    describeUnmetAssumption(withoutLaterInterventions(run, at), pattern, claim, lang),
+  )
 }
 
 /**

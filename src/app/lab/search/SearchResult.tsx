@@ -10,14 +10,15 @@ import { describeInterventionWithTime } from '../../../sim/interventions/wording
 import { createWording } from '../../../sim/interventions/wording/wording.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { formatCaption } from '../../display/narration/formatCaption.ts'
+import { WhyButton } from '../../display/why/WhyButton.tsx'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
-import { describeExpectedViolation } from '../claims/unmetAssumption.ts'
+import { describeMissingGuarantee } from '../claims/unmetAssumption.ts'
 import { shareTexts } from '../share/texts.ts'
 import { useLink } from '../share/useLink.ts'
 import css from './Search.module.css'
-import { showViolation } from './showViolation.ts'
+import { explainViolation, showViolation } from './showViolation.ts'
 import { searchTexts } from './texts.ts'
 
 interface Props {
@@ -37,7 +38,7 @@ export function SearchResult({ violation, pattern, claim }: Props) {
   const run = useMemo(() => toPresentableRun(violation, pattern, explanation), [violation, pattern, explanation])
   const link = useLink(run, pattern)
   const cause =
-    (violation.isProgramError ? undefined : describeExpectedViolation(violation, pattern, claim, language)) ??
+    (violation.isProgramError ? undefined : describeMissingGuarantee(violation, pattern, claim, language)) ??
     describeViolationCause(violation, pattern, claim)[language]
   const show = (skip: boolean) => void showViolation(run, claim.id, violation.at, skip)
   return (
@@ -67,6 +68,9 @@ export function SearchResult({ violation, pattern, claim }: Props) {
         <button type="button" className={controls.button} onClick={() => show(true)}>
           {texts.skip}
         </button>
+        {!violation.isProgramError && (
+          <WhyButton claim={claim.id} onExplain={() => void explainViolation(run, claim.id, violation.at)} />
+        )}
         <CopyButton text={link?.url ?? ''} title={shareTexts[m.language].share.copyLink} disabled={!link} />
       </div>
     </>

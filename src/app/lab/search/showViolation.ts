@@ -16,6 +16,13 @@ export async function showViolation(run: Run, claim: string, at: number, skip: b
   highlightOnArrival(claim, at)
 }
 
+/** Opens the run at the violation of `claim` at `at` (µs), with its explanation. */
+export async function explainViolation(run: Run, claim: string, at: number): Promise<void> {
+  closeDialog()
+  revealStage()
+  await useSession.getState().open(run, { speed: 'auto', playing: false, atUs: at, why: { claim, shouldSeek: false } })
+}
+
 /** Highlights the evidence once the playhead and the simulation have both reached it, unless the run changes first. */
 export function highlightOnArrival(claim: string, at: number): void {
   const { run } = useSession.getState()

@@ -39,7 +39,8 @@ export function ShareDialog({ run, pattern, designSection, children }: Props) {
   const [playheadUs] = useState(playhead)
   const [includesTime, setIncludesTime] = useState(playheadUs > 0)
   const comparison = useSession((session) => session.comparison)
-  const link = useLink(run, pattern, includesTime ? playheadUs : null, comparison)
+  const explainedClaim = useSession(({ why }) => why?.claim)
+  const link = useLink(run, pattern, includesTime ? playheadUs : null, comparison, explainedClaim)
   const hash = useTraceHash(run)
   const isUnapproved = useSession(({ status }) => status === 'unapproved')
   const comparing = comparison !== null

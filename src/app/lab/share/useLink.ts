@@ -19,17 +19,18 @@ export function useLink(
   pattern: Pattern,
   atUs: number | null = null,
   comparison: Comparison | null = null,
+  explainedClaim?: string,
 ): Link | null {
   const [link, setLink] = useState<Link | null>(null)
   useEffect(() => {
     let isCurrent = true
     setLink(null)
-    void writeLink(run, pattern, { atUs, comparison }).then(({ hash, tooLong }) => {
+    void writeLink(run, pattern, { atUs, comparison, explainedClaim }).then(({ hash, tooLong }) => {
       if (isCurrent) setLink({ url: pageUrl(hash), tooLong })
     })
     return () => {
       isCurrent = false
     }
-  }, [run, pattern, atUs, comparison])
+  }, [run, pattern, atUs, comparison, explainedClaim])
   return link
 }

@@ -6,6 +6,7 @@ import { Stage } from '../../../view/stage/Stage.tsx'
 import { useDrawings } from '../../display/picture/useDrawings.ts'
 import { useVisibleView } from '../../display/views/visibleViews.ts'
 import { useMedia } from '../../ui/browser/useMedia.ts'
+import { useViolationMarks } from '../claims/useViolationMarks.ts'
 import css from './StageArea.module.css'
 import { useAnnouncedEvents } from './useAnnouncedEvents.ts'
 import { useContextMenu } from './useContextMenu.tsx'
@@ -33,6 +34,7 @@ export function StageArea(props: StageAreaProps) {
   const drawings = useDrawings(run.pattern)
   const announced = useAnnouncedEvents(side, announces)
   const registerView = useVisibleView(side, 'stage')
+  const violationMarks = useViolationMarks(side)
   if (!controls) return null
   return (
     <div className={css.area}>
@@ -40,6 +42,7 @@ export function StageArea(props: StageAreaProps) {
         {...controls}
         {...announced}
         name={name}
+        violationMarks={violationMarks}
         reducedMotion={reducedMotion}
         overlay={drawings.overlay}
         settings={settings}

@@ -10,8 +10,10 @@ import { getHistory } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { playToResult } from '../../display/playback/playToResult.ts'
+import { WhyButton } from '../../display/why/WhyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 import { markDone } from '../progress/record.ts'
 import { AttemptOutcome } from './AttemptOutcome.tsx'
 import css from './Challenge.module.css'
@@ -29,6 +31,7 @@ interface Props {
 
 export function AttemptStatus({ challenge, pattern, run }: Props) {
   const texts = useTexts(challengeTexts)
+  const text = useText()
   const status = useReview(challenge, pattern, run)
   const review = typeof status === 'string' ? null : status
   const isRevealed = useReveal(review, run)
@@ -44,6 +47,10 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
     // A solution that was opened from a link and never edited is someone else's work.
     if (outcome === 'solved' && getHistory()?.past.length) markDone(challengeKey(pattern.card.id, challenge.id))
   }, [outcome, pattern, challenge])
+  useEffect(() => {
+    if (outcome === 'solved') useUiStore.setState({ solvedRun: run })
+  }, [outcome, run])
+  const next = pattern.challenges[pattern.challenges.indexOf(challenge) + 1]
   const waitingText = typeof status === 'string' ? texts[status] : isPlaying ? texts.playing : texts.ready
   return (
     <div className={css.status} data-outcome={outcome}>
@@ -71,10 +78,16 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
             {texts.tryAgain}
           </button>
         )}
+        {review?.claim && outcome === 'solved' && <WhyButton claim={review.claim} />}
         {review && outcome === 'solved' && <SolutionLink pattern={pattern} run={run} atUs={review.at} />}
         {(outcome === 'solved' || outcome === 'failed') && (
           <button type="button" className={controls.link} onClick={withFocus(playToResult)}>
             {texts.replay}
+          </button>
+        )}
+        {next && outcome === 'solved' && (
+          <button type="button" className={controls.link} onClick={() => showChallenge(pattern, next)}>
+            {texts.next(text(next.title))}
           </button>
         )}
       </div>

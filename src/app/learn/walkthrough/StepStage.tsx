@@ -6,6 +6,7 @@ import type { NodePositions, Step, Walkthrough } from '../../../pattern-api/walk
 import type { Side } from '../../../session/side.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import type { Mark } from '../../../sim/violation.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import type { PatternStyles } from '../../../view/patternStyles.ts'
 import { MAX_NODE_RADIUS } from '../../../view/stage/layout/styles.ts'
@@ -26,6 +27,7 @@ interface Props {
   readonly nodes?: Step['nodes'] | undefined
   /** The fields to show in the nodes' labels. */
   readonly fields?: Step['fields'] | undefined
+  readonly violationMarks?: readonly Mark[] | undefined
 }
 
 /** The caption describes what happens, so the stage announces no events. */
@@ -45,6 +47,7 @@ function ScaledStage({
   places,
   nodes = EMPTY,
   fields,
+  violationMarks,
 }: Props & { readonly topology: Topology }) {
   const { language } = useMessages()
   const projectorMode = useUiStore((ui) => ui.projectorMode)
@@ -95,6 +98,7 @@ function ScaledStage({
           onSelect={noop}
           markedNodes={EMPTY}
           highlightedNodes={nodes}
+          violationMarks={violationMarks}
           onMarkedNodes={noop}
           tool={SELECT_TOOL}
           onIntervene={noop}

@@ -9,6 +9,7 @@ import { RequestsButton } from '../../design/waterfall/RequestsButton.tsx'
 import { NoteList } from '../../lab/notes/NoteList.tsx'
 import { TaskNotes } from '../../lab/notes/TaskNotes.tsx'
 import { ParametersPanel } from '../../lab/parameters/ParametersPanel.tsx'
+import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { LazyReplayBar } from '../../teach/marking/LazyReplayBar.ts'
 import { PlanBar } from '../../teach/plans/PlanBar.tsx'
 import { useCompact } from '../../ui/browser/useMedia.ts'
@@ -50,6 +51,7 @@ export function DesignScreen() {
   const tab = useUiStore((ui) => ui.designTab)
   const showsWaterfall = useUiStore((ui) => ui.dialog === 'waterfall')
   const isRightShown = useUiStore(isRightPanelShown)
+  const isExplaining = useSession(({ why }) => why !== null)
   useLayoutEffect(startAutosave, [])
   if (!pattern || !run?.design) return null
   return (
@@ -76,7 +78,8 @@ export function DesignScreen() {
               <WeakPointsPanel document={run.design} pattern={pattern} run={run} />
             </WeakPointsSide>
           )}
-          {tab === 'run' && !compact && isRightShown && <RightPanel pattern={pattern} run={run} />}
+          {tab === 'run' && !compact && isRightShown && !isExplaining && <RightPanel pattern={pattern} run={run} />}
+          <LazyWhyPanel pattern={pattern} />
           <Dock pattern={pattern} run={run}>
             {!compact && <RequestsButton className={`${controls.quiet} ${lab.timelineToggle}`} iconSize={14} />}
           </Dock>
@@ -101,11 +104,16 @@ function WeakPointsSide({ pattern, run, children }: PanelProps & { readonly chil
   const compact = useCompact()
   const comparing = useSession((session) => session.comparison !== null)
   const wantsDetails = useUiStore((ui) => isRightPanelShown(ui) && ui.rightTab !== 'compare')
-  const showsDetails = wantsDetails && !compact && !comparing
+  const isExplaining = useSession(({ why }) => why !== null)
+  const showsDetails = wantsDetails && !compact && !comparing && !isExplaining
   useLayoutEffect(() => useUiStore.setState({ rightOpen: false, isInspecting: false }), [])
   return (
     <>
-      <aside className={css.weakPoints} aria-label={t.tabs.weakPoints} hidden={showsDetails}>
+      <aside
+        className={css.weakPoints}
+        aria-label={t.tabs.weakPoints}
+        hidden={showsDetails || (isExplaining && !compact)}
+      >
         {children}
       </aside>
       {showsDetails && <RightPanel pattern={pattern} run={run} />}

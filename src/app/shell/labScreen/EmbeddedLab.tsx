@@ -9,6 +9,7 @@ import { PlaybackBar } from '../../lab/playbackBar/PlaybackBar.tsx'
 import { FullPageLink } from '../../lab/share/FullPageLink.tsx'
 import { useLink } from '../../lab/share/useLink.ts'
 import { MainView } from '../../lab/stage/MainView.tsx'
+import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { ProgramPreview } from '../../learn/exercise/lazyComponents.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices, SettingsWarnings } from '../../ui/notices/Notices.tsx'
@@ -51,6 +52,7 @@ export function EmbeddedLab() {
           <Notices />
         </div>
       </main>
+      <LazyWhyPanel pattern={pattern} />
       <div className={css.bottom}>
         <SettingsWarnings />
         <PlaybackBar>

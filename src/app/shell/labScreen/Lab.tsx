@@ -1,4 +1,5 @@
 import { useSession } from '../../../session/store.ts'
+import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { useExerciseLayout } from '../../learn/exercise/useExerciseLayout.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
@@ -34,6 +35,7 @@ export function Lab() {
   const isUnapproved = useSession((session) => session.status === 'unapproved')
   const leftOpen = useUiStore((ui) => ui.leftOpen)
   const isRightShown = useUiStore(isRightPanelShown)
+  const isExplaining = useSession(({ why }) => why !== null)
   const leftTab = useUiStore((ui) => ui.leftTab)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
   const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
@@ -54,7 +56,12 @@ export function Lab() {
     )
   if (run?.design) return <DesignScreen />
   return (
-    <div className={css.lab} data-left-tab={leftTab} data-right={isRightShown} data-comparing={comparison !== null}>
+    <div
+      className={css.lab}
+      data-left-tab={leftTab}
+      data-right={isRightShown || isExplaining}
+      data-comparing={comparison !== null}
+    >
       <SkipToStage />
       <TopBar />
       {pattern && run ? (
@@ -67,7 +74,8 @@ export function Lab() {
           <LabStage pattern={pattern} run={run}>
             {(compact || !leftOpen) && challengeTask}
           </LabStage>
-          {!compact && isRightShown && <RightPanel pattern={pattern} run={run} />}
+          {!compact && isRightShown && !isExplaining && <RightPanel pattern={pattern} run={run} />}
+          <LazyWhyPanel pattern={pattern} />
           <Dock pattern={pattern} run={run} />
           {compact && <PanelBar pattern={pattern} run={run} />}
         </>

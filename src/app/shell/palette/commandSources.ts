@@ -14,6 +14,7 @@ import { situationCommands } from '../../lab/situations/situationCommands.ts'
 import { toolCommands } from '../../lab/stage/commands/toolCommands.ts'
 import { topologyCommands } from '../../lab/stage/commands/topologyCommands.ts'
 import { viewCommands } from '../../lab/stage/commands/viewCommands.ts'
+import { whyCommands } from '../../lab/why/whyCommands.ts'
 import { challengeCommands } from '../../learn/challenges/challengeCommands.ts'
 import { exerciseCommands } from '../../learn/exercise/exerciseCommands.ts'
 import { glossaryCommands } from '../../learn/glossary/glossaryCommands.ts'
@@ -30,6 +31,7 @@ const SOURCES: readonly CommandSource[] = [
   branchCommands,
   compareCommands,
   faultCommands,
+  whyCommands,
   searchCommands,
   noteCommands,
   toolCommands,

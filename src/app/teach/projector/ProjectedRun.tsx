@@ -6,6 +6,8 @@ import { useSession } from '../../../session/store.ts'
 import { Caption } from '../../display/narration/Caption.tsx'
 import { PictureArea } from '../../display/picture/PictureArea.tsx'
 import { usePicture } from '../../display/picture/usePicture.ts'
+import { useViolationMarks } from '../../lab/claims/useViolationMarks.ts'
+import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { useRunPosition } from '../../learn/course/navigation.ts'
 import { StepStage } from '../../learn/walkthrough/StepStage.tsx'
 import { useText } from '../../ui/i18n/messages.ts'
@@ -19,8 +21,11 @@ export function ProjectedRun({ pattern }: { readonly pattern: Pattern }) {
   const topology = useSession((session) => session.topology)
   const run = useSession((session) => session.run)
   const drawing = (
-    <div className={css.runView}>
-      <RunDrawing pattern={pattern} />
+    <div className={css.run}>
+      <div className={css.runView}>
+        <RunDrawing pattern={pattern} />
+      </div>
+      <LazyWhyPanel pattern={pattern} />
     </div>
   )
   const caption = <div className={css.runCaption}>{topology && <Caption pattern={pattern} topology={topology} />}</div>
@@ -42,7 +47,12 @@ export function ProjectedRun({ pattern }: { readonly pattern: Pattern }) {
 function RunDrawing({ pattern }: { readonly pattern: Pattern }) {
   const view = useUiStore(({ stageView }) => stageView)
   const picture = usePicture()
+  const violationMarks = useViolationMarks(openSide)
   if (picture === 'loading') return null
   const showsPicture = picture && view === 'overview'
-  return showsPicture ? <PictureArea side={openSide} /> : <StepStage pattern={pattern} side={openSide} />
+  return showsPicture ? (
+    <PictureArea side={openSide} violationMarks={violationMarks} />
+  ) : (
+    <StepStage pattern={pattern} side={openSide} violationMarks={violationMarks} />
+  )
 }

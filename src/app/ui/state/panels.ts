@@ -7,6 +7,8 @@ import { inspect, type LeftTab, select, type UiState, useUiStore } from './uiSto
 
 /** Applies a choice that the user made, and remembers it. A layout that is only temporary sets the store directly. */
 export function choosePanels(change: Partial<PanelChoices>): void {
+  // The explanation of a violation is in the right panel's place.
+  if (change.rightOpen !== undefined) useSession.getState().showWhy(null)
   useUiStore.setState(change)
   savePanelChoices(change)
 }

@@ -85,6 +85,8 @@ export interface UiState extends PanelChoices {
   /** The nodes that the user has marked in order to isolate them from the rest. */
   readonly markedNodes: readonly string[]
   readonly violation: SelectedViolation | null
+  /** The last attempt that was seen to solve its challenge. Until then, an explanation gives nothing away. */
+  readonly solvedRun: Run | null
   readonly tool: Tool
   /** The number of consecutive clicks that hit nothing the active tool applies to. */
   readonly missedClicks: number
@@ -116,6 +118,7 @@ export const useUiStore = create<UiState>()(() => ({
   selection: null,
   markedNodes: [],
   violation: null,
+  solvedRun: null,
   tool: SELECT_TOOL,
   missedClicks: 0,
   selectedIntervention: null,
@@ -182,6 +185,7 @@ export function select(selection: Selection | null): void {
  */
 export function inspect(selection: Selection): void {
   select(selection)
+  useSession.getState().showWhy(null)
   const { rightTab } = useUiStore.getState()
   const staysOnComparison =
     rightTab === 'compare' && useSession.getState().comparison !== null && selection.kind === 'node'

@@ -23,7 +23,7 @@ export interface PlacedTags {
 export const GLOBAL_TAGS_KEY = '*'
 
 /** Returns the boxes that a tag must not cover. */
-function reservedBoxesOf({ nodes, labels, hosts, board }: StageLayout): Box[] {
+export function reservedBoxesOf({ nodes, labels, hosts, board }: StageLayout): Box[] {
   return [
     ...[...nodes.values()].flatMap(partsOf),
     ...labels.values(),

@@ -9,6 +9,7 @@ import { stageTexts } from '../../../../view/stage/texts.ts'
 import css from '../../../display/picture/PictureArea.module.css'
 import { SidePicture } from '../../../display/picture/SidePicture.tsx'
 import { useMessages } from '../../../ui/i18n/messages.ts'
+import { useViolationMarks } from '../../claims/useViolationMarks.ts'
 import type { StageAreaProps } from '../StageArea.tsx'
 import { useAnnouncedEvents } from '../useAnnouncedEvents.ts'
 import { useContextMenu } from '../useContextMenu.tsx'
@@ -26,6 +27,7 @@ export function LabPicture(props: Props) {
   const { menu, openMenu } = useContextMenu(controls, { pattern, run, side })
   const announced = useAnnouncedEvents(side, announces)
   const [selectedPart, onSelectPart] = useState<string>()
+  const violationMarks = useViolationMarks(side)
   if (!controls) return null
   const { topology, lang, frames, highlightedNodes, selection } = controls
   const context = { topology, texts: stageTexts[lang], lang, patternStyles: pattern, nameOf: nodeNamer(topology, lang) }
@@ -39,6 +41,7 @@ export function LabPicture(props: Props) {
           onSelectPart={onSelectPart}
           venue="lab"
           highlighted={highlightedNodes}
+          violationMarks={violationMarks}
           selectedMessage={selection?.kind === 'message' ? selection.id : undefined}
         >
           {(drawn) => (

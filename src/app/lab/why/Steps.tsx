@@ -1,0 +1,79 @@
+// How a violation happened: the steps that led to it, among which are the faults that it needed.
+import { type ReactNode, useEffect } from 'react'
+import type { Explanation, Step } from '../../../runs/why/explanation.ts'
+import { usePlayback } from '../../../session/playback/playback.ts'
+import { Icon } from '../../../view/icons.tsx'
+import { formatCaption } from '../../display/narration/formatCaption.ts'
+import { useShownStep } from '../../display/why/useShownStep.ts'
+import controls from '../../ui/components/controls.module.css'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { hideStep, playSteps, showStep } from './stepPlayer.ts'
+import { whyTexts } from './texts.ts'
+import css from './Why.module.css'
+
+interface Props {
+  readonly explanation: Explanation
+  /** The time of the violation, in µs. */
+  readonly endUs: number
+  readonly children: ReactNode
+}
+
+/** The steps are created again when the findings arrive. */
+const keyOf = ({ at, says }: Step) => `${at} ${says.en}`
+
+export function Steps({ explanation: { steps, faults, faultsNote }, endUs, children }: Props) {
+  const { language } = useMessages()
+  const texts = useTexts(whyTexts)
+  const { step: shown, isPlaying } = useShownStep()
+  const reached = usePlayback(({ playheadUs }) => steps.findLast(({ at }) => at <= playheadUs))
+  const otherFaults = faults.filter((fault) => !steps.includes(fault))
+  useEffect(() => hideStep, [])
+  return (
+    <section>
+      <div className={css.row}>
+        <h3>{texts.howItHappened}</h3>
+        {steps.length > 0 && (
+          <button
+            type="button"
+            className={controls.primary}
+            onClick={() => (isPlaying && shown ? showStep(shown) : playSteps(steps, endUs))}
+          >
+            <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
+            {isPlaying ? texts.stop : texts.play}
+          </button>
+        )}
+      </div>
+      <StepList steps={steps} current={shown ?? reached} />
+      {otherFaults.length > 0 && <p className={css.note}>{texts.otherFaults}</p>}
+      <StepList steps={otherFaults} current={shown} />
+      {faultsNote && <p className={css.note}>{faultsNote[language]}</p>}
+      {children}
+      <p className="visually-hidden" aria-live="polite">
+        {isPlaying && shown && formatCaption(shown.says, language)}
+      </p>
+    </section>
+  )
+}
+
+function StepList({ steps, current }: { readonly steps: readonly Step[]; readonly current: Step | null | undefined }) {
+  const { language, format } = useMessages()
+  if (steps.length === 0) return null
+  return (
+    <ol className={css.steps}>
+      {steps.map((step) => (
+        <li key={keyOf(step)}>
+          <button
+            type="button"
+            aria-current={current && keyOf(current) === keyOf(step) ? 'step' : undefined}
+            onClick={() => showStep(step)}
+          >
+            <span className={css.time}>{format.clock(step.at)}</span>{' '}
+            <span>
+              {formatCaption(step.says, language)} {step.note && <em>{step.note[language]}</em>}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  )
+}

@@ -1,0 +1,76 @@
+// The three parts of an explanation. The claim's account is shown immediately, and the tested parts fill in later.
+import { useMemo } from 'react'
+import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { findLessonId, lessonLink } from '../../../runs/links/lessonLink.ts'
+import { explain, hasRemedies } from '../../../runs/why/explanation.ts'
+import type { Headline } from '../../../session/playback/headlines.ts'
+import { recording, useSession } from '../../../session/store.ts'
+import type { Claim } from '../../../sim/claim.ts'
+import type { Run } from '../../../sim/run.ts'
+import type { ClaimViolated } from '../../../sim/trace.ts'
+import { formatCaption } from '../../display/narration/formatCaption.ts'
+import controls from '../../ui/components/controls.module.css'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
+import { Evidence } from '../claims/Evidence.tsx'
+import { Remedies } from './Remedies.tsx'
+import { Steps } from './Steps.tsx'
+import { whyTexts } from './texts.ts'
+import { useFindings } from './useFindings.ts'
+import { ViolationDiagram } from './ViolationDiagram.tsx'
+import css from './Why.module.css'
+
+interface Props {
+  readonly run: Run
+  readonly pattern: Pattern
+  readonly claim: Claim
+  readonly violation: Headline
+}
+
+export function ViolationExplanation({ run, pattern, claim, violation }: Props) {
+  const { language } = useMessages()
+  const texts = useTexts(whyTexts)
+  const topology = useSession((session) => session.topology)
+  const { findings, retry } = useFindings(run, violation)
+  const { account, t, index } = violation
+  const explanation = useMemo(
+    () => explain(run, pattern, claim, account, findings),
+    [run, pattern, claim, account, findings],
+  )
+  const { what, diagram, remedies, remediesNote } = explanation
+  // The remedies name the weakness that a challenge asks for, and the lesson shows how to exploit it.
+  const isUnsolved = useUiStore(({ solvedRun }) => run.challenge !== undefined && solvedRun !== run)
+  const { evidence = [] } = (recording().events.at(index) as ClaimViolated | undefined) ?? {}
+  const lessonId = run.program === undefined && !isUnsolved ? findLessonId(run.pattern) : undefined
+  return (
+    <>
+      <section>
+        <h3>{texts.whatWentWrong}</h3>
+        <p className={css.what}>{formatCaption(what, language)}</p>
+        {diagram && topology && <ViolationDiagram diagram={diagram} topology={topology} />}
+      </section>
+      <Steps explanation={explanation} endUs={t}>
+        {account.steps.length === 0 && <Evidence pattern={pattern} ids={evidence} />}
+      </Steps>
+      <section>
+        {hasRemedies(run) && <h3>{texts.whatPreventsIt}</h3>}
+        <p role="status" className={findings ? 'visually-hidden' : css.note}>
+          {findings ? texts.tested : retry ? texts.failed : texts.testing}
+        </p>
+        {retry && (
+          <button type="button" className={`${controls.button} ${css.retry}`} onClick={retry}>
+            {texts.retry}
+          </button>
+        )}
+        {findings?.remedies && isUnsolved && <p className={css.note}>{texts.afterChallenge}</p>}
+        {!isUnsolved && remedies.length > 0 && <Remedies remedies={remedies} pattern={pattern} atUs={t} />}
+        {!isUnsolved && remediesNote && <p>{remediesNote[language]}</p>}
+      </section>
+      {lessonId && (
+        <a className={controls.link} href={lessonLink(lessonId, claim.counterexample)}>
+          {texts.lesson}
+        </a>
+      )}
+    </>
+  )
+}
