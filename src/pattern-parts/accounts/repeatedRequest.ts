@@ -1,0 +1,56 @@
+// How a server came to handle one request of the shared client twice.
+import type { Settings } from '../../sim/run.ts'
+import type { MessageSent, TraceTypes } from '../../sim/trace.ts'
+import type { AccountStep, Violation } from '../../sim/violation.ts'
+import type { CallHeader } from '../roles/messages.ts'
+import { lostMessageStep } from './failedOperation.ts'
+import { operationOf, required } from './parts.ts'
+
+interface CallTrace extends TraceTypes {
+  readonly message: { readonly type: string } & Partial<CallHeader>
+}
+
+/** Given the server's two responses, returns the retry and the loss that preceded it, or else the duplication. */
+export function findRepetition(
+  violation: Violation<Settings, CallTrace>,
+  first: MessageSent<CallTrace>,
+  second: MessageSent<CallTrace>,
+): AccountStep[] {
+  const { call, attempt: one = 1 } = first.message
+  const { attempt: other = 1 } = second.message
+  const { client } = operationOf(violation, required(call)).invoked
+  const attempt = Math.max(one, other)
+  const [original, resent] = violation
+    .all('message.sent')
+    .filter(({ from, message }) => from === client && message.call === call && message.attempt === attempt)
+  const retry = one === other ? resent : original
+  if (!retry) return findDuplication(violation, first)
+  const lost = violation
+    .all('message.dropped')
+    .find(
+      ({ t, message }) =>
+        t <= retry.t && message.call === call && message.attempt === one && message.type === first.message.type,
+    )
+  const says = {
+    en: `@${client} sends the same request again.`,
+    fr: `@${client} renvoie la même requête.`,
+  }
+  const loss = lost ? [lostMessageStep(lost, { en: 'The response', fr: 'Le message de réponse' })] : []
+  return [...loss, { event: retry, says }]
+}
+
+function findDuplication(
+  { all }: Violation<Settings, CallTrace>,
+  { message: response }: MessageSent<CallTrace>,
+): AccountStep[] {
+  const event = all('message.duplicated').find(
+    ({ message }) =>
+      message.call === response.call && message.attempt === response.attempt && message.type !== response.type,
+  )
+  if (!event) return []
+  const says = {
+    en: `The network duplicates the request on its way to @${event.to}.`,
+    fr: `Le réseau duplique la requête envoyée à @${event.to}.`,
+  }
+  return [{ event, says }]
+}
