@@ -117,5 +117,16 @@ export const crossCheck: CrossCheck = {
     recovers: automaticRecovery,
     'failing-service-shielded': protectsFailingService,
   },
+  derived: {
+    'half-open-limits-probes': ({ trace }) => {
+      const since = trace.findLastIndex((event) => enters(event, 'halfOpen'))
+      return [trace.slice(since).filter(isCallToService).length]
+    },
+    recovers: () => ['breaker'],
+    'failing-service-shielded': ({ settings, variant }) => [
+      Number(variant === 'rate' || variant === 'adaptive' ? settings.slidingWindowSize : settings.failureThreshold),
+      variant === 'timed' ? 1 : Number(settings.permittedNumberOfCallsInHalfOpenState) + 1,
+    ],
+  },
   typedRequest: () => 'ask client request',
 }

@@ -6,7 +6,9 @@ import type { Intervention, InterventionKind } from '../../../sim/intervention.t
 import type { BreakerSettings } from '../parameters.ts'
 import { maxDrainMs, maxServiceTimeMs, QUEUE_PER_WORKER } from '../protocol/service.ts'
 import { automaticRecovery } from './recovery.ts'
+import { explainNoRecovery } from './recoveryAccount.ts'
 import { noCallsWhileOpen, probeLimit, protectsFailingService } from './safety.ts'
+import { explainCallWhileOpen, explainExtraProbe, explainUnprotectedService } from './safetyAccounts.ts'
 
 // Every fault except duplicated messages and an inaccurate clock.
 const TOLERATED_FAULTS: readonly InterventionKind[] = [
@@ -71,6 +73,7 @@ export const claims: readonly Claim<BreakerSettings>[] = [
     },
     tolerates: [...TOLERATED_FAULTS, 'duplicate', 'skew'],
     counterexample: 'fast-clock',
+    explain: explainCallWhileOpen,
     promised: (_settings, _variant, interventions) => !crashesBreaker(interventions),
     monitor: noCallsWhileOpen,
   },
@@ -88,6 +91,7 @@ export const claims: readonly Claim<BreakerSettings>[] = [
     },
     tolerates: [...TOLERATED_FAULTS, 'skew', 'drift'],
     counterexample: 'copied-probes',
+    explain: explainExtraProbe,
     variants: ['rate', 'consecutive', 'count', 'adaptive'],
     promised: () => true,
     monitor: probeLimit,
@@ -114,6 +118,7 @@ export const claims: readonly Claim<BreakerSettings>[] = [
       fr: 'Le disjoncteur a besoin d’appels pour se refermer. Son délai ne court qu’à partir du premier appel qui suit le retour à un trafic normal.',
     },
     counterexample: 'no-traffic',
+    explain: explainNoRecovery,
     variants: ['rate', 'consecutive', 'timed', 'count', 'adaptive'],
     promised: (settings, variant) => settings.requestRate >= 1 && healthyServicePassesProbes(settings, variant),
     monitor: automaticRecovery,
@@ -132,6 +137,7 @@ export const claims: readonly Claim<BreakerSettings>[] = [
     },
     tolerates: TOLERATED_FAULTS,
     counterexample: 'cascade',
+    explain: explainUnprotectedService,
     variants: ['rate', 'consecutive', 'timed', 'count', 'adaptive'],
     promised: (settings, _, interventions) =>
       settings.breaker && !crashesBreaker(interventions) && !overridesBreaker(interventions),
