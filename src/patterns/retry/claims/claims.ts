@@ -4,6 +4,7 @@ import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { RetrySettings } from '../parameters.ts'
 import { isPermanentError, type RetryTrace } from '../protocol/trace.ts'
+import { explainDuplicateOrder, explainPointlessRetry } from './accounts.ts'
 import { recovers } from './recovers.ts'
 
 interface PlacedOrders {
@@ -45,6 +46,7 @@ const noDoubleEffect: Claim<RetrySettings> = {
   },
   tolerates: ALL_BUT_DISK_LOSS,
   counterexample: 'ordered-twice',
+  explain: explainDuplicateOrder,
   promised: ({ idempotencyKey }, _, interventions) =>
     idempotencyKey && !interventions.some((fault) => fault.kind === 'crash' && fault.node === 'service'),
   monitor: () => oneOrderEach,
@@ -105,6 +107,7 @@ const permanentErrorsNotRetried: Claim<RetrySettings> = {
   },
   tolerates: ALL_BUT_DISK_LOSS,
   counterexample: 'tried-in-vain',
+  explain: explainPointlessRetry,
   promised: ({ tellErrorsApart }) => tellErrorsApart,
   monitor: () => noRetryAfterPermanentError,
 }

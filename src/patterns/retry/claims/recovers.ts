@@ -7,6 +7,7 @@ import { largestManualBurst } from '../../../pattern-parts/claims/typedRequests.
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import { BUDGET_WINDOW_S, type RetrySettings, retryPolicyOf } from '../parameters.ts'
+import { explainFailedRequest } from './accounts.ts'
 
 const MAX_UTILIZATION = 0.55
 const LARGEST_DRAW = 0xffff_ffff
@@ -75,6 +76,8 @@ export const recovers = operationsSucceed<RetrySettings>({
     fr: `Le service doit avoir de la marge : même avec les retries, son taux d’occupation ne dépasse guère 50 %. Cela demande en général un budget de retries. Une rafale ordinaire ne remplit pas la file et ne provoque pas de timeout, et aucune erreur n’est permanente. Une file pleine se vide en ${MAX_GRACE_MS / 1000} s au plus, retries compris.`,
   },
   counterexample: 'rush-without-budget',
+  explain: explainFailedRequest,
+  candidates: ['retry-budget', 'drop-expired', 'backoff'],
   promised: (settings, _, interventions) =>
     utilization(settings, amplification(settings)) <= MAX_UTILIZATION &&
     absorbsBursts(settings, interventions) &&
