@@ -7,6 +7,7 @@ import { withinLimit } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { variants } from './content/variants.ts'
@@ -24,6 +25,7 @@ export default definePattern({
   situations,
   walkthroughs: [twiceTheLimit],
   claims: [withinLimit],
+  remedies,
   untilMs: 15_000,
   speed: 0.2,
   captions,

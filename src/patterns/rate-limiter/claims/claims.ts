@@ -5,21 +5,15 @@ import { ALL_BUT_DISK_LOSS, type Claim, HELD, type Monitor, NOT_EXERCISED, viola
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
-import { US_PER_S } from '../../../sim/time.ts'
 import { isBucket, limitsOf, maxPerWindow, type RateLimiterSettings } from '../parameters.ts'
 import type { RateLimiterTrace } from '../protocol/trace.ts'
-import { outcomeOf } from './decisions.ts'
+import { explainExcess } from './accounts.ts'
+import { judgedWindowUs, outcomeOf } from './decisions.ts'
 
 interface RecentRequests {
   readonly admitted: SortedMap<EventRef>
   /** Admitted and rejected requests. Null once there have been more in one window than the limit, which tests the claim. */
   readonly offered: SortedMap<EventRef> | null
-}
-
-/** A window that is too short for even one request at the allowed rate is judged over the interval between two requests. */
-function judgedWindowUs(settings: RateLimiterSettings, variant: string): number {
-  const { windowUs, rate } = limitsOf(settings, variant)
-  return Math.max(windowUs, Math.floor(US_PER_S / rate))
 }
 
 function monitor(settings: RateLimiterSettings, variant: string): Monitor<RecentRequests, RateLimiterTrace> {
@@ -64,6 +58,7 @@ export const withinLimit: Claim<RateLimiterSettings> = {
   },
   tolerates: ALL_BUT_DISK_LOSS,
   counterexample: 'without-limiter',
+  explain: explainExcess,
   promised: (settings, variant, interventions) =>
     settings.limiter &&
     (isBucket(variant) || variant === 'slidingLog') &&

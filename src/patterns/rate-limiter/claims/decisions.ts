@@ -3,7 +3,9 @@
 import { pushWithin } from '../../../pattern-parts/algorithms/timeWindow.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
+import { US_PER_S } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import { limitsOf, type RateLimiterSettings } from '../parameters.ts'
 import type { RateLimiterTrace } from '../protocol/trace.ts'
 
 type Outcome = 'admitted' | 'rejected'
@@ -30,6 +32,12 @@ export function outcomeOf(event: TraceEvent<RateLimiterTrace>): Outcome | null {
   if (event.type !== 'message.sent' || event.from !== 'limiter') return null
   if (event.message.type === 'rejected') return 'rejected'
   return event.message.type === 'request' ? 'admitted' : null
+}
+
+/** A window that is too short for even one request at the allowed rate is judged over the interval between two requests. */
+export function judgedWindowUs(settings: RateLimiterSettings, variant: string): number {
+  const { windowUs, rate } = limitsOf(settings, variant)
+  return Math.max(windowUs, Math.floor(US_PER_S / rate))
 }
 
 export function decisionsFold(windowUs: number): TraceFold<Decisions, RateLimiterTrace> {
