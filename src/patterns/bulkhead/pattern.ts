@@ -7,6 +7,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { containingAFailure } from './content/walkthroughs/containingAFailure.ts'
@@ -58,6 +59,7 @@ export default definePattern({
   situations,
   walkthroughs: [containingAFailure],
   claims,
+  remedies,
   operations: {
     request: { arguments: 'named', example: { to: 'a' }, title: { en: 'Send a request', fr: 'Envoyer une requête' } },
   },

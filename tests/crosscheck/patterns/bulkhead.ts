@@ -1,5 +1,6 @@
 // Naive checks of the bulkhead's claims: fault isolation and the concurrency limit.
 import { pick } from '../../../src/sim/random.ts'
+import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
 import { type CrossCheck, clientCalls, eventsOf, faultPeriods, type NaiveCheck, verdictOver } from '../naiveCheck.ts'
 
@@ -12,12 +13,17 @@ const faultIsolation: NaiveCheck = (finished) => {
   return verdict === 'held' && faultPeriods(finished).length === 0 ? 'untested' : verdict
 }
 
-const concurrencyLimit: NaiveCheck = ({ trace, settings, run }) => {
+function limitOf(settings: Settings, variant: string) {
   const { poolSize, maxConcurrentCalls, coreSize, maxSize, walls } = settings
   const limitPerService =
-    run.variant === 'semaphore' ? Number(maxConcurrentCalls) : Math.max(Number(coreSize), Number(maxSize))
-  const isPoolShared = run.variant === 'shared' || !walls
-  const limit = run.variant === 'shared' ? Number(poolSize) : isPoolShared ? 2 * limitPerService : limitPerService
+    variant === 'semaphore' ? Number(maxConcurrentCalls) : Math.max(Number(coreSize), Number(maxSize))
+  const isPoolShared = variant === 'shared' || !walls
+  const limit = variant === 'shared' ? Number(poolSize) : isPoolShared ? 2 * limitPerService : limitPerService
+  return { limit, isPoolShared }
+}
+
+const concurrencyLimit: NaiveCheck = ({ trace, settings, run }) => {
+  const { limit, isPoolShared } = limitOf(settings, run.variant)
   // The calls that the services have received and not answered.
   let openCalls: { service: string; call: unknown }[] = []
   let maxOpenCalls = 0
@@ -42,6 +48,29 @@ const concurrencyLimit: NaiveCheck = ({ trace, settings, run }) => {
 
 export const crossCheck: CrossCheck = {
   claims: { 'a-unharmed': faultIsolation, 'never-more-than-allowed': concurrencyLimit },
+  derived: {
+    'a-unharmed': ({ all, evidence, settings, variant }) => {
+      const rejection = all('message.sent').find(
+        ({ message }) =>
+          message.type === 'rejected' &&
+          evidence.some((event) => event.type === 'operation.completed' && event.id === message.call),
+      )
+      const sent = all('message.sent').filter(({ from, id }) => from === 'app' && id < (rejection?.id ?? 0))
+      const restartedAt =
+        all('node.restarted').findLast(({ node, t }) => node === 'app' && t <= (rejection?.t ?? 0))?.t ?? 0
+      const awaitingB = sent.filter(
+        (call) =>
+          call.to === 'b' &&
+          call.t >= restartedAt &&
+          !sent.some(({ to, id, message }) => to === 'client' && id > call.id && message.call === call.message.call),
+      )
+      return ['a', 'b', awaitingB.length, limitOf(settings, variant).limit]
+    },
+    'never-more-than-allowed': ({ settings, variant }) => {
+      const { limit } = limitOf(settings, variant)
+      return ['a', 'b', limit, limit + 1]
+    },
+  },
   typedRequest: (random) =>
     `ask client request${pick(random, ['', '', ' to=a', ' to=b', ' to=b', ' to=c', ' to=7', ' to=constructor', ' to=__proto__'])}`,
 }

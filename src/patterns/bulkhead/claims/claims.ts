@@ -23,29 +23,26 @@ import {
 } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
-import { hasBulkheads, isService, poolLimits, SERVICES, serviceOf } from '../protocol/app.ts'
+import { hasBulkheads, poolLimits, SERVICES, serviceOf } from '../protocol/app.ts'
 import type { BulkheadTrace } from '../protocol/trace.ts'
-
-/** The number of calls that each service has received and not yet answered. */
-type OpenCalls = Readonly<Record<string, number>>
+import { explainFailedCheckout, explainTooManyCalls } from './accounts.ts'
+import { callsOfPool, type ServiceCalls, serviceCallsFold } from './serviceCalls.ts'
 
 /** Counts calls at the services, not in the app's pools. Tested once the limit is reached or the app rejects a call. */
 function concurrencyLimitMonitor(settings: BulkheadSettings, variant: string): Monitor<unknown> {
   const { maxSize } = poolLimits(settings, variant)
-  const busiestPoolLoad = ({ a = 0, b = 0 }: OpenCalls) => (hasBulkheads(settings, variant) ? Math.max(a, b) : a + b)
+  const isIsolated = hasBulkheads(settings, variant)
+  const loadAfter = (event: TraceEvent<BulkheadTrace>, calls: ServiceCalls) =>
+    event.type === 'message.delivered' ? callsOfPool(calls, event.to, isIsolated).length : 0
   return exercisedBy(
     (event, { state }) =>
-      busiestPoolLoad(state) >= maxSize || (event.type === 'message.sent' && event.message.type === 'rejected'),
-    safetyMonitor<OpenCalls, BulkheadTrace>({ a: 0, b: 0 }, (before, event, id, violate) => {
-      const addCalls = (service: string, change: number) => {
-        const calls = { ...before, [service]: Number(before[service]) + change }
-        if (busiestPoolLoad(calls) > maxSize) violate(id)
-        return calls
-      }
-      if (event.type === 'message.delivered' && isService(event.to)) return addCalls(event.to, 1)
-      if (event.type === 'message.sent' && isService(event.from)) return addCalls(event.from, -1)
-      return event.type === 'node.crashed' && isService(event.node) ? { ...before, [event.node]: 0 } : before
+      loadAfter(event, state) >= maxSize || (event.type === 'message.sent' && event.message.type === 'rejected'),
+    safetyMonitor<ServiceCalls, BulkheadTrace>(serviceCallsFold.start, (before, event, id, violate) => {
+      const calls = serviceCallsFold.next(before, event, id)
+      if (loadAfter(event, calls) > maxSize) violate(id)
+      return calls
     }),
   )
 }
@@ -147,6 +144,8 @@ export const claims: readonly Claim<BulkheadSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'pause', 'slow', 'cut', 'drop', 'duplicate', 'delay', 'reorder', 'fail', 'heal'],
     counterexample: 'one-hold',
+    explain: explainFailedCheckout,
+    candidates: ['bulkheads', 'thread-pools'],
     promised: (settings, variant, interventions) =>
       hasCapacityForA(settings, variant, interventions) && affectsOnlyB(interventions),
     monitor: faultIsolationMonitor,
@@ -164,11 +163,9 @@ export const claims: readonly Claim<BulkheadSettings>[] = [
       fr: 'Aucun appel n’expire pendant que le service le traite. Sinon, son permis serait rendu alors que le travail continue. Avec un pool de threads, il faut aussi qu’aucun message ne se perde. Un message perdu bloque un thread : les appels en file partent alors en retard et risquent d’expirer.',
     },
     tolerates: ['partition', 'heal', 'cut', 'drop', 'skew', 'fail'],
-    failure: {
-      en: 'The services behind a pool have more calls in progress than the pool allows.',
-      fr: 'Les services associés à un pool ont plus d’appels en cours que ce pool n’en autorise.',
-    },
     counterexample: 'given-up-and-going-on',
+    explain: explainTooManyCalls,
+    candidates: ['long-timeout'],
     promised: isNeverAbandoned,
     monitor: concurrencyLimitMonitor,
   },
