@@ -20,6 +20,7 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import type { TimeoutSettings } from '../parameters.ts'
 import { chainFields } from '../protocol/server.ts'
 import type { TimeoutTrace } from '../protocol/trace.ts'
+import { explainLongWait, explainWastedWork } from './accounts.ts'
 import { SERVERS } from './work.ts'
 
 /** The calls that a server is working on, and those in its queue. */
@@ -117,6 +118,7 @@ export const claims: readonly Claim<TimeoutSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'slow', 'partition', 'heal', 'cut', 'drop', 'skew', 'fail'],
     counterexample: 'one-slow-answer',
+    explain: explainWastedWork,
     // A server that is slow for one call still handles its deadline on time. One that is slow as a whole does not.
     promised: ({ timeouts }, variant, interventions) =>
       variant === 'deadline' &&
@@ -138,11 +140,8 @@ export const claims: readonly Claim<TimeoutSettings>[] = [
       fr: 'Les timeouts sont actifs et ceux du client expirent à l’heure : il n’est ni suspendu ni ralenti, et son horloge ne dérive pas.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
-    failure: {
-      en: 'The client is still waiting for a response, although it should have timed out by now.',
-      fr: 'Le client attend toujours une réponse, alors que son timeout aurait déjà dû expirer.',
-    },
     counterexample: 'waiting-for-ever',
+    explain: explainLongWait,
     promised: ({ timeouts }, _, interventions) => timeouts && !affectsClient(interventions, DELAYS_TIMERS),
     monitor: everyRequestEnds,
   },
