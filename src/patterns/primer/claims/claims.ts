@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import { type PrimerSettings, WITH_DATABASE } from '../parameters.ts'
 import { DATABASE, hasBalancer, hasDatabase, hasReplica, serversOf } from '../protocol/shop.ts'
 import type { PrimerTrace } from '../protocol/trace.ts'
+import { explainFailedRequest, explainStaleRead, explainTwoTickets } from './accounts.ts'
 
 /** True if no request ever waits in a queue, and every response comes back before its timeouts. */
 function keepsUp(settings: PrimerSettings, variant: string): boolean {
@@ -70,10 +71,11 @@ export const claims: readonly Claim<PrimerSettings>[] = [
       en: 'There is no fault, jitter or extra request. Each server finishes a request before it receives the next, and responds before the timeouts.',
       fr: 'Il n’y a ni panne, ni gigue, ni requête supplémentaire. Chaque serveur termine une requête avant de recevoir la suivante, et répond avant les timeouts.',
     },
-    failure: { en: 'A request has failed.', fr: 'Une requête a échoué.' },
     tolerates: [],
     promised: (settings, variant, interventions) => interventions.length === 0 && keepsUp(settings, variant),
     counterexample: 'only-server-crashes',
+    explain: explainFailedRequest,
+    candidates: ['retries', 'failure-detection', 'redundancy'],
     monitor: () => exercisedBy((event) => event.type === 'operation.completed', noFailure),
   },
   {
@@ -88,11 +90,11 @@ export const claims: readonly Claim<PrimerSettings>[] = [
       en: 'Duplicate detection is on, and the database keeps its disk.',
       fr: 'La détection des doublons est activée, et la base conserve son disque.',
     },
-    failure: { en: 'One purchase has taken two tickets.', fr: 'Un seul achat a pris deux billets.' },
     tolerates: ALL_BUT_DISK_LOSS,
     promised: ({ deduplicate }) => deduplicate,
     variants: WITH_DATABASE,
     counterexample: 'lost-response',
+    explain: explainTwoTickets,
     monitor: () => exercisedBy((event) => findIssuedTicket(event) !== null, atMostOne(findIssuedTicket)),
   },
   {
@@ -107,14 +109,11 @@ export const claims: readonly Claim<PrimerSettings>[] = [
       en: 'The servers read from the database, which keeps its disk.',
       fr: 'Les serveurs lisent dans la base, qui conserve son disque.',
     },
-    failure: {
-      en: 'A client was offered a ticket that had already been sold.',
-      fr: 'Un client s’est vu proposer un billet déjà vendu.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     promised: ({ readFromReplica }, variant) => !hasReplica(variant) || !readFromReplica,
     variants: WITH_DATABASE,
     counterexample: 'replica-cut-off',
+    explain: explainStaleRead,
     monitor: () => exercisedBy((_, { state }) => state.isTested, freshReads),
   },
 ]
