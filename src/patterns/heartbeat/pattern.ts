@@ -8,6 +8,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { deadOrSlow } from './content/walkthroughs/deadOrSlow.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   situations,
   walkthroughs: [deadOrSlow],
   claims,
+  remedies,
   describeChange,
   captions,
   operations: {},

@@ -99,4 +99,5 @@ export const crossCheck: CrossCheck = {
       return hasHeard || verdict === 'borderline' ? verdict : 'untested'
     },
   },
+  derived: { completeness: () => ['n1'], accuracy: () => ['n1'] },
 }

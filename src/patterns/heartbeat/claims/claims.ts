@@ -7,6 +7,7 @@ import type { Intervention } from '../../../sim/intervention.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
 import { CHECK_INTERVAL_MS } from '../protocol/detector.ts'
 import { firstIntervals, statisticsOf, timeoutAtThreshold } from '../protocol/phi.ts'
+import { explainFalsePositive, explainMissedFailure } from './accounts.ts'
 import { detectsFailures, hasNoFalsePositives } from './monitors.ts'
 
 /** Whether every heartbeat or ack arrives in time on a healthy network. */
@@ -70,6 +71,7 @@ export const claims: readonly Claim<HeartbeatSettings>[] = [
       'fail',
     ],
     counterexample: 'beats-but-does-nothing',
+    explain: explainMissedFailure,
     promised: ({ beatsAsItWorks }) => beatsAsItWorks,
     monitor: detectsFailures,
   },
@@ -87,6 +89,8 @@ export const claims: readonly Claim<HeartbeatSettings>[] = [
     },
     tolerates: ['crash', 'pause', 'cut', 'duplicate', 'skew', 'diskSlow', 'diskLose', 'diskCorrupt'],
     counterexample: 'slow-line',
+    explain: explainFalsePositive,
+    candidates: ['pause-detection', 'long-timeout', 'phi-accrual', 'indirect-probes'],
     promised: (settings, variant, faults) =>
       isTimeoutLongEnough(settings, variant) && toleratesFaults(settings, variant, faults),
     monitor: hasNoFalsePositives,

@@ -5,6 +5,7 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { MessageSent } from '../../../sim/trace.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
 import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
@@ -32,6 +33,10 @@ export function restartGraceUs(settings: HeartbeatSettings, variant: string): nu
   const tripMs = maxLatencyMs(settings)
   return ((variant === 'swim' ? settings.interval + 2 * tripMs : tripMs) + 1) * US_PER_MS
 }
+
+/** The server that a message to the monitor shows to be alive. An ack may have been relayed by another. */
+export const serverHeardIn = ({ from, message }: Pick<MessageSent<HeartbeatTrace>, 'from' | 'message'>) =>
+  message.type === 'ack' ? message.about : from
 
 export function observationsFold(
   settings: HeartbeatSettings,
@@ -76,10 +81,8 @@ export function observationsFold(
     },
     next: (before, event, id) => {
       const { t } = event
-      if (event.type === 'message.delivered' && event.to === MONITOR) {
-        const server = event.message.type === 'ack' ? event.message.about : event.from
-        return { ...before, heardAt: withKey(before.heardAt, server, t) }
-      }
+      if (event.type === 'message.delivered' && event.to === MONITOR)
+        return { ...before, heardAt: withKey(before.heardAt, serverHeardIn(event), t) }
       if (!('node' in event) || event.node === undefined) return before
       const { node } = event
       if (node === MONITOR) {
