@@ -118,5 +118,30 @@ export const crossCheck: CrossCheck = {
     'shares-follow-weights': trafficMatchesWeights,
     'requests-succeed': succeedsWithOneHealthyServer,
   },
+  derived: {
+    'only-healthy-served': ({ all, event, cited }) => {
+      const server = cited('message.sent')[0]?.to ?? ''
+      const faults = all('intervention').filter(({ text }) => text.includes(server) || /\*|^partition/.test(text))
+      return faults.map(({ t }) => (event.t - t) / US_PER_MS)
+    },
+    'shares-follow-weights': ({ all, cited, settings }) => {
+      const balancer = cited('message.sent')[0]?.from
+      const startedAt = all('node.restarted').findLast(({ node }) => node === balancer)?.t ?? 0
+      const requests = all('message.sent').filter(
+        ({ from, t, message }) => from === balancer && t >= startedAt && message.type === 'request',
+      )
+      const weights = Array.from({ length: Number(settings.servers) }, (_, index) =>
+        Number(settings[`weight${index + 1}`] ?? 1),
+      )
+      const total = weights.reduce((sum, weight) => sum + weight, 0)
+      return weights.flatMap((weight, index) => {
+        const received = requests.filter(({ to }) => to === `s${index + 1}`).length
+        const due = (requests.length * weight) / total
+        return Math.abs(received - due) > 1.2
+          ? [`s${index + 1}`, received, requests.length, Math.round(10 * due) / 10]
+          : []
+      })
+    },
+  },
   typedRequest: (random) => `ask client request ${pick(random, REQUEST_ARGUMENTS)}`,
 }

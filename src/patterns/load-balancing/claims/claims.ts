@@ -10,6 +10,7 @@ import { checkPeriodMs, type LoadBalancingSettings, weightOf } from '../paramete
 import { balancersOf, FAILOVER_TIMEOUT_MS } from '../protocol/failover.ts'
 import { CHECK_MS, queryMs, serversOf } from '../protocol/servers.ts'
 import type { LoadBalancingTrace } from '../protocol/trace.ts'
+import { explainFailedRequest, explainRequestToFailedServer, explainUnfairShare, MAX_DEVIATION } from './accounts.ts'
 import { avoidsFailedServers, whileAnyServerIsHealthy } from './serverHealth.ts'
 
 /** The longest time that the health checks need to detect a failed server. */
@@ -49,12 +50,6 @@ function hasHeadroom(settings: LoadBalancingSettings, interventions: readonly In
 
 const trustsHealthChecks = ({ healthChecks, panicThreshold }: LoadBalancingSettings) =>
   healthChecks && panicThreshold === 0
-
-/**
- * In requests. For any allowed weights, nginx's smooth order deviates from the exact shares by at most 8/7 of a request.
- * An order that groups all of a server's turns together deviates by more.
- */
-const MAX_DEVIATION = 1.2
 
 /** By balancer, how many requests it has sent to each server since it last started. */
 type Counts = Readonly<Record<string, readonly number[] | undefined>>
@@ -96,6 +91,8 @@ const requestsSucceed = operationsSucceed<LoadBalancingSettings>({
   },
   tolerates: ['crash', 'restart', 'pause', 'cut', 'heal', 'skew'],
   counterexample: 'without-checks',
+  explain: explainFailedRequest,
+  candidates: ['health-checks', 'deep-checks', 'least-connections'],
   promised: (settings, _, interventions) =>
     trustsHealthChecks(settings) &&
     hasHeadroom(settings, interventions) &&
@@ -128,6 +125,8 @@ export const claims: readonly Claim<LoadBalancingSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'pause', 'partition', 'heal', 'cut', 'drop', 'duplicate', 'skew', 'fail'],
     counterexample: 'without-checks',
+    explain: explainRequestToFailedServer,
+    candidates: ['health-checks'],
     promised: (settings, _, interventions) =>
       trustsHealthChecks(settings) &&
       !interventions.some(
@@ -150,6 +149,7 @@ export const claims: readonly Claim<LoadBalancingSettings>[] = [
     variants: ['weightedRoundRobin'],
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'the-strongest-falls',
+    explain: explainUnfairShare,
     promised: (settings, _, interventions) =>
       !settings.healthChecks ||
       (hasHeadroom(settings, interventions) && interventions.every(({ kind }) => kind === 'ask')),

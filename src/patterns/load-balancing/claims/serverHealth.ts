@@ -10,6 +10,7 @@ import {
   isFaultFree,
   UNDISTURBED,
 } from '../../../sim/interventions/disturbance.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
@@ -42,10 +43,32 @@ interface OutageState {
   readonly outages: readonly Outage[]
 }
 
-/** No request goes to a server that its balancer has been unable to use for longer than `detectionMs`. */
-export function avoidsFailedServers(settings: LoadBalancingSettings, detectionMs: number): Monitor<unknown> {
+/** Tracks which servers each balancer is unable to use, and since when. */
+export function outagesFold(settings: LoadBalancingSettings): TraceFold<OutageState> {
   const servers = serversOf(settings)
   const pairs = balancersOf(settings).flatMap((balancer) => servers.map((server) => ({ balancer, server })))
+  return {
+    start: { disturbance: UNDISTURBED, outages: [] },
+    next: (before, event, id) => {
+      const disturbance = trackDisturbance(before.disturbance, event, id)
+      if (disturbance === before.disturbance) return before
+      if (disturbance.last === before.disturbance.last) return { ...before, disturbance }
+      const outages = pairs
+        .filter(({ balancer, server }) => isUnusable(disturbance, balancer, server))
+        .map((pair) => {
+          const known = before.outages.find(
+            ({ balancer, server }) => balancer === pair.balancer && server === pair.server,
+          )
+          return known ?? { ...pair, since: event.t }
+        })
+      return { disturbance, outages }
+    },
+  }
+}
+
+/** No request goes to a server that its balancer has been unable to use for longer than `detectionMs`. */
+export function avoidsFailedServers(settings: LoadBalancingSettings, detectionMs: number): Monitor<unknown> {
+  const fold = outagesFold(settings)
   /** The servers that the balancer sending this message should have removed by now. */
   const overdue = ({ outages }: OutageState, event: TraceEvent<LoadBalancingTrace>) =>
     event.type === 'message.sent' && (event.message.type === 'request' || event.message.type === 'error')
@@ -53,25 +76,11 @@ export function avoidsFailedServers(settings: LoadBalancingSettings, detectionMs
       : []
   return exercisedBy(
     (event, { state }) => overdue(state, event).length > 0,
-    safetyMonitor<OutageState, LoadBalancingTrace>(
-      { disturbance: UNDISTURBED, outages: [] },
-      (before, event, id, reportViolation) => {
-        if (event.type === 'message.sent' && overdue(before, event).some(({ server }) => server === event.to))
-          reportViolation(id)
-        const disturbance = trackDisturbance(before.disturbance, event, id)
-        if (disturbance === before.disturbance) return before
-        if (disturbance.last === before.disturbance.last) return { ...before, disturbance }
-        const outages = pairs
-          .filter(({ balancer, server }) => isUnusable(disturbance, balancer, server))
-          .map((pair) => {
-            const known = before.outages.find(
-              ({ balancer, server }) => balancer === pair.balancer && server === pair.server,
-            )
-            return known ?? { ...pair, since: event.t }
-          })
-        return { disturbance, outages }
-      },
-    ),
+    safetyMonitor<OutageState, LoadBalancingTrace>(fold.start, (before, event, id, reportViolation) => {
+      if (event.type === 'message.sent' && overdue(before, event).some(({ server }) => server === event.to))
+        reportViolation(id)
+      return fold.next(before, event, id)
+    }),
   )
 }
 
