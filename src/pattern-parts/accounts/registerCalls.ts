@@ -50,7 +50,9 @@ function clip(text: string, maxLetters: number): string {
 /** A key or a value for a sentence. Users can type any, of any length. */
 export function formatTyped(value: Json): string {
   if (typeof value === 'number') return String(value)
-  return clip(typeof value === 'string' ? value : JSON.stringify(value), MAX_LETTERS)
+  const text = clip(typeof value === 'string' ? value : JSON.stringify(value), MAX_LETTERS)
+  // Without quotes, such a value would seem to end the sentence.
+  return /[.?!]$/.test(text) ? `"${text}"` : text
 }
 
 /** "x=1", "x=1|2" for siblings, or "x=∅" without a value. */
