@@ -117,6 +117,17 @@ export const crossCheck: CrossCheck = {
     'acked-not-lost': ackedNotLost,
     'replicas-converge': replicasConverge,
   },
+  derived: {
+    // The replicas that have nothing for a key that was written.
+    'replicas-converge': ({ trace, settings }) => {
+      const { memory, changedAt } = finalCopies(trace)
+      const ring = Array.from({ length: Number(settings.replicas) }, (_, index) => `r${index + 1}`)
+      const n = Math.min(Number(settings.N), ring.length)
+      return [...changedAt.keys()].flatMap((key) =>
+        preferenceList(ring, key, n).filter((node) => !memory.get(`${node}/${key}`)),
+      )
+    },
+  },
   typedRequest: (random, { clients }) => {
     const key = pick(random, ['a', 'x', 'constructor', 'constructor'])
     const put = `put ${key}=${pick(random, ['1', '1', '2', 'red', 'true'])}`

@@ -1,4 +1,5 @@
 // The store's claims and their assumptions. Their monitors are in the files beside this one.
+
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import { linearizabilityMonitor } from '../../../sim/history/linearizable.ts'
 import type { Intervention, InterventionKind } from '../../../sim/intervention.ts'
@@ -7,6 +8,8 @@ import { copyCount, type QuorumSettings, quorumsOverlap } from '../parameters.ts
 import { replicasConverge } from './convergence.ts'
 import { ackedNotLost } from './durability.ts'
 import { accessOf, staleReadMonitor } from './history.ts'
+import { explainStaleRead } from './readAccount.ts'
+import { explainLostWrite, explainStaleReplica } from './storageAccounts.ts'
 
 const CLOCK_FAULTS: readonly InterventionKind[] = ['skew', 'drift']
 const HINT_LOSING_FAULTS: readonly InterventionKind[] = ['crash', 'diskFull', 'diskLose', 'diskCorrupt']
@@ -49,6 +52,7 @@ export const claims: readonly Claim<QuorumSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'stale-reads',
+    explain: explainStaleRead,
     promised: (settings, _, interventions) => quorumsOverlap(settings) && !clocksMatter(settings, interventions),
     monitor: () => staleReadMonitor,
   },
@@ -64,12 +68,9 @@ export const claims: readonly Claim<QuorumSettings>[] = [
       en: 'The assumptions of quorum consistency hold, and conflicts are resolved by last write wins. In addition, read repair is blocking and R is more than half of N (Attiya, Bar-Noy and Dolev, 1995).',
       fr: 'Les hypothèses de la cohérence par quorum sont vérifiées, et les conflits sont résolus par la règle last write wins. De plus, le read repair est bloquant et R dépasse la moitié de N (Attiya, Bar-Noy et Dolev, 1995).',
     },
-    failure: {
-      en: 'Given the earlier reads and writes, a store with a single copy could not have returned this value.',
-      fr: 'Compte tenu des lectures et des écritures précédentes, une base à copie unique n’aurait pas pu renvoyer cette valeur.',
-    },
     tolerates: ALL_BUT_DISK_LOSS.filter((kind) => !CLOCK_FAULTS.includes(kind)),
     counterexample: 'goes-back',
+    explain: explainStaleRead,
     variants: ['cassandra'],
     promised: (settings) =>
       quorumsOverlap(settings) &&
@@ -92,6 +93,7 @@ export const claims: readonly Claim<QuorumSettings>[] = [
     },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose'],
     counterexample: 'skewed-clock',
+    explain: explainLostWrite,
     promised: (settings, _, interventions) =>
       lostDiskCount(interventions) < settings.W && !clocksMatter(settings, interventions),
     monitor: (settings) => ackedNotLost(settings.conflict),
@@ -108,12 +110,10 @@ export const claims: readonly Claim<QuorumSettings>[] = [
       en: 'Writes are sent to all N replicas, and anti-entropy is on. Without anti-entropy, hinted handoff is enough on two conditions. First, no node crashes or loses its disk. Second, every other fault, such as a partition, ends within the hint window.',
       fr: 'Les écritures sont envoyées aux N réplicas, et l’anti-entropie est activée. Sans anti-entropie, le hinted handoff suffit à deux conditions. D’une part, aucun nœud ne plante ni ne perd son disque. D’autre part, tout autre incident, comme une partition, se termine pendant la fenêtre de création des hints.',
     },
-    failure: {
-      en: 'A replica is missing a version that the others have, and it was not repaired in time.',
-      fr: 'Il manque à un réplica une version que les autres détiennent, et il n’a pas été réparé à temps.',
-    },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
     counterexample: 'window-exceeded',
+    explain: explainStaleReplica,
+    candidates: ['hints', 'hintWindow'],
     promised: repairsEverything,
     monitor: replicasConverge,
   },

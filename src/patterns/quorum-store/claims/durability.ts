@@ -75,7 +75,7 @@ function findLostByCausality(state: Durability, key: string): number | undefined
 }
 
 /** The versions of a key that would survive a crash of every node. */
-function durableVersions({ disks }: Durability, key: string): Versions {
+export function durableVersions({ disks }: Pick<Durability, 'disks'>, key: string): Versions {
   const lists: Versions[] = []
   for (const disk of Object.values(disks))
     for (const [record, { durable, corrupted }] of Object.entries(disk)) {
