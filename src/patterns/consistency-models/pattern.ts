@@ -8,6 +8,7 @@ import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
 import { operations, workload } from './content/operations.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { groupChat } from './content/walkthroughs/groupChat.ts'
@@ -52,6 +53,7 @@ export default definePattern({
   walkthroughs: [groupChat, isolationLevels],
   challenges,
   claims,
+  remedies,
   captions,
   metrics,
   untilMs: 20_000,

@@ -1,4 +1,5 @@
 // One claim for each model. Every variant is checked against all five, but guarantees only some of them.
+
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import {
   checkCausal,
@@ -8,6 +9,7 @@ import {
   monitorOf,
 } from '../../../sim/history/consistencyModels.ts'
 import type { ConsistencySettings } from '../parameters.ts'
+import { explainAnomaly, explainDivergentRead } from './accounts.ts'
 import { convergenceMonitor } from './convergence.ts'
 
 export const claims: readonly Claim<ConsistencySettings>[] = [
@@ -25,6 +27,7 @@ export const claims: readonly Claim<ConsistencySettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'stale-read',
+    explain: explainAnomaly(checkLinearizable),
     promised: (_, variant) => variant === 'strong',
     monitor: () => monitorOf(checkLinearizable),
   },
@@ -42,6 +45,7 @@ export const claims: readonly Claim<ConsistencySettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'answer-before-question',
+    explain: explainAnomaly(checkCausal),
     promised: (_, variant) => variant !== 'eventual',
     monitor: () => monitorOf(checkCausal),
   },
@@ -59,6 +63,7 @@ export const claims: readonly Claim<ConsistencySettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'never-repaired',
+    explain: explainDivergentRead,
     promised: ({ antiEntropy }, variant) => antiEntropy || variant === 'strong',
     monitor: convergenceMonitor,
   },
@@ -76,6 +81,7 @@ export const claims: readonly Claim<ConsistencySettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'lost-update',
+    explain: explainAnomaly(checkSnapshotIsolation),
     promised: ({ isolation }, variant) => variant === 'strong' && isolation !== 'readCommitted',
     monitor: () => monitorOf(checkSnapshotIsolation),
   },
@@ -93,6 +99,7 @@ export const claims: readonly Claim<ConsistencySettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'write-skew',
+    explain: explainAnomaly(checkSerializable),
     promised: ({ isolation }, variant) => variant === 'strong' && isolation === 'serializable',
     monitor: () => monitorOf(checkSerializable),
   },
