@@ -9,6 +9,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { writeConflicts } from './content/walkthroughs/writeConflicts.ts'
@@ -38,6 +39,7 @@ export default definePattern({
   situations,
   walkthroughs: [writeConflicts],
   claims,
+  remedies,
   captions,
   describeRecord,
   metrics,

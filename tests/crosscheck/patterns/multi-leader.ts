@@ -116,6 +116,16 @@ export const crossCheck: CrossCheck = {
       return isDoubtful ? 'borderline' : 'held'
     },
   },
+  derived: {
+    // Each site that shows something else than another, and its total of likes.
+    converges: ({ nodes, settings }) => {
+      const sites = citiesOf(settings as MultiLeaderSettings).map((city) => ({ city, shown: nodes()[city]?.context }))
+      const differing = sites.filter(({ shown }) =>
+        sites.some((other) => JSON.stringify(other.shown) !== JSON.stringify(shown)),
+      )
+      return differing.flatMap(({ city, shown }) => [city, Number(shown?.likes)])
+    },
+  },
   typedRequest: (random, settings) => {
     const writes = [`put name=${pick(random, ['Red', 'Blue', 7])}`, 'put size=42', 'delete key=name', 'get key=name']
     const request = pick(random, [...writes, 'like', 'unlike', 'tag value=constructor', 'untag value=constructor'])

@@ -7,6 +7,7 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../..
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
 import { isReplication, type MultiLeaderTrace } from '../protocol/trace.ts'
+import { explainDivergentSites, explainLostUpdate } from './accounts.ts'
 import { followUpdates, type Updates } from './lostUpdates.ts'
 import { followViews } from './replicas.ts'
 
@@ -26,12 +27,9 @@ export const claims: readonly Claim<MultiLeaderSettings>[] = [
       en: 'Anti-entropy is on, and no disk is lost.',
       fr: 'L’anti-entropie est active, et aucun disque n’est perdu.',
     },
-    failure: {
-      en: 'The faults are over, but the sites still differ, because an update has not reached all of them.',
-      fr: 'Les pannes sont terminées, mais les sites diffèrent toujours, car une mise à jour ne les a pas tous atteints.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'never-compared',
+    explain: explainDivergentSites,
     promised: ({ compareInterval }) => compareInterval > 0,
     monitor: (settings) =>
       finishesInTime({
@@ -55,6 +53,7 @@ export const claims: readonly Claim<MultiLeaderSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'two-names',
+    explain: explainLostUpdate,
     promised: ({ conflict, ownRows }) => (conflict === 'manual' || conflict === 'versionVector') && ownRows,
     monitor: ({ conflict, ownRows }) => {
       const updates = followUpdates(conflict, ownRows)

@@ -9,7 +9,7 @@ import { isReplication, type MultiLeaderTrace, type Replication, type SiteMessag
 import { type CityDisks, followDisks, productOn } from './replicas.ts'
 
 /** An update that must remain visible: a value, a tag, the removal of a tag, or a city's count of likes or unlikes. */
-type Saved =
+export type Saved =
   | { readonly kind: 'value'; readonly key: string; readonly op: number }
   | { readonly kind: 'added' | 'removed'; readonly op: string }
   | { readonly kind: 'count'; readonly city: string; readonly column: 0 | 1; readonly count: number }
@@ -24,6 +24,8 @@ export interface Updates {
   readonly saved: readonly Saved[]
   readonly hasLostDisk: boolean
   readonly lostCount: number
+  /** The latest update to be lost. `overwrittenAt` is the city that replaced it, unless all its copies disappeared. */
+  readonly lastLost?: { readonly update: Saved; readonly overwrittenAt?: string } | undefined
   /** By key, the first city to update it. */
   readonly writers: Readonly<Record<string, string>>
   /** True once two cities have updated the same key. */
@@ -107,7 +109,9 @@ export function followUpdates(conflict: ConflictResolution, hasOwnRows: boolean)
       const isOffered = received ? received.values[one.key]?.some(({ op }) => op === one.op) : request?.call === one.op
       return !isOffered && !visible(before, one.key).includes(one.op)
     })
-    return { ...next, saved, lostCount: next.lostCount + next.saved.length - saved.length }
+    const update = next.saved.length > saved.length && next.saved.find((one) => !saved.includes(one))
+    const lostCount = next.lostCount + next.saved.length - saved.length
+    return { ...next, saved, lostCount, ...(update && { lastLost: { update, overwrittenAt: city } }) }
   }
 
   return {
@@ -169,12 +173,13 @@ function withoutVanished(state: Updates): Updates {
     for (const product of copies(state)) if (isIn(product)) return true
     return false
   }
-  let { lostCount } = state
+  let { lostCount, lastLost } = state
   const saved = state.saved.flatMap((one): Saved[] => {
     if (one.kind === 'count') {
       let { count } = one
       while (count > 0 && !exists(({ likes }) => (likes[one.city]?.[one.column] ?? 0) >= count)) count -= 1
       lostCount += one.count - count
+      if (count < one.count) lastLost = { update: one }
       return [{ ...one, count }]
     }
     const survives =
@@ -182,8 +187,10 @@ function withoutVanished(state: Updates): Updates {
         ? exists(({ values }) => values[one.key]?.some(({ op }) => op === one.op) ?? false)
         : exists(({ tags }) => one.op in tags[one.kind]) ||
           (one.kind === 'removed' && !exists(({ tags }) => one.op in tags.added))
-    if (!survives) lostCount += 1
-    return survives ? [one] : []
+    if (survives) return [one]
+    lostCount += 1
+    lastLost = { update: one }
+    return []
   })
-  return lostCount === state.lostCount ? state : { ...state, saved, lostCount }
+  return lostCount === state.lostCount ? state : { ...state, saved, lostCount, lastLost }
 }

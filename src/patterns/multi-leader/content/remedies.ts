@@ -1,0 +1,39 @@
+// The changes of settings that can prevent a violation, best first.
+import type { Remedy } from '../../../pattern-api/remedy.ts'
+import type { MultiLeaderSettings } from '../parameters.ts'
+
+export const remedies: readonly Remedy<MultiLeaderSettings>[] = [
+  {
+    id: 'siblings',
+    title: { en: 'Keep concurrent writes as siblings', fr: 'Conserver toutes les écritures concurrentes' },
+    cost: {
+      en: 'A read can return several values, which the application must merge.',
+      fr: 'Une lecture peut renvoyer plusieurs valeurs, que l’application doit fusionner.',
+    },
+    parameters: { conflict: 'versionVector' },
+  },
+  {
+    id: 'manual',
+    title: { en: 'Resolve conflicts manually', fr: 'Résoudre les conflits à la main' },
+    cost: {
+      en: 'Writes to a key in conflict are rejected until someone chooses a value.',
+      fr: 'Une clé en conflit refuse toute écriture tant que personne n’a choisi une valeur.',
+    },
+    parameters: { conflict: 'manual' },
+  },
+  {
+    id: 'counter',
+    title: { en: 'Count likes with a CRDT', fr: 'Compter les « j’aime » avec un CRDT' },
+    cost: { en: 'The counter needs one entry for each site.', fr: 'Le compteur demande une entrée par site.' },
+    parameters: { ownRows: true },
+  },
+  {
+    id: 'antiEntropy',
+    title: { en: 'Run anti-entropy', fr: 'Activer l’anti-entropie' },
+    cost: {
+      en: 'The leaders keep exchanging their data, even when nothing has changed.',
+      fr: 'Les leaders échangent sans cesse leurs données, même quand rien n’a changé.',
+    },
+    parameters: { compareInterval: 1000 },
+  },
+]
