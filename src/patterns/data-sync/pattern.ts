@@ -9,6 +9,7 @@ import { DEVICES } from './claims/replicas.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { conflictsAndTombstones } from './content/walkthroughs/conflictsAndTombstones.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   situations,
   walkthroughs: [conflictsAndTombstones],
   claims,
+  remedies,
   captions: (_, variant) => captions(variant),
   describeRecord,
   metrics,

@@ -128,6 +128,18 @@ export const crossCheck: CrossCheck = {
       return differsAfter(3 * roundUs) ? 'borderline' : 'held'
     },
   },
+  derived: {
+    // The server, if a tombstone has ever reached it.
+    'no-lost-delete': ({ all }) =>
+      all('disk.written').some(({ node, value }) => node === 'server' && JSON.stringify(value).includes('"value":null'))
+        ? ['server']
+        : [],
+    // The devices whose lists differ from the server's, and the server.
+    'sides-equal': ({ nodes }) => {
+      const listOf = (node: string) => JSON.stringify(nodes()[node]?.context.entries)
+      return ['server', ...DEVICES.filter((device) => listOf(device) !== listOf('server'))]
+    },
+  },
   typedRequest: (random) => {
     const key = pick(random, ['oranges', 'oranges', 'tea'])
     const request = pick(random, [

@@ -4,6 +4,7 @@ import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { SyncSettings } from '../parameters.ts'
+import { explainDivergentItem, explainResurrection, explainSilentOverwrite } from './accounts.ts'
 import { conflictsAreDetected, noResurrection } from './monitors.ts'
 import { replicas } from './replicas.ts'
 
@@ -22,6 +23,8 @@ export const claims: readonly Claim<SyncSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'back-on-day-11',
+    explain: explainResurrection,
+    candidates: ['gracePeriod'],
     promised: ({ versionVectors, freshCopy }) => versionVectors && freshCopy,
     monitor: noResurrection,
   },
@@ -39,6 +42,7 @@ export const claims: readonly Claim<SyncSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'swallowed',
+    explain: explainSilentOverwrite,
     promised: ({ versionVectors }) => versionVectors,
     monitor: conflictsAreDetected,
   },
@@ -56,6 +60,8 @@ export const claims: readonly Claim<SyncSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'only-on-the-phone',
+    explain: explainDivergentItem,
+    candidates: ['gracePeriod'],
     promised: ({ freshCopy }, variant) => variant === 'bidirectional' || freshCopy,
     monitor: (settings) =>
       finishesInTime({

@@ -1,15 +1,20 @@
 // The monitors of the two safety claims. They judge what nodes store, using the causal history of replicas.ts.
 
 import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
-import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
+import { exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import { merge } from '../../../sim/merge.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { isSending, type TraceEvent, type TraceTypes } from '../../../sim/trace.ts'
-import { isDeleted, mergeVectors, type Vector } from '../protocol/versions.ts'
+import { isDeleted, mergeVectors, type Vector, type Version } from '../protocol/versions.ts'
 import { changedKeys, includes, originOf, type Replicas, replicas, storedOn } from './replicas.ts'
 
 /** By key, the changes that have been deleted, and the trace event that stored the latest tombstone. */
 type Deletions = Readonly<Record<string, { readonly history: Vector; readonly id: number }>>
+
+export interface ItemVersion {
+  readonly key: string
+  readonly version: Version
+}
 
 interface DeletionState {
   readonly replicas: Replicas
@@ -19,6 +24,8 @@ interface DeletionState {
   readonly inFlight: SortedMap<Deletions>
   readonly delivered: SortedMap<Deletions>
   readonly hasSyncedDeletion: boolean
+  /** The version that violates the claim. */
+  readonly zombie?: ItemVersion | undefined
 }
 
 function mergeDeletions(mine: Deletions = {}, added: Deletions): Deletions {
@@ -40,7 +47,7 @@ function followResponses(state: DeletionState, event: TraceEvent<TraceTypes>, id
 }
 
 /** A device must respect its own deletions, and those that the server had stored before any response that it has handled. */
-export function noResurrection(): Monitor<unknown> {
+export function noResurrection() {
   const start: DeletionState = {
     replicas: replicas.start,
     deletions: {},
@@ -52,13 +59,17 @@ export function noResurrection(): Monitor<unknown> {
     const stored = replicas.next(before.replicas, event, id)
     const state = followResponses(stored === before.replicas ? before : { ...before, replicas: stored }, event, id)
     const check = (node: string, keys: readonly string[], deletions: Deletions) => {
+      let zombie: ItemVersion | undefined
       for (const key of keys) {
         const deletion = deletions[key]
         if (!deletion) continue
         const live = (storedOn(stored, node)[key] ?? []).filter(({ value }) => value !== null)
-        if (live.some((one) => includes(deletion.history, originOf(stored, key, one)))) broken(deletion.id, id)
+        const version = live.find((one) => includes(deletion.history, originOf(stored, key, one)))
+        if (!version) continue
+        broken(deletion.id, id)
+        zombie ??= { key, version }
       }
-      return { ...state, deletions: withKey(state.deletions, node, deletions) }
+      return { ...state, deletions: withKey(state.deletions, node, deletions), zombie }
     }
     if (event.type === 'disk.synced') {
       const { node } = event
@@ -92,15 +103,17 @@ interface ConflictState {
   /** By key, the changes covered by tombstones that the server has purged. Nodes may drop these at any time. */
   readonly purged: Readonly<Record<string, Vector>>
   readonly hasSeenConflict: boolean
+  /** The version whose removal violates the claim. */
+  readonly dropped?: ItemVersion | undefined
 }
 
 /** A node may only drop a version for one whose writer had seen it. Tested once two concurrent versions meet. */
-export function conflictsAreDetected(): Monitor<unknown> {
+export function conflictsAreDetected() {
   const start: ConflictState = { replicas: replicas.start, purged: {}, hasSeenConflict: false }
   const monitor = safetyMonitor(start, (before, event, id, broken) => {
     const stored = replicas.next(before.replicas, event, id)
     if (event.type !== 'disk.synced') return stored === before.replicas ? before : { ...before, replicas: stored }
-    let { purged, hasSeenConflict } = before
+    let { purged, hasSeenConflict, dropped } = before
     for (const key of changedKeys(before.replicas, stored, event.node)) {
       const was = storedOn(before.replicas, event.node)[key] ?? []
       const has = storedOn(stored, event.node)[key] ?? []
@@ -112,9 +125,11 @@ export function conflictsAreDetected(): Monitor<unknown> {
         continue
       }
       const accounted = [purged[key], ...has.map((version) => originOf(stored, key, version).history)]
-      if (previous.some((origin) => !accounted.some((history) => includes(history, origin)))) broken(id)
+      const version = was.find((one) => !accounted.some((history) => includes(history, originOf(stored, key, one))))
+      if (version) dropped ??= { key, version }
     }
-    return { replicas: stored, purged, hasSeenConflict }
+    if (dropped) broken(id)
+    return { replicas: stored, purged, hasSeenConflict, dropped }
   })
   return exercisedBy((_, { state }) => state.hasSeenConflict, monitor)
 }
