@@ -8,6 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { consistencyOrAvailability } from './content/walkthroughs/consistencyOrAvailability.ts'
@@ -76,6 +77,7 @@ export default definePattern({
   situations,
   walkthroughs: [consistencyOrAvailability],
   claims,
+  remedies,
   captions,
   metrics,
   signedMetrics: ['trueBalance'],

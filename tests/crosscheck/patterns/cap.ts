@@ -44,6 +44,21 @@ const availability: NaiveCheck = ({ trace, settings, run }) => {
 
 export const crossCheck: CrossCheck = {
   claims: { linearizable, 'always-answers': availability },
+  derived: {
+    // The balance from which the last response started, and the one that the earlier responses had left.
+    linearizable: ({ trace, cited }) => {
+      const last = cited('operation.completed').at(-1)
+      const calls = clientCalls(trace).filter(({ outcome }) => outcome === 'ok')
+      const changeOf = ({ operation, value }: (typeof calls)[number]) =>
+        operation.type === 'balance' || !Object(value).done
+          ? 0
+          : Number(operation.amount ?? 100) * (operation.type === 'deposit' ? 1 : -1)
+      const own = calls.find(({ id }) => id === last?.id)
+      if (!own) return []
+      const confirmed = calls.filter((call) => call !== own).reduce((sum, call) => sum + changeOf(call), 100)
+      return [Number(own.operation.amount ?? 100), Object(own.value).left - changeOf(own), confirmed]
+    },
+  },
   typedRequest: (random, { machines }) => {
     const amount = pick(random, ['', ' amount=1', ' amount=30', ' amount=50', ' amount=1000'])
     const request = pick(random, ['balance', `withdraw${amount}`, `deposit${amount}`])

@@ -18,6 +18,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { atmsOf, type CapSettings } from '../parameters.ts'
 import type { CapTrace } from '../protocol/trace.ts'
+import { explainUnservedRequest, explainWrongResponse } from './accounts.ts'
 import { historyFold, type RequestHistory } from './history.ts'
 
 const HARMLESS: readonly InterventionKind[] = ['ask', 'heal', 'restart']
@@ -88,6 +89,7 @@ export const claims: readonly Claim<CapSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'both-go-on',
+    explain: explainWrongResponse,
     promised: ({ majority }, variant) => variant === 'ca' || (variant === 'cp' && majority),
     monitor: (settings) =>
       exercisedBy<RequestHistory, CapTrace>((event) => event.type === 'operation.completed' && event.outcome === 'ok', {
@@ -110,6 +112,7 @@ export const claims: readonly Claim<CapSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS.filter((kind) => !['slow', 'diskFull', 'diskSlow', 'drift'].includes(kind)),
     counterexample: 'only-one-goes-on',
+    explain: explainUnservedRequest,
     promised: (settings, variant, interventions) =>
       variant === 'ap' ||
       ((variant === 'ca' || settings.machines === 2) &&

@@ -68,7 +68,7 @@ interface Atm extends OpenCalls<PendingRequest> {
 export const atmFields = shownFields(({ durable }: Atm) => ({ balance: balanceOf(durable.account) }))
 
 /** A corrupted record reads as null. */
-const durableRecord = diskRecords<DurableState | null>()
+export const durableRecord = diskRecords<DurableState | null>()
 
 /** The longest wait before a round or an update is retried, in ms. */
 const RETRY_MS = 300
