@@ -13,6 +13,7 @@ const RESTRICTED_GLOBAL = 'lint/style/noRestrictedGlobals'
 const NODE_MODULE = 'lint/correctness/noNodejsModules'
 const JSX_LITERAL = 'lint/style/noJsxLiterals'
 const NONDETERMINISTIC = 'Not deterministic'
+const UNTYPED_TRACE = 'Untyped trace'
 const TYPES_ONLY = 'Views may import only types from pattern-api'
 
 /**
@@ -407,6 +408,24 @@ const cases: Record<string, RuleCase> = {
     file: 'src/app/f.tsx',
     invalid: componentRendering("<p>{'Hello'} {x}</p>"),
     valid: componentRendering("<p>{' '}{x}</p>"),
+  },
+  'a pattern cannot read an untyped event': {
+    rule: UNTYPED_TRACE,
+    file: 'src/patterns/p/picture/typedEvent.ts',
+    invalid: 'export type Y = (event: TraceEvent) => void\n',
+    valid: 'export type Y = (event: TraceEvent<X>) => void\n',
+  },
+  'a pattern cannot read a node’s fields directly': {
+    rule: UNTYPED_TRACE,
+    file: 'src/patterns/p/picture/typedFields.ts',
+    invalid: 'export const y = ({ nodes }: X) => nodes.n1?.context.term\n',
+    valid: 'export const y = ({ nodes, fields }: X) => fields.of(nodes.n1).term\n',
+  },
+  'a pattern cannot send an untyped message': {
+    rule: UNTYPED_TRACE,
+    file: 'src/patterns/p/protocol/typedSend.ts',
+    invalid: "import { send } from '../../../pattern-parts/node/effects.ts'\nexport const y = send\n",
+    valid: "import { SYNC } from '../../../pattern-parts/node/effects.ts'\nexport const y = SYNC\n",
   },
   'the page cannot write to the console': {
     rule: 'lint/suspicious/noConsole',

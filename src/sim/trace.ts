@@ -20,10 +20,10 @@ export interface Operation {
  * result to its folds, claims, pictures and stories. Those that get none can read no field of a message or an operation.
  */
 export interface TraceTypes {
-  readonly message: Message
+  readonly message: { readonly type: string }
   /** A timer's name, such as "callTimeout 7". */
   readonly timer: string
-  readonly operation: Operation
+  readonly operation: { readonly type: string }
   /** The value with which an operation completes. */
   readonly result: Json
 }
