@@ -8,6 +8,7 @@ import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
 import { operations, workload } from './content/operations.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { causalBroadcast } from './content/walkthroughs/causalBroadcast.ts'
@@ -69,6 +70,7 @@ export default definePattern({
   challenges,
   walkthroughs: [orderingEvents, causalBroadcast, totalOrderBroadcast],
   claims,
+  remedies,
   untilMs: 10_000,
   speed: 0.5,
   charts,

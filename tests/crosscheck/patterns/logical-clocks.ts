@@ -1,6 +1,8 @@
 // Naive checks of the logical-clocks claims. They build happens-before as explicit sets, and compare every pair.
+import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_S } from '../../../src/sim/time.ts'
-import type { TraceEvent } from '../../../src/sim/trace.ts'
+import type { TraceEvent, Untyped } from '../../../src/sim/trace.ts'
+import type { Violation } from '../../../src/sim/violation.ts'
 import {
   type CrossCheck,
   eventsOf,
@@ -115,6 +117,19 @@ const eventualDelivery: NaiveCheck = (finished) => {
   return late.some(mayBeLate) ? 'borderline' : 'held'
 }
 
+/** Events are named A to Z, then A1 to Z1, and so on. These are the numbers in the names of the two cited events. */
+function numbersInNames({ all, variant, event }: Violation): number[] {
+  const events = all(variant === 'wallClock' ? 'disk.written' : 'disk.synced')
+  return event.evidence.map((id) => Math.floor(events.findIndex(({ cause }) => cause === id) / 26))
+}
+
+/** Broadcasts of the same value are numbered: A, A#2, A#3. */
+function numbersInLabels({ all }: Violation<Settings, Untyped>): number[] {
+  const sent = all('message.sent').filter(({ message }) => message.type === 'Broadcast')
+  const values = [...new Map(sent.map(({ message }) => [message.id, message.value])).values()]
+  return values.map((value, index) => values.slice(0, index + 1).filter((other) => other === value).length)
+}
+
 export const crossCheck: CrossCheck = {
   claims: {
     'clock-condition': clockCondition,
@@ -122,6 +137,13 @@ export const crossCheck: CrossCheck = {
     'causal-order': causalOrder,
     'total-order': totalOrder,
     'eventual-delivery': eventualDelivery,
+  },
+  derived: {
+    'clock-condition': numbersInNames,
+    'strong-clock-condition': numbersInNames,
+    'causal-order': numbersInLabels,
+    'total-order': numbersInLabels,
+    'eventual-delivery': numbersInLabels,
   },
   typedRequest: (random, { nodes }, variant) => {
     const node = () => `n${random.int(1, Number(nodes))}`

@@ -6,6 +6,7 @@ import { type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { Intervention, InterventionKind } from '../../../sim/intervention.ts'
 import { BROADCAST_VARIANTS, type ClockSettings } from '../parameters.ts'
 import type { ClockTrace } from '../protocol/trace.ts'
+import { explainDisagreement, explainMissingCause, explainUndelivered } from './broadcastAccounts.ts'
 import { type Deliveries, type Delivery, deliveriesFold, newDelivery } from './deliveries.ts'
 
 const DELIVERY_WITHIN_MS = 2000
@@ -56,6 +57,7 @@ export const broadcastClaims: readonly Claim<ClockSettings>[] = [
     },
     tolerates: NO_CRASH_OR_LOSS,
     counterexample: 'reply-first',
+    explain: explainMissingCause,
     variants: BROADCAST_VARIANTS,
     promised: ({ holdBack }, variant, faults) => holdBack && (variant === 'causalBroadcast' || isFifo(faults)),
     monitor: everyDelivery(
@@ -77,6 +79,7 @@ export const broadcastClaims: readonly Claim<ClockSettings>[] = [
     },
     tolerates: NO_CRASH_OR_LOSS,
     counterexample: 'different-orders',
+    explain: explainDisagreement,
     variants: BROADCAST_VARIANTS,
     promised: ({ holdBack }, variant, faults) => holdBack && variant === 'totalOrderBroadcast' && isFifo(faults),
     monitor: everyDelivery(
@@ -96,12 +99,9 @@ export const broadcastClaims: readonly Claim<ClockSettings>[] = [
       en: 'No node crashes and no message is lost. Even the slowest message crosses the network in less than a third of the 2 s limit.',
       fr: 'Aucun nœud ne plante et aucun message n’est perdu. Même le message le plus lent traverse le réseau en moins d’un tiers du délai de 2 s.',
     },
-    failure: {
-      en: 'A node has still not delivered a message that was broadcast at least 2 s ago.',
-      fr: 'Un nœud n’a toujours pas livré un message diffusé il y a au moins 2 s.',
-    },
     tolerates: NO_CRASH_OR_LOSS,
     counterexample: 'lost-broadcast',
+    explain: explainUndelivered,
     variants: BROADCAST_VARIANTS,
     promised: (settings) => MAX_HOPS * maxLatencyMs(settings) < DELIVERY_WITHIN_MS,
     monitor: (settings) =>

@@ -1,8 +1,10 @@
 // The claims of the clock variants. They compare the timestamps that operations return, so they cover local and send
 // events. The strong clock condition is an equivalence (Babaoğlu and Marzullo 1993, §10). Its claim checks only the
 // direction that the clock condition leaves out. Lamport 1978 uses the same name for a different condition.
+
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import { CLOCK_VARIANTS, type ClockSettings } from '../parameters.ts'
+import { explainClockCondition, explainFalseOrder } from './clockAccounts.ts'
 import {
   breaksClockCondition,
   breaksConverse,
@@ -48,6 +50,7 @@ export const clockClaims: readonly Claim<ClockSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'skewed-clock',
+    explain: explainClockCondition,
     variants: CLOCK_VARIANTS,
     promised: ({ mergeOnReceive }, variant) => variant !== 'wallClock' && mergeOnReceive,
     monitor: noPair(breaksClockCondition, happenedBefore),
@@ -66,6 +69,7 @@ export const clockClaims: readonly Claim<ClockSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'lamport-timestamps',
+    explain: explainFalseOrder,
     variants: CLOCK_VARIANTS,
     promised: (_, variant) => variant === 'vector',
     monitor: noPair(breaksConverse, () => true),
