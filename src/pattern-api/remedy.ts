@@ -10,6 +10,8 @@ export interface Remedy<S extends Settings = Settings> {
   readonly title: LocalizedText
   /** What the change costs in any run, as a sentence: "Each read waits for a round of heartbeats." */
   readonly cost: LocalizedText
+  /** The variants in which its title is true. Default: all. */
+  readonly offeredIn?: readonly string[]
   readonly variant?: string
   readonly parameters?: Overrides<S>
 }

@@ -10,6 +10,7 @@ import { startTime } from '../../src/sim/intervention.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
+import { findAccountProblems } from './accounts.ts'
 import { type CrossCheck, eventsOf, type FinishedRun, faultPeriods, type NaiveVerdict } from './naiveCheck.ts'
 import { drawRun } from './randomRuns.ts'
 
@@ -68,6 +69,7 @@ function compareRun(
   const addProblem = (problem: string) => comparison.problems.push(`${problem}\n  ${formatRunCommand(run)}`)
   const { report, limit } = createReport(run, pattern, trace, '')
   if (limit?.limit === 'machine') addProblem(`${limit.node} threw: ${limit.detail}`)
+  for (const problem of findAccountProblems(pattern, crossCheck, run, trace)) addProblem(problem)
   // A run that hit a limit has an incomplete trace, so its verdicts are not compared.
   if (limit) return
   for (const { metric, value, expected } of findMetricProblems(pattern, run, trace))

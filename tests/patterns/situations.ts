@@ -32,6 +32,7 @@ import { testCrossCheck } from '../crosscheck/testCrossCheck.ts'
 import { testChallenges } from './challenges.ts'
 import { findCoverageProblems, findMissedTargets, testCoverageOf } from './coverage.ts'
 import { findDrawingProblems } from './drawings.ts'
+import { testExplanations } from './explanations.ts'
 import { extremeRunsOf, samplesOfRun } from './extremes.ts'
 import { testFigures } from './figures.ts'
 import { findGrammarFaults } from './grammar.ts'
@@ -104,6 +105,7 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
   )
   test('every transition is taken or listed in `unreached`', () => expectTransitionsCovered(pattern))
   testPins(pattern)
+  testExplanations(pattern)
   testCrossCheck(pattern)
   testWalkthroughs(pattern)
   testFigures(pattern)

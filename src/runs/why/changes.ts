@@ -27,7 +27,9 @@ export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change &
     return countChanges(comparison) > 0 && claimAppliesTo(claim, twin.variant) && checkRun(twin, pattern).length === 0
   }
   const guarantees = ({ comparison }: Change) => assumptionsHoldIn(twinOf(run, comparison, pattern), pattern, claim)
-  const remedies = (pattern.remedies ?? []).map((remedy) => ({ ...changeOf(remedy, run, pattern), id: remedy.id }))
+  const remedies = (pattern.remedies ?? [])
+    .filter(({ offeredIn }) => offeredIn?.includes(run.variant) ?? true)
+    .map((remedy) => ({ ...changeOf(remedy, run, pattern), id: remedy.id }))
   const singles = [...remedies, ...singleChanges(run, pattern)].filter(isValid)
   const candidates = remedies.filter((change) => claim.candidates?.includes(change.id) && isValid(change))
   const guaranteeing = singles.filter(guarantees)

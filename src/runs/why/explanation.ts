@@ -13,6 +13,7 @@ import { findNeededFaults, type NeededFault } from './neededFaults.ts'
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
 import {
+  ACTIONS_ARE_ENOUGH,
   DECISIVE_FAULT,
   describeMessageFault,
   describeNoRemedy,
@@ -79,15 +80,16 @@ export function explain(run: Run, pattern: Pattern, claim: Claim, account: Accou
     diagram,
     steps: [...faults.slice(events.length - STEPS_MAX), ...events].sort((a, b) => a.at - b.at),
     faults,
-    faultsNote: findings ? noteOnFaults(findings) : null,
+    faultsNote: findings ? noteOnFaults(findings, run) : null,
     remedies: findings?.remedies ?? [],
     remediesNote: findings ? noteOnRemedies(findings, claim, account) : null,
   }
 }
 
-function noteOnFaults({ neededFaults }: Findings): LocalizedText | null {
+function noteOnFaults({ neededFaults }: Findings, { interventions }: Run): LocalizedText | null {
   if (!neededFaults) return FAULTS_NOT_TESTED
-  return neededFaults.length === 0 ? NO_FAULT_NEEDED : null
+  if (neededFaults.length > 0) return null
+  return interventions.some(({ kind }) => kind === 'do') ? ACTIONS_ARE_ENOUGH : NO_FAULT_NEEDED
 }
 
 function noteOnRemedies({ remedies, areAllRemediesTested }: Findings, claim: Claim, { limit }: Account) {

@@ -32,8 +32,14 @@ export function testRemedies(run: Run, pattern: Pattern, claim: Claim, { replay 
   const remedies: TestedRemedy[] = []
   for (const { title, costs, comparison, isGuaranteed } of changes) {
     if (remedies.length === REMEDIES_MAX) break
-    if (remedies.some((remedy) => includesChange(comparison, remedy.comparison))) continue
-    const twin = replay(twinOf(run, comparison, pattern))
+    const changed = twinOf(run, comparison, pattern)
+    // A variant that has an earlier remedy among its defaults is only that remedy again.
+    const settings = {
+      variant: changed.variant,
+      parameters: resolveSettings(pattern, changed.variant, changed.parameters),
+    }
+    if (remedies.some((remedy) => includesChange(settings, remedy.comparison))) continue
+    const twin = replay(changed)
     if (!twin || !isTestedAndHolds(twin)) continue
     const measured = describeMeasuredCost(costOf(original), costOf(twin)) ?? (costs.length > 0 ? [] : NO_MEASURED_COST)
     remedies.push({

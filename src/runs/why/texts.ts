@@ -107,6 +107,12 @@ export const NO_FAULT_NEEDED: LocalizedText = {
   fr: `Aucune panne n’est nécessaire${NNBSP}: la propriété est violée même sans panne.`,
 }
 
+/** An operator's action can stand for a failure, such as a worker that gets stuck, and is never removed. */
+export const ACTIONS_ARE_ENOUGH: LocalizedText = {
+  en: 'No crash or network fault is needed: the claim is violated with the operator’s actions alone.',
+  fr: `Ni crash ni panne du réseau ne sont nécessaires${NNBSP}: la propriété est violée avec les seules actions de l’opérateur.`,
+}
+
 export const FAULTS_NOT_TESTED: LocalizedText = {
   en: 'This run is too long, or has too many faults, to test which of them were needed.',
   fr: 'Cette exécution est trop longue, ou compte trop de pannes, pour tester lesquelles étaient nécessaires.',

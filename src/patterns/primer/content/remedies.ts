@@ -31,6 +31,7 @@ export const remedies: readonly Remedy<PrimerSettings>[] = [
       en: 'It takes more machines and a load balancer, and these servers share no data.',
       fr: 'Il faut davantage de machines et un load balancer, et ces serveurs ne partagent aucune donnée.',
     },
+    offeredIn: ['single'],
     variant: 'balanced',
     parameters: { maxAttempts: 3 },
   },
