@@ -8,6 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { bullyElection } from './content/walkthroughs/bullyElection.ts'
@@ -77,6 +78,7 @@ export default definePattern({
   situations,
   walkthroughs: [raftPartition, bullyElection],
   claims,
+  remedies,
   operations: {
     work: { arguments: 'none', title: { en: 'Send a write to the leader', fr: 'Envoyer une écriture au leader' } },
   },

@@ -1,7 +1,9 @@
 // Naive checks of the claims about leader election.
 
+import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
-import type { TraceEvent } from '../../../src/sim/trace.ts'
+import type { TraceEvent, Untyped } from '../../../src/sim/trace.ts'
+import type { Violation } from '../../../src/sim/violation.ts'
 import { groupsOf } from '../groupsOf.ts'
 import { type CrossCheck, eventsOf, faultPeriods, type NaiveCheck, verdictOver } from '../naiveCheck.ts'
 
@@ -147,6 +149,12 @@ const aLeaderEmerges: NaiveCheck = (finished) => {
   return mayHaveLeaderlessSide || waits.some(isLate) ? 'borderline' : 'held'
 }
 
+/** The terms that the cited nodes were in. */
+const citedTerms = ({ evidence, nodes }: Violation<Settings, Untyped>) =>
+  evidence.flatMap((event) =>
+    event.type === 'node.state' || event.type === 'node.context' ? Number(nodes(event)[event.node]?.context.term) : [],
+  )
+
 export const crossCheck: CrossCheck = {
   claims: {
     'one-leader-per-term': oneLeaderPerTerm,
@@ -154,6 +162,14 @@ export const crossCheck: CrossCheck = {
     'leader-completeness': leaderCompleteness,
     'one-leader': oneLeader,
     'a-leader-emerges': aLeaderEmerges,
+  },
+  derived: {
+    'one-leader-per-term': citedTerms,
+    'leader-completeness': citedTerms,
+    'one-leader': ({ nodes }) =>
+      Object.values(nodes())
+        .filter(({ state }) => state === 'leader')
+        .map(({ id }) => id),
   },
   typedRequest: () => 'ask client work',
 }

@@ -32,17 +32,6 @@ export const termOf = ({ message }: MessageSent<ProgramTrace> | MessageDelivered
 export const isGrant = (message: ProgramTrace['message']) =>
   message.type === 'RequestVoteResponse' && message.voteGranted
 
-export interface Vote {
-  readonly term: number
-  readonly candidate: string
-}
-
-/** A candidate that requests votes has voted for itself. */
-export function voteSentIn(event: MessageSent<ProgramTrace>): Vote | null {
-  if (event.message.type === 'RequestVote') return { term: termOf(event), candidate: event.from }
-  return isGrant(event.message) ? { term: termOf(event), candidate: event.to } : null
-}
-
 /** True for the first RequestVote of a term. A candidate may repeat its request (§5.1), which starts no election. */
 export function startsElection(event: MessageSent<ProgramTrace>, members: Members): boolean {
   return event.message.type === 'RequestVote' && termOf(event) !== memberOf(members, event.from).electionTerm

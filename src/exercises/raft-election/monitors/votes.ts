@@ -1,6 +1,7 @@
 // The monitors of the rules on requesting and granting votes (figure 2, "Candidates" and RequestVote).
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { voterFields } from '../../../pattern-parts/raft/trace.ts'
+import { type Vote, voteIn } from '../../../pattern-parts/raft/votes.ts'
 import type { ElectionSettings } from '../../../patterns/leader-election/parameters.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
@@ -12,16 +13,7 @@ import { reactsPromptly } from '../../common/reactsPromptly.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
 import { sendsPromptly } from '../../common/sendsPromptly.ts'
 import { type ProgramTrace, sending } from '../trace.ts'
-import {
-  foldWithMembers,
-  isGrant,
-  memberOf,
-  membersFold,
-  startsElection,
-  termOf,
-  type Vote,
-  voteSentIn,
-} from './members.ts'
+import { foldWithMembers, isGrant, memberOf, membersFold, startsElection, termOf } from './members.ts'
 
 /** A candidate may win just before it handles the request, and then has no reason to start again. */
 export const electsOnRequest = reactsPromptly(
@@ -98,9 +90,8 @@ const latestVotesFold: TraceFold<Readonly<Record<string, Vote>>, ProgramTrace> =
   start: {},
   next: (votes, event) => {
     if (event.type === 'node.crashed') return withoutKey(votes, event.node)
-    if (event.type !== 'message.sent') return votes
-    const vote = voteSentIn(event)
-    return vote ? withKey(votes, event.from, vote) : votes
+    const vote = voteIn(event)
+    return vote ? withKey(votes, vote.voter, vote) : votes
   },
 }
 

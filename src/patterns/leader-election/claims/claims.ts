@@ -1,9 +1,13 @@
 // The claims of each variant, and the assumptions under which they are guaranteed.
 
+import { explainSecondVote, explainTwoLeaders } from '../../../pattern-parts/raft/accounts.ts'
 import { oneLeaderPerTerm } from '../../../pattern-parts/raft/oneLeaderPerTerm.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import { areTimeoutsReliable, isElectionGuaranteed } from '../protocol/timing.ts'
+import { explainIncompleteLeader } from './accounts/incompleteLeader.ts'
+import { explainMissingLeader } from './accounts/missingLeader.ts'
+import { explainSplitBrain } from './accounts/splitBrain.ts'
 import { leaderCompleteness } from './completeness.ts'
 import { aLeaderEmerges } from './liveness.ts'
 import { oneLeader, votesSurviveRestart } from './safety.ts'
@@ -26,6 +30,7 @@ export const claims: readonly Claim<ElectionSettings>[] = [
     counterexample: 'two-leaders-one-term',
     promised: (settings) => settings.votesOnDisk,
     monitor: () => oneLeaderPerTerm,
+    explain: explainTwoLeaders,
   },
   {
     id: 'votes-survive-restart',
@@ -44,6 +49,7 @@ export const claims: readonly Claim<ElectionSettings>[] = [
     counterexample: 'two-leaders-one-term',
     promised: (settings) => settings.votesOnDisk,
     monitor: () => votesSurviveRestart,
+    explain: explainSecondVote,
   },
   {
     id: 'leader-completeness',
@@ -66,6 +72,7 @@ export const claims: readonly Claim<ElectionSettings>[] = [
     counterexample: 'stale-log-wins',
     promised: (settings) => settings.votesOnDisk && settings.upToDateOnly,
     monitor: () => leaderCompleteness,
+    explain: explainIncompleteLeader,
   },
   {
     id: 'one-leader',
@@ -84,6 +91,7 @@ export const claims: readonly Claim<ElectionSettings>[] = [
     counterexample: 'split-brain',
     promised: areTimeoutsReliable,
     monitor: oneLeader,
+    explain: explainSplitBrain,
   },
   {
     id: 'a-leader-emerges',
@@ -105,5 +113,6 @@ export const claims: readonly Claim<ElectionSettings>[] = [
     counterexample: 'split-votes',
     promised: isElectionGuaranteed,
     monitor: aLeaderEmerges,
+    explain: explainMissingLeader,
   },
 ]

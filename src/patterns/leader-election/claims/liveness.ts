@@ -41,8 +41,8 @@ export function aLeaderEmerges(settings: ElectionSettings, variant: string): Mon
   const boundUs = Math.round(electionDeadlineMs(settings, variant) * US_PER_MS)
   // A leader that is lost sooner than this was never established, so a cluster that keeps deposing its leaders misses the deadline.
   const establishedUs = 2 * timingOf(settings).electionMaxMs * US_PER_MS
-  const leadership = ({ partition }: Faults, cluster: Cluster) => {
-    const sides = (partition ?? [Object.keys(cluster)]).map((side) => hasLeader(cluster, side, settings.nodes, variant))
+  const leadership = (faults: Faults, cluster: Cluster) => {
+    const sides = sidesOf(faults, cluster).map((side) => hasLeader(cluster, side, settings.nodes, variant))
     return { isSatisfied: !sides.includes(false), hasAnyLeader: sides.includes(true) }
   }
   return {
@@ -75,6 +75,14 @@ export function aLeaderEmerges(settings: ElectionSettings, variant: string): Mon
       return { verdict: 'pending', due: Math.max(since, faultFreeSince(disturbance)) + boundUs, evidence }
     },
   }
+}
+
+const sidesOf = ({ partition }: Faults, cluster: Cluster) => partition ?? [Object.keys(cluster)]
+
+/** Returns the running nodes of a side of the network that must have a leader, but has none. */
+export function findLeaderlessSide({ cluster, disturbance }: Liveness, nodes: number, variant: string): string[] {
+  const side = sidesOf(disturbance.faults, cluster).find((one) => hasLeader(cluster, one, nodes, variant) === false)
+  return runningNodes(cluster).filter((node) => side?.includes(node))
 }
 
 // A node that is in no group of a partition reaches every group, so the sides are neither separate nor connected.

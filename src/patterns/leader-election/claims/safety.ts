@@ -1,9 +1,9 @@
 // Safety monitors: one vote per node and term in Raft, and one leader at a time in the bully and ring algorithms.
 
 import { atMostOne } from '../../../pattern-parts/claims/monitors.ts'
+import { voteIn } from '../../../pattern-parts/raft/votes.ts'
 import { exercisedBy, HELD, type Monitor } from '../../../sim/claim.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import type { TraceEvent } from '../../../sim/trace.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import { handoverMs } from '../protocol/timing.ts'
 import type { ElectionTrace } from '../protocol/trace.ts'
@@ -33,21 +33,6 @@ export const votesSurviveRestart: Monitor<unknown> = exercisedBy<Votes, Election
     judge: ({ votes }) => oneVotePerTerm.judge(votes),
   },
 )
-
-interface Vote {
-  readonly voter: string
-  readonly term: number
-  readonly candidate: string
-}
-
-/** Returns the vote that the event reveals, if any. A candidate that requests votes has voted for itself. */
-export function voteIn(event: TraceEvent<ElectionTrace>): Vote | null {
-  if (event.type !== 'message.sent') return null
-  const { from: voter, to, message } = event
-  if (message.type === 'RequestVote') return { voter, term: message.term, candidate: voter }
-  if (message.type === 'RequestVoteResponse' && message.voteGranted) return { voter, term: message.term, candidate: to }
-  return null
-}
 
 interface Overlap {
   readonly cluster: Cluster

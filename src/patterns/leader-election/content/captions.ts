@@ -3,9 +3,9 @@
 
 import type { Captions } from '../../../pattern-api/caption.ts'
 import { electionCaptions } from '../../../pattern-parts/raft/captions.ts'
+import { voteIn } from '../../../pattern-parts/raft/votes.ts'
 import { combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import { voteIn } from '../claims/safety.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import type { ElectionTrace } from '../protocol/trace.ts'
 import { rankedCaptions } from './rankedCaptions.ts'
