@@ -8,6 +8,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { client, server } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { disruptiveServer } from './content/walkthroughs/disruptiveServer.ts'
@@ -44,6 +45,7 @@ export default definePattern({
   situations,
   walkthroughs: [normalOperation, figure8, disruptiveServer],
   claims,
+  remedies,
   describeChange,
   captions,
   charts: () => [entriesChart],

@@ -2,8 +2,10 @@
 // messages and the clients' results.
 
 import { pick } from '../../../src/sim/random.ts'
+import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
-import type { TraceEvent } from '../../../src/sim/trace.ts'
+import type { TraceEvent, Untyped } from '../../../src/sim/trace.ts'
+import type { Violation } from '../../../src/sim/violation.ts'
 import { checkLinearizability } from '../bruteForceRegisters.ts'
 import { groupsOf } from '../groupsOf.ts'
 import { type CrossCheck, clientCalls, eventsOf, faultPeriods, type NaiveCheck, verdictOver } from '../naiveCheck.ts'
@@ -171,6 +173,23 @@ const requestsSucceed: NaiveCheck = (finished) => {
   return failures.every(isNearEdge) ? 'held' : 'borderline'
 }
 
+/** The terms that the cited nodes were in. */
+const citedTerms = ({ evidence, nodes }: Violation<Settings, Untyped>) =>
+  evidence.flatMap((event) =>
+    event.type === 'node.state' || event.type === 'node.context' ? Number(nodes(event)[event.node]?.context.term) : [],
+  )
+
+/** Also each index at which the two cited logs differ, or just after one, with the entries there. */
+function differences(violation: Violation<Settings, Untyped>) {
+  const [one = [], other = []] = violation.evidence.map((event) => {
+    const { compacted, log } = ('node' in event && event.node && violation.nodes(event)[event.node]?.context) || {}
+    return [...Array(Number(compacted)).fill(''), ...(log as string[])]
+  })
+  const differs = (at: number) => one[at] !== other[at]
+  const entries = one.flatMap((entry, at) => (differs(at) || differs(at - 1) ? [at + 1, entry, other[at] ?? ''] : []))
+  return [...citedTerms(violation), ...entries]
+}
+
 export const crossCheck: CrossCheck = {
   claims: {
     'election-safety': electionSafety,
@@ -180,6 +199,13 @@ export const crossCheck: CrossCheck = {
     'state-machine-safety': stateMachineSafety,
     linearizable: ({ trace }) => checkLinearizability(clientCalls(trace)),
     'requests-succeed': requestsSucceed,
+  },
+  derived: {
+    'election-safety': citedTerms,
+    'leader-append-only': differences,
+    'log-matching': differences,
+    'leader-completeness': differences,
+    'state-machine-safety': differences,
   },
   typedRequest: (random) => {
     const key = pick(random, ['x', 'x', 'constructor', 'toString'])

@@ -1,5 +1,6 @@
 // Raft's guarantees: the five properties of the paper's figure 3, and linearizability and availability for its clients.
 
+import { explainTwoLeaders } from '../../../pattern-parts/raft/accounts.ts'
 import { oneLeaderPerTerm } from '../../../pattern-parts/raft/oneLeaderPerTerm.ts'
 import { DEFAULT_KEY } from '../../../pattern-parts/raft/stateMachine.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
@@ -8,6 +9,14 @@ import { linearizabilityMonitor } from '../../../sim/history/linearizable.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { ConsensusSettings } from '../parameters.ts'
 import type { ConsensusTrace } from '../protocol/trace.ts'
+import { explainNonLinearizable, explainUnservedRequest } from './accounts/clients.ts'
+import {
+  explainDivergentStates,
+  explainIncompleteLeader,
+  explainMismatch,
+  explainShortenedLog,
+} from './accounts/logs.ts'
+import type { ConsensusViolation } from './accounts/sightings.ts'
 import { changesMembers, isAvailabilityGuaranteed, requestsSucceed } from './liveness.ts'
 import { leaderAppendOnly, leaderCompleteness, logMatching, stateMachineSafety } from './safety.ts'
 
@@ -57,6 +66,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     counterexample: 'lost-disk',
     promised: (settings, _, interventions) => majoritiesOverlap(settings, interventions),
     monitor: () => oneLeaderPerTerm,
+    explain: explainTwoLeaders,
   },
   {
     id: 'leader-append-only',
@@ -71,6 +81,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     counterexample: 'begins-anew',
     promised: () => true,
     monitor: () => leaderAppendOnly,
+    explain: explainShortenedLog,
   },
   {
     id: 'log-matching',
@@ -85,6 +96,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     counterexample: 'lost-disk',
     promised: (settings, _, interventions) => majoritiesOverlap(settings, interventions),
     monitor: () => logMatching,
+    explain: explainMismatch,
   },
   {
     id: 'leader-completeness',
@@ -99,6 +111,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     counterexample: 'counting-copies',
     promised: (settings, _, interventions) => commitsSafely(settings, interventions),
     monitor: () => leaderCompleteness,
+    explain: explainIncompleteLeader,
   },
   {
     id: 'state-machine-safety',
@@ -113,6 +126,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     counterexample: 'counting-copies',
     promised: (settings, _, interventions) => commitsSafely(settings, interventions),
     monitor: () => stateMachineSafety,
+    explain: explainDivergentStates,
   },
   {
     id: 'linearizable',
@@ -131,6 +145,7 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     promised: (settings, _, interventions) =>
       commitsSafely(settings, interventions) && settings.sessions && settings.reads !== 'memory',
     monitor: () => linearizabilityMonitor(accessOf),
+    explain: (violation: ConsensusViolation) => explainNonLinearizable(violation, accessOf),
   },
   {
     id: 'requests-succeed',
@@ -153,5 +168,6 @@ export const claims: readonly Claim<ConsensusSettings>[] = [
     promised: (settings, _, interventions) =>
       commitsSafely(settings, interventions) && isAvailabilityGuaranteed(settings, interventions),
     monitor: requestsSucceed,
+    explain: explainUnservedRequest,
   },
 ]
