@@ -5,6 +5,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { topology } from './content/topology.ts'
@@ -25,6 +26,7 @@ export default definePattern({
   situations,
   walkthroughs: [lagAndFailover],
   claims,
+  remedies,
   captions,
   charts,
   metrics,

@@ -1,5 +1,6 @@
 // The claims of leader-follower replication: durability, and two session guarantees.
 
+import { explainWrongRead } from '../../../pattern-parts/accounts/wrongRead.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { AccessOf } from '../../../sim/history/calls.ts'
@@ -8,6 +9,7 @@ import { readYourWrites } from '../../../sim/history/staleReads.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import type { ReplicationTrace } from '../protocol/trace.ts'
+import { explainLostWrite, findStaleReplica, type ReplicationViolation } from './accounts.ts'
 import { acknowledgedWritesSurvive } from './durability.ts'
 
 const accessOf: AccessOf<ReplicationTrace> = ({ type, key: requested, value: written = null }, value) => {
@@ -37,6 +39,14 @@ function isLeaderStable(settings: ReplicationSettings, interventions: readonly I
   return respondsInTime && interventions.every(sparesLeader)
 }
 
+const explainStaleRead =
+  ({ prefersReads = false } = {}) =>
+  (violation: ReplicationViolation) =>
+    explainWrongRead(violation, accessOf, {
+      prefersReads,
+      findCauses: (anomaly) => findStaleReplica(violation, anomaly),
+    })
+
 const SESSION_GUARANTEE = {
   kind: 'safety',
   assumes: {
@@ -47,6 +57,7 @@ const SESSION_GUARANTEE = {
   promised: (settings: ReplicationSettings, variant: string, interventions: readonly Intervention[]) =>
     settings.readFromLeader &&
     ((settings.rewind && isFailoverLossless(settings, variant)) || isLeaderStable(settings, interventions)),
+  candidates: ['forward-reads'],
 } as const
 
 export const claims: readonly Claim<ReplicationSettings>[] = [
@@ -64,8 +75,10 @@ export const claims: readonly Claim<ReplicationSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'saved-and-gone',
+    candidates: ['semi-sync'],
     promised: isFailoverLossless,
     monitor: () => acknowledgedWritesSurvive,
+    explain: explainLostWrite,
   },
   {
     ...SESSION_GUARANTEE,
@@ -75,12 +88,9 @@ export const claims: readonly Claim<ReplicationSettings>[] = [
       en: 'Once a client’s write is acknowledged, its reads return that value or a newer one.',
       fr: 'Une fois son écriture acquittée, un client lit toujours cette valeur ou une plus récente.',
     },
-    failure: {
-      en: 'The client reads from a replica that does not have its acknowledged write.',
-      fr: 'Le client lit sur un réplica qui n’a pas son écriture, pourtant acquittée.',
-    },
     counterexample: 'where-is-my-comment',
     monitor: () => readYourWrites(accessOf),
+    explain: explainStaleRead(),
   },
   {
     ...SESSION_GUARANTEE,
@@ -90,11 +100,8 @@ export const claims: readonly Claim<ReplicationSettings>[] = [
       en: 'Once a client has read a value, it never reads an older one.',
       fr: 'Après avoir lu une valeur, un client n’en lit jamais une plus ancienne.',
     },
-    failure: {
-      en: 'The client reads an older value than the one that it read before.',
-      fr: 'Le client lit une valeur plus ancienne que celle qu’il avait déjà lue.',
-    },
     counterexample: 'back-in-time',
     monitor: () => monotonicReads(accessOf),
+    explain: explainStaleRead({ prefersReads: true }),
   },
 ]
