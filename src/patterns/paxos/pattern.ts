@@ -11,6 +11,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { choosingAValue } from './content/walkthroughs/choosingAValue.ts'
@@ -65,6 +66,7 @@ export default definePattern({
   challenges,
   walkthroughs: [choosingAValue, proposerCrash, duelingProposers],
   claims,
+  remedies,
   operations: { propose },
   untilMs: 10_000,
   speed: 0.1,

@@ -74,6 +74,15 @@ export const crossCheck: CrossCheck = {
       return isFast && verdict === 'violated' ? 'violated' : 'borderline'
     },
   },
+  derived: {
+    termination: ({ cited, all }) => {
+      const [request] = cited('operation.invoked')
+      const prepares = all('message.sent').filter(
+        ({ from, t, message }) => from === request?.client && t >= request.t && message.type === 'Prepare',
+      )
+      return [new Set(prepares.map(({ message }) => message.ballot)).size]
+    },
+  },
   typedRequest: (random, { proposers }) =>
     `ask p${random.int(1, Number(proposers))} propose ${pick(random, ['value=A', 'value=B', 'value=0', 'value=constructor', ''])}`,
 }

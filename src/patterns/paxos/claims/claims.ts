@@ -1,6 +1,8 @@
 // The claims of Paxos and their assumptions: agreement, validity and termination.
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { PaxosSettings } from '../parameters.ts'
+import { explainDisagreement, explainInvalidValue } from './accounts/safety.ts'
+import { explainNoDecision } from './accounts/termination.ts'
 import { agreement, validity } from './safety.ts'
 import { allowsManyAttempts, termination } from './termination.ts'
 
@@ -21,6 +23,7 @@ export const claims: readonly Claim<PaxosSettings>[] = [
     counterexample: 'two-values-chosen',
     promised: (settings) => settings.adoptValue && settings.persistAcceptor,
     monitor: agreement,
+    explain: explainDisagreement,
   },
   {
     id: 'validity',
@@ -38,6 +41,7 @@ export const claims: readonly Claim<PaxosSettings>[] = [
     counterexample: 'learner-miscounts',
     promised: (settings) => settings.countPerBallot,
     monitor: validity,
+    explain: explainInvalidValue,
   },
   {
     id: 'termination',
@@ -61,7 +65,9 @@ export const claims: readonly Claim<PaxosSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'dueling-proposers',
+    candidates: ['backoff'],
     promised: (settings, _, interventions) => settings.randomBackoff && allowsManyAttempts(settings, interventions),
     monitor: (settings) => termination(settings),
+    explain: explainNoDecision,
   },
 ]

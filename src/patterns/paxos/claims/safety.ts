@@ -38,7 +38,7 @@ export const agreement = (settings: PaxosSettings): Monitor<unknown> =>
   })
 
 /** The value that a proposer returns or that the learner learns in this event, if any. */
-const announcedIn = (event: TraceEvent<PaxosTrace>) =>
+export const announcedIn = (event: TraceEvent<PaxosTrace>) =>
   event.type === 'operation.completed' && event.outcome === 'ok' ? event.value : learnedIn(event)
 
 export function validity(settings: PaxosSettings): Monitor<unknown> {
