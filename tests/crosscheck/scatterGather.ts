@@ -1,11 +1,13 @@
 // The naive checks that scatter-gather and API composition share.
-import type { Message } from '../../src/sim/trace.ts'
+import type { Settings } from '../../src/sim/run.ts'
+import type { Message, Untyped } from '../../src/sim/trace.ts'
+import type { Violation } from '../../src/sim/violation.ts'
 import { eventsOf, type FinishedRun, type NaiveVerdict } from './naiveCheck.ts'
 import { requestsSucceed } from './requestsSucceed.ts'
 import { withoutFaultsOn } from './withoutFaultsOn.ts'
 
 /** Returns each response to the client, with the partial results that had been delivered for its request by then. */
-export function responsesOf({ trace }: FinishedRun): { answer: Message; results: Message[] }[] {
+export function responsesOf({ trace }: Pick<FinishedRun, 'trace'>): { answer: Message; results: Message[] }[] {
   const results = new Map<unknown, Message[]>()
   return trace.flatMap((event) => {
     if (event.type !== 'message.sent' && event.type !== 'message.delivered') return []
@@ -52,4 +54,11 @@ export function checkRespondsInTime(
   })
   const hasResult = eventsOf(finished.trace, 'operation.completed').some(({ outcome }) => outcome === 'ok')
   return verdict === 'held' && !hasResult ? 'untested' : verdict
+}
+
+/** The number of distinct parts that had arrived when the failed request got its response. */
+export function recountRefusal(violation: Violation<Settings, Untyped>): number[] {
+  const call = violation.cited('operation.invoked')[0]?.id
+  const results = responsesOf(violation).find(({ answer }) => answer.call === call)?.results ?? []
+  return [new Set(results.map(({ part }) => part)).size]
 }

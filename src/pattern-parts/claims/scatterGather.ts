@@ -3,6 +3,8 @@ import { ALL_BUT_DISK_LOSS, type Claim, HELD, type Monitor, NOT_EXERCISED, viola
 import type { Settings } from '../../sim/run.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { Violation } from '../../sim/violation.ts'
+import { explainHiddenGap, explainRefusal } from '../accounts/scatterGather.ts'
 import type { GatherTrace } from '../roles/gatherTrace.ts'
 import { succeedDespite } from './succeedDespite.ts'
 
@@ -72,12 +74,10 @@ export function completeOrMarked<S extends Settings>({
       en: 'Partial results are not presented as complete.',
       fr: 'Les résultats partiels ne sont pas présentés comme complets.',
     },
-    failure: {
-      en: 'Some parts are missing, but the response is sent as if it were complete.',
-      fr: 'Il manque des parties, mais la réponse est envoyée comme si elle était complète.',
-    },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
     counterexample,
+    explain: (violation: Violation<S, GatherTrace>) =>
+      explainHiddenGap(violation, count(violation.settings, violation.variant)),
     promised: (settings) => settings.gaps !== 'hidden',
     monitor: (settings, variant) => missingPartsMonitor(gatherer(variant), count(settings, variant)),
   }
@@ -167,6 +167,7 @@ export function respondsInTime<S extends Settings, Value = unknown>({
       fr: 'Les résultats partiels sont acceptés. Le client et le nœud qui agrège les parties fonctionnent et peuvent se joindre.',
     },
     counterexample,
+    explain: (violation: Violation<S, GatherTrace>) => explainRefusal(violation),
     promised: ({ gaps }) => gaps !== 'refused',
     recoveryMs: () => 1,
     withinMs: timeoutMs,

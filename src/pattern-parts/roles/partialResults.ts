@@ -2,6 +2,7 @@
 // silently, or is replaced by an error.
 
 import type { NumberParameter } from '../../pattern-api/parameter.ts'
+import type { Remedy } from '../../pattern-api/remedy.ts'
 import type { Settings } from '../../sim/run.ts'
 import { choice, number } from '../parameters.ts'
 import { maxLatencyMs } from '../topologies.ts'
@@ -38,6 +39,43 @@ export const gaps = choice(
     safeguard: true,
   },
 )
+
+/** One remedy for each value of `gaps`, best first. */
+export const GAP_REMEDIES = [
+  {
+    id: 'mark-partial-results',
+    title: {
+      en: 'Return a partial result that lists its missing parts',
+      fr: 'Renvoyer un résultat partiel qui indique ses parties manquantes',
+    },
+    cost: {
+      en: 'Every client must be able to handle an incomplete response.',
+      fr: 'Chaque client doit savoir traiter une réponse incomplète.',
+    },
+    parameters: { gaps: 'named' },
+  },
+  {
+    id: 'refuse-partial-results',
+    title: { en: 'Return an error if a part is missing', fr: 'Renvoyer une erreur s’il manque une partie' },
+    cost: {
+      en: 'A single slow or failed source makes the whole request fail.',
+      fr: 'Une seule source lente ou en panne fait échouer toute la requête.',
+    },
+    parameters: { gaps: 'refused' },
+  },
+  {
+    id: 'hide-gaps',
+    title: {
+      en: 'Leave out the missing parts without saying so',
+      fr: 'Omettre les parties manquantes sans le signaler',
+    },
+    cost: {
+      en: 'The client cannot tell a partial result from a complete one, so this suits only parts that are optional.',
+      fr: 'Le client ne distingue plus un résultat partiel d’un résultat complet : cela ne convient qu’à des parties facultatives.',
+    },
+    parameters: { gaps: 'hidden' },
+  },
+] as const satisfies readonly Remedy[]
 
 /**
  * Builds the response for `value`, handling the missing parts as the `gaps` setting says. `isEnough` is true if the

@@ -1,6 +1,7 @@
 // Scatter-gather: the root splits a request into parts, sends each to a leaf, and combines the results.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { GAP_REMEDIES } from '../../pattern-parts/roles/partialResults.ts'
 import { CLIENT_NAME, inColumns } from '../../pattern-parts/topologies.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -58,6 +59,7 @@ export default definePattern({
   situations,
   walkthroughs: [slowestDecides],
   claims,
+  remedies: GAP_REMEDIES,
   untilMs: 20_000,
   speed: 0.05,
   charts: (settings) => [callsChart(settings)],

@@ -8,6 +8,7 @@ import { responseTimeoutMs } from '../protocol/client.ts'
 import { gathererOf, partsOf } from '../protocol/composers.ts'
 import { priceOf, SERVICES, SHOPS } from '../protocol/services.ts'
 import type { CompositionTrace, PartData } from '../protocol/trace.ts'
+import { explainInvalidOffer } from './accounts.ts'
 
 const isValid = ({ value }: { readonly value?: PartData }) => (value?.price ?? 0) > 0
 
@@ -37,13 +38,10 @@ const chosenOfferIsValid: Claim<CompositionSettings> = {
     fr: 'L’offre retenue a un prix supérieur à 0 €, quoi qu’envoient les vendeurs.',
   },
   assumes: { en: 'Offer validation is on.', fr: 'La validation des offres est activée.' },
-  failure: {
-    en: 'A shop quoted an invalid price. The aggregator did not validate it, so it won as the cheapest offer.',
-    fr: 'Un vendeur a annoncé un prix invalide. Faute de validation, l’agrégateur a retenu cette offre, la moins chère.',
-  },
   tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
   variants: ['withRules'],
   counterexample: 'a-broken-shop-wins',
+  explain: explainInvalidOffer,
   promised: ({ checkOffers }) => checkOffers,
   monitor: () => validOfferMonitor,
 }

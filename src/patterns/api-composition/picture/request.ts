@@ -1,6 +1,6 @@
 // The request that the picture and the captions follow, and what can be read from it.
 
-import type { GatherMessage, GatherTrace } from '../../../pattern-parts/roles/gatherTrace.ts'
+import type { GatherMessage } from '../../../pattern-parts/roles/gatherTrace.ts'
 import {
   isMissing,
   type TrackedPart,
