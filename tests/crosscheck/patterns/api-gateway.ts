@@ -42,6 +42,15 @@ export const crossCheck: CrossCheck = {
       })
     },
   },
+  derived: {
+    'limit-per-client': ({ settings, evidence, all }) => {
+      const limit = Number(settings.rate) + Number(settings.burst)
+      const [first] = evidence
+      const call = first && 'message' in first ? first.message.call : undefined
+      const request = all('message.sent').find(({ message }) => message.call === call)
+      return [limit, limit + 1, String(request?.message.user)]
+    },
+  },
   typedRequest: (random) => {
     const path = pick(random, ['/users/1', '/products/1', '/orders', '/nowhere', 'constructor', '7'])
     const user = pick(random, ['bot', 'u1', 'constructor', '__proto__', '7'])

@@ -9,6 +9,7 @@ import type { GatewaySettings } from '../parameters.ts'
 import { maxResponseMs } from '../protocol/gateway.ts'
 import { CLIENTS, instanceIds, SERVICES } from '../protocol/nodes.ts'
 import { type GatewayTrace, isSuccess, statusOf } from '../protocol/trace.ts'
+import { explainExcessRate, explainForgedAccess, explainSilence } from './accounts.ts'
 import { rateLimitMonitor } from './rateLimitMonitor.ts'
 
 /** The state maps each call with an invalid token to the trace event that invoked it. Tested once one is refused with a 401. */
@@ -39,12 +40,9 @@ export const claims: readonly Claim<GatewaySettings>[] = [
       fr: 'Une requête sans jeton valide n’est jamais servie.',
     },
     assumes: { en: 'Authentication is on.', fr: 'L’authentification est activée.' },
-    failure: {
-      en: 'A request has no valid token, but it is served anyway because authentication is off.',
-      fr: 'Une requête n’a pas de jeton valide, mais elle est servie, car l’authentification est désactivée.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'open-door',
+    explain: explainForgedAccess,
     promised: ({ authentication }) => authentication,
     monitor: () => authenticationMonitor,
   },
@@ -60,12 +58,9 @@ export const claims: readonly Claim<GatewaySettings>[] = [
       en: 'Rate limiting is on. There is a single gateway, because gateways do not share their counters. It has an accurate clock, and it does not crash, since it keeps its counters in memory.',
       fr: 'Le rate limiting est activé. Il n’y a qu’une passerelle, car les passerelles ne partagent pas leurs compteurs. Son horloge est juste, et elle ne plante pas, car elle garde ses compteurs en mémoire.',
     },
-    failure: {
-      en: 'In one second, a user got more requests through than the rate limit and the burst size allow.',
-      fr: 'Un utilisateur a fait passer en une seconde plus de requêtes que ne le permettent le débit et la rafale.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'three-gateways',
+    explain: explainExcessRate,
     promised: ({ rateLimit, gateways }, variant, interventions) =>
       rateLimit &&
       variant === 'gateway' &&
@@ -86,6 +81,7 @@ export const claims: readonly Claim<GatewaySettings>[] = [
     },
     tolerates: ['crash', 'restart', 'pause', 'slow', 'fail', 'skew'],
     counterexample: 'gateway-down',
+    explain: explainSilence,
     promised: (_, variant, interventions) =>
       variant === 'gateway' && !targetsNode(interventions, ...GATEWAYS, ...CLIENTS),
     acceptedOutcomes: ['ok', 'fail'],

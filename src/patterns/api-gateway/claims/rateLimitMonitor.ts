@@ -3,6 +3,7 @@
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { isGateway } from '../protocol/nodes.ts'
@@ -21,16 +22,17 @@ interface State {
   readonly decided: SortedMap<true>
   /** The calls that got through, by second and user. */
   readonly admitted: PersistentMap<readonly EventRef[]>
+  /** The user of the last such call, with all of their calls that got through around that time, oldest first. */
+  readonly latest: { readonly user: string; readonly nearby: readonly EventRef[] } | null
 }
 
 const REJECTIONS: readonly Message['type'][] = ['rejected', 'error', 'busy']
 
 const keyOf = (second: number, user: string) => `${second} ${user}`
 
-/** No user gets more than `limit` calls through in less than a second. Tested once a call is refused with a 429. */
-export function rateLimitMonitor(limit: number): Monitor<unknown, GatewayTrace> {
-  const start: State = { arrived: SortedMap.EMPTY, decided: SortedMap.EMPTY, admitted: EMPTY }
-  const monitor = safetyMonitor<State, GatewayTrace>(start, (state, event, id, violate) => {
+export const admissions: TraceFold<State, GatewayTrace> = {
+  start: { arrived: SortedMap.EMPTY, decided: SortedMap.EMPTY, admitted: EMPTY, latest: null },
+  next(state, event, id) {
     const delivery = clientRequestOf(event)
     if (delivery) {
       const { call, user } = delivery.message
@@ -49,11 +51,22 @@ export function rateLimitMonitor(limit: number): Monitor<unknown, GatewayTrace> 
     const second = Math.floor(moment.t / US_PER_S)
     const during = (offset: number) => lookUp(state.admitted, keyOf(second + offset, arrival.user)) ?? []
     const nearby = [...during(-1), ...during(0), ...during(1), moment].sort((a, b) => a.t - b.t)
+    const admitted = put(state.admitted, keyOf(second, arrival.user), [...during(0), moment])
+    return { ...after, admitted, latest: { user: arrival.user, nearby } }
+  },
+}
+
+/** No user gets more than `limit` calls through in less than a second. Tested once a call is refused with a 429. */
+export function rateLimitMonitor(limit: number): Monitor<unknown, GatewayTrace> {
+  const monitor = safetyMonitor<State, GatewayTrace>(admissions.start, (before, event, id, violate) => {
+    const after = admissions.next(before, event, id)
+    if (!after.latest || after.latest === before.latest) return after
+    const { nearby } = after.latest
     for (const [index, first] of nearby.entries()) {
       const last = nearby[index + limit]
       if (last && last.t - first.t < US_PER_S) violate(first.id, last.id)
     }
-    return { ...after, admitted: put(state.admitted, keyOf(second, arrival.user), [...during(0), moment]) }
+    return after
   })
   return exercisedBy((event) => event.type === 'message.sent' && statusOf(event.message) === 429, monitor)
 }
