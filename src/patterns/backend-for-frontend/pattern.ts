@@ -8,6 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { mobileBackend } from './content/walkthroughs/mobileBackend.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   situations,
   walkthroughs: [mobileBackend],
   claims,
+  remedies,
   operations: {
     request: {
       arguments: 'none',

@@ -35,6 +35,9 @@ export const crossCheck: CrossCheck = {
       })
     },
   },
+  derived: {
+    'only-what-the-screen-needs': ({ cited }) => [cited('message.sent')[0]?.to === 'phone' ? 6 : 2],
+  },
   typedRequest: (random, _, variant) =>
     random.chance(30)
       ? `do ${pick(random, ['prices', variant === 'bff' ? 'bffPhone' : 'backend'])} changePrice`

@@ -9,6 +9,7 @@ import type { BffSettings } from '../parameters.ts'
 import { FIRST_PRICE } from '../protocol/prices.ts'
 import { DEVICES, FIELDS, shownBy } from '../protocol/screens.ts'
 import type { BffTrace } from '../protocol/trace.ts'
+import { explainBlankScreen, explainOverFetching, explainStalePrice } from './accounts.ts'
 
 /**
  * How many more fields the event sends than the device shows. Null unless it sends a response to a smaller screen than
@@ -84,6 +85,7 @@ export const claims: readonly Claim<BffSettings>[] = [
     assumes: { en: 'Each type of client has its own BFF.', fr: 'Chaque type de client a son propre BFF.' },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskLose', 'diskCorrupt'],
     counterexample: 'everything-for-everybody',
+    explain: explainOverFetching,
     promised: (_, variant) => variant === 'bff',
     monitor: () => overFetchingMonitor,
   },
@@ -99,12 +101,9 @@ export const claims: readonly Claim<BffSettings>[] = [
       en: 'The pricing rule is kept in one place, on a disk that is neither lost nor corrupted.',
       fr: 'La règle de calcul des prix est conservée à un seul endroit, sur un disque qui n’est ni perdu ni corrompu.',
     },
-    failure: {
-      en: 'One client has shown the new price, but a screen opened afterwards still shows the old one.',
-      fr: 'Un client a affiché le nouveau prix, mais un écran ouvert ensuite affiche encore l’ancien.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'two-prices',
+    explain: explainStalePrice,
     promised: ({ oneRule }, variant) => oneRule || variant === 'generic',
     monitor: () => priceMonitor,
   },
@@ -120,6 +119,7 @@ export const claims: readonly Claim<BffSettings>[] = [
       fr: 'L’appli web a son propre BFF, qui répond avant le timeout du client. Si le prix est un champ obligatoire, le service de tarifs répond lui aussi à temps.',
     },
     counterexample: 'all-are-down',
+    explain: explainBlankScreen,
     promised: (settings, variant) =>
       variant === 'bff' &&
       maxWebLoadMs(settings) < settings.patience &&

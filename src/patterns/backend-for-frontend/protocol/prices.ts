@@ -20,7 +20,7 @@ export interface PricingRule {
 
 export const FIRST_PRICE = 10
 
-const priceRecords = diskRecords<number>()
+export const priceRecords = diskRecords<number>()
 
 /** Corruption can turn a price of €1 into 0, which counts as no price. */
 export const loadPricingRule = (disk: NodeInput['disk']): PricingRule => ({
