@@ -7,6 +7,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { eviction } from './content/walkthroughs/eviction.ts'
@@ -44,6 +45,7 @@ export default definePattern({
   situations,
   walkthroughs: [eviction],
   claims,
+  remedies,
   untilMs: 50_000,
   speed: 0.5,
   charts,

@@ -74,5 +74,18 @@ export const crossCheck: CrossCheck = {
       })
     },
   },
+  derived: {
+    'no-call-to-the-long-dead': ({ trace, cited, event: { t } }) => {
+      const instance = cited('message.sent')[0]?.to
+      const changes = trace.filter(
+        (event) =>
+          /^node\.(crashed|paused|restarted|resumed|away)$/.test(event.type) &&
+          'node' in event &&
+          event.node === instance,
+      )
+      const lastUp = changes.findLastIndex(({ type }) => type !== 'node.crashed' && type !== 'node.paused')
+      return [(t - Number(changes[lastUp + 1]?.t)) / US_PER_MS]
+    },
+  },
   typedRequest: (random, { servers }) => (random.chance(25) ? `do s${Number(servers) + 1} join` : 'ask client request'),
 }

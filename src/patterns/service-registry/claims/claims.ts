@@ -9,6 +9,7 @@ import type { Claim } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { RegistrySettings } from '../parameters.ts'
 import { isConsul, leaseDurationMs, maxEvictions, RENEWAL_WINDOW_MS, shouldPreserve } from '../protocol/leases.ts'
+import { explainCallToDead, explainFailedRequest, explainUndiscovered } from './accounts.ts'
 import { isServer, newcomerIsCalled, noCallToDeadServer, propagationMs } from './monitors.ts'
 
 /** Whether one pass evicts all the instances that crash, however the others join and leave. */
@@ -53,6 +54,8 @@ const deadInstancesAreEvicted: Claim<RegistrySettings> = {
   },
   tolerates: ['crash', 'restart', 'fail'],
   counterexample: 'two-die',
+  explain: explainCallToDead,
+  candidates: ['always-evict', 'consul'],
   promised: (settings, _, interventions) =>
     hasSoundLeases(settings) &&
     evictsCrashed(settings, interventions) &&
@@ -73,11 +76,8 @@ const newInstancesAreDiscovered: Claim<RegistrySettings> = {
     fr: 'Le registre fonctionne, les appelants reçoivent sa liste avant leur timeout, et un bail dure au moins deux intervalles de heartbeat.',
   },
   tolerates: ['crash', 'restart', 'pause', 'skew', 'fail'],
-  failure: {
-    en: 'A new instance has started, but it still receives no requests.',
-    fr: 'Une nouvelle instance a démarré, mais elle ne reçoit toujours aucune requête.',
-  },
   counterexample: 'registry-down',
+  explain: explainUndiscovered,
   promised: (settings, _, interventions) =>
     hasSoundLeases(settings) &&
     (settings.clientCache || 2 * maxLatencyMs(settings) < settings.callTimeout) &&
@@ -122,6 +122,8 @@ const requestsSucceed = succeedDespite<RegistrySettings>(() => ['registry'], {
   },
   tolerates: ['crash', 'restart', 'pause', 'partition', 'cut', 'heal'],
   counterexample: 'registry-down-without-copy',
+  explain: explainFailedRequest,
+  candidates: ['cache-list', 'self-preservation'],
   promised: (settings, _, interventions) =>
     settings.clientCache &&
     preservesInTime(settings) &&
