@@ -15,7 +15,9 @@ import { CIRCUIT_OPEN_MS, maxResponseMs } from '../protocol/forwarding.ts'
 import { type SidecarTrace, timers } from '../protocol/trace.ts'
 import { BATCH_SIZE } from '../protocol/volume.ts'
 import { executedOrder, executions, logLines, removedLines } from './folds.ts'
+import { explainLateLine, explainLostLine } from './logAccounts.ts'
 import { podCalls } from './podCalls.ts'
+import { explainDuplicateOrder, explainFailedCall, explainLingeringSidecar } from './proxyAccounts.ts'
 
 const noLineLost = exercisedBy(
   (event) => removedLines(event).length > 0,
@@ -80,6 +82,8 @@ export const claims: readonly Claim<SidecarSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'oldest-thrown-away',
+    explain: explainLostLine,
+    candidates: ['keep-every-line'],
     variants: ['logShipper'],
     promised: ({ keepEveryLine }) => keepEveryLine,
     monitor: () => noLineLost,
@@ -98,6 +102,7 @@ export const claims: readonly Claim<SidecarSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'pause', 'skew', 'fail'],
     counterexample: 'collector-cut-off',
+    explain: explainLateLine,
     variants: ['logShipper'],
     promised: (settings, _, interventions) =>
       !targetsNode(interventions, 'collector') &&
@@ -117,11 +122,9 @@ export const claims: readonly Claim<SidecarSettings>[] = [
       fr: 'Le sidecar est natif. Il ne plante et ne redémarre qu’en même temps que l’application. Le service a assez de marge pour répondre bien avant le timeout.',
     },
     tolerates: ['crash', 'restart', 'skew'],
-    failure: {
-      en: 'The app is running, but a call through its sidecar does not succeed.',
-      fr: 'L’application tourne, mais un appel qui passe par son sidecar n’aboutit pas.',
-    },
     counterexample: 'proxy-too-late',
+    explain: explainFailedCall,
+    candidates: ['native-sidecar'],
     promised: (settings, _, interventions) =>
       settings.nativeSidecar &&
       hasSpareCapacity(settings, interventions) &&
@@ -147,12 +150,9 @@ export const claims: readonly Claim<SidecarSettings>[] = [
       en: 'Neither the proxy nor the app retries, and the network does not duplicate messages.',
       fr: 'Ni le proxy ni l’application ne font de nouvelle tentative, et le réseau ne duplique aucun message.',
     },
-    failure: {
-      en: 'The client placed one order, but the service has executed it twice.',
-      fr: 'Le client a passé une seule commande, mais le service l’a exécutée deux fois.',
-    },
     tolerates: ALL_BUT_DISK_LOSS.filter((kind) => kind !== 'duplicate'),
     counterexample: 'duplicate-orders',
+    explain: explainDuplicateOrder,
     variants: ['proxy'],
     promised: ({ proxyRetries, appRetries }) => proxyRetries === 0 && appRetries === 0,
     monitor: () => executedOnce,
@@ -168,6 +168,7 @@ export const claims: readonly Claim<SidecarSettings>[] = [
     assumes: { en: 'The sidecar is native.', fr: 'Le sidecar est natif.' },
     tolerates: ['skew', 'fail', 'slow', 'pause'],
     counterexample: 'job-never-ends',
+    explain: explainLingeringSidecar,
     variants: ['proxy'],
     promised: ({ nativeSidecar }) => nativeSidecar,
     monitor: (settings, variant) =>
