@@ -40,6 +40,22 @@ export const crossCheck: CrossCheck = {
       })
     },
   },
+  derived: {
+    'same-answers': ({ trace, cited }) => {
+      const served = clientCalls(trace).filter(({ outcome }) => outcome === 'ok')
+      const page = served.find(({ id }) => id === cited('operation.completed')[1]?.id) as ClientCall
+      const own = served.filter((call) => userOf(call) === userOf(page)).sort((a, b) => a.end - b.end)
+      // The orders that the user knows of after each call. An order adds one to those known when it was placed.
+      const known = new Map<ClientCall, number>()
+      const knownAt = (t: number) => Math.max(0, ...[...known].map(([{ end }, count]) => (end <= t ? count : 0)))
+      for (const [index, call] of own.entries()) {
+        const confirmed = own.slice(0, index + 1).filter(isOrder).length
+        known.set(call, isOrder(call) ? Math.max(confirmed, knownAt(call.start) + 1) : orderCountOf(call))
+      }
+      // A call that ends at the very instant at which the page is requested may come before or after it.
+      return [knownAt(page.start), knownAt(page.start - 1), userOf(page)]
+    },
+  },
   typedRequest: (random) =>
     `ask client ${pick(random, ['order', 'request'])}${pick(random, ['', ' user=u1', ' user=u2', ' user=__proto__', ' user=7'])}`,
 }

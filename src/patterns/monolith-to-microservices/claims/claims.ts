@@ -6,6 +6,7 @@ import type { Intervention } from '../../../sim/intervention.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { capacityOf, hasCache, maxNetworkMs, pageWorkMs, QUEUE_SIZE, timeoutMs } from '../protocol/architectures.ts'
 import type { ShopTrace } from '../protocol/trace.ts'
+import { explainFailedRequest, explainMissingOrder } from './accounts.ts'
 import { type Consistency, consistency } from './consistency.ts'
 
 const readConsistency: Claim<ShopSettings> = {
@@ -22,6 +23,8 @@ const readConsistency: Claim<ShopSettings> = {
   },
   tolerates: ALL_BUT_DISK_LOSS,
   counterexample: 'routed-at-random',
+  explain: explainMissingOrder,
+  candidates: ['dual-write'],
   variants: ['migration'],
   promised: ({ orderData, sticky, movedShare }, _, interventions) => {
     const keepsSides = sticky || movedShare === 0 || movedShare === 100
@@ -52,6 +55,8 @@ const requestsSucceed = operationsSucceed<ShopSettings>({
     fr: 'La boutique reçoit au plus la moitié du trafic qu’elle peut traiter. Un cache vide laisse passer toutes les requêtes : les files doivent pouvoir les contenir jusqu’à ce qu’il se remplisse.',
   },
   counterexample: 'overloaded',
+  explain: explainFailedRequest,
+  candidates: ['cache-monolith', 'replicate', 'replicate-and-cache'],
   promised: hasHeadroom,
   // A cache that restarts is filled only once its first miss has passed a queue that may be full.
   recoveryMs: (settings) => 1.5 * QUEUE_SIZE * pageWorkMs(settings),

@@ -15,6 +15,7 @@ const PRODUCT: Page = { price: 20 }
 
 /** A user's number of orders. */
 export const orderRecords = diskRecords<number>()
+export const ordersKeyOf = (user: string) => `orders/${user}`
 
 interface Orders {
   /** Each user's number of orders, under the same keys as on the disk. */
@@ -30,7 +31,7 @@ function orderStore(otherFields: Page): ServerLogic<Orders, ShopSettings, ShopTr
       return { counts: disk, sendsEmail: !isShadow || settings.muteCopy === false }
     },
     process: (data, { type, user }: Request) => {
-      const key = `orders/${user}`
+      const key = ordersKeyOf(user)
       const orders = orderRecords.read(key, data.counts[key]) ?? 0
       if (type === 'request') return { data, fields: { value: { orders, ...otherFields } } }
       const email: Effect[] = data.sendsEmail ? [{ type: 'note', params: { text: `e-mail → ${user}` } }] : []
