@@ -1,5 +1,5 @@
 import { pick } from '../../../src/sim/random.ts'
-import { type CrossCheck, clientCalls, verdictOver } from '../naiveCheck.ts'
+import { type CrossCheck, clientCalls, eventsOf, verdictOver } from '../naiveCheck.ts'
 
 export const crossCheck: CrossCheck = {
   claims: {
@@ -17,6 +17,28 @@ export const crossCheck: CrossCheck = {
         calls.some(({ client }) => client === 'reports') ||
         /"(reports|reportsDb|copy)"/.test(JSON.stringify(run.interventions))
       return isReportsInvolved ? verdict : 'untested'
+    },
+  },
+  derived: {
+    'others-unharmed': ({ trace, cited, settings }) => {
+      const call = cited('operation.invoked')[0]?.id
+      const database = eventsOf(trace, 'message.delivered').findLast(
+        ({ message }) => message.type === 'query' && message.call === call,
+      )?.to
+      const reportCalls = new Set(
+        clientCalls(trace)
+          .filter(({ operation }) => operation.type === 'report')
+          .map(({ id }) => id),
+      )
+      // A database serves its queries in order, so the oldest unanswered ones hold the connections.
+      let unanswered: number[] = []
+      for (const event of trace) {
+        if (event.type === 'node.crashed' && event.node === database) unanswered = []
+        if (event.type === 'message.delivered' && event.to === database) unanswered.push(Number(event.message.call))
+        if (event.type === 'message.sent' && event.from === database)
+          unanswered.splice(unanswered.indexOf(Number(event.message.call)), 1)
+      }
+      return [unanswered.slice(0, Number(settings.workers)).filter((id) => reportCalls.has(id)).length]
     },
   },
   typedRequest: (random) =>

@@ -11,6 +11,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { DatabaseSettings } from '../parameters.ts'
 import type { DatabaseTrace } from '../protocol/trace.ts'
+import { explainHarm } from './accounts.ts'
 import { isOrderOrPayment } from './activity.ts'
 
 /** The Reports service and the databases that only it uses. */
@@ -100,6 +101,8 @@ export const claims: readonly Claim<DatabaseSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'pause', 'slow', 'diskFull', 'diskSlow', 'fail'],
     counterexample: 'one-slow-report',
+    explain: explainHarm,
+    candidates: ['own-database', 'read-replica'],
     promised: isIsolated,
     monitor: succeedInTime,
   },
