@@ -9,6 +9,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { variants } from './content/variants.ts'
@@ -38,6 +39,7 @@ export default definePattern({
   situations,
   walkthroughs: [pausedLeader],
   claims,
+  remedies,
   captions,
   metrics,
   untilMs: 20_000,

@@ -1,7 +1,9 @@
 // The claims: the storage rejects stale leaders, and tokens only increase.
+
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
 import type { SplitBrainTrace } from '../protocol/trace.ts'
+import { explainReusedToken, explainStaleWrite } from './accounts.ts'
 import { historyFold, termStartedBy, type WriteHistory, writeSettledBy } from './history.ts'
 
 const { start, next } = historyFold
@@ -30,6 +32,7 @@ export const claims: readonly Claim<SplitBrainSettings>[] = [
           return next(writes, event, id)
         }),
       ),
+    explain: explainStaleWrite,
   },
   {
     id: 'generation-monotonic',
@@ -58,5 +61,6 @@ export const claims: readonly Claim<SplitBrainSettings>[] = [
           return next(writes, event, id)
         }),
       ),
+    explain: explainReusedToken,
   },
 ]
