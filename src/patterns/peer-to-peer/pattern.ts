@@ -7,6 +7,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { spreadingAnUpdate } from './content/walkthroughs/spreadingAnUpdate.ts'
@@ -57,6 +58,7 @@ export default definePattern({
   situations,
   walkthroughs: [spreadingAnUpdate],
   claims,
+  remedies,
   describeChange,
   captions,
   charts: (settings, variant) => [informedChart(settings, variant)],

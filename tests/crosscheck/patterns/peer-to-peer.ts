@@ -1,6 +1,16 @@
 import { type CrossCheck, eventsOf, faultPeriods, isFaultFree } from '../naiveCheck.ts'
 
 export const crossCheck: CrossCheck = {
+  derived: {
+    // The nodes that lack the newest update that any node has had, their number, and its author.
+    'everyone-hears': ({ all, nodes }) => {
+      const updates = Object.values(nodes()).map(({ id, context }) => ({ id, name: `${context.news} ${context.by}` }))
+      const writes = all('disk.written').map(({ value }) => value as { news: number; by: string })
+      const [newest] = writes.toSorted((a, b) => b.news - a.news || (a.by < b.by ? 1 : -1))
+      const missing = updates.filter(({ name }) => name !== `${newest?.news} ${newest?.by}`).map(({ id }) => id)
+      return [missing.length, ...missing, newest?.by ?? '']
+    },
+  },
   claims: {
     'everyone-hears': (finished) => {
       const { run, settings, trace } = finished

@@ -5,6 +5,7 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { GossipSettings } from '../parameters.ts'
+import { explainMissedUpdate } from './accounts.ts'
 import { NO_KNOWLEDGE, nextKnowledge } from './knowledge.ts'
 
 /** Gossip is random, so no bound is certain. The chance of missing a node for this many rounds is negligible. */
@@ -29,10 +30,6 @@ export const claims: readonly Claim<GossipSettings>[] = [
       en: 'The nodes never stop gossiping, and no disk is lost. Flooding sends each message only once, so it also assumes that no message is lost and no node crashes.',
       fr: 'Le gossip ne s’arrête jamais, et aucun disque n’est perdu. L’inondation n’envoie chaque message qu’une fois : elle suppose en plus qu’aucun message ne se perd et qu’aucun nœud ne plante.',
     },
-    failure: {
-      en: 'The update has had time to spread, but at least one node still lacks it.',
-      fr: 'La mise à jour a eu le temps de se propager, mais au moins un nœud ne l’a toujours pas reçue.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'told-too-few',
     promised: ({ keepTelling }, variant, interventions) =>
@@ -48,5 +45,6 @@ export const claims: readonly Claim<GossipSettings>[] = [
         lateMs: 0,
         ignoredFaults: { harmless: ['do', 'skew', 'traffic'] },
       }),
+    explain: explainMissedUpdate,
   },
 ]
