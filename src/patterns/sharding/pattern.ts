@@ -6,6 +6,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { topology } from './content/topology.ts'
@@ -29,6 +30,7 @@ export default definePattern({
   situations,
   walkthroughs: [addingAShard],
   claims,
+  remedies,
   captions,
   charts: (settings) => [keysByShard(settings)],
   metrics,

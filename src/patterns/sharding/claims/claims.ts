@@ -9,10 +9,12 @@ import { linearizabilityMonitor } from '../../../sim/history/linearizable.ts'
 import type { Json } from '../../../sim/json.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
+import type { Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ShardingSettings } from '../parameters.ts'
 import { initialKeys } from '../protocol/cluster.ts'
 import type { Request, ShardingTrace } from '../protocol/trace.ts'
+import { explainFailedRequest, explainMissingKey, explainOutdatedRead } from './accounts.ts'
 
 interface KeyHistory {
   /** A put or a read has shown that the key exists, and no delete can have taken effect since. */
@@ -96,6 +98,7 @@ export const claims: readonly Claim<ShardingSettings>[] = [
     counterexample: 'not-there-yet',
     promised: ({ redirects }) => redirects,
     monitor: reachabilityMonitor,
+    explain: explainMissingKey,
   },
   {
     id: 'newest-is-read',
@@ -113,15 +116,13 @@ export const claims: readonly Claim<ShardingSettings>[] = [
     counterexample: 'not-there-yet',
     promised: ({ redirects }) => redirects,
     monitor: (settings) => linearizabilityMonitor(registers(settings)),
+    explain: (violation: Violation<ShardingSettings, ShardingTrace>) =>
+      explainOutdatedRead(violation, registers(violation.settings)),
   },
   operationsSucceed<ShardingSettings>({
     assumes: {
       en: 'Each shard is fast enough to handle twice the traffic of the whole cluster, and can queue at least 8 requests. A request at the back of a full queue is still served before it times out. Shards that are migrating keys need even more spare capacity.',
       fr: 'Chaque shard est assez rapide pour traiter le double du trafic de tout le cluster, et sa file a au moins 8 places. Même la dernière requête d’une file pleine est traitée avant son timeout. Les shards qui migrent des clés ont besoin d’une marge encore plus grande.',
-    },
-    failure: {
-      en: 'A shard is up, but does not serve a request in time.',
-      fr: 'Un shard est en marche, mais ne sert pas une requête à temps.',
     },
     counterexample: 'hot-key',
     // If the other shards leave, one shard ends up with every key.
@@ -136,5 +137,7 @@ export const claims: readonly Claim<ShardingSettings>[] = [
     },
     recoveryMs: (settings) => 2 * settings.callTimeout,
     withinMs: (settings) => 4 * settings.callTimeout,
+    explain: explainFailedRequest,
+    candidates: ['more-workers'],
   }),
 ]

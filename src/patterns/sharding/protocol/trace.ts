@@ -2,7 +2,7 @@
 
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type TimerFired, typedEffects } from '../../../pattern-parts/node/effects.ts'
-import type { TimerName } from '../../../pattern-parts/node/timers.ts'
+import { type TimerName, timerReader } from '../../../pattern-parts/node/timers.ts'
 import type { ClientTimer } from '../../../pattern-parts/roles/client.ts'
 import type { Call } from '../../../pattern-parts/roles/messages.ts'
 import type { ServerTimer } from '../../../pattern-parts/roles/server.ts'
@@ -43,6 +43,7 @@ export interface ShardingTrace extends TraceTypes {
 }
 
 export const { send, startTimer, cancelTimer } = typedEffects<Message, Timer>()
+export const timers = timerReader<Timer>()
 
 export const viewRecords = diskRecords<View>((key) => key === VIEW_KEY)
 export const entryRecords = diskRecords<Entry>((key) => key !== VIEW_KEY)
