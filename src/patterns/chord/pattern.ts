@@ -13,6 +13,7 @@ import { isTimeoutTooShort } from './claims/monitors.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { findingAKey } from './content/walkthroughs/findingAKey.ts'
@@ -69,6 +70,7 @@ export default definePattern({
   challenges,
   walkthroughs: [findingAKey, repairingTheRing],
   claims,
+  remedies,
   describeChange,
   captions,
   charts: () => charts,

@@ -37,6 +37,17 @@ function successorChanges(trace: readonly TraceEvent[]) {
 }
 
 export const crossCheck: CrossCheck = {
+  derived: {
+    'lookup-correct': ({ trace, cited, event }) =>
+      cited('operation.invoked').map(
+        ({ operation }) => firstLiveFrom(Number(operation.key), liveAt(membershipChanges(trace), event.t)) ?? '',
+      ),
+    'ring-converges': ({ trace, evidence: [change], event }) => {
+      const node = change && 'node' in change ? String(change.node) : ''
+      const next = firstLiveFrom(Number(node.slice(1)) + 1, liveAt(membershipChanges(trace), event.t))
+      return [REPAIR_US / 1000, next ?? '']
+    },
+  },
   typedRequest: (random) => `ask ${pick(random, MEMBERS)} lookup key=${pick(random, [0, 1, 8, 24, 26, 54, 63])}`,
   claims: {
     'lookup-correct': ({ trace }) => {

@@ -1,8 +1,11 @@
 // The claims of Chord: stabilization repairs the ring, and lookups on a repaired ring are correct.
+
 import type { Claim } from '../../../sim/claim.ts'
 import type { ChordSettings } from '../parameters.ts'
 import { convergenceMonitor } from './convergence.ts'
+import { explainWrongOwner } from './lookupAccount.ts'
 import { HARMLESS, lookupMonitor, meetsAssumptions, REPAIR_S, SLOWEST } from './monitors.ts'
+import { explainUnrepairedRing } from './ringAccount.ts'
 
 const assumptions = {
   assumes: {
@@ -11,6 +14,7 @@ const assumptions = {
   },
   tolerates: ['crash', 'duplicate', ...HARMLESS],
   promised: meetsAssumptions,
+  candidates: ['stabilize', 'longer-list'],
 } as const
 
 export const claims: readonly Claim<ChordSettings>[] = [
@@ -25,6 +29,7 @@ export const claims: readonly Claim<ChordSettings>[] = [
     ...assumptions,
     counterexample: 'join-without-stabilization',
     monitor: () => lookupMonitor,
+    explain: explainWrongOwner,
   },
   {
     id: 'ring-converges',
@@ -37,5 +42,6 @@ export const claims: readonly Claim<ChordSettings>[] = [
     ...assumptions,
     counterexample: 'two-rings',
     monitor: convergenceMonitor,
+    explain: explainUnrepairedRing,
   },
 ]
