@@ -9,6 +9,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { variants } from './content/variants.ts'
@@ -30,6 +31,7 @@ export default definePattern({
   situations,
   walkthroughs: [stalePrice, cacheStampede],
   claims,
+  remedies,
   describeChange,
   charts,
   captions,

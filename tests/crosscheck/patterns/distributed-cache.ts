@@ -3,6 +3,7 @@ import type { Json } from '../../../src/sim/json.ts'
 import { pick } from '../../../src/sim/random.ts'
 import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS, US_PER_S } from '../../../src/sim/time.ts'
+import type { Violation } from '../../../src/sim/violation.ts'
 import { type CrossCheck, eventsOf, type FinishedRun, faultPeriods, isFaultFree } from '../naiveCheck.ts'
 import { requestsSucceed } from '../requestsSucceed.ts'
 
@@ -44,7 +45,18 @@ function slowestMs({ latency, jitter, serviceTime, queue, workers }: Settings): 
 const messagesOf = ({ trace }: FinishedRun, ...types: readonly string[]) =>
   eventsOf(trace, 'message.sent').filter(({ message }) => types.includes(message.type))
 
+/** The last values that the cache and the database had shown when the entry became stale. */
+function pricesWhenStale({ trace, event }: Violation): string[] {
+  const changes = eventsOf(trace.slice(0, (event.evidence[0] ?? 0) + 1), 'node.context').map(({ changes }) => changes)
+  const cached = changes.findLast(({ items }) => Object.keys(items ?? {}).length > 0)
+  return ['cache', 'db', JSON.stringify([cached?.items, changes.findLast(({ rows }) => rows)?.rows])]
+}
+
 export const crossCheck: CrossCheck = {
+  derived: {
+    'never-stale-for-good': pricesWhenStale,
+    'stale-at-most-ttl': pricesWhenStale,
+  },
   claims: {
     'never-stale-for-good': (finished) => {
       const { settings, run, trace } = finished

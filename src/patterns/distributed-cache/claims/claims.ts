@@ -10,6 +10,8 @@ import type { TraceEvent } from '../../../sim/trace.ts'
 import { CACHE_TIMEOUT_MS, type CacheSettings, LAZY_LOADING_VARIANTS } from '../parameters.ts'
 import { pollIntervalMs } from '../protocol/cache.ts'
 import type { CacheTrace } from '../protocol/trace.ts'
+import { explainFailedRequest, explainSecondLoad } from './loadAccounts.ts'
+import { explainMissedInvalidation, explainOutlivedTtl } from './staleAccounts.ts'
 import { invalidatedWithin, outdatedAtMost } from './staleness.ts'
 
 /** The longest that a load or a write with its invalidation can take: six messages, plus the database's work. */
@@ -76,6 +78,7 @@ export const claims: readonly Claim<CacheSettings>[] = [
         isEventFed,
       )
     },
+    explain: explainMissedInvalidation,
   },
   {
     id: 'stale-at-most-ttl',
@@ -95,6 +98,7 @@ export const claims: readonly Claim<CacheSettings>[] = [
     promised: ({ expiry }, _, interventions) =>
       expiry && !interventions.some((item) => item.kind === 'drift' && item.node === 'cache' && item.rate < 1),
     monitor: (settings) => outdatedAtMost(settings.ttl * 1000 * (1 + settings.ttlSpread / 100)),
+    explain: explainOutlivedTtl,
   },
   {
     id: 'one-loader-per-key',
@@ -108,10 +112,6 @@ export const claims: readonly Claim<CacheSettings>[] = [
       en: 'The cache uses leases, and each reader loads its value before its lease expires. The cache stays up and responds within 200 ms. If it takes longer, the app queries the database directly.',
       fr: 'Le cache utilise des baux, et chaque lecteur charge sa valeur avant l’expiration de son bail. Le cache reste en marche et répond en moins de 200 ms. Passé ce délai, l’application interroge directement la base.',
     },
-    failure: {
-      en: 'A second request queries the database for a price that is already being loaded.',
-      fr: 'Une seconde requête demande à la base un prix qui est déjà en cours de chargement.',
-    },
     tolerates: ['crash', 'restart', 'skew', 'fail'],
     counterexample: 'stampede',
     variants: LAZY_LOADING_VARIANTS,
@@ -121,6 +121,8 @@ export const claims: readonly Claim<CacheSettings>[] = [
       2 * maxLatencyMs(settings) < CACHE_TIMEOUT_MS &&
       !interventions.some((item) => item.kind === 'crash' && item.node === 'cache'),
     monitor: () => exercisedBy((event, { state }) => isReadDuringLoad(event, state), singleLoadMonitor),
+    explain: explainSecondLoad,
+    candidates: ['leases'],
   },
   // With leases, readers of a key that changes constantly may wait until they time out.
   operationsSucceed<CacheSettings>({
@@ -133,6 +135,8 @@ export const claims: readonly Claim<CacheSettings>[] = [
     promised: (settings) => settings.keepOnError && utilization(settings) < 0.3 && settings.queue >= 10,
     recoveryMs: maxRequestMs,
     withinMs: clientTimeoutMs,
+    explain: explainFailedRequest,
+    candidates: ['keep-on-error', 'change-events'],
   }),
 ]
 

@@ -5,6 +5,7 @@ import { ownValue } from '../../../pattern-parts/node/records.ts'
 import { exercisedBy, HELD, type Monitor, violatedBy } from '../../../sim/claim.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type CacheTrace, expiringKeyOf, type Values } from '../protocol/trace.ts'
@@ -81,6 +82,11 @@ function nextLifetimes(before: Lifetimes, event: TraceEvent<CacheTrace>, id: num
   return { ...before, copies, stored, outdated: Object.fromEntries(outdated) }
 }
 
+export const lifetimesFold = (ttlUs: number): TraceFold<Lifetimes, CacheTrace> => ({
+  start: { copies: NO_COPIES, stored: {}, outdated: {}, expiresAt: {}, intervention: -1, evidence: null },
+  next: (before, event, id) => nextLifetimes(before, event, id, ttlUs),
+})
+
 /**
  * No value is served, or kept, after it has been outdated for `ttlMs`, whatever faults are active. A paused cache cannot
  * remove anything, so a value whose timer is due in time is judged only by whether it is served.
@@ -88,8 +94,7 @@ function nextLifetimes(before: Lifetimes, event: TraceEvent<CacheTrace>, id: num
 export function outdatedAtMost(ttlMs: number): Monitor<unknown> {
   const ttlUs = Math.ceil(ttlMs * US_PER_MS) + 1
   return exercisedBy<Lifetimes, CacheTrace>((_, { copies }) => Object.keys(copies.stale).length > 0, {
-    start: { copies: NO_COPIES, stored: {}, outdated: {}, expiresAt: {}, intervention: -1, evidence: null },
-    next: (before, event, id) => nextLifetimes(before, event, id, ttlUs),
+    ...lifetimesFold(ttlUs),
     judge: ({ copies, outdated, expiresAt, evidence }) => {
       if (evidence) return violatedBy(evidence)
       const [oldest] = Object.entries(outdated)
