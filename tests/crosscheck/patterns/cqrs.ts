@@ -45,6 +45,41 @@ const hasLostStore = ({ run }: FinishedRun) =>
   )
 
 export const crossCheck: CrossCheck = {
+  derived: {
+    // Before its first write, the store is at version 0.
+    'no-lost-update': ({ evidence }) => (evidence[0]?.type === 'disk.written' ? [] : [0]),
+    'state-equals-replay': (violation) => {
+      const end = violation.evidence[1]
+      const stream =
+        end?.type === 'message.sent' ? (end.message as unknown as { base: Totals; events: Totals[] }) : undefined
+      const durable = eventsOf(violation.trace, 'disk.written').filter(({ node }) => node === 'store')
+      const written = (key: string) => durable.findLast((write) => write.key === key)?.value as Totals | undefined
+      const parts = stream ? [stream.base, ...stream.events] : [written('snapshot')]
+      const version = (parts[0]?.at ?? 0) + parts.length - 1
+      const events = Array.from({ length: version }, (_, index) => written(String(index + 1)))
+      const sums = (of: typeof parts) =>
+        (['orders', 'pieces'] as const).map((field) => of.reduce((sum, one) => sum + (one?.[field] ?? 0), 0))
+      return [version, ...sums(parts), ...sums(events)]
+    },
+    // The first event of each batch that starts within an earlier one.
+    'projection-counts-once': ({ all }) =>
+      all('message.delivered')
+        .filter(({ message }) => message.type === 'apply')
+        .map(({ to, message }) => ({ to, first: Number(message.call) + 1, size: (message.events as unknown[]).length }))
+        .filter(({ to, first }, index, batches) =>
+          batches.slice(0, index).some((one) => one.to === to && one.first <= first && first < one.first + one.size),
+        )
+        .map(({ first }) => first),
+    // Each projection, with the first event that is in none of its ranges.
+    'projection-catches-up': ({ nodes }) =>
+      Object.values(nodes()).flatMap(({ id, context }) => {
+        const ranges = context.counted as [number, number][] | undefined
+        if (!ranges) return []
+        let next = 1
+        while (ranges.some(([from, to]) => from <= next && next <= to)) next += 1
+        return [id, next]
+      }),
+  },
   claims: {
     'no-lost-update': (finished) => {
       const appends = appendsOf(finished)

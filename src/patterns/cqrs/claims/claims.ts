@@ -5,10 +5,12 @@ import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { MAX_GRACE_MS } from '../../../pattern-parts/claims/operationsSucceed.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor, violatedBy } from '../../../sim/claim.ts'
-import { type CqrsSettings, SERVICES, timeoutMs, WITH_EVENTS } from '../parameters.ts'
+import { type CqrsSettings, timeoutMs, WITH_EVENTS } from '../parameters.ts'
 import { replay } from '../protocol/stream.ts'
 import type { CqrsTrace } from '../protocol/trace.ts'
+import { explainDoubleCount, explainMissingEvent } from './projectionAccounts.ts'
 import { nextProjections, noProjections, type Projections } from './projections.ts'
+import { explainLostUpdate, explainReplayMismatch } from './storeAccounts.ts'
 import { EMPTY_DISK, equalsReplay, nextStoreDisk, type StoreDisk } from './storeDisk.ts'
 
 /** Tested once the store has rejected an append that was decided on an outdated version. */
@@ -35,8 +37,6 @@ const stateEqualsReplay = exercisedBy(
   }),
 )
 
-const projectionsOf = (variant: string) => noProjections(variant === 'eventSourcing' ? SERVICES : ['queries'])
-
 /** The time allowed for a projection to apply its next event, in ms. The projector may need three attempts. */
 const catchUpMs = (settings: CqrsSettings) => 3 * timeoutMs(settings)
 
@@ -60,14 +60,11 @@ export const claims: readonly Claim<CqrsSettings>[] = [
       en: 'Each write states the version that it expects, and the store checks it.',
       fr: 'Chaque écriture indique la version qu’elle attend, et le stockage la vérifie.',
     },
-    failure: {
-      en: 'The store has accepted a change that was validated against an outdated version.',
-      fr: 'Le stockage a accepté un changement validé d’après une version périmée.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'two-at-once',
     promised: ({ expectedVersion }) => expectedVersion,
     monitor: () => noLostUpdate,
+    explain: explainLostUpdate,
   },
   {
     id: 'state-equals-replay',
@@ -78,15 +75,12 @@ export const claims: readonly Claim<CqrsSettings>[] = [
       fr: 'Charger le snapshot puis appliquer les événements suivants donne le même état que rejouer tous les événements depuis le début.',
     },
     assumes: { en: 'Stored events are never modified.', fr: 'Les événements enregistrés ne sont jamais modifiés.' },
-    failure: {
-      en: 'The snapshot no longer matches the stored events.',
-      fr: 'Le snapshot ne correspond plus aux événements enregistrés.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'overwritten',
     variants: WITH_EVENTS,
     promised: ({ appendOnly }) => appendOnly,
     monitor: () => stateEqualsReplay,
+    explain: explainReplayMismatch,
   },
   {
     id: 'projection-counts-once',
@@ -106,10 +100,11 @@ export const claims: readonly Claim<CqrsSettings>[] = [
     promised: ({ placeWithCount }) => placeWithCount,
     monitor: (_, variant) =>
       exercisedBy<Projections, CqrsTrace>((_, { hasRedelivery }) => hasRedelivery, {
-        start: projectionsOf(variant),
+        start: noProjections(variant),
         next: nextProjections,
         judge: ({ countedTwice }) => violatedBy(countedTwice),
       }),
+    explain: explainDoubleCount,
   },
   {
     id: 'projection-catches-up',
@@ -123,10 +118,6 @@ export const claims: readonly Claim<CqrsSettings>[] = [
       en: 'Projections catch up on missed events, and the store is busy less than half of the time. A projection applies events faster than they arrive, and never needs more than a few seconds for one event.',
       fr: 'Les projections rattrapent les événements manqués, et le stockage est occupé moins de la moitié du temps. Appliquer un événement prend au plus quelques secondes, et une projection traite les événements plus vite qu’ils n’arrivent.',
     },
-    failure: {
-      en: 'No fault is active, yet a projection is still missing a stored event.',
-      fr: 'Aucune panne n’est en cours, mais il manque toujours à une projection un événement enregistré.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'missed-for-good',
     promised: (settings) =>
@@ -136,12 +127,14 @@ export const claims: readonly Claim<CqrsSettings>[] = [
       catchUpMs(settings) <= MAX_GRACE_MS,
     monitor: (settings, variant) =>
       finishesInTime<Projections, CqrsTrace>({
-        start: projectionsOf(variant),
+        start: noProjections(variant),
         next: nextProjections,
         outstanding: ({ byNode }) => Object.values(byNode).flatMap(({ behindSince }) => behindSince ?? []),
         withinMs: Math.min(catchUpMs(settings), MAX_GRACE_MS),
         lateMs: 0,
         ignoredFaults: { harmless: ['do', 'skew'], observers: ['client', 'commands'] },
       }),
+    explain: explainMissingEvent,
+    candidates: ['catch-up'],
   },
 ]

@@ -5,6 +5,7 @@ import { mapValues, withKey } from '../../../pattern-parts/node/records.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import { SERVICES } from '../parameters.ts'
 import { type ReadModels, readModelRecords } from '../protocol/readModel.ts'
 import { BATCH_SIZE, type Event, INITIAL_STATE, type State } from '../protocol/stream.ts'
 import type { CqrsTrace } from '../protocol/trace.ts'
@@ -51,13 +52,14 @@ const NEW_PROJECTION: Projection = {
   behindSince: null,
 }
 
-export function noProjections(nodes: readonly string[]): Projections {
+export function noProjections(variant: string): Projections {
+  const nodes = variant === 'eventSourcing' ? SERVICES : ['queries']
   const byNode = Object.fromEntries(nodes.map((node) => [node, NEW_PROJECTION]))
   return { store: EMPTY_DISK, byNode, hasRedelivery: false, countedTwice: null }
 }
 
-const hasCounted = ({ reach, beyond }: Build, version: number) => version <= reach || beyond.has(version)
-const liveReach = ({ builds, live }: Projection) => builds.get(live)?.reach ?? 0
+export const hasCounted = ({ reach, beyond }: Build, version: number) => version <= reach || beyond.has(version)
+export const liveReach = ({ builds, live }: Projection) => builds.get(live)?.reach ?? 0
 
 export function nextProjections(before: Projections, event: TraceEvent<CqrsTrace>, id: number): Projections {
   const now = { t: event.t, id }

@@ -68,8 +68,12 @@ function commit(before: StoreDisk, { event: { key, value, cause = -1 }, id }: Wr
   return { ...disk, latest, totals: disk.totals.set(latest.version, total) }
 }
 
-/** Whether `state` is what all events from the first one up to its version add up to. */
-export function equalsReplay({ first, totals }: StoreDisk, state: State): boolean {
-  const { orders, pieces } = state.at === 0 ? INITIAL_STATE : replay(totals.get(state.at) ?? INITIAL_STATE, first)
+/** What all the events from the first one up to this version add up to. */
+export function replayUpTo({ first, totals }: StoreDisk, version: number): Omit<State, 'at'> {
+  return version === 0 ? INITIAL_STATE : replay(totals.get(version) ?? INITIAL_STATE, first)
+}
+
+export function equalsReplay(disk: StoreDisk, state: State): boolean {
+  const { orders, pieces } = replayUpTo(disk, state.at)
   return state.orders === orders && state.pieces === pieces
 }

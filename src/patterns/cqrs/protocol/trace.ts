@@ -13,7 +13,7 @@ import type { Event, State } from './stream.ts'
 export type Order = Call<'order', { readonly pieces: number }>
 /** `seen` is the latest version that the client has written or read, and `upTo` asks for a past version. */
 export type Get = Call<'get', { readonly seen?: number | null; readonly upTo?: number }>
-export type Page = Call<'page', { readonly seen?: number | null; readonly value: State }>
+type Page = Call<'page', { readonly seen?: number | null; readonly value: State }>
 export type ClientReply = Page | Call<'done', { readonly value: Pick<State, 'at'> }> | Call<'refused' | 'failed'>
 
 /** Without event sourcing, `row` replaces the stored one. */
