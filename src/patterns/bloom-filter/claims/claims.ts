@@ -3,6 +3,7 @@
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { BloomSettings } from '../parameters.ts'
 import type { BloomTrace } from '../protocol/trace.ts'
+import { explainFalseNegative } from './accounts.ts'
 import { type Lookups, lookupsFold, verdictIn } from './lookups.ts'
 
 export const claims: readonly Claim<BloomSettings>[] = [
@@ -32,5 +33,6 @@ export const claims: readonly Claim<BloomSettings>[] = [
         }),
       )
     },
+    explain: explainFalseNegative,
   },
 ]
