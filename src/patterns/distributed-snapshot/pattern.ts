@@ -11,6 +11,7 @@ import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
 import { bankLetter } from './content/names.ts'
 import { operations, workload } from './content/operations.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { countingTheMoney } from './content/walkthroughs/countingTheMoney.ts'
@@ -45,6 +46,7 @@ export default definePattern({
   operations,
   workload,
   claims,
+  remedies,
   situations,
   challenges,
   walkthroughs: [countingTheMoney, whatASnapshotMeans],

@@ -54,6 +54,9 @@ const termination: NaiveCheck = (finished) => {
 }
 
 export const crossCheck: CrossCheck = {
+  derived: {
+    conservation: ({ settings }) => [100 * Number(settings.nodes)],
+  },
   claims: { conservation, 'consistent-cut': consistentCut, termination },
   typedRequest: (random, { nodes }) => {
     const bank = () => `n${random.int(1, Number(nodes))}`

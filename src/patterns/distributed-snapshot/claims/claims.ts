@@ -1,6 +1,8 @@
 // The claims about a snapshot, and their assumptions.
+
 import type { Claim } from '../../../sim/claim.ts'
 import { isNetworkFastEnough, type SnapshotSettings } from '../parameters.ts'
+import { explainInconsistentCut, explainUnfinishedSnapshot, explainWrongTotal } from './accounts.ts'
 import { conservation, consistentCut, termination } from './monitors.ts'
 
 /** The paper's channels are reliable and FIFO (§2), and it does not consider crashes. Only the timing is arbitrary. */
@@ -28,6 +30,7 @@ export const claims: readonly Claim<SnapshotSettings>[] = [
     counterexample: 'balances-only',
     promised: (settings, variant) => variant === 'chandyLamport' && settings.markerFirst && settings.recordChannels,
     monitor: conservation,
+    explain: explainWrongTotal,
   },
   {
     id: 'consistent-cut',
@@ -41,14 +44,11 @@ export const claims: readonly Claim<SnapshotSettings>[] = [
       en: `The banks use the Chandy-Lamport algorithm and send their markers immediately. ${RELIABLE.en}`,
       fr: `Les banques appliquent l’algorithme de Chandy-Lamport et envoient leurs marqueurs immédiatement. ${RELIABLE.fr}`,
     },
-    failure: {
-      en: 'A transfer left one bank after the cut, but reached another bank before the cut.',
-      fr: 'Un virement a quitté une banque après la coupe, mais en a atteint une autre avant la coupe.',
-    },
     tolerates: TIMING_FAULTS,
     counterexample: 'late-markers',
     promised: (settings, variant) => variant === 'chandyLamport' && settings.markerFirst,
     monitor: () => consistentCut,
+    explain: explainInconsistentCut,
   },
   {
     id: 'termination',
@@ -62,13 +62,10 @@ export const claims: readonly Claim<SnapshotSettings>[] = [
       en: `${RELIABLE.en} When there is no fault, a message takes at most 500 ms.`,
       fr: `${RELIABLE.fr} En l’absence de panne, un message met au plus 500 ms à arriver.`,
     },
-    failure: {
-      en: 'A snapshot has not finished in time, because at least one bank’s report is missing.',
-      fr: 'Un snapshot ne s’est pas terminé à temps, car il manque le rapport d’au moins une banque.',
-    },
     tolerates: TIMING_FAULTS,
     counterexample: 'lost-marker',
     promised: isNetworkFastEnough,
     monitor: () => termination,
+    explain: explainUnfinishedSnapshot,
   },
 ]
