@@ -26,9 +26,10 @@ export function wrapText(text: string, width: number): string[] {
   return lines
 }
 
+/** A dashed line is a limit, and is drawn over the bars that cross it. */
 export function drawLine(canvas: Canvas, points: readonly Point[], stroke: string, dashes?: string): void {
   canvas.add('line', {
-    layer: 'link',
+    layer: dashes ? 'mark' : 'link',
     x: 0,
     y: 0,
     path: pathThrough(points),
@@ -40,6 +41,6 @@ export function drawLine(canvas: Canvas, points: readonly Point[], stroke: strin
 
 export function drawPoint(canvas: Canvas, at: Point, isWrong = false): void {
   const fill = isWrong ? WRONG_COLOUR : 'var(--accent)'
-  canvas.add('point', { layer: 'mark', ...at, path: circlePath(isWrong ? 8 : 5), fill })
+  canvas.add('point', { layer: 'mark', ...at, path: circlePath(isWrong ? 8 : 5), fill, stroke: 'var(--paper)' })
   if (isWrong) drawIcon(canvas, 'cross', at, CROSS_ICON, { size: 11, colour: 'var(--danger-ink)' })
 }

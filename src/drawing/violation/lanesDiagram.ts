@@ -1,159 +1,93 @@
-// Draws operations, messages and instants on one lane per node. A label that does not fit in its bar goes in the gap
-// above a lane, and a gap gets as many rows as its labels need, so that none overlap.
-import { max } from 'd3-array'
-import type { Labelled, LanesDiagram } from '../../sim/violation.ts'
+// Draws operations, messages and instants on one lane per node. The gap above a lane gets as many rows as its labels
+// need, so that none overlap.
+import type { LanesDiagram } from '../../sim/violation.ts'
 import type { Canvas } from '../canvas/canvas.ts'
 import { distanceBetween, type Point, pointBetween } from '../canvas/geometry.ts'
-import { drawText, pathThrough, textWidthOf } from '../canvas/primitives.ts'
-import { DASHES, OUTLINE, SPACE } from '../canvas/style.ts'
-import { type DiagramOptions, drawLine, drawPoint, LINE_HEIGHT, wrapText } from './diagramParts.ts'
-import { drawTag, labelIn, tagWidthOf, WRONG_COLOUR } from './label.ts'
-import { createTimeScale } from './timeScale.ts'
+import { drawText, pathThrough } from '../canvas/primitives.ts'
+import { DASHES, type Hue, OUTLINE, SPACE } from '../canvas/style.ts'
+import { type DiagramOptions, drawLine, drawPoint, LINE_HEIGHT } from './diagramParts.ts'
+import { drawTag, WRONG_COLOUR } from './label.ts'
+import { type Extent, layOutLanes, type Note } from './lanesLayout.ts'
 
-const BAR = { height: 24, rowHeight: 28, minWidth: 6 }
+const BAR = { height: 24, rowHeight: 28 }
 const HEAD = { length: 8, halfWidth: 3.5 }
-const NAME_WIDTH = 84
-/** The least room between two lanes, if a message crosses it. */
-const ARROW_GAP = 22
 /** The share of its way that a message covers if it never arrives. */
-const UNDELIVERED_SHARE = 0.7
-const NEVER = Number.POSITIVE_INFINITY
-
-interface Extent {
-  readonly left: number
-  readonly right: number
-}
-
-/** A label in the gap above a lane. */
-interface Note extends Extent {
-  readonly lane: number
-  readonly text: string
-  readonly isWrong: boolean | undefined
-}
+const UNDELIVERED_SHARE = 0.75
 
 /** Returns the height of the diagram. */
 export function drawLanesDiagram(canvas: Canvas, diagram: LanesDiagram, options: DiagramOptions): number {
-  const { width, lang, nameOf } = options
-  const { arrows = [], line } = diagram
-  const bars = diagram.bars?.filter(({ from, to }) => from !== to) ?? []
-  const instantBars = diagram.bars?.filter(({ from, to }) => from === to) ?? []
-  const points = [...instantBars.map((bar) => ({ ...bar, t: bar.from })), ...(diagram.points ?? [])]
-  const nodes = listLanes(diagram)
-  const names = nodes.map((node) => wrapText(nameOf(node), NAME_WIDTH))
-  const left = (max(names.flat(), (name) => textWidthOf(name, 'note')) ?? 0) + SPACE.box
-  const tagOf = (item: Labelled) => ({ text: labelIn(lang, item), isWrong: item.isWrong, style: 'note' }) as const
-  const periods = bars.map((bar) => ({ ...bar, to: bar.to ?? NEVER, width: tagWidthOf(tagOf(bar)) }))
-  const times = [
-    ...periods.flatMap(({ from, to }) => [from, to]),
-    ...arrows.flatMap(({ sentAt, arrivedAt }) => [sentAt, arrivedAt ?? NEVER]),
-    ...[...points, ...(line ? [line] : [])].map(({ t }) => t),
-  ]
-  const xOf = createTimeScale(times, periods, left + SPACE.box, width - SPACE.box)
+  const { left, names, bars, points, messages, line, ticks } = layOutLanes(diagram, options)
+  let y = 0
 
-  function createNote(item: Labelled, lane: number, centreOf: (width: number) => number): Note[] {
-    return wrapText(labelIn(lang, item), width - left)
-      .toReversed()
-      .map((text) => {
-        const textWidth = textWidthOf(text, 'note')
-        const start = Math.max(left, Math.min(centreOf(textWidth) - textWidth / 2, width - textWidth))
-        return { lane, text, isWrong: item.isWrong, left: start, right: start + textWidth }
-      })
+  /** Draws the rows downwards from `y`, and advances it. */
+  function drawNotes(rows: readonly (readonly Note[])[], hue: Hue): void {
+    for (const row of rows) {
+      for (const { text, isWrong, ...note } of row) {
+        const at = { x: (note.left + note.right) / 2, y: y + LINE_HEIGHT / 2 }
+        drawText(canvas, 'note', at, text, { style: 'note', hue: isWrong ? 'bad' : hue, hasHalo: true })
+      }
+      y += LINE_HEIGHT
+    }
   }
 
-  const boxes = periods.map((bar) => {
-    const extent = { left: xOf(bar.from), right: Math.max(xOf(bar.to), xOf(bar.from) + BAR.minWidth) }
-    return { ...bar, ...extent, lane: nodes.indexOf(bar.node), holdsLabel: extent.right - extent.left >= bar.width }
-  })
-  const flights = arrows.map((arrow) => {
-    const start = xOf(arrow.sentAt)
-    const end = arrow.arrivedAt === null ? Math.min(start + 2 * SPACE.group, xOf(NEVER)) : xOf(arrow.arrivedAt)
-    return { ...arrow, start, end, fromLane: nodes.indexOf(arrow.from), toLane: nodes.indexOf(arrow.to) }
-  })
-  const notes = [
-    ...points.flatMap((point) => createNote(point, nodes.indexOf(point.node), () => xOf(point.t))),
-    ...boxes.flatMap((box) => (box.holdsLabel ? [] : createNote(box, box.lane, () => (box.left + box.right) / 2))),
-    ...flights.flatMap(({ start, end, fromLane, toLane, ...arrow }) => {
-      // The label is where the message crosses the first gap on its way.
-      const x = start + (end - start) / (2 * Math.abs(toLane - fromLane) || 2)
-      return createNote(arrow, toLane > fromLane ? fromLane + 1 : fromLane, () => x)
-    }),
-  ]
-
-  let bottom = 0
-  const laneYs = names.map((name, lane) => {
-    const laneCanvas = canvas.child(lane)
-    const noteRows = packInRows(
-      notes.filter((note) => note.lane === lane),
-      SPACE.box,
-    )
-    const barRows = packInRows(
-      boxes.filter((box) => box.lane === lane),
-      0,
-    )
-    const isCrossed = lane > 0 && flights.length > 0
-    const top = bottom + noteRows.length * LINE_HEIGHT + (isCrossed ? ARROW_GAP : SPACE.text)
+  const lanes = names.map((name, lane) => {
+    const isInLane = (item: Pick<Note, 'lane'>) => item.lane === lane
+    const padding = lane > 0 && messages.length > 0 ? SPACE.box : 0
+    y += padding + SPACE.text / 2
+    drawNotes(packInRows(messages.flatMap(({ notes }) => notes).filter(isInLane), SPACE.box), 'trying')
+    y += padding + SPACE.text / 2
+    const ownNotes = [...points, ...bars].filter(isInLane).flatMap(({ notes }) => notes.toReversed())
+    drawNotes(packInRows(ownNotes, SPACE.box).reverse(), 'soft')
+    const barRows = packInRows(bars.filter(isInLane), 0)
     const height = Math.max(barRows.length * BAR.rowHeight, name.length * LINE_HEIGHT)
-    const y = top + height / 2
-    bottom = top + height
+    const middle = y + height / 2
+    y += height
+    const rowY = (row: number, count: number, rowHeight: number) => middle + (row - (count - 1) / 2) * rowHeight
     drawLine(
-      laneCanvas,
+      canvas,
       [
-        { x: left, y },
-        { x: width, y },
+        { x: left, y: middle },
+        { x: options.width, y: middle },
       ],
       'var(--link)',
     )
-    for (const [index, text] of name.entries())
-      drawText(laneCanvas, 'name', { x: 0, y: y + (index - (name.length - 1) / 2) * LINE_HEIGHT }, text, {
+    for (const [row, text] of name.entries())
+      drawText(canvas, 'name', { x: 0, y: rowY(row, name.length, LINE_HEIGHT) }, text, {
         style: 'note',
         anchor: 'start',
       })
-    for (const [row, rowNotes] of noteRows.entries())
-      for (const note of rowNotes) {
-        const at = {
-          x: (note.left + note.right) / 2,
-          y: top - (row + 0.5) * LINE_HEIGHT - (isCrossed ? SPACE.text : 0),
-        }
-        drawText(laneCanvas, 'note', at, note.text, {
-          style: 'note',
-          hue: note.isWrong ? 'bad' : 'soft',
-          hasHalo: true,
-        })
-      }
-    for (const [row, rowBoxes] of barRows.entries())
-      for (const box of rowBoxes) {
-        const boxTop = y + (row - (barRows.length - 1) / 2) * BAR.rowHeight - BAR.height / 2
-        const tag = box.holdsLabel ? tagOf(box) : { ...tagOf(box), text: '' }
-        drawTag(laneCanvas, { ...box, top: boxTop, bottom: boxTop + BAR.height }, tag)
-      }
-    return y
+    for (const [row, rowBars] of barRows.entries()) {
+      const top = rowY(row, barRows.length, BAR.rowHeight) - BAR.height / 2
+      for (const bar of rowBars) drawTag(canvas, { ...bar, top, bottom: top + BAR.height }, bar.tag)
+    }
+    return middle
   })
 
-  const at = (x: number, node: string) => ({ x, y: laneYs[nodes.indexOf(node)] as number })
-  for (const flight of flights) drawArrow(canvas, at(flight.start, flight.from), at(flight.end, flight.to), flight)
-  for (const { t, node, isWrong } of points) drawPoint(canvas, at(xOf(t), node), isWrong)
-  if (!line) return bottom + SPACE.text
-  const x = xOf(line.t)
-  drawLine(
-    canvas,
-    [
-      { x, y: 0 },
-      { x, y: bottom + SPACE.text },
-    ],
-    'var(--ink-soft)',
-    DASHES,
-  )
-  const legend = createNote(line, 0, () => x).toReversed()
-  for (const [row, note] of legend.entries()) {
-    const position = { x: (note.left + note.right) / 2, y: bottom + SPACE.box + (row + 0.5) * LINE_HEIGHT }
-    drawText(canvas, 'legend', position, note.text, { style: 'note', hue: 'soft' })
+  /** A point on a lane or, where a bar covers it, on the bar's upper (-1) or lower (1) edge. */
+  function pointOn(lane: number, x: number, edge: number): Point {
+    const isCovered = bars.some((bar) => bar.lane === lane && x >= bar.left && x <= bar.right)
+    return { x, y: (lanes[lane] as number) + (isCovered ? (edge * BAR.height) / 2 : 0) }
   }
-  return bottom + SPACE.box + legend.length * LINE_HEIGHT
-}
-
-function listLanes({ bars = [], arrows = [], points = [] }: LanesDiagram): string[] {
-  const ends = arrows.flatMap(({ from, to }) => [from, to])
-  return [...new Set([...bars.map(({ node }) => node), ...ends, ...points.map(({ node }) => node)])]
+  for (const { start, end, fromLane, toLane, ...look } of messages) {
+    const direction = Math.sign(toLane - fromLane)
+    drawArrow(canvas, pointOn(fromLane, start, direction), pointOn(toLane, end, -direction), look)
+  }
+  y += SPACE.text
+  if (line)
+    drawLine(
+      canvas,
+      [
+        { x: line.x, y: 0 },
+        { x: line.x, y },
+      ],
+      'var(--ink)',
+      DASHES,
+    )
+  for (const { lane, x, isWrong } of points) drawPoint(canvas, pointOn(lane, x, -1), isWrong)
+  // The first and last times are left out if the line's label needs their place.
+  const rows = packInRows([...(line?.notes ?? []), ...ticks], SPACE.box)
+  drawNotes(rows.slice(0, line?.notes.length ?? 1), 'soft')
+  return y
 }
 
 /** Puts each item in the first row in which it is at least `gap` px from the others. */
@@ -169,16 +103,15 @@ function packInRows<Item extends Extent>(items: readonly Item[], gap: number): I
   return rows
 }
 
-function drawArrow(
-  canvas: Canvas,
-  from: Point,
-  to: Point,
-  arrow: Labelled & { readonly arrivedAt: number | null },
-): void {
-  const colour = arrow.isWrong ? WRONG_COLOUR : 'var(--accent)'
-  const isDelivered = arrow.arrivedAt !== null
+interface ArrowLook {
+  readonly isWrong: boolean | undefined
+  readonly isDelivered: boolean
+}
+
+function drawArrow(canvas: Canvas, from: Point, to: Point, { isWrong, isDelivered }: ArrowLook): void {
+  const colour = isWrong ? WRONG_COLOUR : 'var(--accent)'
   const tip = isDelivered ? to : pointBetween(from, to, UNDELIVERED_SHARE)
-  const strokeWidth = arrow.isWrong ? OUTLINE.strong : OUTLINE.normal
+  const strokeWidth = isWrong ? OUTLINE.strong : OUTLINE.normal
   const dashes = isDelivered ? undefined : DASHES
   canvas.add('arrow', { layer: 'box', x: 0, y: 0, path: pathThrough([from, tip]), stroke: colour, strokeWidth, dashes })
   const length = distanceBetween(from, tip) || 1

@@ -1,6 +1,6 @@
 // Points out the nodes of a violation, in a picture or in the Network view: an outline around the wrong one, and a tag
 // beside each, wherever it covers nothing.
-import { cross, least, sum } from 'd3-array'
+import { cross, least, sort, sum } from 'd3-array'
 import type { Mark } from '../../sim/violation.ts'
 import type { Language } from '../../text/localizedText.ts'
 import type { Canvas, Place } from '../canvas/canvas.ts'
@@ -21,12 +21,13 @@ interface Surroundings extends Size {
 const OUTLINE_GAP = 3
 /** The distances from its node at which a tag may stand, best first. */
 const DISTANCES = [7, 18, 30, 46, 66, 90, 120]
-/** Right, left, above, below, and then the corners. */
-const DIRECTIONS: readonly Point[] = [
+const SIDES: readonly Point[] = [
   { x: 1, y: 0 },
   { x: -1, y: 0 },
-  ...cross([0, 1, -1], [-1, 1], (x, y) => ({ x, y })),
+  { x: 0, y: -1 },
+  { x: 0, y: 1 },
 ]
+const CORNERS: readonly Point[] = cross([-1, 1], [1, -1], (y, x) => ({ x, y }))
 
 export function drawViolationMarks(root: Canvas, marks: readonly Mark[], surroundings: Surroundings): void {
   const { width, height, lang, isCompact, placeOf, nameOf } = surroundings
@@ -40,7 +41,7 @@ export function drawViolationMarks(root: Canvas, marks: readonly Mark[], surroun
     if (place && mark.isWrong) {
       const path = roundedPath(sizeOf(body), place.isRound ? width : RADIUS.node + OUTLINE_GAP)
       canvas.add('outline', {
-        layer: 'mark',
+        layer: 'box',
         ...centreOf(body),
         path,
         stroke: WRONG_COLOUR,
@@ -51,7 +52,10 @@ export function drawViolationMarks(root: Canvas, marks: readonly Mark[], surroun
     if (label === '') continue
     const tag = { text: place ? label : `${nameOf(mark.node)} · ${label}`, isWrong: mark.isWrong, style } as const
     const size = { width: tagWidthOf(tag), height: TEXT_STYLES[style].height + SPACE.box }
-    const candidates = cross(DISTANCES, DIRECTIONS, (distance, direction) =>
+    // Links mostly lead inwards, so the sides that face outwards come first.
+    const centre = centreOf(body)
+    const sides = sort(SIDES, ({ x, y }) => x * (width / 2 - centre.x) + y * (height / 2 - centre.y))
+    const candidates = cross(DISTANCES, [...sides, ...CORNERS], (distance, direction) =>
       placeBeside(body, size, direction, distance, { width, height }),
     )
     const coveredBy = (box: Box) => sum([body, ...taken], (other) => overlapOf(padBox(box, 2), other))

@@ -10,8 +10,8 @@ interface Span {
 }
 
 /** How much of the axis follows real time. The remainder is shared equally among the gaps between events. */
-const LINEAR_SHARE = 0.4
-const WIDENING = { rounds: 12, factor: 1.15 }
+const LINEAR_SHARE = 0.25
+const WIDENING = { rounds: 50, factor: 1.04 }
 
 /** Returns the x of each of the `times` (µs), of which the last may be Infinity. */
 export function createTimeScale(times: readonly number[], spans: readonly Span[], left: number, right: number) {

@@ -388,3 +388,16 @@ test('rejects a run with custom programs, in a file or a link, and never offers 
     expect(result).not.toHaveProperty('partial')
   }
 })
+
+test.each([
+  ['readable', baseRun, 'seed='],
+  [
+    'packed',
+    { ...baseRun, notes: [{ text: 'x'.repeat(450) }, { text: 'y'.repeat(450) }, { text: 'é'.repeat(450) }] },
+    '?z=',
+  ],
+])('a %s link can name a claim to explain', async (_, run, form) => {
+  const { hash } = await writeLink(run, toyPattern, { explainedClaim: 'some-claim' })
+  expect(hash).toContain(form)
+  expect(await readLink(hash, load)).toMatchObject({ ok: true, explainedClaim: 'some-claim' })
+})

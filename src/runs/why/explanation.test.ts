@@ -111,3 +111,17 @@ test('a violation is only named if the start of its trace is no longer in memory
     what: { en: `Violated: ${requestsSucceed.title.en}.` },
   })
 })
+
+test('a lost message is named with its two ends, at the time when it was sent', async () => {
+  const retry = (await loadPattern('retry')) as Pattern
+  const spec = { ...situationSpec(retry, 'ordered-twice'), interventions: [] }
+  const response = simulateSpec(retry, spec).trace.find(
+    (event) => event.type === 'message.sent' && event.to === 'client',
+  )
+  const interventions = [`drop message ${response?.type === 'message.sent' && response.id}`]
+  const { steps } = explainSpec(retry, claimOf(retry, 'no-double-effect'), { ...spec, interventions })
+  expect(steps.find(({ fault }) => fault)).toMatchObject({
+    at: response?.t,
+    says: { en: 'The service sends a response to the client, but the network loses it.' },
+  })
+})

@@ -54,7 +54,7 @@ test('a violation is not blamed on a fault that starts later', async ({ page }) 
   const transferInTransit = 'do=ask+n1+snapshot+at+200ms&do=ask+n2+transfer+to=n3+amount=20+at+310ms'
   await lab.open(`#/distributed-snapshot?situation=balances-only&${transferInTransit}&do=crash+n3+at+2.7s&at=3s`)
   const claim = lab.inspector.getByRole('listitem').filter({ hasText: 'Violated at' }).first()
-  await expect(claim).toContainText('Expected, because “Record the channels” is off.')
+  await expect(claim).toContainText('Not guaranteed, because “Record the channels” is off.')
 })
 
 test('the list of claims gives the evidence for a violation, with its nodes and times', async ({ page }) => {
@@ -63,7 +63,7 @@ test('the list of claims gives the evidence for a violation, with its nodes and 
   await lab.open(`${SPLIT_BRAIN}&at=5s`)
   await expect(playback.getByRole('timer')).toHaveText(/^5\.000/)
   const claim = inspector.getByRole('listitem').filter({ hasText: 'Leader uniqueness' }).first()
-  await expect(claim).toContainText('Expected with this kind of fault')
+  await expect(claim).toContainText('Not guaranteed with this kind of fault')
   await claim.getByRole('button', { name: /^Violated at/ }).click()
 
   const evidence = claim.getByRole('list', { name: labels.claims.evidence }).getByRole('button')

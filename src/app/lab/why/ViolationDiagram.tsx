@@ -10,7 +10,7 @@ import { describeDiagram } from './describeDiagram.ts'
 import css from './Why.module.css'
 
 /** The diagram is laid out for a width between these (px), and scaled beyond them. */
-const WIDTH = { min: 280, max: 350 }
+const WIDTH = { min: 280, max: 380 }
 
 export function ViolationDiagram({ diagram, topology }: { readonly diagram: Diagram; readonly topology: Topology }) {
   const m = useMessages()

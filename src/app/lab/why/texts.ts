@@ -55,7 +55,7 @@ const fr: typeof en = {
   retry: 'Réessayer',
   afterChallenge: 'Réussissez le défi pour voir les remèdes.',
   compare: 'Comparer',
-  lesson: 'En savoir plus dans le cours',
+  lesson: 'En savoir plus dans la leçon',
   diagram: {
     bar: (node, label, from, to) => `${node}\u202f: ${label}, de ${from} à ${to}.`,
     openBar: (node, label, from) => `${node}\u202f: ${label}, depuis ${from}.`,
