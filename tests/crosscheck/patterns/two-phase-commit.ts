@@ -16,7 +16,7 @@ interface Write {
 
 const NEVER = Number.POSITIVE_INFINITY
 
-function participantWrites({ trace }: FinishedRun): Write[] {
+function participantWrites({ trace }: Pick<FinishedRun, 'trace'>): Write[] {
   const events = trace.filter(
     (event) => event.type.startsWith('disk.') || /^node\.(crashed|restarted)/.test(event.type),
   )
@@ -45,6 +45,22 @@ const records = (writes: readonly Write[]) =>
   writes.flatMap((write) =>
     write.key.startsWith('log') ? [{ ...write, ...(write.value as unknown as ParticipantRecord) }] : [],
   )
+
+/** The money created, or lost if negative, at this time (µs). */
+function surplusAt(writes: readonly Write[], now: number): number {
+  const log = records(writes)
+  const balances = writes.filter(({ key }) => !key.startsWith('log'))
+  const counts = ({ t, undoneAt }: Write) => t <= now && now < undoneAt
+  const accounts = new Map(balances.filter(counts).map((one) => [one.key, one]))
+  const latest = [...new Map(log.filter(counts).map((one) => [`${one.node} ${one.tx}`, one])).values()]
+  const committed = new Set(latest.filter(({ record }) => record === 'committed').map(({ tx }) => tx))
+  const owed = latest.filter(({ record, tx, lostAt }) => record === 'prepared' && now < lostAt && committed.has(tx))
+  const changes = [
+    ...[...accounts.values()].map(({ value, lostAt }) => (now < lostAt ? Number(value) - 1000 : 0)),
+    ...owed.flatMap(({ work = [] }) => work.map(([, amount]) => amount)),
+  ]
+  return changes.reduce((sum, change) => sum + change, 0)
+}
 
 export const crossCheck: CrossCheck = {
   claims: {
@@ -78,24 +94,9 @@ export const crossCheck: CrossCheck = {
 
     'money-conserved': (finished) => {
       const writes = participantWrites(finished)
-      const log = records(writes)
-      const balances = writes.filter(({ key }) => !key.startsWith('log'))
-      if (balances.length === 0) return 'untested'
+      if (writes.every(({ key }) => key.startsWith('log'))) return 'untested'
       const moments = writes.flatMap(({ t, undoneAt, lostAt }) => [t, undoneAt, lostAt]).filter((t) => t < NEVER)
-      const isWrongAt = (now: number) => {
-        const counts = ({ t, undoneAt }: Write) => t <= now && now < undoneAt
-        const accounts = new Map(balances.filter(counts).map((one) => [one.key, one]))
-        const latest = [...new Map(log.filter(counts).map((one) => [`${one.node} ${one.tx}`, one])).values()]
-        const committed = new Set(latest.filter(({ record }) => record === 'committed').map(({ tx }) => tx))
-        const owed = latest.filter(
-          ({ record, tx, lostAt }) => record === 'prepared' && now < lostAt && committed.has(tx),
-        )
-        const changes = [
-          ...[...accounts.values()].map(({ value, lostAt }) => (now < lostAt ? Number(value) - 1000 : 0)),
-          ...owed.flatMap(({ work = [] }) => work.map(([, amount]) => amount)),
-        ]
-        return changes.reduce((sum, change) => sum + change, 0) !== 0
-      }
+      const isWrongAt = (now: number) => surplusAt(writes, now) !== 0
       return [...new Set(moments)].some(isWrongAt) ? 'violated' : 'held'
     },
 
@@ -130,6 +131,7 @@ export const crossCheck: CrossCheck = {
       return verdict
     },
   },
+  derived: { 'money-conserved': (violation) => [Math.abs(surplusAt(participantWrites(violation), violation.event.t))] },
   typedRequest: (random) => {
     const from = pick(random, ['a', 'b', 'constructor'])
     const to = pick(random, ['b', 'c', 'd', '"c,d"', 'a'])

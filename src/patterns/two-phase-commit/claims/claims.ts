@@ -1,9 +1,13 @@
 // The claims of two-phase commit, and their assumptions.
+
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy } from '../../../sim/claim.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { isAccount } from '../protocol/accounts.ts'
+import { explainDisagreement } from './accounts.ts'
+import { explainBlocking } from './blockingAccount.ts'
 import { atomicOnceTested, moneyConserved } from './safety.ts'
 import { allRestartInTime, terminates } from './termination.ts'
+import { explainWrongTotal } from './totalAccount.ts'
 
 const DURABLE_LOGS = {
   en: 'The coordinator logs its decisions, and no disk loses a forced write. Messages may be lost or delayed, and nodes may crash.',
@@ -21,6 +25,7 @@ export const claims: readonly Claim<TwoPhaseSettings>[] = [
     },
     assumes: DURABLE_LOGS,
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainDisagreement,
     counterexample: 'forgotten-decision',
     promised: (settings) => settings.decisionLog,
     monitor: () => atomicOnceTested,
@@ -35,6 +40,7 @@ export const claims: readonly Claim<TwoPhaseSettings>[] = [
     },
     assumes: DURABLE_LOGS,
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainWrongTotal,
     counterexample: 'forgotten-decision',
     promised: (settings) => settings.decisionLog,
     monitor: () =>
@@ -60,6 +66,8 @@ export const claims: readonly Claim<TwoPhaseSettings>[] = [
       en: 'A bank voted yes but never learned the decision. It cannot decide alone, so its account stays locked.',
       fr: 'Une banque a voté oui, mais n’a jamais appris la décision. Comme elle ne peut pas décider seule, son compte reste verrouillé.',
     },
+    explain: explainBlocking,
+    candidates: ['cooperativeTermination'],
     counterexample: 'blocked-for-good',
     promised: (settings, _, interventions) => settings.decisionTimeout > 0 && allRestartInTime(interventions),
     monitor: terminates,

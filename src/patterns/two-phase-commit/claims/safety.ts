@@ -91,7 +91,8 @@ export const moneyConserved = safetyMonitor<{ readonly disks: Disks; readonly la
   },
 )
 
-function netChange(disks: Disks): number {
+/** The money created, or lost if negative. */
+export function netChange(disks: Disks): number {
   const balances = Object.values(disks.banks).flatMap(({ now }) => Object.values(now.balances))
   const applied = balances.map((balance) => balance - OPENING_BALANCE)
   const isCommitted = (tx: number) => entriesOf(disks, tx).some(({ record }) => record === 'committed')
