@@ -10,6 +10,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { choreographedRole, roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { labelledStepsOf } from './content/stepTexts.ts'
@@ -73,6 +74,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  remedies,
   situations,
   walkthroughs: [compensation, isolationAndRecovery],
   claims,

@@ -13,7 +13,7 @@ interface Effect {
   readonly by: number
 }
 
-const servicesIn = ({ settings }: FinishedRun) => servicesOf(settings as SagaSettings)
+const servicesIn = ({ settings }: Pick<FinishedRun, 'settings'>) => servicesOf(settings as SagaSettings)
 
 /** Replays the services' disks. */
 function effects(finished: FinishedRun): Effect[] {
@@ -111,6 +111,14 @@ export const crossCheck: CrossCheck = {
         verdict = 'borderline'
       }
       return verdict
+    },
+  },
+  derived: {
+    // The services that have never run their step of the saga.
+    'all-or-compensated': (violation) => {
+      const key = `saga ${violation.cited('message.sent')[0]?.message.saga}`
+      const writes = violation.all('disk.written').filter((write) => write.key === key)
+      return servicesIn(violation).filter((id) => !writes.some(({ node }) => node === id))
     },
   },
   typedRequest: (random) =>

@@ -1,10 +1,13 @@
 // The claims of a saga, and their assumptions. Their monitors are in the files beside this one.
+
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import { faultsAt } from '../../../sim/interventions/activeFaults.ts'
 import type { SagaSettings } from '../parameters.ts'
+import { explainDoubleEffect, explainEarlyCompensation, explainWrongOutcome } from './accounts.ts'
 import { allOrCompensated, compensationsInReverse, noDoubleEffect } from './safety.ts'
 import { sagaEnds } from './termination.ts'
+import { explainUnfinishedSaga } from './unfinishedAccount.ts'
 
 /** The highest request rate that the nodes sustain, given that each saga syncs their disks several times. */
 const MAX_REQUEST_RATE = 200
@@ -39,6 +42,7 @@ export const claims: readonly Claim<SagaSettings>[] = [
       fr: 'Une saga est terminée, mais les données des services ne correspondent pas au résultat annoncé au client.',
     },
     ...ATOMICITY_ASSUMPTIONS,
+    explain: explainWrongOutcome,
     counterexample: 'charged-twice',
     monitor: allOrCompensated,
   },
@@ -55,6 +59,7 @@ export const claims: readonly Claim<SagaSettings>[] = [
       fr: 'Une étape a été compensée alors qu’une étape ultérieure de la même saga n’était pas encore annulée.',
     },
     ...ATOMICITY_ASSUMPTIONS,
+    explain: explainEarlyCompensation,
     counterexample: 'charged-twice',
     monitor: compensationsInReverse,
   },
@@ -75,6 +80,7 @@ export const claims: readonly Claim<SagaSettings>[] = [
       fr: 'Un service n’a pas reconnu un message en double : il a exécuté deux fois la même transaction.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainDoubleEffect,
     counterexample: 'charged-twice',
     promised: ({ deduplication }) => deduplication,
     monitor: noDoubleEffect,
@@ -96,6 +102,7 @@ export const claims: readonly Claim<SagaSettings>[] = [
       fr: 'Il n’y a plus aucune panne, mais une saga reste inachevée.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainUnfinishedSaga,
     counterexample: 'lost-event',
     promised: (settings, variant, interventions) =>
       (variant === 'orchestration' ? settings.progressLog : settings.outbox) && isSustainable(settings, interventions),

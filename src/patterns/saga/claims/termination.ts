@@ -4,8 +4,10 @@ import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
+import type { Violation } from '../../../sim/violation.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { stepsOf } from '../protocol/steps.ts'
 import type { SagaTrace } from '../protocol/trace.ts'
@@ -32,10 +34,21 @@ function maxDurationMs(settings: SagaSettings, variant: string): number {
   return 2 * retryDelay + (2 * stepsOf(settings).length + 1) * (replyMs + publishMs + errorsMs) + BACKLOG_MS
 }
 
+const waitsFold: TraceFold<State, SagaTrace> = {
+  start: { waits: SortedMap.EMPTY, sagas: SortedMap.EMPTY, stuck: {} },
+  next,
+}
+
+/** The saga that has been outstanding for the longest. */
+export function findOldestSaga({ fold }: Violation): number | undefined {
+  const { waits, sagas } = fold(waitsFold)
+  const oldest = waits.first()?.key
+  return [...sagas].find(([, key]) => key === oldest)?.[0]
+}
+
 export function sagaEnds(settings: SagaSettings, variant: string): Monitor<unknown> {
   return finishesInTime<State>({
-    start: { waits: SortedMap.EMPTY, sagas: SortedMap.EMPTY, stuck: {} },
-    next,
+    ...waitsFold,
     outstanding: ({ waits }) => waits,
     withinMs: maxDurationMs(settings, variant),
     // Operator actions are part of the saga, no node reads the time of day, and duplicates delay nothing.
