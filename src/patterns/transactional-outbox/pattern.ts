@@ -10,6 +10,7 @@ import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
 import { createOrder } from './content/operations.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { saveAndPublish } from './content/walkthroughs/saveAndPublish.ts'
@@ -79,6 +80,7 @@ export default definePattern({
   warnings,
   situations,
   challenges,
+  remedies,
   walkthroughs: [saveAndPublish, skippedEvent],
   claims,
   captions,

@@ -29,7 +29,9 @@ const noLostEvent: NaiveCheck = (finished) => {
 
 const noPhantomEvent: NaiveCheck = ({ trace }) => {
   const commits = commitsIn(trace)
-  return verdictOver(eventsIn(trace), ({ id, index }) => !commits.some((c) => c.id === id && c.index < index))
+  const verdict = verdictOver(eventsIn(trace), ({ id, index }) => !commits.some((c) => c.id === id && c.index < index))
+  const hasRollback = trace.some((event) => event.type === 'message.sent' && event.message.committed === false)
+  return verdict === 'untested' && hasRollback ? 'held' : verdict
 }
 
 const appliedOnce: NaiveCheck = ({ trace }) => {
@@ -51,6 +53,8 @@ export const crossCheck: CrossCheck = {
     'applied-once': appliedOnce,
     'commit-order': commitOrder,
   },
+  // These sentences name the node at which a record is missing, so no event needs to involve it.
+  derived: { 'no-lost-event': () => ['broker'], 'no-phantom-event': () => ['db'] },
   typedRequest: (random) => {
     const options = pick(random, ['', ' hold=50', ' hold=700', ' rollback=true', ' hold=300 rollback=true'])
     return `ask client createOrder id=${pick(random, [...'ABCDEFGH'])}${options}`

@@ -10,6 +10,8 @@ import { lookUp } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { BATCH_SIZE, cursorOf, type OutboxSettings } from '../parameters.ts'
 import type { OutboxTrace } from '../protocol/trace.ts'
+import { explainDoubleShipment, explainPhantom, explainWrongOrder } from './accounts.ts'
+import { explainLostEvent } from './lostEventAccount.ts'
 import { type Orders, ordersFold, storedOrder } from './orders.ts'
 
 const DEADLINE_MS = 5000
@@ -61,11 +63,8 @@ export const claims: readonly Claim<OutboxSettings>[] = [
       en: 'The service uses an outbox. The relay waits for acknowledgements. A polling relay also marks each event as sent. The relay is fast enough to publish all the waiting events in 5 s. Disks keep their data.',
       fr: 'Le service utilise une outbox. Le relais attend les acquittements. S’il fonctionne par polling, il marque aussi chaque événement comme publié. Le relais est assez rapide pour publier en 5 s tous les événements en attente. Les disques conservent leurs données.',
     },
-    failure: {
-      en: 'An order was committed, but the broker has not stored its event in time.',
-      fr: 'Une commande a été validée, mais le broker n’a pas enregistré son événement à temps.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainLostEvent,
     counterexample: 'lost-event',
     promised: (settings, variant, interventions) =>
       variant !== 'dualWrite' &&
@@ -95,11 +94,13 @@ export const claims: readonly Claim<OutboxSettings>[] = [
       fr: 'Le service utilise une outbox, ou publie après le commit. Les disques conservent leurs données.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainPhantom,
     counterexample: 'phantom-event',
     promised: ({ publishAfterCommit }, variant) => variant !== 'dualWrite' || publishAfterCommit,
     monitor: () =>
       ordersMonitor(
-        ({ totals }) => totals.event > 0,
+        // A rollback that publishes nothing tests the claim too.
+        ({ totals, hasSilentRollback }) => totals.event > 0 || hasSilentRollback,
         (event, orders) => {
           const order = storedOrder(event, 'event', orders)
           return order && !order.commit ? [] : undefined
@@ -119,6 +120,7 @@ export const claims: readonly Claim<OutboxSettings>[] = [
       fr: 'L’entrepôt ignore les événements qu’il a déjà traités. Les disques conservent leurs données.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainDoubleShipment,
     counterexample: 'shipped-twice',
     promised: ({ deduplicate }) => deduplicate,
     monitor: () =>
@@ -143,6 +145,7 @@ export const claims: readonly Claim<OutboxSettings>[] = [
       fr: 'Le relais lit le journal de la base et attend chaque acquittement. Les disques conservent leurs données.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainWrongOrder,
     counterexample: 'out-of-order',
     promised: ({ awaitAck }, variant) => variant === 'logTailing' && awaitAck,
     monitor: () =>

@@ -52,6 +52,8 @@ export interface Orders {
   /** The offset on the relay's disk. */
   readonly offset: number
   readonly databaseCrashes: number
+  /** True once an order has been rolled back without its event having been sent. */
+  readonly hasSilentRollback: boolean
   /** The number of records written to each table. */
   readonly totals: Readonly<Record<StoredRecord['table'], number>>
 }
@@ -124,8 +126,11 @@ function afterSending(orders: Orders, message: Message, eventId: number): Orders
   switch (message.type) {
     case 'Publish':
       return updateOrder(orders, message.id, () => ({ wasSent: true }))
-    case 'TransactionResult':
-      return message.committed ? orders : updateOrder(orders, message.id, () => ({ rollback: eventId }))
+    case 'TransactionResult': {
+      if (message.committed) return orders
+      const hasSilentRollback = orders.hasSilentRollback || !lookUp(orders.byId, message.id)?.wasSent
+      return updateOrder({ ...orders, hasSilentRollback }, message.id, () => ({ rollback: eventId }))
+    }
     case 'DeliverAck':
       return message.ignored ? updateOrder(orders, message.id, () => ({ wasIgnored: true })) : orders
     default:
@@ -156,6 +161,7 @@ export const ordersFold: TraceFold<Orders, OutboxTrace> = {
     unpublished: SortedMap.EMPTY,
     offset: 0,
     databaseCrashes: 0,
+    hasSilentRollback: false,
     totals: { order: 0, outbox: 0, sent: 0, event: 0, applied: 0 },
   },
   next,
