@@ -23,11 +23,13 @@ interface Restart {
   /** The recovered table predates the last acknowledged write. Both can be true if writes repeat a value. */
   readonly isStale: boolean
   readonly isOpen: boolean
+  /** Every table that the writes since the previous restart have produced. */
+  readonly tables: readonly Table[]
   /** The trace up to the restart. */
   readonly before: readonly TraceEvent[]
 }
 
-function restartsOf({ trace }: FinishedRun): Restart[] {
+function restartsOf({ trace }: Pick<FinishedRun, 'trace'>): Restart[] {
   const restarts: Restart[] = []
   const staleTables = new Set<string>()
   let start: Table = new Map()
@@ -48,7 +50,13 @@ function restartsOf({ trace }: FinishedRun): Restart[] {
     const recovered = shown.reduce(apply, new Map())
     const isCurrent = tables.slice(acknowledged).some((table) => serialize(table) === serialize(recovered))
     const isOpen = eventsOf(after, 'node.state')[0]?.state !== 'damaged'
-    restarts.push({ isCurrent, isStale: staleTables.has(serialize(recovered)), isOpen, before: trace.slice(0, index) })
+    restarts.push({
+      isCurrent,
+      isStale: staleTables.has(serialize(recovered)),
+      isOpen,
+      tables,
+      before: trace.slice(0, index),
+    })
     for (const table of tables)
       if (!isOpen || serialize(table) !== serialize(recovered)) staleTables.add(serialize(table))
     start = recovered
@@ -75,6 +83,11 @@ function worstOf(restarts: readonly Restart[], judge: (restart: Restart) => Naiv
   return (['violated', 'borderline', 'held'] as const).find((verdict) => verdicts.includes(verdict)) ?? 'untested'
 }
 
+/** The keys and values that the table has held. An account names one of them as the right value. */
+const writtenValues = (run: Pick<FinishedRun, 'trace'>) => [
+  ...new Set(restartsOf(run).flatMap(({ tables }) => tables.flatMap((table) => [...table].flat()))),
+]
+
 // A wrong table can come from bad bytes or from a checkpoint without an LSN. If both apply, the verdict is borderline.
 export const crossCheck: CrossCheck = {
   claims: {
@@ -97,6 +110,11 @@ export const crossCheck: CrossCheck = {
           return restart.isStale && finished.settings.numbered !== true ? 'borderline' : 'held'
         return hasBadBytes(restart) || hasLostDisk(restart) ? 'borderline' : 'violated'
       }),
+  },
+  derived: {
+    'acked-survives-crash': writtenValues,
+    'corruption-detected': writtenValues,
+    'replay-idempotent': writtenValues,
   },
   typedRequest: (random) => {
     const key = pick(random, ['a', 'b', 'account'])

@@ -3,6 +3,7 @@
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
 import type { WalSettings } from '../parameters.ts'
 import type { WalTrace } from '../protocol/trace.ts'
+import { explainDoubleReplay, explainLostWrite, explainMisread } from './accounts.ts'
 import { historyFold } from './history.ts'
 import type { LogHistory, Recovery } from './historyState.ts'
 
@@ -33,6 +34,7 @@ export const claims: readonly Claim<WalSettings>[] = [
       fr: 'La base n’acquitte une écriture qu’après un fsync, vérifie les sommes de contrôle et tronque les écritures partielles. Le disque conserve les données qui y ont été écrites.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainLostWrite,
     counterexample: 'saved-and-gone',
     promised: ({ crc, cutTail }, variant) => variant !== 'background' && crc && cutTail,
     monitor: atRecovery(
@@ -53,6 +55,7 @@ export const claims: readonly Claim<WalSettings>[] = [
     },
     assumes: { en: 'The database verifies checksums.', fr: 'La base vérifie les sommes de contrôle.' },
     tolerates: [...ALL_BUT_DISK_LOSS, 'diskCorrupt'],
+    explain: explainMisread,
     counterexample: 'silently-wrong',
     promised: ({ crc }) => crc,
     monitor: atRecovery(
@@ -73,6 +76,7 @@ export const claims: readonly Claim<WalSettings>[] = [
       fr: 'Chaque checkpoint conserve le numéro (LSN) du dernier enregistrement qu’il contient.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
+    explain: explainDoubleReplay,
     counterexample: 'counted-twice',
     promised: ({ numbered }) => numbered,
     monitor: atRecovery(

@@ -53,6 +53,15 @@ export interface LogHistory {
   readonly unrepaired: LogHistory | null
 }
 
+/** A key whose recovered value is not the one that was written. Either value can be missing. */
+export interface WrongValue {
+  readonly key: string
+  readonly found: Table[string] | undefined
+  readonly expected: Table[string] | undefined
+  /** True if replaying the changes that the table file already contained gives this value. */
+  readonly isDoubled: boolean
+}
+
 export interface Recovery {
   /** The trace event that shows the recovered table. */
   readonly id: number
@@ -66,6 +75,7 @@ export interface Recovery {
   readonly isValueAltered: boolean
   /** A change that the table file already contained has been applied again. */
   readonly isReplayedTwice: boolean
+  readonly wrongValues: readonly WrongValue[]
   /** What this recovery has put to the test. `hadOverlap`: a record was both in the log and in the table file. */
   readonly hadAcknowledged: boolean
   readonly hadBadBytes: boolean

@@ -1,5 +1,6 @@
 // Compares the table that the store has after a restart with the records that were written to its disk.
 
+import { ownValue } from '../../../pattern-parts/node/records.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { NodeContext } from '../../../sim/trace.ts'
@@ -44,6 +45,12 @@ export function afterRecovery(now: LogHistory, event: NodeContext, id: number): 
     // Replaying only the start of what the table file contains brings back older values.
     isValueAltered: (last < covered ? wrongKeys : unexplained).some((key) => key in expected),
     isReplayedTwice: wrongKeys.length > unexplained.length,
+    wrongValues: wrongKeys.map((key) => ({
+      key,
+      found: ownValue(table, key),
+      expected: ownValue(expected, key),
+      isDoubled: !unexplained.includes(key),
+    })),
     hadAcknowledged: acknowledged.size > 0,
     hadBadBytes: badKeys.length > 0,
     hadOverlap,
