@@ -9,6 +9,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { retryingADeposit } from './content/walkthroughs/retryingADeposit.ts'
@@ -53,6 +54,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  remedies,
   situations,
   walkthroughs: [retryingADeposit],
   claims: [appliedOnce],

@@ -1,6 +1,8 @@
 // The claim that no payment is applied twice.
+
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, violatedBy } from '../../../sim/claim.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
+import { explainDoubleDeposit } from './accounts.ts'
 import { type Ledger, ledgerFold } from './ledger.ts'
 
 export const appliedOnce: Claim<IdempotenceSettings> = {
@@ -16,6 +18,7 @@ export const appliedOnce: Claim<IdempotenceSettings> = {
     fr: 'Toutes les tentatives portent la même clé. Le service enregistre cette clé avant de modifier le solde, ou dans la même transaction.',
   },
   tolerates: ALL_BUT_DISK_LOSS,
+  explain: explainDoubleDeposit,
   counterexample: 'added-twice',
   promised: ({ key, oneKey }, variant) => key && oneKey && variant !== 'keyLast',
   monitor: () =>
