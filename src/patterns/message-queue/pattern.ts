@@ -8,6 +8,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { onePaymentTwoWorkers } from './content/walkthroughs/onePaymentTwoWorkers.ts'
@@ -41,6 +42,7 @@ export default definePattern({
   situations,
   walkthroughs: [onePaymentTwoWorkers],
   claims,
+  remedies,
   captions,
   describeRecord,
   charts: () => [backlogChart, processedChart],

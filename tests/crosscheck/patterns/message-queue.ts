@@ -105,6 +105,13 @@ const queueDrains: NaiveCheck = (finished) => {
 
 export const crossCheck: CrossCheck = {
   claims: { 'not-lost': notLost, 'one-at-a-time': oneAtATime, 'queue-drains': queueDrains },
+  derived: {
+    'queue-drains': ({ cited, all }) => {
+      const key = cited('disk.written')[0]?.key
+      const deliveries = all('message.sent').filter(({ message }) => message.type === 'message')
+      return [deliveries.filter(({ message }) => `message ${message.message}` === key).length]
+    },
+  },
   typedRequest: (random) =>
     `ask producer send ${pick(random, ['', '', 'poison=true', 'poison=false', 'poison=constructor'])}`,
 }

@@ -15,6 +15,8 @@ import { messageInKey } from '../protocol/names.ts'
 import { messageRecords } from '../protocol/queue.ts'
 import { timers } from '../protocol/trace.ts'
 import { watchCopies } from './copies.ts'
+import { explainOverlap, explainStuckMessage } from './deliveryAccounts.ts'
+import { explainLoss } from './lossAccount.ts'
 
 /** The longest processing time, in ms. */
 const longestWorkMs = (settings: QueueSettings) => workMs(settings.serviceTime, 0xffff_ffff, settings)
@@ -64,6 +66,7 @@ export const claims: readonly Claim<QueueSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'gone-with-its-worker',
+    explain: explainLoss,
     promised: ({ acknowledge }) => acknowledge,
     monitor: watchCopies,
   },
@@ -81,6 +84,8 @@ export const claims: readonly Claim<QueueSettings>[] = [
     },
     tolerates: ['crash', 'restart', 'fail', 'skew', ...LOSSES],
     counterexample: 'longer-than-the-lease',
+    explain: explainOverlap,
+    candidates: ['extend', 'longer-timeout'],
     promised: (settings, _, interventions) =>
       settings.acknowledge &&
       (endsBeforeLease(settings) || (isExtended(settings) && !interventions.some(({ kind }) => LOSSES.includes(kind)))),
@@ -100,6 +105,7 @@ export const claims: readonly Claim<QueueSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'poison-at-the-head',
+    explain: explainStuckMessage,
     promised: ({ deadLetterQueue }) => deadLetterQueue,
     monitor: (settings) =>
       finishesInTime<Queued>({
