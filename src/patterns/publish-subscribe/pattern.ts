@@ -7,6 +7,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { publisherOf, topology } from './content/topology.ts'
@@ -27,6 +28,7 @@ export default definePattern({
   situations,
   walkthroughs: [tenSeconds, oneHandlerFails],
   claims,
+  remedies,
   describeChange,
   captions: (_, variant) => captions(variant),
   charts: (_, variant) => (variant === 'inTurn' ? [] : [backlogChart(variant)]),

@@ -1,7 +1,8 @@
 // Naive checks of the publish-subscribe claims, each computed from the whole trace.
 import { pick } from '../../../src/sim/random.ts'
 import type { Settings } from '../../../src/sim/run.ts'
-import type { TraceEvent } from '../../../src/sim/trace.ts'
+import type { TraceEvent, Untyped } from '../../../src/sim/trace.ts'
+import type { Violation } from '../../../src/sim/violation.ts'
 import { checkWaitsFinish, type Wait } from '../backlog.ts'
 import { type CrossCheck, eventsOf, type FaultPeriod, type FinishedRun, type NaiveVerdict } from '../naiveCheck.ts'
 
@@ -82,6 +83,12 @@ function checkAllDelivered(finished: FinishedRun, nodes: readonly string[]): Nai
   return (['violated', 'borderline', 'held'] as const).find((verdict) => verdicts.includes(verdict)) ?? 'untested'
 }
 
+/** The receivers that have not processed the cited message. */
+function receiversWithoutMessage({ trace, cited }: Violation<Settings, Untyped>): string[] {
+  const published = cited('message.sent')[0]?.message.value
+  return [...SUBSCRIBERS, ...HANDLERS].filter((id) => !handledBy(trace, id).some(({ value }) => value === published))
+}
+
 export const crossCheck: CrossCheck = {
   claims: {
     'at-most-once': (finished) => checkSafety(finished, SUBSCRIBERS, (id) => hasDuplicate(finished, id)),
@@ -93,6 +100,14 @@ export const crossCheck: CrossCheck = {
       ),
     'durable-gets-all': (finished) => checkAllDelivered(finished, persistentSubscribers(finished.settings)),
     'handlers-isolated': (finished) => checkAllDelivered(finished, HANDLERS),
+  },
+  derived: {
+    'exactly-once': ({ trace, cited }) =>
+      handledBy(trace, cited('node.context')[0]?.node ?? '')
+        .slice(-1)
+        .map(({ value }) => value),
+    'durable-gets-all': receiversWithoutMessage,
+    'handlers-isolated': receiversWithoutMessage,
   },
   typedRequest: (random, _, variant) =>
     `ask ${variant === 'mqtt' ? 'publisher' : 'users'} ${pick(random, ['publish', 'publish', 'clear'])}`,

@@ -4,10 +4,17 @@ import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import { SUBSCRIBERS } from '../content/topology.ts'
 import { MQTT, type PubSubSettings } from '../parameters.ts'
-import { isClean } from '../protocol/clientHandlers.ts'
 import { lowerQos, QOS_LEVELS } from '../protocol/session.ts'
 import { type Deliveries, receiverOf } from './deliveries.ts'
-import { checkEachDelivery, everyReceiverGetsAll, healthyHandlersGetAll, recoversInTime } from './monitors.ts'
+import { explainDuplicate } from './duplicateAccount.ts'
+import { explainDuplicateOrGap, explainOverdueMessage } from './missedAccounts.ts'
+import {
+  checkEachDelivery,
+  everyReceiverGetsAll,
+  healthyHandlersGetAll,
+  persistentSubscribers,
+  recoversInTime,
+} from './monitors.ts'
 
 /** The QoS from the publisher to the broker, and from the broker to the subscribers. */
 function qosPerHop({ qos, subscribedQos }: PubSubSettings): readonly [number, number] {
@@ -32,8 +39,6 @@ const answersPingsInTime = (settings: PubSubSettings) => settings.keepAlive >= 4
 /** True if receivers are busy at most two thirds of the time. Beyond that, their backlog may keep growing. */
 const receiversKeepUp = ({ requestRate, handleTime }: PubSubSettings) => requestRate * handleTime <= (1000 * 2) / 3
 
-const persistentSubscribers = (settings: PubSubSettings) => SUBSCRIBERS.filter((id) => !isClean(id, settings))
-
 export const claims: readonly Claim<PubSubSettings>[] = [
   {
     id: 'at-most-once',
@@ -50,6 +55,7 @@ export const claims: readonly Claim<PubSubSettings>[] = [
     tolerates: ALL_BUT_DISK_LOSS,
     variants: MQTT,
     counterexample: 'acknowledgement-lost',
+    explain: explainDuplicate,
     promised: (settings) => {
       const hops = qosPerHop(settings)
       return !hops.includes(1) && (!hops.includes(2) || supportsQos2(settings))
@@ -71,6 +77,7 @@ export const claims: readonly Claim<PubSubSettings>[] = [
     tolerates: ALL_BUT_DISK_LOSS,
     variants: MQTT,
     counterexample: 'sent-after-release',
+    explain: explainDuplicateOrGap,
     promised: (settings) =>
       qosPerHop(settings).every((qos) => qos === 2) && supportsQos2(settings) && settings.durable !== 'none',
     monitor: (settings) =>
@@ -91,10 +98,6 @@ export const claims: readonly Claim<PubSubSettings>[] = [
       en: 'The publisher and the subscribers use QoS 1 or 2, and the broker stores messages on disk. Subscribers are fast enough to catch up within a minute after a fault.',
       fr: 'L’éditeur et les abonnés utilisent la QoS 1 ou 2, et le broker enregistre les messages sur disque. Les abonnés sont assez rapides pour rattraper leur retard en une minute après une panne.',
     },
-    failure: {
-      en: 'A subscriber with a persistent session still hasn’t received a published message.',
-      fr: 'Un abonné qui a une session persistante n’a toujours pas reçu l’un des messages publiés.',
-    },
     suspension: {
       en: 'A subscriber has left, and cannot receive its messages until it returns.',
       fr: 'Un abonné est parti, et ne peut pas recevoir ses messages avant son retour.',
@@ -102,6 +105,7 @@ export const claims: readonly Claim<PubSubSettings>[] = [
     tolerates: ALL_BUT_DISK_LOSS,
     variants: MQTT,
     counterexample: 'qos-0-waits-for-nobody',
+    explain: explainOverdueMessage,
     promised: (settings, _, interventions) =>
       !qosPerHop(settings).includes(0) &&
       settings.persistence &&
@@ -130,6 +134,7 @@ export const claims: readonly Claim<PubSubSettings>[] = [
     tolerates: ALL_BUT_DISK_LOSS,
     variants: ['bus', 'inTurn'],
     counterexample: 'called-in-turn',
+    explain: explainOverdueMessage,
     promised: (settings, variant, interventions) =>
       variant === 'bus' &&
       settings.persistence &&

@@ -19,9 +19,10 @@ import {
 import type { Intervention } from '../../../sim/intervention.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
 import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
-import { HANDLERS } from '../content/topology.ts'
+import type { Violation } from '../../../sim/violation.ts'
+import { HANDLERS, SUBSCRIBERS } from '../content/topology.ts'
 import type { PubSubSettings } from '../parameters.ts'
-import { RECONNECT_MS, subscriberFields } from '../protocol/clientHandlers.ts'
+import { isClean, RECONNECT_MS, subscriberFields } from '../protocol/clientHandlers.ts'
 import type { PubSubTrace } from '../protocol/trace.ts'
 import { type Deliveries, deliveriesFold, receiverOf } from './deliveries.ts'
 
@@ -48,6 +49,8 @@ export function checkEachDelivery(
     }),
   )
 }
+
+export const persistentSubscribers = (settings: PubSubSettings) => SUBSCRIBERS.filter((id) => !isClean(id, settings))
 
 /** The time to notice a broken connection and open a new one (ms). */
 const reconnectMs = ({ keepAlive }: PubSubSettings) => 3 * keepAlive
@@ -87,6 +90,14 @@ function watchEach(
       ignoredFaults: { harmless: ['do', 'skew'], observers: receivers.filter((other) => other !== id) },
     }),
   )
+}
+
+/** The receiver that has missed its deadline. Others may lack the same message, but have more time. */
+export function findOverdueReceiver(violation: Violation<PubSubSettings>, receivers: readonly string[]) {
+  const dues = watchEach(receivers, violation.settings, violation.variant).map(
+    (monitor) => deadlineOf(monitor.judge(violation.fold(monitor)))?.due ?? Number.POSITIVE_INFINITY,
+  )
+  return receivers[dues.indexOf(Math.min(...dues))]
 }
 
 /** Runs the monitors side by side. The earliest deadline applies; `settle` chooses among their other judgements. */
