@@ -8,6 +8,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { newRequiredField } from './content/walkthroughs/newRequiredField.ts'
@@ -69,6 +70,7 @@ export default definePattern({
   situations,
   walkthroughs: [newRequiredField],
   claims,
+  remedies,
   describeChange,
   captions,
   charts: (settings) => [outcomesChart(settings)],

@@ -4,6 +4,7 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../..
 import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { VersioningSettings } from '../parameters.ts'
 import { areMutuallyReadable } from '../protocol/versions.ts'
+import { explainReading } from './accounts.ts'
 import { type Outcome, outcomeOf, readingIn } from './readings.ts'
 
 /** Both claims are tested when a consumer reads a message that was written with another schema version. */
@@ -40,6 +41,8 @@ export const claims: readonly Claim<VersioningSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'nobody-checks',
+    explain: explainReading,
+    candidates: ['upcast'],
     promised: (settings, variant) => !settings.abroad && (settings.checked || areMutuallyReadable(variant, settings)),
     monitor: never('empty', 'wrong'),
   },
@@ -57,6 +60,7 @@ export const claims: readonly Claim<VersioningSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'consumers-first',
+    explain: explainReading,
     promised: (settings, variant) => areMutuallyReadable(variant, settings),
     monitor: never('refused'),
   },

@@ -6,12 +6,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { outcomeOf, readingIn } from '../claims/readings.ts'
 import type { VersioningSettings } from '../parameters.ts'
 import { type Reading, schemaOf, versionFields } from '../protocol/versions.ts'
-
-/** Fields that not every version has. */
-const FIELDS: Readonly<Record<string, { readonly one: LocalizedText; readonly none: LocalizedText }>> = {
-  currency: { one: { en: 'a currency', fr: 'une devise' }, none: { en: 'no currency', fr: 'pas de devise' } },
-  coupon: { one: { en: 'a coupon', fr: 'un coupon' }, none: { en: 'no coupon', fr: 'pas de coupon' } },
-}
+import { OPTIONAL_FIELDS } from './fieldNames.ts'
 
 export function captions(settings: VersioningSettings, variant: string): Captions {
   return combineCaptions(upgradeCaptions, readingCaptions(settings, variant))
@@ -61,8 +56,8 @@ function describeReading(
       fr: `La commande ${record.order} s’élevait à 20 dollars, mais @${node} enregistre 20 euros, sans signaler d’erreur.`,
     }
   const expected = schemaOf(variant, as).map(({ name }) => name)
-  const name = Object.keys(FIELDS).find((field) => field in record !== expected.includes(field)) ?? ''
-  const field = FIELDS[name]
+  const name = Object.keys(OPTIONAL_FIELDS).find((field) => field in record !== expected.includes(field)) ?? ''
+  const field = OPTIONAL_FIELDS[name]
   if (!field) return null
   if (outcome === 'empty')
     return {
