@@ -7,6 +7,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { databaseOutage } from './content/walkthroughs/databaseOutage.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   situations,
   walkthroughs: [databaseOutage],
   claims,
+  remedies,
   captions,
   metrics: (trace, untilUs, _, variant) => metrics(trace, untilUs, variant),
   charts,

@@ -3,6 +3,7 @@ import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../..
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { MessagingSettings } from '../parameters.ts'
 import type { MessagingTrace } from '../protocol/trace.ts'
+import { explainLostOrder } from './accounts.ts'
 import { type Orders, ordersFold } from './orders.ts'
 
 /** True for a fault that strikes a copy of an accepted order. */
@@ -34,6 +35,7 @@ export const claims: readonly Claim<MessagingSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'accepted-and-gone',
+    explain: explainLostOrder,
     promised: ({ persistent }, variant) => variant === 'synchronous' || persistent,
     monitor: (_, variant) => {
       const { start, next } = ordersFold(variant)
