@@ -6,6 +6,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { topology } from './content/topology.ts'
@@ -41,6 +42,7 @@ export default definePattern({
   situations,
   walkthroughs: [bottleneck],
   claims,
+  remedies,
   captions,
   describeRecord,
   charts: () => [backlogChart],

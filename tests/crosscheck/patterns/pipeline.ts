@@ -15,7 +15,7 @@ const hitsOptionalNode = ({ fault }: FaultPeriod) =>
   'node' in fault ? isOptional(fault.node) : 'link' in fault && (isOptional(fault.link.a) || isOptional(fault.link.b))
 
 /** When each order was accepted, and when it was invoiced. A duplicate of an order is not another order. */
-function ordersIn({ trace }: FinishedRun): Wait[] {
+function ordersIn({ trace }: Pick<FinishedRun, 'trace'>): Wait[] {
   const sent = eventsOf(trace, 'message.sent')
   const accepted = sent.filter(({ from, message }) => from === 'queue1' && message.type === 'stored')
   const invoiced = sent.filter(({ from, message }) => from.startsWith('invoice') && message.done)
@@ -72,5 +72,8 @@ const boundedBacklog: NaiveCheck = (finished) => {
 
 export const crossCheck: CrossCheck = {
   claims: { flows: pipelineProgress, 'backlog-bounded': boundedBacklog },
+  derived: {
+    'backlog-bounded': (violation) => [ordersIn(violation).filter(({ to }) => to === Number.POSITIVE_INFINITY).length],
+  },
   typedRequest: () => 'ask client request',
 }

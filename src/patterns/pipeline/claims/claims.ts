@@ -6,8 +6,10 @@ import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { PipelineSettings } from '../parameters.ts'
 import { MAX_WORKERS, resendMs, STAGES, workersOf } from '../protocol/stages.ts'
+import { explainBacklog } from './backlogAccount.ts'
 import { backlogGrowthMonitor, GROWTH_LIMIT_S, MAX_GROWTH, SETTLE_S } from './backlogGrowth.ts'
 import { flowFold } from './flow.ts'
+import { explainStuckOrder } from './stuckOrderAccount.ts'
 
 /** Each stage needs only its first worker. The others may be absent or down. */
 const OPTIONAL_WORKERS = STAGES.flatMap((stage) => workersOf(stage).slice(1))
@@ -67,6 +69,8 @@ export const claims: readonly Claim<PipelineSettings>[] = [
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'state-that-never-comes',
+    explain: explainStuckOrder,
+    candidates: ['stateless', 'acknowledge'],
     promised: (settings, variant, interventions) =>
       variant === 'stateless' &&
       settings.keepUntilDone &&
@@ -98,12 +102,10 @@ export const claims: readonly Claim<PipelineSettings>[] = [
       en: `The workers are stateless, finish before the visibility timeout, and are busy at most 85% of the time. No worker leaves, and you place at most ${MAX_GROWTH / 4} orders by hand. Random arrivals could still build up such a backlog, but that is very unlikely.`,
       fr: `Les workers sont sans état, terminent avant la fin du délai de visibilité, et sont occupés au plus 85 % du temps. Aucun worker ne part, et vous passez au plus ${MAX_GROWTH / 4} commandes à la main. Le hasard des arrivées pourrait encore créer un tel backlog, mais c’est très improbable.`,
     },
-    failure: {
-      en: 'No fault is active, but the pipeline has received far more orders than it has completed.',
-      fr: 'Aucune panne n’est en cours, mais le pipeline a reçu bien plus de commandes qu’il n’en a terminé.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'hands-in-the-wrong-place',
+    explain: explainBacklog,
+    candidates: ['more-address-workers', 'more-price-workers', 'more-invoice-workers', 'stateless'],
     promised: (settings, variant, interventions) =>
       variant === 'stateless' &&
       hasSpareCapacity(settings) &&
