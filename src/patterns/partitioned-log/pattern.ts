@@ -7,6 +7,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { topology, workload } from './content/topology.ts'
@@ -36,6 +37,7 @@ export default definePattern({
   situations,
   walkthroughs: [topicsAndOffsets, acksAndFailover, scalingAGroup],
   claims,
+  remedies,
   describeChange,
   metrics,
   charts,

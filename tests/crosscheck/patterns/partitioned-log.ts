@@ -1,4 +1,5 @@
 // Naive checks of the partitioned log's claims, each computed from the whole trace.
+import { ids } from '../../../src/pattern-parts/topologies.ts'
 import type { Write } from '../../../src/patterns/partitioned-log/protocol/messages.ts'
 import { pick } from '../../../src/sim/random.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
@@ -129,7 +130,7 @@ const oneConsumerPerPartition: NaiveCheck = ({ trace, settings }) => {
 }
 
 /** A group's lag, and the sum of its committed offsets, after every change. */
-function lagsOf({ trace }: FinishedRun, group: string) {
+function lagsOf({ trace }: Pick<FinishedRun, 'trace'>, group: string) {
   const ends = new Map<string, number>()
   const offsets = new Map<string, number>()
   const epochs = new Map<string, number>()
@@ -207,6 +208,17 @@ export const crossCheck: CrossCheck = {
     'order-per-key': orderPerKey,
     'one-consumer-per-partition': oneConsumerPerPartition,
     'lag-drains': lagDrains,
+  },
+  derived: {
+    'acked-not-lost': ({ cited }) => [
+      ...cited('message.delivered').map(({ message }) => Number(message.offset) + Number(message.count) - 1),
+      ...cited('node.context').flatMap(({ changes }) => Object.values(changes).map((log) => Object(log).end - 1)),
+    ],
+    'lag-drains': ({ trace, event, settings }) => {
+      const lagsAtEndOf = (events: readonly TraceEvent[]) =>
+        ids('g', Number(settings.groups)).map((group) => lagsOf({ trace: events }, group).at(-1)?.lag ?? 0)
+      return [...lagsAtEndOf(trace.slice(0, Number(event.evidence[0]) + 1)), ...lagsAtEndOf(trace)]
+    },
   },
   typedRequest: (random, { producers }) => {
     const key = pick(random, ['', 'key=k1', 'key=k1', 'key=7', 'key=constructor', 'key=__proto__'])

@@ -6,6 +6,10 @@ import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
 import type { Intervention, InterventionKind } from '../../../sim/intervention.ts'
 import type { LogSettings } from '../parameters.ts'
 import { configOf } from '../protocol/config.ts'
+import { explainLastingLag } from './accounts/lastingLag.ts'
+import { explainLostRecord } from './accounts/lostRecord.ts'
+import { explainTwoOwners } from './accounts/twoOwners.ts'
+import { explainWrongOrder } from './accounts/wrongOrder.ts'
 import { ackedNotLost } from './durability.ts'
 import { lagDrains } from './lagRecovery.ts'
 import { orderPerKey } from './ordering.ts'
@@ -52,12 +56,10 @@ export const claims: readonly Claim<LogSettings>[] = [
       en: 'The producers use acks=all, and at least two replicas must be in sync (min.insync.replicas). Unclean leader election is off, so an out-of-date replica cannot become leader. A crashed broker restarts and catches up before any other broker crashes. Data that has been written to disk is never lost.',
       fr: 'Les producteurs utilisent acks=all, et au moins deux réplicas doivent être synchronisés (min.insync.replicas). Un réplica en retard n’a pas le droit de devenir leader. Un broker en panne redémarre et rattrape son retard avant qu’un autre ne plante. Les données écrites sur un disque ne sont jamais perdues.',
     },
-    failure: {
-      en: 'An acknowledged record is missing from the leader’s log.',
-      fr: 'Un message acquitté manque dans le journal du leader.',
-    },
     tolerates: without('diskFull'),
     counterexample: 'acks-one',
+    explain: explainLostRecord,
+    candidates: ['flush'],
     promised: (settings, _, interventions) =>
       settings.acks === 'all' &&
       settings.minInsyncReplicas >= 2 &&
@@ -78,12 +80,9 @@ export const claims: readonly Claim<LogSettings>[] = [
       en: 'The key determines the partition, and the number of partitions does not change. The producers are idempotent, which requires acks=all. If a consumer can be paused or disconnected, two more conditions apply: consumers commit after processing, and no record is deleted before it is read. Otherwise, a consumer that was expelled from its group could process old records that its replacement has skipped.',
       fr: 'La clé détermine la partition, et le nombre de partitions ne change pas. Les producteurs sont idempotents, ce qui exige acks=all. Si un consommateur peut subir une pause ou une coupure réseau, deux conditions s’ajoutent : les offsets sont validés après le traitement, et aucun message n’est supprimé avant d’être lu. Sinon, un consommateur exclu de son groupe risquerait de traiter d’anciens messages que son remplaçant a sautés.',
     },
-    failure: {
-      en: 'A group has processed two records with the same key out of order.',
-      fr: 'Un groupe a traité dans le désordre deux messages de même clé.',
-    },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'keys-ignored',
+    explain: explainWrongOrder,
     promised: (settings, _, interventions) =>
       settings.partitioner !== 'roundRobin' &&
       configOf(settings).idempotence &&
@@ -104,6 +103,7 @@ export const claims: readonly Claim<LogSettings>[] = [
     },
     tolerates: without(...STALLS),
     counterexample: 'zombie',
+    explain: explainTwoOwners,
     promised: (settings, _, interventions) => keepsSessions(settings, interventions),
     monitor: oneOwnerPerPartition,
   },
@@ -119,16 +119,14 @@ export const claims: readonly Claim<LogSettings>[] = [
       en: 'Each consumer must be able to process records much faster than they arrive. Each timeout must leave enough time for a request and its response. After a crash, the group must be able to resume and process a batch of records within a minute. Any consumer that left its group must have rejoined it.',
       fr: 'Chaque consommateur doit pouvoir traiter les messages nettement plus vite qu’ils n’arrivent. Chaque timeout doit laisser le temps d’envoyer une requête et d’en recevoir la réponse. Après un crash, le groupe doit pouvoir reprendre sa lecture et traiter un lot de messages en une minute au plus. Tout consommateur qui a quitté son groupe doit y être revenu.',
     },
-    failure: {
-      en: 'There is no fault, but a group’s lag is not shrinking.',
-      fr: 'Il n’y a aucune panne, mais le lag d’un groupe ne diminue pas.',
-    },
     suspension: {
       en: 'A group is behind, but it is only required to catch up once all its consumers are present.',
       fr: 'Un groupe est en retard, mais il n’est tenu de rattraper ce retard que si tous ses consommateurs sont présents.',
     },
     tolerates: ALL_BUT_DISK_LOSS,
     counterexample: 'overload',
+    explain: explainLastingLag,
+    candidates: ['scale-out'],
     promised: (settings, _, interventions) =>
       keepsUp(settings) &&
       (interventions.every(({ kind }) => kind === 'ask') || progressAfterFaultMs(settings) <= MAX_GRACE_MS),

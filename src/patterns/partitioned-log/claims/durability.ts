@@ -31,6 +31,14 @@ interface Delivered {
   readonly later: readonly number[]
 }
 
+/** An acknowledged record that a leader lacks. If `isStartMissing`, it lacks the start of its log instead. */
+export interface Loss {
+  readonly partition: string
+  readonly acked: Acked
+  readonly leader: EpochLeader
+  readonly isStartMissing: boolean
+}
+
 interface Durability {
   /** By partition, the last record acknowledged in each epoch. */
   readonly acked: Readonly<Record<string, readonly Acked[]>>
@@ -46,6 +54,8 @@ interface Durability {
   /** Used only with acks=0. */
   readonly delivered: readonly Delivered[]
   readonly evidence: readonly number[] | null
+  /** Absent if the evidence is about a batch that was never appended. */
+  readonly loss?: Loss
 }
 
 function withAcked(state: Durability, partition: string, one: Acked): Durability {
@@ -54,7 +64,8 @@ function withAcked(state: Durability, partition: string, one: Acked): Durability
   if (before && before.offset >= one.offset) return state
   const leader = state.leaders[partition]
   // This acknowledgement comes from a leader that has already been replaced.
-  if (leader && leader.epoch > one.epoch && findLost([one], leader)) return { ...state, evidence: [leader.id, one.id] }
+  if (leader && leader.epoch > one.epoch && findLost([one], leader))
+    return { ...state, evidence: [leader.id, one.id], loss: { partition, acked: one, leader, isStartMissing: false } }
   const others = known.filter((other) => other !== before)
   return { ...state, acked: { ...state.acked, [partition]: [...others, one] } }
 }
@@ -75,8 +86,14 @@ function afterRoles(state: Durability, event: NodeContext, id: number): Durabili
     const retained = next.retained[partition] ?? 0
     const isStartMissing =
       next.damaged.includes(event.node) && (leaderLogIn(changes, Number(partition))?.start ?? 0) > retained
-    const missing = findLost(acked, elected) ?? acked.find(({ offset }) => isStartMissing && offset >= retained)
-    if (missing) return { ...next, evidence: [missing.id, id] }
+    const lost = findLost(acked, elected)
+    const missing = lost ?? acked.find(({ offset }) => isStartMissing && offset >= retained)
+    if (missing)
+      return {
+        ...next,
+        evidence: [missing.id, id],
+        loss: { partition, acked: missing, leader: elected, isStartMissing: !lost },
+      }
     next = {
       ...next,
       leaders: { ...next.leaders, [partition]: elected },

@@ -21,7 +21,7 @@ import { configOf, groupOf, groupsOf } from '../protocol/config.ts'
 import { commitsIn } from '../protocol/controller/fields.ts'
 import { cycleMs, progressAfterFaultMs, progressMs } from './timing.ts'
 
-interface LagRecovery {
+export interface LagRecovery {
   readonly disturbance: Disturbance
   /** Consumers that have left their group, and when the last one left or came back (µs). */
   readonly away: readonly string[]
@@ -65,7 +65,7 @@ interface Rules {
 const trackDisturbance = createDisturbanceTracker({ harmless: ['do'] })
 
 /** The normal lag: twice the records that arrive during one cycle. */
-function normalLagOf(settings: LogSettings): number {
+export function normalLagOf(settings: LogSettings): number {
   const { partitions } = configOf(settings)
   return Math.ceil((2 * settings.requestRate * cycleMs(settings)) / 1000) + 2 * partitions
 }
@@ -110,7 +110,7 @@ function afterContext(before: LagRecovery, event: NodeContext, id: number, rules
   const hasMoved = hw !== state.hw || committed !== state.committed
   const idle: Record<string, EventRef> = {}
   for (const group of rules.groups)
-    if (lagOf(next, group) > 0) idle[group] = advanced.includes(group) ? moment : (state.idle[group] ?? moment)
+    if (totalLagIn(next, group) > 0) idle[group] = advanced.includes(group) ? moment : (state.idle[group] ?? moment)
   return {
     ...next,
     idle,
@@ -119,7 +119,7 @@ function afterContext(before: LagRecovery, event: NodeContext, id: number, rules
   }
 }
 
-function lagOf({ hw, committed }: LagRecovery, group: string): number {
+export function totalLagIn({ hw, committed }: LagRecovery, group: string): number {
   let lag = 0
   for (const [partition, end] of Object.entries(hw)) lag += Math.max(0, end - (committed[`${group}.${partition}`] ?? 0))
   return lag
@@ -133,7 +133,7 @@ function laggingIn(
   const isSettling = wasDisturbed(state) && t < undisturbedFrom(state) + settleUs
   let { lagging } = state
   for (const group of groups) {
-    const lag = lagOf(state, group)
+    const lag = totalLagIn(state, group)
     const before = lagging[group]
     if (lag <= normalLag) {
       if (!before) continue
@@ -164,12 +164,32 @@ function afterState(state: LagRecovery, { node, state: now, t }: NodeState): Lag
   }
 }
 
+function countAway({ away }: LagRecovery, group: string, settings: LogSettings): number {
+  return away.filter((one) => groupOf(one, settings) === group).length
+}
+
+/** `lagging`: its lag is not shrinking. `idle`: it commits nothing. `ahead`: an offset is beyond the high watermark. */
+export type Stall =
+  | { readonly kind: 'lagging' | 'idle'; readonly group: string }
+  | { readonly kind: 'ahead'; readonly group: string; readonly partition: string }
+
+/** What the monitor has been waiting for since the trace event `id`. */
+export function findStall(state: LagRecovery, id: number, settings: LogSettings): Stall | undefined {
+  for (const group of groupsOf(settings)) {
+    const away = countAway(state, group, settings)
+    if (away === 0 && state.lagging[group]?.id === id) return { kind: 'lagging', group }
+    if (away === settings.consumers) continue
+    const partition = Object.keys(state.hw).find((one) => state.ahead[`${group}.${one}`]?.id === id)
+    if (partition !== undefined) return { kind: 'ahead', group, partition }
+    if (state.idle[group]?.id === id) return { kind: 'idle', group }
+  }
+  return undefined
+}
+
 export function lagDrains(settings: LogSettings): Monitor<LagRecovery> {
   const progressUs = Math.ceil(progressMs(settings) * US_PER_MS)
   const graceUs = Math.ceil(Math.min(progressAfterFaultMs(settings), MAX_GRACE_MS) * US_PER_MS)
   const rules: Rules = { groups: groupsOf(settings), normalLag: normalLagOf(settings), settleUs: graceUs / 2 }
-  const countAway = ({ away }: LagRecovery, group: string) =>
-    away.filter((one) => groupOf(one, settings) === group).length
   const deadlineOf = (state: LagRecovery, waits: readonly EventRef[]) => {
     const [first] = waits.toSorted((a, b) => a.t - b.t)
     const timeoutUs = wasDisturbed(state) ? Math.max(progressUs, graceUs) : progressUs
@@ -190,7 +210,7 @@ export function lagDrains(settings: LogSettings): Monitor<LagRecovery> {
       const idle: EventRef[] = []
       let isExcused = false
       for (const group of rules.groups) {
-        const away = countAway(state, group)
+        const away = countAway(state, group, settings)
         const lagging = state.lagging[group]
         const idleSince = state.idle[group]
         const ahead = Object.keys(state.ahead)

@@ -20,7 +20,7 @@ interface Ownership {
 }
 
 /** The consumer and the partitions for which a message shows it acting as the owner. */
-function actsAsOwner({ from, to, message }: MessageSent<LogTrace>): readonly [string, readonly string[]] | null {
+export function actsAsOwner({ from, to, message }: MessageSent<LogTrace>): readonly [string, readonly string[]] | null {
   if (message.type === 'WRITE') return [from, [String(message.partition)]]
   // Only followers send a start count.
   if (message.type === 'FETCH' && message.boot === null) return [from, Object.keys(message.partitions)]
