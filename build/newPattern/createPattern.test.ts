@@ -39,17 +39,18 @@ test('copies the starter under the new name, and lists it everywhere', () => {
   expect(read(`src/patterns/${ID}/content/card.ts`)).toContain(`id: '${ID}'`)
   expect(read(`src/patterns/${ID}/parameters.ts`)).toContain('export type MadeByTestSettings')
   expect(created).toContain(`tests/patterns/solutions/${ID}.json`)
+  expect(created).toContain(`tests/patterns/explanations/${ID}.md`)
   for (const path of created) expect(path + read(path)).not.toMatch(/starter/i)
   expect(new Set(edited)).toEqual(new Set(LISTS))
   for (const path of edited) expect(read(path), path).toMatch(/made.by.test/i)
 })
 
-test('the guide quotes the starter as it is', () => {
+test('the guide links to every file of the starter, and to no other file in its folder', () => {
   const guide = readFileSync(join(PROJECT, 'docs/writing-a-pattern.md'), 'utf8')
-  const excerpts = [...guide.matchAll(/^```ts\r?\n\/\/ (\S+)\r?\n([^`]*)```/gm)]
-  expect(excerpts).toHaveLength(4)
-  for (const [, file, code = ''] of excerpts)
-    expect(read(`${STARTER_FOLDER}/${file}`)).toContain(code.replaceAll('TokenRing', 'StarterPattern'))
+  const linked = [...guide.matchAll(/\]\(\.\.\/src\/templates\/starter-pattern\/([^)]+)\)/g)].map(([, file]) => file)
+  const folder = `src/patterns/${ID}/`
+  const files = createPattern(root, ID).created.filter((path) => path.startsWith(folder))
+  expect(new Set(linked)).toEqual(new Set(files.map((path) => path.slice(folder.length))))
 })
 
 test.each(['', 'Ring', 'token ring', 'token_ring', 'ring-', '2pc', 'raft-2', 'élection', '../ring', '--help'])(

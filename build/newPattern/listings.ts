@@ -32,24 +32,24 @@ export function listingsFor({ id, title, camelCase }: Names): readonly Listing[]
     },
     {
       path: 'src/app/learn/course/plans.ts',
-      after: /id: 'leaders',[\s\S]*?\n(?= +task\()/,
-      addition: `      story('${id}/introduction', 1, 'How does a token ring work?', 'Comment fonctionne un anneau à jeton\u202f?'),\n`,
+      after: /id: 'data',[\s\S]*?\n(?= +task\()/,
+      addition: `      story('${id}/introduction', 1, 'How can a store lose a write?', 'Comment une écriture peut-elle se perdre\u202f?'),\n`,
     },
     {
-      path: 'src/patterns/leader-election/content/lesson.en.md',
+      path: 'src/patterns/write-ahead-log/content/lesson.en.md',
       after: LESSON_BODY,
       addition: `See also [${title}](#/${id}).\n\n`,
     },
     {
-      path: 'src/patterns/leader-election/content/lesson.fr.md',
+      path: 'src/patterns/write-ahead-log/content/lesson.fr.md',
       after: LESSON_BODY,
       addition: `Voir aussi [${title}](#/${id}).\n\n`,
     },
-    { path: 'README.md', after: /^\| Coordination \|.*(?= \|$)/m, addition: `, ${title}` },
+    { path: 'README.md', after: /^\| Data \|.*(?= \|$)/m, addition: `, ${title}` },
     {
       path: 'docs/patterns.md',
-      after: /^## Coordination\n\n(\|.*\n)+/m,
-      addition: `| \`${id}\` | basic | Crash the node that holds the token. Does the ring recover? |\n`,
+      after: /^## Data\n\n(\|.*\n)+/m,
+      addition: `| \`${id}\` | basic | Crash and restart the store just after a write. Does it keep the value? |\n`,
     },
   ]
 }

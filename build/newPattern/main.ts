@@ -21,7 +21,7 @@ try {
       '',
       `Open it:    npm run dev, then go to #/${id}`,
       `Test it:    npm test -- pattern ${id}`,
-      `Change it:  start with ${folder}protocol/peer.ts, and see docs/writing-a-pattern.md`,
+      `Change it:  start with ${folder}protocol/store.ts, and see docs/writing-a-pattern.md`,
     ].join('\n'),
   )
 } catch (error) {

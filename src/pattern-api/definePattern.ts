@@ -16,21 +16,29 @@ import { type Metrics, withOperationMetrics } from './metrics.ts'
 import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
 import type { Remedy } from './remedy.ts'
-import type { MessageStyle, Role } from './role.ts'
+import { findRoleMistake, type MessageStyle, type Role } from './role.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
 export type Family = 'coordination' | 'resilience' | 'transactions' | 'messaging' | 'data' | 'replication' | 'edge'
 
-/** What the catalogue shows before the pattern is loaded. `synonyms` are extra search terms. */
+/** What the catalogue shows before the pattern is loaded. */
 export interface Card {
   readonly id: string
   readonly family: Family
   readonly title: LocalizedText
   readonly summary: LocalizedText
+  /**
+   * Other names that should lead straight to the pattern, in both languages: products, abbreviations and course headings.
+   * The search already covers its lessons and glossary terms. app/shell/palette/matching/courseTopics.test.ts lists
+   * queries and where they must lead.
+   */
   readonly synonyms: readonly string[]
   /** Problems that the pattern explains, each with the situation that shows it. The catalogue shows the first. */
   readonly symptoms: readonly Symptom[]
-  /** Well-known patterns that this one includes, each with a card of its own. */
+  /**
+   * Well-known patterns that this one includes, each with a card of its own. Each also needs a thumbnail, and its id in
+   * the `parts` of the registry entry.
+   */
   readonly parts?: readonly PatternPart[]
 }
 
@@ -132,7 +140,7 @@ export interface Pattern extends Model {
   readonly remedies?: readonly Remedy[]
   /** Guided stories, in the order in which a newcomer should take them. */
   readonly walkthroughs?: readonly Walkthrough[]
-  /** The default length of a run. */
+  /** The default length of a run. It is at least 10 s, so that the fault editor's examples fit. */
   readonly untilMs: number
   /** The playback speed between captions. */
   readonly speed: number
@@ -200,6 +208,7 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
   // The kernel and the page handle every pattern alike. The cast is safe because they pass settings that were
   // resolved from, and validated against, these same parameters.
   const definition = typedDefinition as unknown as PatternDefinition<readonly Parameter[]>
+  checkRoles(definition)
   const pattern = { ...DEFAULTS, ...defaultRequests(definition), ...definition }
   const { roles, charts, metrics } = pattern
   const roleList = Object.values(roles)
@@ -208,6 +217,7 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
   return withNodeNames<Pattern>({
     ...pattern,
     parameters,
+    topology: (settings, variant, seed) => checkNodes(definition, definition.topology(settings, variant, seed)),
     situations: definition.situations.map((situation) => ({ ...situationDefaults, ...situation })),
     ...(definition.walkthroughs && { walkthroughs: definition.walkthroughs.map(withStepDefaults) }),
     messages: Object.assign({}, ...roleList.map((role) => role.messages)),
@@ -222,6 +232,22 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
     metrics: (trace, untilUs, settings, variant) =>
       withOperationMetrics(trace, (events) => metrics(events, untilUs, settings, variant)),
   })
+}
+
+function checkRoles({ card, roles }: Pick<Pattern, 'card' | 'roles'>): void {
+  for (const [name, role] of Object.entries(roles)) {
+    const mistake = findRoleMistake(role)
+    if (mistake) throw new Error(`The role “${name}” of ${card.id} ${mistake}`)
+  }
+}
+
+/** Returns the topology, if every node's role exists. The nodes depend on the settings, so this cannot be checked sooner. */
+function checkNodes({ card, roles }: Pick<Pattern, 'card' | 'roles'>, topology: Topology): Topology {
+  const node = topology.nodes.find(({ role }) => !Object.hasOwn(roles, role))
+  if (!node) return topology
+  throw new Error(
+    `The node “${node.id}” of ${card.id} has the unknown role “${node.role}”. Add that role to \`roles\`, or use one of these: ${Object.keys(roles).join(', ')}.`,
+  )
 }
 
 /** By default, the first node with a client role sends every request. A pattern without such a role has no requests. */

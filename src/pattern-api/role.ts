@@ -105,16 +105,40 @@ type ContextOf<Machine> = 'contextType' extends keyof Machine
   ? NonNullable<Machine['contextType']>
   : ContextFrom<Machine>
 
-interface RoleDefinition<Machine, Fields> extends Omit<Role, 'machine' | 'show' | 'fields' | 'labels'> {
+interface RoleDefinition<Machine, Fields> extends Omit<Role, 'machine' | 'show' | 'states' | 'fields' | 'labels'> {
   readonly machine: Machine | Program
-  readonly show: (context: ContextOf<NoInfer<Machine>>) => Fields
+  /** Default: no fields. They are copied into the trace whenever they change, so cap the length of lists. */
+  readonly show?: (context: ContextOf<NoInfer<Machine>>) => Fields
+  /** Leave it out for a reducer that has no `states`. */
+  readonly states?: Role['states']
   readonly fields?: NoInfer<{ readonly [Field in keyof Fields]?: LocalizedText }>
   readonly labels?: NoInfer<readonly (Label & { readonly field: keyof Fields })[]>
 }
 
+/** The only state of a reducer that declares none. */
+export const DEFAULT_STATE = 'running'
+
+const DEFAULT_STYLES: Role['states'] = {
+  [DEFAULT_STATE]: { title: { en: 'running', fr: 'en marche' }, tone: 'neutral' },
+}
+
 /** Checks at compile time that `show` takes the machine's context, and that the titles and labels name its fields. */
-export function defineRole<Machine extends AnyStateMachine, Fields extends Readonly<Record<string, Json>>>(
-  role: RoleDefinition<Machine, Fields>,
-): Role<ContextOf<Machine>> {
-  return role as Role<ContextOf<Machine>>
+export function defineRole<
+  Machine extends AnyStateMachine,
+  Fields extends Readonly<Record<string, Json>> = Record<never, never>,
+>(role: RoleDefinition<Machine, Fields>): Role<ContextOf<Machine>> {
+  const { show = () => ({}), states = DEFAULT_STYLES } = role
+  return { ...role, show, states } as Role<ContextOf<Machine>>
+}
+
+/** Says what a role lacks, if anything. The command line and the development server run code that was not type-checked. */
+export function findRoleMistake({ machine, title, show, states, client }: Partial<Role> = {}): string | undefined {
+  if (!machine?.events)
+    return 'has no machine. Set `machine` to the result of `reducerMachine`, or to an XState machine.'
+  if (!title?.en || !title.fr) return "has no title. Add `title: { en: '…', fr: '…' }`."
+  if (typeof show !== 'function' || !states)
+    return 'needs a `show` function and `states`. Add them, or build the role with `defineRole`, which has defaults for both.'
+  if (client && !machine.events.some((type) => type === 'invoke' || type === '*'))
+    return 'has `client: true`, but ignores requests. Add an `invoke` handler to its machine, or remove `client`.'
+  return undefined
 }

@@ -2,6 +2,7 @@
 // The node's state is only a label, derived from the context afterwards. That suits a queue or a cache. If the state
 // decides how an event is handled, as in a circuit breaker or an election, write an XState statechart instead.
 import { setup } from 'xstate'
+import { DEFAULT_STATE } from '../../pattern-api/role.ts'
 import { DERIVED } from '../../sim/machine/transitionIds.ts'
 import { merge } from '../../sim/merge.ts'
 import type { NodeInput } from '../../sim/model.ts'
@@ -101,9 +102,14 @@ export interface Reducer<Context, Event extends NodeEvent = NodeEvent, S extends
    * before it leaves.
    */
   hasLeft?(context: Context): boolean
-  /** The node's states, by name. Exactly one must hold at any time. The initial state comes first. */
-  readonly states: Readonly<Record<string, DerivedState<Context>>>
+  /**
+   * The node's states, by name. Exactly one must hold at any time. The initial state comes first. Default: one state,
+   * for which `defineRole` has a style.
+   */
+  readonly states?: Readonly<Record<string, DerivedState<Context>>>
 }
+
+const ONE_STATE = { [DEFAULT_STATE]: { guard: 'always', when: () => true } }
 
 export function reducerMachine<
   Context extends object,
@@ -113,7 +119,7 @@ export function reducerMachine<
   const { id, start, onStart, onLeave, hasLeft } = reducer
   // The cast is safe: XState dispatches by event type, so each handler still receives only its own event.
   const handlers = reducer.on as Handlers<Context>
-  const states = Object.entries(reducer.states)
+  const states = Object.entries<DerivedState<Context>>(reducer.states ?? ONE_STATE)
   const exits = hasLeft ? [['left', { guard: 'gone', when: hasLeft }] as const] : []
   const base = setup({
     types: {} as { context: Context; events: NodeEvent; input: NodeInput<S> },

@@ -51,6 +51,11 @@ export class Halt extends Error {
   }
 }
 
+/** Stops the run because of a mistake in the node's role. `mistake` continues the sentence, and says what to change. */
+export function haltForRole({ run }: Kernel, { id, role }: NodeRuntime, mistake: string): never {
+  throw new Halt('machine', id, `The role “${role}” of ${run.pattern} ${mistake}`)
+}
+
 /** Runs a pattern's code. If it throws, the run stops and reports the node and the error. */
 export function runPatternCode<T>(node: NodeRuntime, step: () => T): T {
   try {

@@ -7,7 +7,7 @@ import { IN_FLIGHT_MAX } from '../limits.ts'
 import { allLinks, type LinkSpec, type Topology } from '../model.ts'
 import { US_PER_MS, US_PER_S } from '../time.ts'
 import type { DropReason, Message } from '../trace.ts'
-import { Halt, type Kernel, schedule } from './kernel.ts'
+import { Halt, haltForRole, type Kernel, nodeOf, schedule } from './kernel.ts'
 import { record } from './record.ts'
 import type { Channel, Transfer } from './world.ts'
 
@@ -40,14 +40,20 @@ export function channelsOf(topology: Topology): Kernel['channels'] {
 /** Sends a message, along with any duplicates that the network makes. */
 export function send(kernel: Kernel, from: string, to: string, message: Message): void {
   const channel = kernel.channels.get(from)?.get(to)
-  if (!channel)
-    throw new Halt('machine', from, `${from} sent ${message.type} to ${to}, but there is no link between them`)
+  if (!channel) haltForRole(kernel, nodeOf(kernel, from), describeMissingLink(kernel, from, to, message))
   putInFlight(kernel, channel, message, null)
   const { world, faults } = kernel
   for (const { link: selector, percent } of faults.duplicates) {
     if (!selectsLink(selector, from, to) || !world.networkRandom.chance(percent)) continue
     putInFlight(kernel, channel, message, world.nextMessage - 1)
   }
+}
+
+function describeMissingLink({ channels }: Kernel, from: string, to: string, { type }: Message): string {
+  const reason = channels.has(to)
+    ? 'there is no link between them. Add one to the topology’s `links`.'
+    : 'there is no such node. Correct the id, or add the node to the topology.'
+  return `sent “${type}” from “${from}” to “${to}”, but ${reason}`
 }
 
 /** `originalId` is the id of the message that this one duplicates, or null if it is not a duplicate. */

@@ -4,7 +4,7 @@
 import { changesBetween, stateName } from '../machine/adapter.ts'
 import type { Role } from '../model.ts'
 import { checkInvariant } from './invariant.ts'
-import { eventCount, type Kernel, runPatternCode } from './kernel.ts'
+import { eventCount, haltForRole, type Kernel } from './kernel.ts'
 import { record } from './record.ts'
 import type { NodeRuntime } from './world.ts'
 
@@ -27,9 +27,24 @@ export function recordVisibleState(kernel: Kernel, node: NodeRuntime, previous: 
   }
   if (snapshot.context === node.shownContext) return
   node.shownContext = snapshot.context
-  const shownFields = runPatternCode(node, () => roleOf(kernel, node).show(snapshot.context))
+  const shownFields = showFields(kernel, node, snapshot.context)
   const changes = changesBetween(node.shownFields, shownFields)
   node.shownFields = shownFields
   if (changes) record(kernel, { type: 'node.context', node: node.id, changes })
   checkInvariant(kernel, node, firstEvent)
+}
+
+function showFields(kernel: Kernel, node: NodeRuntime, context: unknown): NodeRuntime['shownFields'] {
+  let fields: NodeRuntime['shownFields']
+  try {
+    fields = roleOf(kernel, node).show(context)
+  } catch (error) {
+    haltForRole(kernel, node, `has a \`show\` that throws “${error}”. It must accept every context of its machine.`)
+  }
+  if (typeof fields === 'object' && fields !== null && !Array.isArray(fields)) return fields
+  haltForRole(
+    kernel,
+    node,
+    'has a `show` that does not return an object. Return its fields, as in `({ count }) => ({ count })`.',
+  )
 }

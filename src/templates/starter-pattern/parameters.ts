@@ -1,21 +1,24 @@
 // The parameters that users can change, and the type of their values.
 import type { SettingsOf } from '../../pattern-api/parameter.ts'
-import { jitter, latency, number, safeguard } from '../../pattern-parts/parameters.ts'
+import { callTimeout, commonParameters, number, safeguard } from '../../pattern-parts/parameters.ts'
 
 export const parameters = [
-  safeguard('createOnce', {
-    title: { en: 'Create the token only once', fr: 'Ne créer le jeton qu’une fois' },
+  safeguard('syncFirst', {
+    title: { en: 'Sync before acknowledging', fr: 'Synchroniser avant de confirmer' },
     help: {
-      en: 'Without this rule, the first node creates another token whenever it restarts.',
-      fr: 'Sans cette règle, le premier nœud crée un autre jeton à chaque redémarrage.',
+      en: 'The store acknowledges a write only once it is on disk.',
+      fr: 'La base ne confirme une écriture qu’une fois celle-ci sur le disque.',
     },
   }),
-  number('holdTime', 'ms', [10, 2000, 10], 500, {
-    title: { en: 'Hold time', fr: 'Durée de détention' },
-    help: { en: 'How long a node keeps the token.', fr: 'Durée pendant laquelle un nœud garde le jeton.' },
+  number('flushDelay', 'ms', [100, 5000, 100], 1500, {
+    title: { en: 'Flush delay', fr: 'Délai de synchronisation' },
+    help: {
+      en: 'Without the safeguard, how long a write can stay in memory before the store syncs its disk.',
+      fr: 'Sans la protection, durée pendant laquelle une écriture peut rester en mémoire avant la synchronisation du disque.',
+    },
   }),
-  latency(200),
-  jitter(0),
+  callTimeout(1000),
+  ...commonParameters({ requestRate: 1, latency: 200, jitter: 0 }),
 ]
 
 export type StarterPatternSettings = SettingsOf<typeof parameters>

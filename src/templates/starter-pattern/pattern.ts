@@ -1,35 +1,44 @@
-// Mutual exclusion on a token ring.
+// A key-value store, which loses a write if it acknowledges it too soon.
 import { definePattern } from '../../pattern-api/definePattern.ts'
-import { ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
+import { CLIENT_NAME, linkFactory } from '../../pattern-parts/topologies.ts'
+import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
+import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { operations, workload } from './content/operations.ts'
+import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
 import { introduction } from './content/walkthroughs/introduction.ts'
 import { parameters } from './parameters.ts'
 
-const NODES = ids('n', 3)
-
 export default definePattern({
   card,
   roles,
   parameters,
+  operations,
+  workload,
   claims,
+  remedies,
+  captions,
   situations,
   challenges,
   walkthroughs: [introduction],
   variants: [
     {
       id: 'basic',
-      title: { en: 'Token ring', fr: 'Anneau à jeton' },
-      summary: { en: 'A lost token is never replaced.', fr: 'Un jeton perdu n’est jamais remplacé.' },
+      title: { en: 'Single store', fr: 'Base unique' },
+      summary: { en: 'One node stores the value.', fr: 'Un seul nœud conserve la valeur.' },
     },
   ],
   topology: (settings) => ({
-    nodes: NODES.map((id) => ({ id, role: 'peer' })),
-    links: mesh(NODES, linkFactory(settings)),
-    arrangement: 'ring',
+    nodes: [
+      { id: 'client', role: 'client', name: CLIENT_NAME },
+      { id: 'store', role: 'store', name: nodeName('the store', 'la base') },
+    ],
+    links: [linkFactory(settings)('client', 'store')],
+    arrangement: 'columns',
   }),
   untilMs: 12_000,
   speed: 0.5,

@@ -1,11 +1,14 @@
-// Checks a pattern's roles, topologies and charts: every machine starts, every state has a style, and every chart has
-// valid series.
+// Checks a pattern's roles, topologies and charts: every machine starts, every state and message has a style, and
+// every chart has valid series.
 
 import type { Pattern } from '../../../src/pattern-api/definePattern.ts'
-import type { Role } from '../../../src/pattern-api/role.ts'
+import { defaultRun } from '../../../src/pattern-api/initialRuns.ts'
+import { DEFAULT_STATE, type Role } from '../../../src/pattern-api/role.ts'
 import { resolveSettings } from '../../../src/pattern-api/settings.ts'
+import type { RunResult } from '../../../src/pattern-parts/testing/simulate.ts'
 import { startMachine, stateName } from '../../../src/sim/machine/adapter.ts'
 import { hasStatechart, statechartOf } from '../../../src/sim/machine/statechart.ts'
+import { createSimulation } from '../../../src/sim/simulation.ts'
 import { FRENCH_NODE_NAMES } from '../../../src/text/nodeNames.ts'
 import { findDuplicateIds } from './definition.ts'
 
@@ -18,15 +21,14 @@ export function findRoleProblems(pattern: Pattern): string[] {
 
 function checkStateStyles(role: string, machine: Role['machine'], styles: Role['states']): string[] {
   if (!hasStatechart(machine)) return []
-  const styledStates = Object.keys(styles)
   const chartStates = statechartOf(machine).states.filter(({ path, kind }) => path !== '' && kind !== 'history')
   const states = [...new Set([...stateNames(machine.root), ...chartStates.map(({ path }) => path)])]
   return [
     ...states
-      .filter((name) => !styledStates.includes(name))
+      .filter((name) => !styles[name]?.title || !styles[name].tone)
       .map((name) => `Role “${role}”, \`states\`: “${name}” has no style. Give it a title and a tone.`),
-    ...styledStates
-      .filter((name) => !states.includes(name))
+    ...Object.keys(styles)
+      .filter((name) => !states.includes(name) && name !== DEFAULT_STATE)
       .map((name) => `Role “${role}”, \`states\`: its machine has no state “${name}”. Remove that entry.`),
   ]
 }
@@ -46,19 +48,43 @@ function checkTopology(pattern: Pattern, variant: string): string[] {
       .filter(({ id, name }) => !name && /^[a-z]{2,}$/i.test(id) && !Object.hasOwn(FRENCH_NODE_NAMES, id))
       .map(({ id }) => `\`topology\`: the node “${id}” has no display name. Give it a \`name\` in both languages.`),
   ]
-  for (const { id, role } of nodes) {
-    const definition = pattern.roles[role]
-    if (!definition) {
-      problems.push(`${where}: “${id}” has the unknown role “${role}”. Add it to \`roles\`.`)
-      continue
-    }
+  return [...problems, ...checkStart(pattern, variant)]
+}
+
+/** Starts the nodes. The kernel reports a machine or a `show` that fails. */
+function checkStart(pattern: Pattern, variant: string): string[] {
+  const settings = resolveSettings(pattern, variant, {})
+  const { trace, topology } = createSimulation(defaultRun(pattern, variant), pattern, settings)
+  const { nodes } = topology
+  const last = trace.at(-1)
+  if (last?.type === 'limit') return [`The node “${last.node}” cannot start: ${last.detail}`]
+  return nodes.flatMap(({ id, role }) => {
+    const { machine, show } = pattern.roles[role] as Role
     const input = { id, role, settings, variant, nodes, disk: {}, now: 0, restarted: false, boot: 0, random: 0 }
-    const { snapshot } = startMachine(definition.machine, input)
-    if (snapshot.status !== 'active') problems.push(`Role “${role}”: its machine stops immediately after starting.`)
-    if (typeof definition.show(snapshot.context) !== 'object')
-      problems.push(`Role “${role}”, \`show\`: return an object with the fields to display.`)
-  }
-  return problems
+    const { snapshot } = startMachine(machine, input)
+    if (snapshot.status !== 'active') return `Role “${role}”: its machine stops immediately after starting.`
+    return Object.entries(show(snapshot.context))
+      .filter(([, value]) => !isPlainData(value))
+      .map(([field]) => `Role “${role}”, \`show\`: “${field}” is not JSON. Convert it to a list or a plain object.`)
+  })
+}
+
+/** False for a value that contains a function, a `Map` or an instance of any other class. */
+function isPlainData(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value !== 'function'
+  const isPlain = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype
+  return isPlain && Object.values(value).every(isPlainData)
+}
+
+/** Only a run shows which messages a role sends, so `testSituations` calls this for each situation. */
+export function findUnstyledMessages(pattern: Pattern, { run, settings, trace }: RunResult): string[] {
+  const { nodes } = pattern.topology(settings, run.variant, run.seed)
+  const problems = trace.flatMap((event) => {
+    if (event.type !== 'message.sent' || event.message.type in pattern.messages) return []
+    const role = nodes.find(({ id }) => id === event.from)?.role
+    return `The role “${role}” of ${pattern.card.id} sends “${event.message.type}”, which has no style. Add it to the role’s \`messages\`, with a name, a title and a tone.`
+  })
+  return [...new Set(problems)]
 }
 
 function checkCharts(pattern: Pattern, variant: string): string[] {

@@ -1,35 +1,52 @@
-// What the pattern guarantees, and the monitor that checks it against the trace.
-import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy, safetyMonitor } from '../../../sim/claim.ts'
+// What the pattern guarantees, the monitor that checks it against the trace, and the account of a violation.
+import { explainWrongRead } from '../../../pattern-parts/accounts/wrongRead.ts'
+import { ALL_BUT_DISK_LOSS, type Claim } from '../../../sim/claim.ts'
+import type { AccessOf } from '../../../sim/history/calls.ts'
+import { noStaleReads } from '../../../sim/history/staleReads.ts'
+import type { Account, Violation } from '../../../sim/violation.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
+import { KEY } from '../protocol/store.ts'
+import type { StarterPatternTrace } from '../protocol/trace.ts'
 
-/** The node that is in its critical section, and the id of the event at which it entered. */
-type Holder = { readonly node: string; readonly entry: number } | null
+/** Tells the shared monitor and its account what each operation reads or writes. */
+const accessOf: AccessOf<StarterPatternTrace> = (operation, result) =>
+  operation.type === 'put'
+    ? { kind: 'write', key: KEY, value: operation.value }
+    : { kind: 'read', key: KEY, values: result === null ? [] : [result] }
 
-const oneHolder = safetyMonitor<Holder>(null, (holder, event, id, reportViolation) => {
-  if (event.type !== 'node.state' && event.type !== 'node.crashed') return holder
-  const isEntering = event.type === 'node.state' && event.state === 'holding'
-  if (!isEntering) return event.node === holder?.node ? null : holder
-  if (holder) reportViolation(holder.entry, id)
-  return { node: event.node, entry: id }
-})
+const RESTARTS = {
+  en: '@store restarts, and has only what was on its disk.',
+  fr: '@store redémarre, et ne retrouve que ce qui était sur son disque.',
+}
+
+/** The shared account names the read and the write that it missed. This adds a restart between the two, if there was one. */
+function explainStaleRead(violation: Violation<StarterPatternSettings, StarterPatternTrace>): Account {
+  const restart = violation.all('node.restarted').findLast(({ node }) => node === 'store')
+  return explainWrongRead(violation, accessOf, {
+    findCauses: ({ missed, read }) => {
+      const isBetween = restart && missed && missed.invoked.t < restart.t && restart.t < read.invoked.t
+      return isBetween ? [{ event: restart, says: RESTARTS }] : []
+    },
+  })
+}
 
 export const claims: readonly Claim<StarterPatternSettings>[] = [
   {
-    id: 'mutual-exclusion',
+    id: 'no-stale-reads',
     kind: 'safety',
-    title: { en: 'Mutual exclusion', fr: 'Exclusion mutuelle' },
+    title: { en: 'No stale reads', fr: 'Aucune lecture périmée' },
     sentence: {
-      en: 'At most one node is in its critical section at a time.',
-      fr: 'Au plus un nœud est en section critique à la fois.',
+      en: 'A read returns the last write that was acknowledged before it began, or a newer one.',
+      fr: 'Une lecture renvoie la dernière écriture confirmée avant son début, ou une écriture plus récente.',
     },
     assumes: {
-      en: 'The token is created only once, and the network never duplicates it.',
-      fr: 'Le jeton n’est créé qu’une fois, et le réseau ne le duplique jamais.',
+      en: 'The store syncs before it acknowledges, its disk keeps its data, and the network duplicates no request.',
+      fr: 'La base synchronise son disque avant de confirmer, ce disque conserve ses données, et le réseau ne duplique aucune requête.',
     },
-    failure: { en: 'Two nodes are in their critical sections.', fr: 'Deux nœuds sont en section critique.' },
     tolerates: ALL_BUT_DISK_LOSS.filter((kind) => kind !== 'duplicate'),
-    promised: ({ createOnce }) => createOnce,
-    counterexample: 'two-tokens',
-    monitor: () => exercisedBy((event) => event.type === 'message.delivered', oneHolder),
+    promised: ({ syncFirst }) => syncFirst,
+    counterexample: 'lost-write',
+    monitor: () => noStaleReads(accessOf),
+    explain: explainStaleRead,
   },
 ]

@@ -3,17 +3,17 @@ import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {
   id: 'starter-pattern',
-  family: 'coordination',
+  family: 'data',
   title: { en: 'Starter pattern (draft)', fr: 'Starter pattern (brouillon)' },
   summary: {
-    en: 'Passes a token around a ring, so that only one node at a time uses a shared resource.',
-    fr: 'Fait circuler un jeton sur un anneau, pour qu’un seul nœud à la fois utilise une ressource partagée.',
+    en: 'Syncs each write to disk before acknowledging it, so that a crash cannot lose it.',
+    fr: 'Met chaque écriture sur le disque avant de la confirmer, pour qu’un crash ne puisse pas l’effacer.',
   },
   synonyms: [],
   symptoms: [
     {
-      says: { en: 'Two nodes each hold a token', fr: 'Deux nœuds détiennent chacun un jeton' },
-      situation: 'two-tokens',
+      says: { en: 'A value is gone after a restart', fr: 'Une valeur a disparu après un redémarrage' },
+      situation: 'lost-write',
     },
   ],
 }

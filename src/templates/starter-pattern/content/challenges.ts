@@ -1,42 +1,40 @@
 // Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
-import { happens, LOSS, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
+import { ends, LOSS, once, violates } from '../../../pattern-parts/goals.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
-
-const messageIsLost = happens('message.dropped', () => true)
 
 export const challenges: readonly Challenge<StarterPatternSettings>[] = [
   {
-    id: 'lost-token',
-    title: { en: 'Lose the token', fr: 'Perdez le jeton' },
-    task: { en: 'Make the network lose the token.', fr: 'Faites en sorte que le réseau perde le jeton.' },
-    hint: { en: 'The token uses every link.', fr: 'Le jeton emprunte tous les liens.' },
-    setup: { variant: 'basic', untilMs: 4000 },
+    id: 'no-response',
+    title: { en: 'Cause a timeout', fr: 'Provoquez un timeout' },
+    task: { en: 'Make a request time out.', fr: 'Faites expirer une requête.' },
+    hint: { en: 'The client never retries.', fr: 'Le client ne réessaie jamais.' },
+    setup: { variant: 'basic', untilMs: 6000 },
     limits: { most: 1, kinds: LOSS },
-    goal: once(messageIsLost, { en: 'the token is lost', fr: 'le jeton est perdu' }),
+    goal: once(ends('unknown'), { en: 'a request times out', fr: 'une requête expire' }),
   },
   {
-    id: 'second-token',
-    title: { en: 'Create a second token', fr: 'Créez un second jeton' },
+    id: 'lose-a-write',
+    title: { en: 'Lose a write', fr: 'Perdez une écriture' },
     task: {
-      en: 'The safeguard is off. Violate mutual exclusion with one crash.',
-      fr: 'La protection est désactivée. Violez l’exclusion mutuelle avec un seul crash.',
+      en: 'The safeguard is off. Cause a stale read with one crash.',
+      fr: 'La protection est désactivée. Provoquez une lecture périmée avec un seul crash.',
     },
-    hint: { en: 'Which node creates the token?', fr: 'Quel nœud crée le jeton ?' },
-    setup: { variant: 'basic', parameters: { createOnce: false }, untilMs: 4000 },
+    hint: { en: 'When is the value only in memory?', fr: 'Quand la valeur n’est-elle qu’en mémoire ?' },
+    setup: { variant: 'basic', parameters: { syncFirst: false, arrivals: 'regular' }, untilMs: 6000 },
     limits: { most: 1, kinds: ['crash'] },
-    goal: violates('mutual-exclusion'),
+    goal: violates('no-stale-reads'),
   },
   {
-    id: 'copied-token',
+    id: 'lost-disk',
     title: { en: 'Defeat the safeguard', fr: 'Déjouez la protection' },
     task: {
-      en: 'The safeguard is on. Violate mutual exclusion with two network faults.',
-      fr: 'La protection est activée. Violez l’exclusion mutuelle avec deux pannes du réseau.',
+      en: 'The safeguard is on. Cause a stale read with two faults.',
+      fr: 'La protection est activée. Provoquez une lecture périmée avec deux pannes.',
     },
-    hint: { en: 'What does the claim assume about the network?', fr: 'Que suppose la propriété au sujet du réseau ?' },
-    setup: { variant: 'basic', untilMs: 4000 },
-    limits: { most: 2, kinds: [...NETWORK, 'duplicate'] },
-    goal: violates('mutual-exclusion'),
+    hint: { en: 'What does the claim assume about the disk?', fr: 'Que suppose la propriété au sujet du disque ?' },
+    setup: { variant: 'basic', parameters: { arrivals: 'regular' }, untilMs: 6000 },
+    limits: { most: 2, kinds: ['crash', 'diskLose'] },
+    goal: violates('no-stale-reads'),
   },
 ]

@@ -1,24 +1,40 @@
-// How the states, fields and messages of each machine are displayed.
-import type { Role } from '../../../pattern-api/role.ts'
-import { type Peer, peerMachine } from '../protocol/peer.ts'
+// The kinds of node, and how their states, fields and messages are displayed.
+import { defineRole } from '../../../pattern-api/role.ts'
+import { createClientRole } from '../../../pattern-parts/roles/client.ts'
+import { RESPONSE_STYLES } from '../../../pattern-parts/roles/messages.ts'
+import type { StarterPatternSettings } from '../parameters.ts'
+import { storeFields, storeMachine } from '../protocol/store.ts'
+import type { StarterPatternTrace } from '../protocol/trace.ts'
 
-const peer: Role = {
-  title: { en: 'Node', fr: 'Nœud' },
-  kind: 'peer',
-  machine: peerMachine,
-  states: {
-    waiting: { title: { en: 'waiting', fr: 'en attente' }, tone: 'neutral' },
-    holding: { title: { en: 'has the token', fr: 'a le jeton' }, tone: 'good' },
-  },
-  show: ({ successor }: Peer) => ({ successor }),
-  fields: { successor: { en: 'Successor', fr: 'Successeur' } },
+const client = createClientRole<StarterPatternSettings, StarterPatternTrace>({
+  buildRequest: (operation) => ({ to: 'store', message: operation }),
+  outcomes: { response: 'ok' },
+  timeoutMs: ({ callTimeout }) => callTimeout,
   messages: {
-    token: {
-      name: { en: 'a token', fr: 'un jeton' },
-      title: { en: 'The right to enter the critical section.', fr: 'Le droit d’entrer en section critique.' },
+    put: {
+      name: { en: 'a write', fr: 'une écriture' },
+      title: { en: 'Replaces the stored value.', fr: 'Remplace la valeur stockée.' },
       tone: 'command',
     },
+    get: {
+      name: { en: 'a read', fr: 'une lecture' },
+      title: { en: 'Requests the stored value.', fr: 'Demande la valeur stockée.' },
+      tone: 'request',
+    },
   },
-}
+})
 
-export const roles: Readonly<Record<string, Role>> = { peer }
+const store = defineRole({
+  title: { en: 'Store', fr: 'Base' },
+  kind: 'database',
+  machine: storeMachine,
+  states: {
+    synced: { title: { en: 'synced', fr: 'synchronisée' }, tone: 'neutral' },
+    unsynced: { title: { en: 'not synced', fr: 'non synchronisée' }, tone: 'warning' },
+  },
+  show: storeFields.show,
+  fields: { value: { en: 'Value', fr: 'Valeur' } },
+  messages: { response: RESPONSE_STYLES.response },
+})
+
+export const roles = { client, store }

@@ -5,8 +5,8 @@ import pattern from '../pattern.ts'
 
 const getSituation = testSituations(pattern)
 
-test('the token visits the nodes in ring order', () => {
-  const { trace } = getSituation('one-token')
-  const receivers = trace.flatMap((event) => (event.type === 'message.delivered' ? [event.to] : []))
-  expect(receivers.slice(0, 4)).toEqual(['n2', 'n3', 'n1', 'n2'])
+test('the store syncs its disk before it acknowledges a write', () => {
+  const { trace } = getSituation('writes-and-reads')
+  const steps = trace.map(({ type }) => type).filter((type) => type.startsWith('disk.') || type === 'message.sent')
+  expect(steps.slice(0, 4)).toEqual(['message.sent', 'disk.written', 'disk.synced', 'message.sent'])
 })

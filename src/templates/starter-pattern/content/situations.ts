@@ -1,26 +1,53 @@
-// Ready-made runs: the one that the card opens, and the counterexample of the claim.
+// Ready-made runs: the card opens the first, and the second is the claim's counterexample.
 import type { SituationSpec } from '../../../pattern-api/definePattern.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
 
+export const LOST_WRITE = {
+  parameters: { syncFirst: false, requestRate: 0 },
+  untilMs: 4000,
+  interventions: [
+    'ask client put value=7 at 100ms',
+    'crash store at 1s',
+    'restart store at 1500ms',
+    'ask client get at 2s',
+  ],
+}
+
 export const situations: readonly SituationSpec<StarterPatternSettings>[] = [
   {
-    id: 'one-token',
-    title: { en: 'One token', fr: 'Un seul jeton' },
-    summary: { en: 'The nodes hold the token in turn.', fr: 'Les nœuds détiennent le jeton à tour de rôle.' },
-    tryThis: {
-      en: 'Crash the node that holds the token. Do the others ever get it?',
-      fr: 'Faites planter le nœud qui détient le jeton. Les autres le récupèrent-ils ?',
+    id: 'writes-and-reads',
+    title: { en: 'Writes and reads', fr: 'Écritures et lectures' },
+    summary: {
+      en: '@client reads back each value that it writes.',
+      fr: '@client relit chaque valeur après l’avoir écrite.',
     },
-    atMs: 450,
-    untilMs: 6000,
+    tryThis: {
+      en: 'Crash @store just after a write, then restart it. Does it still have the value?',
+      fr: 'Faites planter @store juste après une écriture, puis provoquez son redémarrage. La valeur est-elle toujours là ?',
+    },
+    parameters: { arrivals: 'regular' },
+    atMs: 950,
+    untilMs: 12_000,
     interventions: [],
   },
   {
-    id: 'two-tokens',
-    title: { en: 'Two tokens', fr: 'Deux jetons' },
-    summary: { en: '@n1 restarts and creates a second token.', fr: '@n1 redémarre et crée un second jeton.' },
-    parameters: { createOnce: false },
+    id: 'lost-write',
+    title: { en: 'A lost write', fr: 'Une écriture perdue' },
+    summary: {
+      en: '@store acknowledges a write, and crashes before it syncs its disk.',
+      fr: '@store confirme une écriture, puis plante avant de synchroniser son disque.',
+    },
+    ...LOST_WRITE,
+  },
+  {
+    id: 'synced-in-time',
+    title: { en: 'A write synced in time', fr: 'Une écriture synchronisée à temps' },
+    summary: {
+      en: 'The safeguard is off, but @store syncs its disk before it crashes. One request times out.',
+      fr: 'La protection est désactivée, mais @store synchronise son disque avant de planter. Une requête expire.',
+    },
+    parameters: { syncFirst: false, arrivals: 'regular' },
     untilMs: 6000,
-    interventions: ['crash n1 at 1s', 'restart n1 at 1500ms'],
+    interventions: ['crash store at 3s', 'restart store at 3500ms'],
   },
 ]

@@ -1,12 +1,11 @@
-// The drawing in the catalogue: a token travels around three nodes.
+// The drawing in the catalogue: a write travels from the client to the store.
 import type { Thumbnails } from '../../../pattern-api/thumbnail.ts'
 
 export const thumbnails: Thumbnails = {
   'starter-pattern': [
-    { line: '24,7 37,27 11,27 24,7' },
-    { message: '24,7 37,27 11,27 24,7', tone: 'command', during: [0, 0.9] },
-    { shape: 'node', at: [24, 7], tone: 'leading' },
-    { shape: 'node', at: [37, 27] },
-    { shape: 'node', at: [11, 27] },
+    { line: '10,17 38,17' },
+    { message: '10,17 38,17', tone: 'command', during: [0, 0.9] },
+    { shape: 'node', at: [10, 17] },
+    { shape: 'disk', at: [38, 17] },
   ],
 }

@@ -1,48 +1,47 @@
-// The nodes are on a ring, and each has one slot. The token travels along a link and lands in the next node's slot.
-// docs/drawing-a-picture.md explains the drawing kit.
+// A value travels from the client into the store's only cell. docs/drawing-a-picture.md explains the drawing kit.
 import type { Token } from '../../../drawing/canvas/token.ts'
-import type { Part } from '../../../drawing/layout/part.ts'
-import { ring } from '../../../drawing/layout/ring.ts'
+import { flow } from '../../../drawing/layout/lines.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
 import { node } from '../../../drawing/parts/node.ts'
-import { pool } from '../../../drawing/parts/tokens.ts'
+import { values } from '../../../drawing/parts/values.ts'
 import type { Picture, Scene } from '../../../drawing/picture.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
+import { storeFields } from '../protocol/store.ts'
+import type { StarterPatternTrace, Value } from '../protocol/trace.ts'
 
-type Props = SceneProps<undefined, StarterPatternSettings>
+type Props = SceneProps<undefined, StarterPatternSettings, StarterPatternTrace>
 
-function findHolders({ snapshot }: Props): string[] {
-  return Object.values(snapshot.nodes).flatMap(({ id, state }) => (state === 'holding' ? [id] : []))
-}
+const NOT_ON_DISK = { en: 'not on disk', fr: 'pas sur le disque' }
 
-/** The message and the token in its receiver's slot have the same key, so one glides into the other. */
-function tokenFor(receiver: string): Token {
-  return { key: `token for ${receiver}`, shape: 'command' }
-}
+/** A crashed node shows no fields. */
+const storedValue = ({ snapshot }: Props) => storeFields.of(snapshot.nodes.store).value ?? null
 
-function peer(props: Props, id: string): Part {
-  const holders = findHolders(props)
-  const hasToken = holders.includes(id)
-  return node(id, {
-    holds: pool({ tokens: hasToken ? [tokenFor(id)] : [], capacity: 1, perRow: 1 }),
-    tone: hasToken && holders.length > 1 ? 'bad' : undefined,
-  })
+/** A message and its receiver's cell give a value the same key, so one glides into the other. */
+function tokenFor(holder: string, value: Value): Token {
+  return { key: `${value} for ${holder}`, shape: 'cell', text: String(value ?? '∅') }
 }
 
 /** The kit adds the topology's links, with their messages and faults. */
-function scene(props: Props): Scene {
+function scene(props: Props): Scene<StarterPatternTrace> {
+  const value = storedValue(props)
+  const isUnsynced = props.snapshot.nodes.store?.state === 'unsynced'
+  const store = node('store', {
+    holds: values({ tokens: [value === null ? undefined : tokenFor('store', value)] }),
+    note: isUnsynced && { text: NOT_ON_DISK[props.lang], tone: 'warning' },
+  })
   return {
-    content: ring(props.topology.nodes.map(({ id }) => peer(props, id))),
-    message: ({ to }) => tokenFor(to),
+    content: flow([node('client'), store]),
+    message: ({ to, message }) => (message.type === 'get' ? {} : tokenFor(to, message.value)),
   }
 }
 
 function describe(props: Props): string {
-  const names = findHolders(props).map(props.nameOf).join(', ')
-  const description = names
-    ? { en: `In the critical section: ${names}.`, fr: `En section critique : ${names}.` }
-    : { en: 'No node holds the token.', fr: 'Aucun nœud ne détient le jeton.' }
+  const value = storedValue(props)
+  const description =
+    value === null
+      ? { en: 'The store has no value.', fr: 'La base n’a aucune valeur.' }
+      : { en: `The store has the value ${value}.`, fr: `La base contient la valeur ${value}.` }
   return description[props.lang]
 }
 
-export const picture: Picture<undefined, StarterPatternSettings> = { scene, describe }
+export const picture: Picture<undefined, StarterPatternSettings, StarterPatternTrace> = { scene, describe }

@@ -1,45 +1,45 @@
-// A story in two steps: the ring works, then a restart breaks it.
+// A story in two steps: the store acknowledges a write, then loses it.
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { StarterPatternSettings } from '../../parameters.ts'
+import { LOST_WRITE } from '../situations.ts'
 
-const passing = {
-  en: 'Only the node that holds the token may enter its critical section.',
-  fr: 'Seul le nœud qui détient le jeton peut entrer en section critique.',
+const acknowledged = {
+  en: '@store has acknowledged the write, but holds it only in memory.',
+  fr: '@store a confirmé l’écriture, mais ne la conserve qu’en mémoire.',
 }
-const restarting = {
-  en: 'Without the safeguard, @n1 creates a second token when it restarts.',
-  fr: 'Sans la protection, @n1 crée un second jeton quand il redémarre.',
+const lost = {
+  en: 'The crash erased the value, so @client reads nothing.',
+  fr: 'Le crash a effacé la valeur, et la lecture de @client ne renvoie rien.',
 }
 
 export const introduction: Walkthrough<StarterPatternSettings> = {
   id: 'introduction',
-  title: { en: 'How does a token ring work?', fr: 'Comment fonctionne un anneau à jeton ?' },
+  title: { en: 'How can a store lose a write?', fr: 'Comment une écriture peut-elle se perdre ?' },
   minutes: 1,
   shows: 'picture',
-  run: {
-    variant: 'basic',
-    parameters: { createOnce: false },
-    untilMs: 6000,
-    interventions: ['crash n1 at 1s', 'restart n1 at 1500ms'],
-  },
+  run: { variant: 'basic', ...LOST_WRITE },
   steps: [
     {
-      id: 'passing',
-      until: 900,
-      leadIn: { en: 'Follow the token around the ring.', fr: 'Suivez le jeton autour de l’anneau.' },
-      says: passing,
-      short: passing,
-      nodes: ['n2'],
+      id: 'acknowledged',
+      until: 600,
+      leadIn: { en: 'Follow the value that @client writes.', fr: 'Suivez la valeur que @client écrit.' },
+      says: acknowledged,
+      short: acknowledged,
+      nodes: ['store'],
+      holds: [({ nodes }) => nodes.store?.state === 'unsynced'],
     },
     {
-      id: 'restarting',
-      until: 1600,
-      leadIn: { en: '@n1 is about to restart. Count the tokens.', fr: '@n1 va redémarrer. Comptez les jetons.' },
-      says: restarting,
-      short: restarting,
-      nodes: ['n1', 'n3'],
-      holds: [({ nodes }) => nodes.n1?.state === 'holding' && nodes.n3?.state === 'holding'],
+      id: 'lost',
+      until: 2500,
+      leadIn: { en: '@store is about to crash. Watch its value.', fr: '@store va planter. Observez sa valeur.' },
+      says: lost,
+      short: lost,
+      nodes: ['client'],
+      holds: [({ claims }) => claims['no-stale-reads']?.verdict === 'violated'],
     },
   ],
-  limits: { en: 'If the token is lost, the ring stops.', fr: 'Si le jeton est perdu, l’anneau s’arrête.' },
+  limits: {
+    en: 'Syncing before each acknowledgement prevents this loss, but every write then waits for the disk.',
+    fr: 'Synchroniser avant chaque confirmation évite cette perte, mais chaque écriture attend alors le disque.',
+  },
 }
