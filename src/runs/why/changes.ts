@@ -20,7 +20,7 @@ export interface Change {
   readonly comparison: Comparison
 }
 
-/** The pattern's own remedies come first, then single settings, and last a combination of several. */
+/** The pattern's own remedies come first, those with a guarantee leading. Other single settings and a pair follow. */
 export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change & { readonly isGuaranteed: boolean })[] {
   const isValid = ({ comparison }: Change) => {
     const twin = twinOf(run, comparison, pattern)
@@ -34,7 +34,9 @@ export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change &
   const candidates = remedies.filter((change) => claim.candidates?.includes(change.id) && isValid(change))
   const guaranteeing = singles.filter(guarantees)
   const combined = guaranteeing.length === 0 ? combine(singles, (change) => isValid(change) && guarantees(change)) : []
-  return [...new Set([...guaranteeing, ...combined, ...candidates])].map((change) => ({
+  return [
+    ...new Set([...guaranteeing.filter(({ costs }) => costs.length > 0), ...candidates, ...guaranteeing, ...combined]),
+  ].map((change) => ({
     ...change,
     isGuaranteed: guarantees(change),
   }))

@@ -30,19 +30,23 @@ export function testRemedies(run: Run, pattern: Pattern, claim: Claim, { replay 
   if (!original) return []
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const remedies: TestedRemedy[] = []
+  const lastResorts: TestedRemedy[] = []
   for (const { title, costs, comparison, isGuaranteed } of changes) {
     if (remedies.length === REMEDIES_MAX) break
+    // A change that the pattern does not describe may only make the scenario milder, so it is not added to real remedies.
+    if (remedies.length > 0 && costs.length === 0) continue
     const changed = twinOf(run, comparison, pattern)
     // A variant that has an earlier remedy among its defaults is only that remedy again.
     const settings = {
       variant: changed.variant,
       parameters: resolveSettings(pattern, changed.variant, changed.parameters),
     }
-    if (remedies.some((remedy) => includesChange(settings, remedy.comparison))) continue
+    if ([...remedies, ...lastResorts].some((remedy) => includesChange(settings, remedy.comparison))) continue
     const twin = replay(changed)
     if (!twin || !isTestedAndHolds(twin)) continue
     const measured = describeMeasuredCost(costOf(original), costOf(twin)) ?? (costs.length > 0 ? [] : NO_MEASURED_COST)
-    remedies.push({
+    const list = givesUpSafety(pattern, original, twin) ? lastResorts : remedies
+    list.push({
       text: resolveMentions(title, topology),
       cost: resolveMentions(joinSentences(costs.concat(measured)), topology),
       comparison,
@@ -50,7 +54,14 @@ export function testRemedies(run: Run, pattern: Pattern, claim: Claim, { replay 
       violates: violatedIn(twin).filter((id) => !violatedIn(original).includes(id)),
     })
   }
-  return remedies
+  return remedies.length > 0 ? remedies : lastResorts.slice(0, REMEDIES_MAX)
+}
+
+/** True if a safety claim that held is now violated, or no longer made. Such a change is only a last resort. */
+function givesUpSafety({ claims }: Pattern, before: Replayed, after: Replayed): boolean {
+  const holdsIn = ({ verdicts }: Replayed, claim: string) =>
+    verdicts.some(({ id, verdict }) => id === claim && verdict === 'held')
+  return claims.some(({ id, kind }) => kind === 'safety' && holdsIn(before, id) && !holdsIn(after, id))
 }
 
 /** A liveness claim can end a run pending, because it is waiting for the latest request. */

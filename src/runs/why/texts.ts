@@ -45,25 +45,33 @@ export interface RunCost {
   readonly messages: number
 }
 
-/** A smaller rise in latency or traffic is noise, since any change of settings shifts the random delays. */
+/** A smaller change in latency, traffic or successes is noise, since any change of settings shifts the random delays. */
 const NOTICEABLE_RATIO = 1.1
+const NOTICEABLE_MS = 2
+const NOTICEABLE_SHARE = 0.95
 
 /** Names only what gets worse, and returns null if nothing does. */
 export function describeMeasuredCost(before: RunCost, after: RunCost): LocalizedText | null {
   const costs: LocalizedText[] = []
-  if (after.successes < before.successes)
+  if (after.successes < before.successes * NOTICEABLE_SHARE)
     costs.push({
       en: `successful requests fall from ${before.successes} to ${after.successes}`,
       fr: `le nombre de requêtes réussies tombe de ${before.successes} à ${after.successes}`,
     })
-  if (before.latencyMs !== null && after.latencyMs !== null && after.latencyMs > before.latencyMs * NOTICEABLE_RATIO) {
+  if (
+    before.latencyMs !== null &&
+    after.latencyMs !== null &&
+    after.latencyMs > before.latencyMs * NOTICEABLE_RATIO + NOTICEABLE_MS
+  ) {
     const [from, to] = [formatDuration(before.latencyMs * US_PER_MS), formatDuration(after.latencyMs * US_PER_MS)]
     costs.push({
       en: `p50 latency rises from ${from.en} to ${to.en}`,
       fr: `la latence p50 monte de ${from.fr} à ${to.fr}`,
     })
   }
-  if (after.messages > before.messages * NOTICEABLE_RATIO)
+  // More messages are no cost if they only serve the requests that now succeed.
+  const extraWork = Math.max(1, after.successes / Math.max(1, before.successes))
+  if (after.messages > before.messages * extraWork * NOTICEABLE_RATIO)
     costs.push({
       en: `the nodes send ${after.messages} messages instead of ${before.messages}`,
       fr: `les nœuds envoient ${after.messages} messages au lieu de ${before.messages}`,
