@@ -16,7 +16,7 @@ import { type Metrics, withOperationMetrics } from './metrics.ts'
 import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
 import type { Remedy } from './remedy.ts'
-import { findRoleMistake, type MessageStyle, type Role } from './role.ts'
+import { findRoleMistake, type MessageStyle, type Role, RoleError } from './role.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
 export type Family = 'coordination' | 'resilience' | 'transactions' | 'messaging' | 'data' | 'replication' | 'edge'
@@ -237,7 +237,7 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
 function checkRoles({ card, roles }: Pick<Pattern, 'card' | 'roles'>): void {
   for (const [name, role] of Object.entries(roles)) {
     const mistake = findRoleMistake(role)
-    if (mistake) throw new Error(`The role “${name}” of ${card.id} ${mistake}`)
+    if (mistake) throw new RoleError(`The role “${name}” of ${card.id} ${mistake}`)
   }
 }
 
@@ -245,7 +245,7 @@ function checkRoles({ card, roles }: Pick<Pattern, 'card' | 'roles'>): void {
 function checkNodes({ card, roles }: Pick<Pattern, 'card' | 'roles'>, topology: Topology): Topology {
   const node = topology.nodes.find(({ role }) => !Object.hasOwn(roles, role))
   if (!node) return topology
-  throw new Error(
+  throw new RoleError(
     `The node “${node.id}” of ${card.id} has the unknown role “${node.role}”. Add that role to \`roles\`, or use one of these: ${Object.keys(roles).join(', ')}.`,
   )
 }

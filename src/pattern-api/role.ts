@@ -131,6 +131,9 @@ export function defineRole<
   return { ...role, show, states } as Role<ContextOf<Machine>>
 }
 
+/** A mistake in a pattern's roles. Its message is for the pattern's author, in English. */
+export class RoleError extends Error {}
+
 /** Says what a role lacks, if anything. The command line and the development server run code that was not type-checked. */
 export function findRoleMistake({ machine, title, show, states, client }: Partial<Role> = {}): string | undefined {
   if (!machine?.events)
