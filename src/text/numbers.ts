@@ -1,5 +1,5 @@
 // Number formats for drawings, captions and exported files.
-import type { Language } from './localizedText.ts'
+import type { Language, LocalizedText } from './localizedText.ts'
 import { NNBSP, withDecimalComma } from './punctuation.ts'
 
 // Caches formats by language and precision, because creating an Intl.NumberFormat is too slow to do on every frame.
@@ -39,4 +39,9 @@ export function formatEuros(euros: unknown, lang: Language): string {
   const sign = euros < 0 ? '−' : ''
   const magnitude = formatNumber(Math.abs(euros), lang)
   return lang === 'en' ? `${sign}€${magnitude}` : `${sign}${magnitude}${NNBSP}€`
+}
+
+/** `formatEuros`, for a text that is built in both languages at once. */
+export function formatAmount(euros: unknown): LocalizedText {
+  return { en: formatEuros(euros, 'en'), fr: formatEuros(euros, 'fr') }
 }

@@ -1,7 +1,6 @@
 // What mistakes.json does not cover: the answer that a learner starts from, ReadIndex, and the Raft under the store.
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/api/simulate.ts'
-import { sending } from '../../src/exercises/common/sentBy.ts'
 import { scenes } from '../../src/exercises/raft-store/scenes.ts'
 import { sceneRun } from '../../src/exercises/sceneRun.ts'
 import { grade } from '../../src/runs/grading/grade.ts'
@@ -42,7 +41,10 @@ describe(ID, () => {
     ]
     const run = sceneRun(pattern, exercise, { untilMs: 700, interventions })
     const events = [...(await simulate((await writeLink(run, pattern)).hash)).trace]
-    expect(events.filter(sending('request')).map(({ message }) => message.id)).toEqual([1, 1, 100_000_001, 2])
+    const requests = events
+      .filter((event) => event.type === 'message.sent')
+      .filter(({ message }) => message.type === 'request')
+    expect(requests.map(({ message }) => message.id)).toEqual([1, 1, 100_000_001, 2])
     expect(events.findLast(({ type }) => type === 'operation.completed')).toMatchObject({ id: 4, value: 3 })
   })
 

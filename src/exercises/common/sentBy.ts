@@ -1,4 +1,4 @@
-import type { MessageSent, TraceEvent, TraceTypes, Untyped } from '../../sim/trace.ts'
+import type { MessageSent, TraceEvent, TraceTypes } from '../../sim/trace.ts'
 
 /** The event in which a message of this type is sent. */
 export type Sent<T extends TraceTypes, Type extends T['message']['type']> = MessageSent<T> & {
@@ -22,5 +22,3 @@ export function sendingTests<T extends TraceTypes>() {
 
   return { sending, sentBy }
 }
-
-export const { sending, sentBy } = sendingTests<Untyped>()

@@ -4,7 +4,8 @@ import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { entryLabel, formatEntry, formatTyped } from './registerCalls.ts'
+import { deadlineAt } from './diagrams.ts'
+import { entryLabel, formatEntry, formatTyped } from './typedValues.ts'
 
 export interface DivergentCopy {
   readonly node: string
@@ -48,7 +49,7 @@ export function explainDivergence(
     diagram: {
       kind: 'lanes',
       bars: marks.map((mark, index) => ({ ...mark, from: copies[index]?.stored?.t ?? 0, to: null })),
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
   }
 }

@@ -1,9 +1,11 @@
 // The account of an operation that had to succeed, but failed or was still open at its deadline.
-import type { DropReason, MessageDropped, TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
 import { formatClockSeconds, formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { barOf, type ClientOperation, causesOf, operationOf, required } from './parts.ts'
+import { barOf, deadlineAt } from './diagrams.ts'
+import { type ClientOperation, causesOf, operationOf, required } from './events.ts'
+import { lostMessageStep } from './lostMessage.ts'
 
 type Operation = ClientOperation<TraceTypes>
 
@@ -15,7 +17,6 @@ export function explainFailedOperation(violation: Violation, causes?: readonly A
   const end = completed ?? violation.event
   const { label, what, says } = describeEnd(operation, formatDuration(end.t - invoked.t))
   const start = { event: invoked, says: { en: `@${client} starts a request.`, fr: `@${client} lance une requête.` } }
-  const deadline = { t: end.t, label: { en: 'deadline', fr: 'échéance' } }
   return {
     what,
     marks: [{ node: client, label, isWrong: true }],
@@ -23,7 +24,7 @@ export function explainFailedOperation(violation: Violation, causes?: readonly A
     diagram: {
       kind: 'lanes',
       bars: [barOf(operation, { label, isWrong: true })],
-      ...(!completed && { line: deadline }),
+      ...(!completed && { line: deadlineAt(end.t) }),
     },
   }
 }
@@ -75,26 +76,4 @@ function findLostMessage(violation: Violation, invoked: TraceEvent<TraceTypes>):
     .slice(0, MAX_LOSSES_TRACED)
     .find((event) => causesOf(violation, event).includes(invoked))
   return lost ? [lostMessageStep(lost)] : []
-}
-
-const LOSS_REASONS: Partial<Record<DropReason, (to: string) => LocalizedText>> = {
-  crashed: (to) => ({ en: `, because @${to} is down`, fr: `, car @${to} est en panne` }),
-  partition: () => ({ en: ' in the partition', fr: ' à cause de la partition' }),
-  cut: () => ({ en: ', because the link is cut', fr: ', car le lien est coupé' }),
-}
-
-/** `name` is the subject of the sentence. In French, it must be masculine. */
-export function lostMessageStep(
-  event: MessageDropped<TraceTypes>,
-  name: LocalizedText = { en: 'A message', fr: 'Un message' },
-): AccountStep {
-  const { from, to } = event
-  const reason = LOSS_REASONS[event.reason]?.(to) ?? { en: '', fr: '' }
-  return {
-    event,
-    says: {
-      en: `${name.en} from @${from} to @${to} is lost${reason.en}.`,
-      fr: `${name.fr} de @${from} à @${to} est perdu${reason.fr}.`,
-    },
-  }
 }

@@ -5,7 +5,7 @@ import type { TraceTypes } from '../../sim/trace.ts'
 import type { AccountStep, EventOf, Violation } from '../../sim/violation.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { serverFields } from '../roles/server.ts'
-import { lostMessageStep } from './failedOperation.ts'
+import { lostMessageStep } from './lostMessage.ts'
 
 type MessageEvent<T extends TraceTypes> = EventOf<`message.${string}`, T>
 

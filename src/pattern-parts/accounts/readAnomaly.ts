@@ -1,6 +1,6 @@
 // Works out what is wrong with a read, from the calls that a register check in sim/history has cited.
 import type { TraceTypes } from '../../sim/trace.ts'
-import { required } from './parts.ts'
+import { required } from './events.ts'
 import type { RegisterCall } from './registerCalls.ts'
 
 /**

@@ -3,8 +3,8 @@ import type { Settings } from '../../sim/run.ts'
 import type { MessageSent, TraceTypes } from '../../sim/trace.ts'
 import type { AccountStep, Violation } from '../../sim/violation.ts'
 import type { CallHeader } from '../roles/messages.ts'
-import { lostMessageStep } from './failedOperation.ts'
-import { operationOf, required } from './parts.ts'
+import { operationOf, required } from './events.ts'
+import { lostMessageStep } from './lostMessage.ts'
 
 interface CallTrace extends TraceTypes {
   readonly message: { readonly type: string } & Partial<CallHeader>

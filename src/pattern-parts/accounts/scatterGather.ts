@@ -6,8 +6,9 @@ import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { type GathererReply, type GatherTrace, gathererTimers } from '../roles/gatherTrace.ts'
-import { explainFailedOperation, lostMessageStep } from './failedOperation.ts'
-import { operationOf, required } from './parts.ts'
+import { operationOf, required } from './events.ts'
+import { explainFailedOperation } from './failedOperation.ts'
+import { lostMessageStep } from './lostMessage.ts'
 
 type GatherViolation = Violation<Settings, GatherTrace>
 type Reply = MessageSent<GatherTrace> & { readonly message: GathererReply }

@@ -2,8 +2,9 @@
 import { isSending, type MessageDelivered, type MessageDropped, type TraceTypes } from '../../sim/trace.ts'
 import type { Account, AccountStep, Labelled, LanesDiagram, Mark, Violation } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { lostMessageStep } from './failedOperation.ts'
-import { arrowOf, required } from './parts.ts'
+import { arrowOf, deadlineAt } from './diagrams.ts'
+import { required } from './events.ts'
+import { lostMessageStep } from './lostMessage.ts'
 
 /** A step that is drawn as a point on the lane of `node` or, without one, as the arrow of its event's message. */
 export interface Milestone extends AccountStep, Labelled {
@@ -44,7 +45,7 @@ export function overdueTimelineOf(
   const { event } = violation
   const { diagram, ...timeline } = timelineOf(violation, earlier, { ...last, event })
   const bars = [{ node: last.node, label: last.label, isWrong: true, from: since, to: null }]
-  const line = { t: event.t, label: { en: 'deadline', fr: 'échéance' } }
+  const line = deadlineAt(event.t)
   return { ...timeline, diagram: { ...diagram, points: diagram.points?.slice(0, -1) ?? [], bars, line } }
 }
 
@@ -88,7 +89,3 @@ export function repeatMilestone(
       : { en: `@${from} sends ${name.en} to @${to} again.`, fr: `@${from} renvoie ${name.fr} à @${to}.` }
   return { event, label: { en: 'resent', fr: 'renvoi' }, says }
 }
-
-/** True if a disk has lost or corrupted records in this run. */
-export const hasDamagedDisk = ({ trace }: Violation) =>
-  trace.some((event) => (event.type === 'disk.lost' || event.type === 'disk.corrupted') && event.keys.length > 0)

@@ -5,16 +5,11 @@ import type { Settings } from '../../sim/run.ts'
 import type { TraceTypes } from '../../sim/trace.ts'
 import { type Account, type AccountStep, MAX_ACCOUNT_STEPS, type Violation } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { barOf, required } from './parts.ts'
+import { barOf } from './diagrams.ts'
+import { required } from './events.ts'
 import { findReadAnomaly, type ReadAnomaly } from './readAnomaly.ts'
-import {
-  describeRead,
-  entryLabel,
-  formatEntry,
-  formatTyped,
-  type RegisterCall,
-  registerCallsOf,
-} from './registerCalls.ts'
+import { type RegisterCall, registerCallsOf } from './registerCalls.ts'
+import { describeRead, entryLabel, formatEntry, formatTyped } from './typedValues.ts'
 
 interface WrongReadOptions<T extends TraceTypes> {
   /** Up to two steps that show, in the pattern's own terms, why the read returned what it did. */

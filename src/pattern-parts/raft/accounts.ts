@@ -3,8 +3,9 @@
 import type { NodeContext, NodeState, TraceEvent } from '../../sim/trace.ts'
 import type { Account, AccountStep, LanesDiagram, Violation } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { arrowOf, required } from '../accounts/parts.ts'
-import { diskLossLimit, findRestarts } from '../accounts/restarts.ts'
+import { diskLossLimit, findRestarts } from '../accounts/dataLoss.ts'
+import { arrowOf } from '../accounts/diagrams.ts'
+import { required } from '../accounts/events.ts'
 import { type RaftTrace, voterFields } from './trace.ts'
 import { type Vote, voteIn } from './votes.ts'
 

@@ -2,9 +2,8 @@
 // Ousterhout (2014).
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { voterFields } from '../../../pattern-parts/raft/trace.ts'
-import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { sharedFold, type TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageDelivered, MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
-import { sharedFold } from '../../common/sharedFold.ts'
 import type { ProgramTrace } from '../trace.ts'
 
 /** The first four fields are what the node shows, which can be a few disk syncs behind what it has received. */

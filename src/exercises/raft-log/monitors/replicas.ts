@@ -12,10 +12,9 @@ import {
 import { serverFields } from '../../../patterns/consensus/protocol/fields.ts'
 import type { Monitor } from '../../../sim/claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
-import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { sharedFold, type TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageSent, NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { ruleMonitor } from '../../common/ruleMonitor.ts'
-import { sharedFold } from '../../common/sharedFold.ts'
 import type { ProgramAppendEntries, ProgramRequestVote, ProgramTrace } from '../../raft-election/trace.ts'
 
 export interface Replicas {

@@ -9,10 +9,10 @@ import {
   isFaultFree,
   UNDISTURBED,
 } from '../../../sim/interventions/disturbance.ts'
+import { sharedFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { backlogDeadlines, deadlineMonitor, dueAfter } from '../../common/ruleMonitor.ts'
 import { REACTION_US } from '../../common/sendsPromptly.ts'
-import { sharedFold } from '../../common/sharedFold.ts'
 import { foldWithMembers, type Members, memberOf } from '../../raft-election/monitors/members.ts'
 import type { ProgramTrace } from '../../raft-election/trace.ts'
 import type { LogSettings } from '../../raft-log/cluster.ts'

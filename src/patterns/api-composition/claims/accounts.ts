@@ -1,5 +1,7 @@
 // The account of an invalid offer that wins. Those of the other two claims are shared with scatter-gather.
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import { formatEuros } from '../../../text/numbers.ts'
 import type { CompositionSettings } from '../parameters.ts'

@@ -1,8 +1,8 @@
 // What went wrong, for each claim of the API gateway pattern.
 
+import { arrowOf, barOf, deadlineAt, thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { arrowOf, barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { thinOut } from '../../../pattern-parts/accounts/thinOut.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -178,7 +178,7 @@ export function explainSilence(violation: GatewayViolation): Account {
       kind: 'lanes',
       bars: [barOf(operation, { label, isWrong: true })],
       arrows: [arrowOf(violation, request, { label: { en: 'request', fr: 'requête' } })],
-      line: { t: end.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(end.t),
     },
     limit: isGatewayDown ? SINGLE_POINT_OF_FAILURE : undefined,
   }

@@ -1,7 +1,6 @@
 // What went wrong when a confirmed order is lost.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'

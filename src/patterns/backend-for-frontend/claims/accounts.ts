@@ -1,12 +1,13 @@
 // What went wrong, for each claim of the backend for frontend pattern.
 
+import { arrowOf, barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { arrowOf, barOf, causesOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
 import type { MessageSent, OperationCompleted } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import type { BffSettings } from '../parameters.ts'
 import { priceRecords } from '../protocol/prices.ts'
 import { shownBy } from '../protocol/screens.ts'
@@ -56,8 +57,6 @@ export function explainOverFetching(violation: BffViolation): Account {
   }
 }
 
-const euros = (price: number): LocalizedText => ({ en: formatEuros(price, 'en'), fr: formatEuros(price, 'fr') })
-
 const LOST_RULE = {
   en: 'Keeping the pricing rule in one place assumes that its disk keeps the data intact.',
   fr: 'Garder la règle de calcul des prix à un seul endroit suppose que son disque conserve les données intactes.',
@@ -73,7 +72,7 @@ export function explainStalePrice(violation: BffViolation): Account {
     required(violation.cited('operation.completed')[0]),
     required(violation.cited('operation.completed')[1]),
   ]
-  const [newPrice, oldPrice] = [euros(required(fresh.value)), euros(required(stale.value))]
+  const [newPrice, oldPrice] = [formatAmount(required(fresh.value)), formatAmount(required(stale.value))]
   const [freshSource, staleSource] = [findPricing(violation, fresh), findPricing(violation, stale)]
   const change = violation
     .all('disk.written')

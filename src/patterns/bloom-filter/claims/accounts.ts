@@ -1,13 +1,13 @@
 // What went wrong when the filter reported a stored key as absent.
 
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { BloomSettings } from '../parameters.ts'
 import { positionsOf } from '../protocol/bits.ts'
 import { filterFields } from '../protocol/filter.ts'
-import type { BloomTrace } from '../protocol/trace.ts'
+import { type BloomTrace, STORED_KEY } from '../protocol/trace.ts'
 import { lookupsFold, verdictIn } from './lookups.ts'
 
 type Run = Violation<BloomSettings, BloomTrace>
@@ -22,7 +22,7 @@ export function explainFalseNegative(violation: Run): Account {
   const added = violation.all('message.sent').findLast(({ message }) => message.type === 'added' && message.key === key)
   const clearing = findClearing(violation, key, bit)
   const forgotten = clearing?.isRebuild
-    ? lostRecordStep(violation, 'store', 'names', { en: 'the keys that it had added', fr: 'les clés ajoutées' })
+    ? lostRecordStep(violation, 'store', STORED_KEY, { en: 'the keys that it had added', fr: 'les clés ajoutées' })
     : []
   const absent = { node: 'filter', label: { en: 'false negative', fr: 'faux négatif' }, isWrong: true }
   const stored = { node: 'store', label: { en: 'key stored', fr: 'clé stockée' } }

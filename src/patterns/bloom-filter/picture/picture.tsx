@@ -18,7 +18,7 @@ import type { BloomSettings } from '../parameters.ts'
 import { positionsOf } from '../protocol/bits.ts'
 import { filterFields } from '../protocol/filter.ts'
 import { initialKeys } from '../protocol/store.ts'
-import { type BloomTrace, isRequest, type Message, storedRecords } from '../protocol/trace.ts'
+import { type BloomTrace, isRequest, type Message, STORED_KEY, storedRecords } from '../protocol/trace.ts'
 import { type Activity, activityFold } from './activity.ts'
 import { type Bit, type Probe, withBits } from './bitArray.ts'
 
@@ -49,7 +49,7 @@ const MAX_DRAWN_KEYS = 4
 const KEY_SIZE = 44
 
 const storedOf = ({ snapshot, settings }: Props) =>
-  storedRecords.read('names', snapshot.nodes.store?.disk.names?.value)?.names ?? initialKeys(settings)
+  storedRecords.read(STORED_KEY, snapshot.nodes.store?.disk[STORED_KEY]?.value)?.names ?? initialKeys(settings)
 
 const colourOf = ({ folded: { added } }: Props, key: string) =>
   seriesColour(2 + ((added.includes(key) ? added.indexOf(key) : added.length) % MAX_DRAWN_KEYS))

@@ -10,7 +10,7 @@ import {
 } from '../../../pattern-parts/roles/server.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import type { BloomSettings } from '../parameters.ts'
-import { type BloomTrace, isRequest, type Stored, storedRecords } from './trace.ts'
+import { type BloomTrace, isRequest, STORED_KEY, type Stored, storedRecords } from './trace.ts'
 
 /** The keys that are stored at the start. */
 export const initialKeys = ({ keys }: BloomSettings): readonly string[] => ids('k', keys)
@@ -25,7 +25,7 @@ export const storeFields = shownFields((context: ServerContext<Stored>) => {
 
 const storage: ServerLogic<Stored, BloomSettings, BloomTrace> = {
   start: ({ disk, settings }) =>
-    storedRecords.read('names', disk.names) ?? { names: initialKeys(settings), version: 0 },
+    storedRecords.read(STORED_KEY, disk[STORED_KEY]) ?? { names: initialKeys(settings), version: 0 },
   process(stored, request) {
     // The only other request is `list`.
     if (!isRequest(request)) return { data: stored, fields: stored }
@@ -39,7 +39,7 @@ const storage: ServerLogic<Stored, BloomSettings, BloomTrace> = {
     return {
       data: after,
       fields: { ...fields, version: after.version },
-      effects: [storedRecords.write('names', after), SYNC],
+      effects: [storedRecords.write(STORED_KEY, after), SYNC],
     }
   },
 }

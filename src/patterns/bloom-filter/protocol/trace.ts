@@ -38,6 +38,8 @@ export interface BloomTrace extends TraceTypes {
 
 export const { send, startTimer, cancelTimer } = typedEffects<Message, Timer>()
 
+export const STORED_KEY = 'names'
+
 export const storedRecords = diskRecords<Stored>()
 
 export function isRequest(message: Message): message is Request {

@@ -1,7 +1,8 @@
 // What went wrong when a request for Checkout failed, or a service had too many calls.
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { thinOut } from '../../../pattern-parts/accounts/thinOut.ts'
+
+import { barOf, thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'

@@ -1,13 +1,13 @@
 // What went wrong in each violation: a response that a single account could not have given, or a customer not served.
 
-import { explainFailedOperation, lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { operationsDiagram } from '../../../pattern-parts/accounts/operationsDiagram.ts'
-import { barOf, type ClientOperation, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { hasDamagedDisk } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { barOf, operationsDiagram } from '../../../pattern-parts/accounts/diagrams.ts'
+import { type ClientOperation, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { MessageSent, OperationInvoked } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
-import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import { atmsOf, type CapSettings } from '../parameters.ts'
 import { changeOf } from '../protocol/account.ts'
 import { durableRecord } from '../protocol/atm.ts'
@@ -18,14 +18,12 @@ import { historyFold } from './history.ts'
 type CapViolation = Violation<CapSettings, CapTrace>
 type Request = ClientOperation<CapTrace>
 
-const euros = (amount: number): LocalizedText => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
-
 /** A response, with the balance that the ATM started from. `did` and `label` follow the ATM's name. */
 function responseOf({ invoked, completed }: Request) {
   const { done, left } = required(completed?.value)
   const change = changeOf(invoked.operation)
   const before = done ? left - change : left
-  const [amount, balance] = [euros(Math.abs(change)), euros(before)]
+  const [amount, balance] = [formatAmount(Math.abs(change)), formatAmount(before)]
   if (change === 0) {
     const label = { en: `shows ${balance.en}`, fr: `affiche ${balance.fr}` }
     return {
@@ -61,7 +59,7 @@ function responseOf({ invoked, completed }: Request) {
 function responseStep(request: Request): AccountStep {
   const event = required(request.completed)
   const { label } = responseOf(request)
-  const left = euros(required(event.value).left)
+  const left = formatAmount(required(event.value).left)
   const isRead = request.invoked.operation.type === 'balance'
   const rest = isRead
     ? { en: '', fr: '' }
@@ -86,7 +84,7 @@ export function explainWrongResponse(violation: CapViolation): Account {
   const { before, label, did } = responseOf(request)
   const { paidBalance } = violation.fold(historyFold(atmsOf(violation.settings)))
   const confirmed = paidBalance - (event.value.left - before)
-  const truth = euros(confirmed)
+  const truth = formatAmount(confirmed)
   const reason =
     confirmed === before
       ? { en: 'which contradicts the earlier responses', fr: 'ce qui contredit les réponses précédentes' }

@@ -1,6 +1,7 @@
 // What went wrong when a lookup returned the wrong owner.
 
-import { arrowOf, barOf, causesOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { arrowOf, barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import type { ChordSettings } from '../parameters.ts'
 import type { ChordTrace } from '../protocol/trace.ts'

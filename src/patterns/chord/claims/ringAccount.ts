@@ -1,7 +1,7 @@
 // What went wrong when the ring was not repaired in time.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { thinOut } from '../../../pattern-parts/accounts/thinOut.ts'
+import { thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -1,4 +1,5 @@
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import type { NodeState } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -67,7 +68,7 @@ export function explainNoRecovery(violation: BreakerViolation): Account {
         label: nameOf(entered),
         isWrong: entered === current,
       })),
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
     limit: lacksCalls
       ? {

@@ -1,4 +1,5 @@
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { isSending, type NodeState, type TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Diagram, Violation } from '../../../sim/violation.ts'

@@ -1,10 +1,10 @@
 // The account of an anomaly: the transactions that prove it, and the update that came too late.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { operationsDiagram } from '../../../pattern-parts/accounts/operationsDiagram.ts'
-import { arrowOf, barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { entryLabel, formatEntry } from '../../../pattern-parts/accounts/registerCalls.ts'
-import { hasDamagedDisk } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf, barOf, operationsDiagram } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { entryLabel, formatEntry } from '../../../pattern-parts/accounts/typedValues.ts'
 import { type Check, type Finding, findingOf, isViolation } from '../../../sim/history/consistencyModels.ts'
 import { accessesOf, type History, NO_HISTORY, nextHistory } from '../../../sim/history/transactions.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'

@@ -1,6 +1,7 @@
 // Says in one sentence what is wrong with the transactions that prove an anomaly.
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { describeRead, formatEntry } from '../../../pattern-parts/accounts/registerCalls.ts'
+
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { describeRead, formatEntry } from '../../../pattern-parts/accounts/typedValues.ts'
 import type { Violation } from '../../../sim/history/consistencyModels.ts'
 import { causes, isVisibleTo } from '../../../sim/history/dependencies.ts'
 import { type ByKey, type History, isOlder, mergeNewest, type Transaction } from '../../../sim/history/transactions.ts'

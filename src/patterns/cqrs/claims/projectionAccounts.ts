@@ -1,13 +1,14 @@
 // What went wrong when a projection counted an event twice, or never applied one.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { arrowOf, causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, EventOf, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { CqrsSettings } from '../parameters.ts'
-import { readModelRecords } from '../protocol/readModel.ts'
+import { READ_MODELS_KEY, readModelRecords } from '../protocol/readModel.ts'
 import { snapshotRecords } from '../protocol/stream.ts'
 import type { CqrsTrace, Message } from '../protocol/trace.ts'
 import { hasCounted, liveReach, nextProjections, noProjections } from './projections.ts'
@@ -134,7 +135,7 @@ export function explainMissingEvent(violation: Run): Account {
         to === node && message.type === 'apply' && !message.row && message.call >= version && t >= since.t,
     )
   const missing = { node, label: { en: `lacks ${version}`, fr: `il manque ${version}` }, isWrong: true }
-  const forgotten = lostRecordStep(violation, node, 'pages', { en: 'its totals', fr: 'ses totaux' })
+  const forgotten = lostRecordStep(violation, node, READ_MODELS_KEY, { en: 'its totals', fr: 'ses totaux' })
   const cause =
     forgotten.length === 0 && lost
       ? [lostMessageStep(lost, lost.message.type === 'news' ? NOTIFICATION : undefined)]
@@ -175,7 +176,7 @@ export function explainMissingEvent(violation: Run): Account {
         ? [{ node: 'store', t: stored.t, label: { en: `stores ${version}`, fr: `enregistre ${version}` } }]
         : [],
       bars: [{ ...missing, from: since.t, to: null }],
-      line: { t: violation.event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(violation.event.t),
     },
   }
 }

@@ -1,7 +1,8 @@
 // What went wrong when the store accepted a change based on an outdated version, or when its state differed from a replay.
 
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { arrowOf, causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { diskDamagesOf, lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
@@ -21,8 +22,7 @@ const DISK_MUST_SURVIVE = {
 
 /** The last restart at which the store had lost one of its records. */
 function findAmnesia(violation: Run): AccountStep[] {
-  const losses = [...violation.all('disk.lost'), ...violation.all('disk.corrupted')]
-  const key = losses.find(({ node, keys }) => node === 'store' && keys.length > 0)?.keys[0]
+  const key = diskDamagesOf(violation).find(({ node, keys }) => node === 'store' && keys.length > 0)?.keys[0]
   return key
     ? lostRecordStep(violation, 'store', key, { en: 'some of its records', fr: 'une partie de ses données' })
     : []

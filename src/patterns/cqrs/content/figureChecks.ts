@@ -1,11 +1,12 @@
 // What the lesson says about its figures.
 import type { FigureChecks } from '../../../pattern-api/figureCheck.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
-import { readModelRecords } from '../protocol/readModel.ts'
+import { READ_MODELS_KEY, readModelRecords } from '../protocol/readModel.ts'
 import { storeFields } from '../protocol/store.ts'
 
 const sold = ({ nodes }: RunInstant) => storeFields.of(nodes.store).pieces
-const liveModel = ({ nodes }: RunInstant) => readModelRecords.read('pages', nodes.queries?.disk.pages?.value)?.live
+const liveModel = ({ nodes }: RunInstant) =>
+  readModelRecords.read(READ_MODELS_KEY, nodes.queries?.disk[READ_MODELS_KEY]?.value)?.live
 
 export const figureChecks: FigureChecks = [
   [{ says: 'travel to the read model', holds: ({ metrics }) => metrics.ordersShown === 2 && metrics.ok === 3 }],

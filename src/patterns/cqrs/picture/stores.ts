@@ -4,7 +4,14 @@ import type { Remark } from '../../../drawing/picture.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { CqrsSettings } from '../parameters.ts'
 import { checkpointRecords } from '../protocol/projector.ts'
-import { countedTwice, type EventRange, NO_READ_MODELS, reachOf, readModelRecords } from '../protocol/readModel.ts'
+import {
+  countedTwice,
+  type EventRange,
+  NO_READ_MODELS,
+  READ_MODELS_KEY,
+  reachOf,
+  readModelRecords,
+} from '../protocol/readModel.ts'
 import { type Event, eventRecords, INITIAL_STATE, replay, type State, snapshotRecords } from '../protocol/stream.ts'
 import type { CqrsTrace } from '../protocol/trace.ts'
 import type { Requests } from './requests.ts'
@@ -41,7 +48,7 @@ export function storedIn({ snapshot, variant }: Props): {
 }
 
 export const modelsOf = ({ snapshot }: Props, id: string) =>
-  readModelRecords.read('pages', snapshot.nodes[id]?.disk.pages?.value) ?? NO_READ_MODELS
+  readModelRecords.read(READ_MODELS_KEY, snapshot.nodes[id]?.disk[READ_MODELS_KEY]?.value) ?? NO_READ_MODELS
 
 /** The checkpoint that the projector or the broker has saved for a build of a read model. */
 export function checkpointOf({ snapshot: { nodes } }: Props, id: string, build: number): number {

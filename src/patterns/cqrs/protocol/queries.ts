@@ -13,7 +13,14 @@ import {
 import { merge } from '../../../sim/merge.ts'
 import type { NodeInput } from '../../../sim/model.ts'
 import type { CqrsSettings } from '../parameters.ts'
-import { applyBatch, NO_READ_MODELS, type ReadModel, type ReadModels, readModelRecords } from './readModel.ts'
+import {
+  applyBatch,
+  NO_READ_MODELS,
+  READ_MODELS_KEY,
+  type ReadModel,
+  type ReadModels,
+  readModelRecords,
+} from './readModel.ts'
 import type { State } from './stream.ts'
 import { type CqrsTrace, type WaitingQuery, work } from './trace.ts'
 
@@ -32,7 +39,7 @@ export const queriesFields = shownFields((context: ServerContext<ReadSide>) => {
 const logic: ServerLogic<ReadSide, CqrsSettings, CqrsTrace> = {
   start: ({ disk, settings }: NodeInput<CqrsSettings>) => ({
     settings,
-    pages: readModelRecords.read('pages', disk.pages) ?? NO_READ_MODELS,
+    pages: readModelRecords.read(READ_MODELS_KEY, disk[READ_MODELS_KEY]) ?? NO_READ_MODELS,
   }),
   process: (data, request) => {
     const { pages: before, settings } = data
@@ -42,7 +49,11 @@ const logic: ServerLogic<ReadSide, CqrsSettings, CqrsTrace> = {
     const { model, models: pages } = result
     // Without a checkpoint of its own, the model can only confirm the batch that it has just received.
     const at = settings.placeWithCount || request.row ? model.at : request.call + (request.events?.length ?? 0)
-    return { data: { settings, pages }, fields: { at }, effects: [readModelRecords.write('pages', pages), SYNC] }
+    return {
+      data: { settings, pages },
+      fields: { at },
+      effects: [readModelRecords.write(READ_MODELS_KEY, pages), SYNC],
+    }
   },
 }
 

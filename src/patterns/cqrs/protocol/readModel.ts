@@ -20,7 +20,9 @@ export type ReadModels = {
   readonly next: ReadModel | null
 }
 
-export const readModelRecords = diskRecords<ReadModels>((key) => key === 'pages')
+export const READ_MODELS_KEY = 'pages'
+
+export const readModelRecords = diskRecords<ReadModels>((key) => key === READ_MODELS_KEY)
 
 type ProjectionSettings = Pick<CqrsSettings, 'keepOldPage' | 'placeWithCount' | 'catchUp'>
 

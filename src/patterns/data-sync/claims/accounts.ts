@@ -1,9 +1,9 @@
 // What went wrong in each violation: a deleted item that came back, a write that was dropped, or copies that still differ.
 
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
 import { type DivergentCopy, explainDivergence } from '../../../pattern-parts/accounts/divergence.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
-import { hasDamagedDisk } from '../../../pattern-parts/accounts/timeline.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import { hasSameJson } from '../../../sim/json.ts'
 import type { DiskWritten } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
@@ -67,7 +67,7 @@ function purgeStep({ all }: SyncViolation, key: string, sinceUs: number): Accoun
   return event && { event, says }
 }
 
-function diskLossLimit(violation: SyncViolation): LocalizedText | undefined {
+function diskLimitOf(violation: SyncViolation): LocalizedText | undefined {
   if (!hasDamagedDisk(violation)) return undefined
   return {
     en: 'Version vectors and sync tokens assume that every node keeps its counters on disk.',
@@ -137,7 +137,7 @@ export function explainResurrection(violation: SyncViolation): Account {
       { event, says },
     ],
     diagram: { kind: 'lanes', points: [deletion.point, ...purged, { ...mark, t: event.t }] },
-    limit: diskLossLimit(violation),
+    limit: diskLimitOf(violation),
   }
 }
 
@@ -179,7 +179,7 @@ export function explainSilentOverwrite(violation: SyncViolation): Account {
     marks: [mark],
     steps: [...creations.map(({ step }) => step), { event, says }],
     diagram: { kind: 'lanes', points: [...creations.map(({ point }) => point), { ...mark, t: event.t }] },
-    limit: diskLossLimit(violation),
+    limit: diskLimitOf(violation),
   }
 }
 
@@ -198,5 +198,5 @@ export function explainDivergentItem(violation: SyncViolation): Account {
   }
   const device = copyOn(required(DEVICES.find((node) => !hasSameJson(valuesOn(node), valuesOn('server')))))
   const purge = valuesOn('server').length === 0 ? purgeStep(violation, key, device.stored?.t ?? 0) : undefined
-  return { ...explainDivergence(violation, key, [device, copyOn('server')], purge), limit: diskLossLimit(violation) }
+  return { ...explainDivergence(violation, key, [device, copyOn('server')], purge), limit: diskLimitOf(violation) }
 }

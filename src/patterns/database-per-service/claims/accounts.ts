@@ -1,8 +1,9 @@
 // What went wrong, when an order or a payment fails.
 
+import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
 import { loadOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import type { MessageDelivered, MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'

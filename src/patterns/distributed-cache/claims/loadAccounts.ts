@@ -1,8 +1,8 @@
 // What went wrong when two requests loaded the same price, or when a request failed.
 
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { CacheSettings } from '../parameters.ts'

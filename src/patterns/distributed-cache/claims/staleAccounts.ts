@@ -1,8 +1,9 @@
 // What went wrong when a stale price was not invalidated, or outlived its TTL.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { Json } from '../../../sim/json.ts'
@@ -10,7 +11,7 @@ import type { MessageDelivered, TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import type { CacheSettings } from '../parameters.ts'
 import { cacheFields } from '../protocol/cache.ts'
 import { databaseFields } from '../protocol/database.ts'
@@ -32,9 +33,7 @@ interface StaleEntry {
 function formatPrice(price: Json | undefined): LocalizedText {
   if (price === undefined || price === null) return { en: '∅', fr: '∅' }
   const text = formatTyped(price)
-  return typeof price === 'number'
-    ? { en: formatEuros(price, 'en'), fr: formatEuros(price, 'fr') }
-    : { en: text, fr: text }
+  return typeof price === 'number' ? formatAmount(price) : { en: text, fr: text }
 }
 
 /** Both monitors first cite the event at which the entry became stale. */
@@ -111,7 +110,7 @@ function accountFor(violation: Run, entry: StaleEntry, what: LocalizedText, end:
       kind: 'lanes',
       points: change ? [{ node: 'db', t: change.t, label: current }] : [],
       bars: [{ ...staleMark, from: since.t, to: findEviction(violation, entry) }],
-      line: { t: violation.event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(violation.event.t),
     },
   }
 }

@@ -1,17 +1,19 @@
 // What went wrong when a snapshot had the wrong total, an inconsistent cut, or no result.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { arrowOf, barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf, barOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { OperationInvoked } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatClockSeconds, formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import { expectedTotal, type SnapshotSettings } from '../parameters.ts'
 import { type BankMessage, snapshotOf } from '../protocol/messages.ts'
 import { ACCOUNT_KEY, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 import { countTransfers, findMiscountedTransfer } from './transferCounts.ts'
-import { diagramOf, euros, stepsOf } from './transferSteps.ts'
+import { diagramOf, stepsOf } from './transferSteps.ts'
 
 type Run = Violation<SnapshotSettings, SnapshotTrace>
 
@@ -29,7 +31,7 @@ export function explainWrongTotal(violation: Run): Account {
   const completed = required(violation.cited('operation.completed')[0])
   const { total } = required(resultIn(completed))
   const error = total - expectedTotal(violation.settings)
-  const [found, expected, gap] = [euros(total), euros(total - error), euros(Math.abs(error))]
+  const [found, expected, gap] = [formatAmount(total), formatAmount(total - error), formatAmount(Math.abs(error))]
   const culprit = findMiscountedTransfer(violation, completed.id, error)
   const says =
     error < 0
@@ -67,7 +69,7 @@ export function explainInconsistentCut(violation: Run): Account {
   const snapshot = required(recordIn(required(violation.evidence[0]))).snapshot
   const transfer = required(countTransfers(violation, snapshot).find(({ sent }) => violation.evidence.includes(sent)))
   const { from, to } = transfer.sent
-  const { en, fr } = euros(transfer.amount)
+  const { en, fr } = formatAmount(transfer.amount)
   return {
     what: {
       en: `In the snapshot, @${to} had already received ${en} that @${from} had not sent yet.`,
@@ -141,7 +143,7 @@ export function explainUnfinishedSnapshot(violation: Run): Account {
       kind: 'lanes',
       bars: [barOf(operation, unfinished)],
       arrows: lost ? [arrowOf(violation, lost, { label: lost.message.type, isWrong: true })] : [],
-      line: { t: violation.event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(violation.event.t),
     },
     limit: lost || !isWaiting ? NOTHING_IS_RESENT : undefined,
   }

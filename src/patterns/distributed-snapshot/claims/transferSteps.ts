@@ -1,10 +1,11 @@
 // The steps and the diagram that show how a snapshot miscounted one transfer.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { AccountStep, Diagram, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import type { SnapshotSettings } from '../parameters.ts'
 import { recordsChannels } from '../picture/history.ts'
 import type { SnapshotTrace } from '../protocol/trace.ts'
@@ -12,13 +13,11 @@ import type { CountedTransfer, Cut } from './transferCounts.ts'
 
 type Run = Violation<SnapshotSettings, SnapshotTrace>
 
-export const euros = (amount: number) => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
-
 const recordStep = ({ event, node, balance }: Cut, detail: LocalizedText): AccountStep => ({
   event,
   says: {
-    en: `@${node} records its balance of ${euros(balance).en}, ${detail.en}.`,
-    fr: `@${node} enregistre son solde de ${euros(balance).fr}, ${detail.fr}.`,
+    en: `@${node} records its balance of ${formatAmount(balance).en}, ${detail.en}.`,
+    fr: `@${node} enregistre son solde de ${formatAmount(balance).fr}, ${detail.fr}.`,
   },
 })
 
@@ -26,7 +25,7 @@ const recordStep = ({ event, node, balance }: Cut, detail: LocalizedText): Accou
 export function stepsOf(violation: Run, transfer: CountedTransfer): AccountStep[] {
   const { sent, sender, receiver, credits, isSentAfterCut, count } = transfer
   const { from, to } = sent
-  const { en, fr } = euros(transfer.amount)
+  const { en, fr } = formatAmount(transfer.amount)
   const sending = sendingStep(violation, transfer)
   const [credit, secondCredit] = credits
   if (isSentAfterCut && credit) {
@@ -75,7 +74,7 @@ export function stepsOf(violation: Run, transfer: CountedTransfer): AccountStep[
 /** Says so if the transfer and the marker on its channel are in the wrong order. */
 function sendingStep({ all, trace }: Run, { sent, amount, isSentAfterCut, snapshot }: CountedTransfer): AccountStep {
   const { from, to } = sent
-  const { en, fr } = euros(amount)
+  const { en, fr } = formatAmount(amount)
   const marker = all('message.sent').find(
     (event) =>
       event.from === from && event.to === to && event.message.type === 'Marker' && event.message.snapshot === snapshot,
@@ -98,8 +97,8 @@ export function diagramOf(violation: Run, { sent, amount, sender, receiver }: Co
   const pointOf = ({ event, node, balance }: Cut) => ({
     node,
     t: event.t,
-    label: { en: `records ${euros(balance).en}`, fr: `note ${euros(balance).fr}` },
+    label: { en: `records ${formatAmount(balance).en}`, fr: `note ${formatAmount(balance).fr}` },
   })
-  const arrow = arrowOf(violation, sent, { label: euros(amount), isWrong: true })
+  const arrow = arrowOf(violation, sent, { label: formatAmount(amount), isWrong: true })
   return { kind: 'lanes', arrows: [arrow], points: [pointOf(sender), pointOf(receiver)] }
 }

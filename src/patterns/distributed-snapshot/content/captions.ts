@@ -4,13 +4,11 @@ import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { failureCaptions } from '../../../pattern-parts/views/failureCaptions.ts'
 import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { MessageDropped, OperationInvoked, TraceEvent } from '../../../sim/trace.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import { expectedTotal, MARKER_DELAY_MS, type SnapshotSettings } from '../parameters.ts'
 import { historyFold, recordsChannels, type Snapshot, statusOf, type Transfer } from '../picture/history.ts'
 import { type GlobalState, sum } from '../protocol/messages.ts'
 import { accountIn, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
-
-const euros = (amount: number) => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
 
 export function captions(settings: SnapshotSettings, variant: string): Captions {
   return combineCaptions(
@@ -62,7 +60,7 @@ function recordCaptions(settings: SnapshotSettings, variant: string): Captions {
 }
 
 function describeRecord(node: string, balance: number, { initiator }: Snapshot, markerFirst: boolean): Caption {
-  const amount = euros(balance)
+  const amount = formatAmount(balance)
   const cause =
     node === initiator
       ? { en: 'starts a snapshot', fr: 'lance un snapshot' }
@@ -81,7 +79,7 @@ function describeRecord(node: string, balance: number, { initiator }: Snapshot, 
 }
 
 function describePoll(node: string, balance: number, { initiator }: Snapshot): Caption {
-  const { en, fr } = euros(balance)
+  const { en, fr } = formatAmount(balance)
   const says =
     node === initiator
       ? {
@@ -93,7 +91,7 @@ function describePoll(node: string, balance: number, { initiator }: Snapshot): C
 }
 
 function describeInTransit({ from, to, amount }: Transfer): Caption {
-  const { en, fr } = euros(amount)
+  const { en, fr } = formatAmount(amount)
   const says = {
     en: `The ${en} from @${from} arrives ahead of the marker, so @${to} records it as in transit.`,
     fr: `Le virement de ${fr} de @${from} arrive avant le marqueur : @${to} note qu’il était en transit.`,
@@ -102,7 +100,7 @@ function describeInTransit({ from, to, amount }: Transfer): Caption {
 }
 
 function describeDoubleCount({ from, to, amount }: Transfer): Caption {
-  const { en, fr } = euros(amount)
+  const { en, fr } = formatAmount(amount)
   const says = {
     en: `@${to} records a balance that includes ${en} from @${from}. That money is counted twice, because @${from} recorded its own balance before sending it.`,
     fr: `@${to} enregistre un solde qui comprend ${fr} reçus de @${from}. Cet argent est compté deux fois, car @${from} avait enregistré son solde avant de l’envoyer.`,
@@ -112,7 +110,7 @@ function describeDoubleCount({ from, to, amount }: Transfer): Caption {
 
 function describeLoss({ from, to, message }: MessageDropped<SnapshotTrace>): Caption | null {
   if (message.type === 'Transfer') {
-    const { en, fr } = euros(message.amount)
+    const { en, fr } = formatAmount(message.amount)
     const says = {
       en: `A transfer of ${en} from @${from} to @${to} is lost.`,
       fr: `Un virement de ${fr} de @${from} vers @${to} est perdu.`,
@@ -128,8 +126,8 @@ function describeLoss({ from, to, message }: MessageDropped<SnapshotTrace>): Cap
 }
 
 function describeResult({ balances, total }: GlobalState, expected: number): Caption {
-  const found = euros(total)
-  const wanted = euros(expected)
+  const found = formatAmount(total)
+  const wanted = formatAmount(expected)
   if (total !== expected) {
     const says = {
       en: `The snapshot adds up to ${found.en}, but the banks started with ${wanted.en}.`,
@@ -137,8 +135,8 @@ function describeResult({ balances, total }: GlobalState, expected: number): Cap
     }
     return { says, explains: ['conservation'] }
   }
-  const held = euros(sum(balances))
-  const moving = euros(total - sum(balances))
+  const held = formatAmount(sum(balances))
+  const moving = formatAmount(total - sum(balances))
   const says = {
     en: `The snapshot is complete: ${held.en} in the banks and ${moving.en} in transit make ${found.en}, as expected.`,
     fr: `Le snapshot est terminé : ${held.fr} dans les banques et ${moving.fr} en transit font bien ${found.fr}.`,

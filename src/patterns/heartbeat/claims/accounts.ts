@@ -1,6 +1,8 @@
 // What went wrong when the monitor missed a failure, or declared a live server dead.
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+
+import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { MessageDelivered, MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -89,7 +91,7 @@ export function explainMissedFailure(violation: HeartbeatViolation): Account {
       arrows: heard
         .slice(-SHOWN_MESSAGES)
         .map((arrival) => arrowOf(violation, arrival, { label: arrival.message.type })),
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
   }
 }

@@ -1,25 +1,18 @@
 // What went wrong when a deposit is added to the balance twice.
 
-import { causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import {
-  hasDamagedDisk,
-  lossMilestone,
-  type Milestone,
-  repeatMilestone,
-  timelineOf,
-} from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lossMilestone, type Milestone, repeatMilestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { MessageDelivered } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import type { IdempotenceSettings } from '../parameters.ts'
 import { KEY_PREFIX, valueRecords } from '../protocol/service.ts'
 import type { AddRequest, IdempotenceTrace } from '../protocol/trace.ts'
 
 type DepositViolation = Violation<IdempotenceSettings, IdempotenceTrace>
 type Arrival = MessageDelivered<IdempotenceTrace> & { readonly message: AddRequest }
-
-const euros = (amount: unknown): LocalizedText => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
 
 /** The write of the balance that a cited sync made durable, and the arrivals of the request that it was for. */
 function additionOf({ trace, all }: DepositViolation, syncId: number | undefined) {
@@ -29,7 +22,7 @@ function additionOf({ trace, all }: DepositViolation, syncId: number | undefined
     (arrival): arrival is Arrival =>
       arrival.message.type === 'add' && arrival.message.call === call && arrival.t <= event.t,
   )
-  return { event, call, balance: euros(value), arrivals }
+  return { event, call, balance: formatAmount(value), arrivals }
 }
 
 export function explainDoubleDeposit(violation: DepositViolation): Account {
@@ -39,7 +32,7 @@ export function explainDoubleDeposit(violation: DepositViolation): Account {
   const causes = causesOf(violation, second.event)
   const later = second.arrivals.filter((arrival) => arrival !== original)
   const copy = later.find((arrival) => causes.includes(arrival)) ?? later[0]
-  const amount = euros(original.message.amount)
+  const amount = formatAmount(original.message.amount)
   const deposit = {
     event: first.event,
     node: 'service',

@@ -3,8 +3,8 @@
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { formatAmount } from '../../../text/numbers.ts'
 import { ledgerFold } from '../claims/ledger.ts'
-import { formatValue } from '../picture/format.ts'
 import { type IdempotenceTrace, isRequest, type Reply, type Request } from '../protocol/trace.ts'
 
 const duplicateCaptions = captionsFromFold(
@@ -49,7 +49,7 @@ const RETRY: Caption = {
 }
 
 function describeDuplicate(value: number | string): Caption {
-  const balance = formatValue(value)
+  const balance = formatAmount(value)
   const says = {
     en: `The service doesn’t recognize the duplicate, so it makes the deposit again. The balance is now ${balance.en}.`,
     fr: `Le service ne reconnaît pas le doublon et effectue de nouveau le dépôt. Le solde passe à ${balance.fr}.`,
@@ -59,7 +59,7 @@ function describeDuplicate(value: number | string): Caption {
 
 function describeReply(reply: Reply): Caption | null {
   if (reply.type === 'response' && reply.replayed) {
-    const stored = formatValue(reply.value)
+    const stored = formatAmount(reply.value)
     const says = {
       en: `The service recognizes the key, and only returns its stored response: ${stored.en}.`,
       fr: `Le service reconnaît la clé, et renvoie seulement la réponse enregistrée : ${stored.fr}.`,

@@ -1,9 +1,10 @@
 // The accounts of a write that a failover has lost, and of a read that returns an outdated value.
 
-import { arrowOf, causesOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { diskLossLimit, findRestarts } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import type { ReadAnomaly } from '../../../pattern-parts/accounts/readAnomaly.ts'
-import { entryLabel, formatEntry } from '../../../pattern-parts/accounts/registerCalls.ts'
-import { diskLossLimit, findRestarts } from '../../../pattern-parts/accounts/restarts.ts'
+import { entryLabel, formatEntry } from '../../../pattern-parts/accounts/typedValues.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { MessageSent, NodeContext, NodeState, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'

@@ -1,6 +1,9 @@
 // What went wrong when a request went to a failed server, did not follow the weights, or failed.
-import { explainFailedOperation, lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'

@@ -1,7 +1,9 @@
 // What went wrong in a violation of a broadcast claim: a delivery out of order, or one that never came.
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+
+import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -180,7 +182,7 @@ export function explainUndelivered(violation: BroadcastViolation): Account {
       kind: 'lanes',
       arrows: arrowsTo(violation, [message], node),
       bars: [{ node, from: sent.t, to: null, label: { en: 'not delivered', fr: 'non livré' }, isWrong: true }],
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
     limit: reliabilityLimit(violation),
   }

@@ -1,7 +1,7 @@
 // What went wrong in a violation of a clock condition: two events whose timestamps contradict their causal order.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { hasDamagedDisk } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { type ClockSettings, nodesOf } from '../parameters.ts'

@@ -1,7 +1,6 @@
 // What went wrong when a message is processed by two workers at once, or is stuck in the queue.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, overdueTimelineOf, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'

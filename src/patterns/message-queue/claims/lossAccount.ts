@@ -1,7 +1,7 @@
 // What went wrong when an accepted message is lost.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { diskDamagesOf } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account } from '../../../sim/violation.ts'
@@ -14,9 +14,7 @@ export function explainLoss(violation: QueueViolation): Account {
   const id = confirmation.message.call
   const loss = required(violation.evidence.at(-1))
   const { node, how, says } = describeLoss(loss, id)
-  const damage = [...violation.all('disk.lost'), ...violation.all('disk.corrupted')].find(({ keys }) =>
-    keys.includes(keyOf(id)),
-  )
+  const damage = diskDamagesOf(violation).find(({ keys }) => keys.includes(keyOf(id)))
   const delivery = deliveriesOf(violation, id).at(-1)
   const isDeleted = !violation.settings.acknowledge
   const earlier = [

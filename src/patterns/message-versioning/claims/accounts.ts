@@ -1,7 +1,6 @@
 // What went wrong when a consumer rejects or misreads a message.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

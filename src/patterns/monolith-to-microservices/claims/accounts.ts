@@ -1,8 +1,9 @@
 // What went wrong, when a page lacks an order or a request fails.
 
+import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
 import type { Account, Labelled, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'

@@ -1,8 +1,8 @@
 // What went wrong in each violation: two sites that still differ, or an update that was overwritten or has disappeared.
 import { type DivergentCopy, explainDivergence } from '../../../pattern-parts/accounts/divergence.ts'
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import { hasSameJson, type Json } from '../../../sim/json.ts'
 import type { DiskWritten, TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'

@@ -1,9 +1,9 @@
 // What went wrong when the latest update did not reach every node.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { thinOut } from '../../../pattern-parts/accounts/thinOut.ts'
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { GossipSettings } from '../parameters.ts'

@@ -1,8 +1,7 @@
 // What went wrong when the backlog keeps growing.
 
-import { foldedValues } from '../../../pattern-parts/accounts/foldedValues.ts'
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { foldedValues } from '../../../pattern-parts/accounts/diagrams.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { PipelineSettings } from '../parameters.ts'

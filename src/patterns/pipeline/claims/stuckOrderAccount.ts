@@ -1,7 +1,6 @@
 // What went wrong when an order is stuck in the pipeline.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, overdueTimelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account, Mark, Violation } from '../../../sim/violation.ts'
 import { formatClockSeconds } from '../../../text/durations.ts'

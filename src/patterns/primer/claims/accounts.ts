@@ -1,6 +1,8 @@
 // What went wrong for a customer of the ticket shop.
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+
+import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import { findRepetition } from '../../../pattern-parts/accounts/repeatedRequest.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import type { MessageDelivered } from '../../../sim/trace.ts'

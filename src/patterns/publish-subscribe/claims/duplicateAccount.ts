@@ -1,7 +1,6 @@
 // What went wrong when a subscriber processes a message twice.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { lossMilestone, type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'

@@ -1,7 +1,6 @@
 // What went wrong when a receiver skips a message, or does not process it in time.
 
-import { messagesOfType } from '../../../pattern-parts/accounts/messagesOfType.ts'
-import { operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, overdueTimelineOf, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account } from '../../../sim/violation.ts'
 import { formatClockSeconds } from '../../../text/durations.ts'

@@ -1,6 +1,6 @@
 // Why a read was stale: its quorum missed the write, or the write lost on its timestamp.
 import type { ReadAnomaly } from '../../../pattern-parts/accounts/readAnomaly.ts'
-import { formatEntry } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { formatEntry } from '../../../pattern-parts/accounts/typedValues.ts'
 import { explainWrongRead } from '../../../pattern-parts/accounts/wrongRead.ts'
 import type { Version } from '../../../pattern-parts/algorithms/versions.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'

@@ -1,9 +1,10 @@
 // What went wrong on the replicas: a write that was lost, or a copy that was never repaired.
 
+import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
 import { type DivergentCopy, explainDivergence } from '../../../pattern-parts/accounts/divergence.ts'
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { entryLabel, formatEntry, formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import { disksFold } from '../../../sim/replay/diskSnapshot.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep } from '../../../sim/violation.ts'

@@ -1,5 +1,5 @@
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { thinOut } from '../../../pattern-parts/accounts/thinOut.ts'
+import { thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'

@@ -1,6 +1,8 @@
 // What went wrong when a request failed, was executed twice, or was retried in vain.
+
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
 import { findRepetition } from '../../../pattern-parts/accounts/repeatedRequest.ts'
 import { loadOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

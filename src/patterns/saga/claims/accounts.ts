@@ -1,6 +1,6 @@
 // What went wrong when a saga's steps and compensations do not add up.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

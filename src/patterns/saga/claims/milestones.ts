@@ -1,12 +1,8 @@
 // The events from which the accounts of a saga's violations are told.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import {
-  hasDamagedDisk,
-  lossMilestone,
-  type Milestone,
-  repeatMilestone,
-} from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lossMilestone, type Milestone, repeatMilestone } from '../../../pattern-parts/accounts/timeline.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { DiskWritten } from '../../../sim/trace.ts'
 import type { Violation } from '../../../sim/violation.ts'

@@ -1,6 +1,6 @@
 // What went wrong when a saga never ends.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, overdueTimelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account, EventOf } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'

@@ -1,8 +1,10 @@
 // What went wrong, for each claim of the service registry pattern.
 
-import { explainFailedOperation, lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
+import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -127,7 +129,7 @@ export function explainUndiscovered(violation: RegistryViolation): Account {
       kind: 'lanes',
       bars: [{ node, from: joined.t, to: null, label, isWrong: true }],
       arrows: lost ? [arrowOf(violation, lost, { label: { en: 'register', fr: 'enregistrement' } })] : [],
-      line: { t: violation.event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(violation.event.t),
     },
     limit: violation.nodes().registry?.status === 'up' ? undefined : NO_DISCOVERY,
   }

@@ -1,9 +1,10 @@
 // What went wrong when a read missed a key or its latest value, or when a request failed.
 
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf, barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { arrowOf, barOf, causesOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import { explainWrongRead } from '../../../pattern-parts/accounts/wrongRead.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
 import type { AccessOf } from '../../../sim/history/calls.ts'

@@ -1,7 +1,8 @@
 // What went wrong, for the log shipper's claims.
 
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { arrowOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -98,7 +99,7 @@ export function explainLateLine(violation: SidecarViolation): Account {
       kind: 'lanes',
       bars: [{ node: 'volume', from: written.t, to: removal?.t ?? null, label: lineLabel(line), isWrong: true }],
       arrows,
-      line: { t: violation.event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(violation.event.t),
     },
     limit: removal?.type === 'disk.lost' ? ONE_COPY : isUnreachable ? UNREACHABLE_COLLECTOR : undefined,
   }

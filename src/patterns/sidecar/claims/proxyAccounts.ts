@@ -1,8 +1,9 @@
 // What went wrong, for the proxy's claims.
 
+import { deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'
-import { required } from '../../../pattern-parts/accounts/parts.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -154,7 +155,7 @@ export function explainLingeringSidecar(violation: SidecarViolation): Account {
       kind: 'lanes',
       points: [{ node: 'app', t: exit.t, label: exited }],
       bars: [{ node: 'sidecar', from: restart?.t ?? exit.t, to: null, label, isWrong: true }],
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
   }
 }

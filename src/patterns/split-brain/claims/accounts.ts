@@ -1,10 +1,12 @@
 // What went wrong when the storage accepted a stale write, or when the tokens did not increase.
 
-import { lostRecordStep } from '../../../pattern-parts/accounts/lostRecord.ts'
-import { arrowOf, causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
-import type { SplitBrainTrace } from '../protocol/trace.ts'
+import { LEDGER_KEY } from '../protocol/storage.ts'
+import { type SplitBrainTrace, TOKEN_KEY } from '../protocol/trace.ts'
 import { historyFold, termStartedBy, writeSettledBy } from './history.ts'
 
 type Run = Violation<SplitBrainSettings, SplitBrainTrace>
@@ -25,7 +27,7 @@ const takeoverStep = (event: AccountStep['event'], node: string, token: number):
 
 /** The restart at which the node that issues this server's tokens had forgotten the last one. */
 const findLostToken = (violation: Run, server: string) =>
-  lostRecordStep(violation, violation.variant === 'lease' ? 'lock' : server, 'token', LAST_TOKEN)
+  lostRecordStep(violation, violation.variant === 'lease' ? 'lock' : server, TOKEN_KEY, LAST_TOKEN)
 
 export function explainStaleWrite(violation: Run): Account {
   const accepted = required(violation.cited('message.sent').at(-1))
@@ -40,7 +42,7 @@ export function explainStaleWrite(violation: Run): Account {
   const isUnaware = current.node !== node && required(term).t < takeover.t && takeover.t < write.t
   const forgotten =
     violation.settings.fencing && token < current.token
-      ? lostRecordStep(violation, 'storage', 'kept', LAST_TOKEN)
+      ? lostRecordStep(violation, 'storage', LEDGER_KEY, LAST_TOKEN)
       : findLostToken(violation, node)
   const stale = { label: { en: 'stale write', fr: 'écriture périmée' }, isWrong: true }
   return {

@@ -14,7 +14,7 @@ import type { NodeInput } from '../../../sim/model.ts'
 import type { Received, Signal } from '../../../sim/node.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
 import { BEFORE_FIRST_TOKEN, type Granted, type Lead, type Refused } from './messages.ts'
-import { cancelTimer, send, startTimer, tokenRecords } from './trace.ts'
+import { cancelTimer, send, startTimer, TOKEN_KEY, tokenRecords } from './trace.ts'
 
 export interface Server {
   readonly self: Omit<NodeInput<SplitBrainSettings>, 'disk'>
@@ -49,7 +49,7 @@ export function initialContext({ disk, ...self }: NodeInput<SplitBrainSettings>)
     leaseMs: self.settings.lease,
     voters: self.variant === 'lease' ? ['lock'] : servers.filter((id) => id !== self.id),
     needed: { quorum: Math.floor(servers.length / 2), lease: 1 }[self.variant] ?? 0,
-    token: tokenRecords.read('token', disk.token) ?? BEFORE_FIRST_TOKEN,
+    token: tokenRecords.read(TOKEN_KEY, disk[TOKEN_KEY]) ?? BEFORE_FIRST_TOKEN,
     // Every server knows that the first one is the initial leader.
     leader: self.restarted || self.id === servers[0] ? null : (servers[0] ?? null),
     // A restarted server may have granted a lease that it has forgotten, so it waits for its election timeout.
@@ -67,7 +67,7 @@ function resetElectionTimer({ self, servers, leaseMs }: Server, delayMs = leaseM
   return self.variant === 'manual' ? cancelTimer('look') : startTimer(delayMs + (rank * leaseMs) / 5, 'look')
 }
 
-const saveToken = (token: number): readonly Effect[] => [tokenRecords.write('token', token), SYNC]
+const saveToken = (token: number): readonly Effect[] => [tokenRecords.write(TOKEN_KEY, token), SYNC]
 const readStorage = (token: number) => send('storage', { type: 'read', token })
 
 /** The lowest token of this server's series that exceeds every token it knows. */

@@ -7,7 +7,7 @@ import { shownFields } from '../../../pattern-parts/node/shownFields.ts'
 import type { Received } from '../../../sim/node.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
 import { BEFORE_FIRST_TOKEN, type Lead } from './messages.ts'
-import { send, tokenRecords } from './trace.ts'
+import { send, TOKEN_KEY, tokenRecords } from './trace.ts'
 
 interface Lock {
   readonly leaseMs: number
@@ -26,7 +26,7 @@ export const lockMachine = reducerMachine<Lock, Received<Lead>, SplitBrainSettin
   id: 'lock',
   start: ({ settings, disk, restarted }) => ({
     leaseMs: settings.lease,
-    token: tokenRecords.read('token', disk.token) ?? BEFORE_FIRST_TOKEN,
+    token: tokenRecords.read(TOKEN_KEY, disk[TOKEN_KEY]) ?? BEFORE_FIRST_TOKEN,
     holder: null,
     until: restarted ? null : 0,
   }),
@@ -44,7 +44,7 @@ export const lockMachine = reducerMachine<Lock, Received<Lead>, SplitBrainSettin
       const next = token + 1
       return {
         update: { token: next, holder: from, until: elapsed + leaseMs },
-        effects: [tokenRecords.write('token', next), SYNC, send(from, { type: 'granted', token: next, at })],
+        effects: [tokenRecords.write(TOKEN_KEY, next), SYNC, send(from, { type: 'granted', token: next, at })],
       }
     },
   },

@@ -25,7 +25,9 @@ interface Storage {
   readonly ledger: Ledger
 }
 
-export const ledgerRecords = diskRecords<Ledger>((key) => key === 'kept')
+export const LEDGER_KEY = 'kept'
+
+export const ledgerRecords = diskRecords<Ledger>((key) => key === LEDGER_KEY)
 
 export const sumOf = ({ by }: Pick<Ledger, 'by'>) => Object.values(by).reduce((sum, own) => sum + own, 0)
 
@@ -34,7 +36,7 @@ const countForgotten = (ledger: Ledger) => Math.max(0, sumOf(ledger) - ledger.so
 
 const save = (ledger: Ledger, to: string, response: ReadResult | Written): HandlerResult<Storage> => ({
   update: { ledger },
-  effects: [ledgerRecords.write('kept', ledger), SYNC, send(to, response)],
+  effects: [ledgerRecords.write(LEDGER_KEY, ledger), SYNC, send(to, response)],
 })
 
 /** Wraps a handler, so that a request with a stale token is rejected. */
@@ -53,7 +55,7 @@ export const storageMachine = reducerMachine<Storage, Received<Read | Write>, Sp
   id: 'storage',
   start: ({ disk, settings }) => ({
     settings,
-    ledger: ledgerRecords.read('kept', disk.kept) ?? { token: BEFORE_FIRST_TOKEN, sold: 0, by: {} },
+    ledger: ledgerRecords.read(LEDGER_KEY, disk[LEDGER_KEY]) ?? { token: BEFORE_FIRST_TOKEN, sold: 0, by: {} },
   }),
   on: {
     read: withFencing<Received<Read>>((ledger, { from, message: { token } }) => {

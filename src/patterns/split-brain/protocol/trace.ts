@@ -24,5 +24,7 @@ export interface SplitBrainTrace extends TraceTypes {
 
 export const { send, startTimer, cancelTimer, work } = typedEffects<Message, Timer>()
 
+export const TOKEN_KEY = 'token'
+
 /** The last token that a server knows, or that the lock service has issued. */
-export const tokenRecords = diskRecords<number>((key) => key === 'token')
+export const tokenRecords = diskRecords<number>((key) => key === TOKEN_KEY)

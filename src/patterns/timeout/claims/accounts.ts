@@ -1,6 +1,8 @@
 // What went wrong when a server kept an abandoned call, or the client waited too long.
-import { lostMessageStep } from '../../../pattern-parts/accounts/failedOperation.ts'
-import { barOf, operationOf, required } from '../../../pattern-parts/accounts/parts.ts'
+
+import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
+import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { MessageDelivered, MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'

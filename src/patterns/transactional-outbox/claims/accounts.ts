@@ -1,6 +1,6 @@
 // What went wrong when an event is published without its commit, takes effect twice, or is published out of order.
 
-import { causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { lossMilestone, type Milestone, repeatMilestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { Account } from '../../../sim/violation.ts'

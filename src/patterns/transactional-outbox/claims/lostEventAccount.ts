@@ -1,12 +1,8 @@
 // What went wrong when the event of a committed order does not reach the broker in time.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import {
-  hasDamagedDisk,
-  lossMilestone,
-  type Milestone,
-  overdueTimelineOf,
-} from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { lossMilestone, type Milestone, overdueTimelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { Account } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'

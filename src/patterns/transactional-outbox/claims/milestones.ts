@@ -1,8 +1,9 @@
 // The events from which the accounts of violations are told.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../pattern-parts/accounts/registerCalls.ts'
-import { hasDamagedDisk, type Milestone } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import type { Milestone } from '../../../pattern-parts/accounts/timeline.ts'
+import { formatTyped } from '../../../pattern-parts/accounts/typedValues.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Mark, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

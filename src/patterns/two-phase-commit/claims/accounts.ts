@@ -1,7 +1,8 @@
 // What went wrong when the nodes disagree about a transfer.
 
-import { causesOf, required } from '../../../pattern-parts/accounts/parts.ts'
-import { hasDamagedDisk, lossMilestone, type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { lossMilestone, type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Account, EventOf, Mark, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

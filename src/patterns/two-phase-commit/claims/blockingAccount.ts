@@ -1,6 +1,6 @@
 // What went wrong when a bank stays in doubt.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import { lossMilestone, type Milestone, overdueTimelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { DiskWritten, MessageSent } from '../../../sim/trace.ts'
 import type { Account } from '../../../sim/violation.ts'

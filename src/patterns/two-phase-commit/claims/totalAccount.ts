@@ -1,10 +1,10 @@
 // What went wrong when the balances no longer add up to their initial total.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
 import type { Milestone } from '../../../pattern-parts/accounts/timeline.ts'
 import type { Account } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { formatEuros } from '../../../text/numbers.ts'
+import { formatAmount, formatEuros } from '../../../text/numbers.ts'
 import { accountsOf, isAccount, OPENING_BALANCE } from '../protocol/accounts.ts'
 import {
   disagreementTimeline,
@@ -17,11 +17,9 @@ import {
 import { disksFold, entriesOf } from './disks.ts'
 import { netChange } from './safety.ts'
 
-const euros = (amount: number): LocalizedText => ({ en: formatEuros(amount, 'en'), fr: formatEuros(amount, 'fr') })
-
 export function explainWrongTotal(violation: TwoPhaseViolation): Account {
   const net = netChange(violation.fold(disksFold))
-  const { en, fr } = euros(Math.abs(net))
+  const { en, fr } = formatAmount(Math.abs(net))
   const money =
     net < 0
       ? { en: `${en} disappeared`, fr: `Il manque ${fr}` }
@@ -58,7 +56,7 @@ function explainWrongBalance(violation: TwoPhaseViolation, net: number, money: L
   const cause = isWrite
     ? { en: `after a write by @${node}`, fr: `depuis une écriture de @${node}` }
     : { en: `when @${node} lost data from its disk`, fr: `depuis que @${node} a perdu des données sur son disque` }
-  const [total, expected] = [euros(initial + net), euros(initial)]
+  const [total, expected] = [formatAmount(initial + net), formatAmount(initial)]
   const says = {
     en: `The balances now add up to ${total.en} instead of ${expected.en}.`,
     fr: `La somme des soldes est désormais de ${total.fr}, au lieu de ${expected.fr}.`,

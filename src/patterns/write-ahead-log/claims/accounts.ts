@@ -1,7 +1,8 @@
 // What went wrong in a recovery, for each claim.
 
-import { required } from '../../../pattern-parts/accounts/parts.ts'
-import { hasDamagedDisk, type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../pattern-parts/accounts/events.ts'
+import { type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, Mark, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

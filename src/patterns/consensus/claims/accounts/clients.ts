@@ -1,9 +1,10 @@
 // The accounts of what clients see: a read that returns the wrong value, and a request that gets no result.
 
+import { causesOf, required } from '../../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../../pattern-parts/accounts/failedOperation.ts'
-import { causesOf, required } from '../../../../pattern-parts/accounts/parts.ts'
 import type { ReadAnomaly } from '../../../../pattern-parts/accounts/readAnomaly.ts'
-import { formatEntry, type RegisterCall } from '../../../../pattern-parts/accounts/registerCalls.ts'
+import type { RegisterCall } from '../../../../pattern-parts/accounts/registerCalls.ts'
+import { formatEntry } from '../../../../pattern-parts/accounts/typedValues.ts'
 import { explainWrongRead } from '../../../../pattern-parts/accounts/wrongRead.ts'
 import { findElectionTrouble } from '../../../../pattern-parts/election/accounts.ts'
 import { electionStep, listElections } from '../../../../pattern-parts/raft/accounts.ts'

@@ -1,6 +1,6 @@
 // The accounts of the four properties of Raft's log. A position counts from 0, and an index from 1.
 
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
 import { listElections } from '../../../../pattern-parts/raft/accounts.ts'
 import type { Account, AccountStep } from '../../../../sim/violation.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'

@@ -1,8 +1,8 @@
 // What the accounts of Raft's log share: a server's log at a cited event, and the steps that often explain it.
 
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../../pattern-parts/accounts/registerCalls.ts'
-import { diskLossLimit, findRestarts } from '../../../../pattern-parts/accounts/restarts.ts'
+import { diskLossLimit, findRestarts } from '../../../../pattern-parts/accounts/dataLoss.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
+import { formatTyped } from '../../../../pattern-parts/accounts/typedValues.ts'
 import { RAFT_NEEDS_DISKS } from '../../../../pattern-parts/raft/accounts.ts'
 import type { NodeContext, NodeState } from '../../../../sim/trace.ts'
 import type { AccountStep, Mark, Violation } from '../../../../sim/violation.ts'

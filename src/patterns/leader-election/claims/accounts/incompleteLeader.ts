@@ -1,7 +1,8 @@
 // The account of a Raft leader that lacks a confirmed write.
 
-import { arrowOf, required } from '../../../../pattern-parts/accounts/parts.ts'
-import { diskLossLimit, findRestarts } from '../../../../pattern-parts/accounts/restarts.ts'
+import { diskLossLimit, findRestarts } from '../../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
 import { RAFT_NEEDS_DISKS } from '../../../../pattern-parts/raft/accounts.ts'
 import { isUpToDate } from '../../../../pattern-parts/raft/log.ts'
 import { voteIn } from '../../../../pattern-parts/raft/votes.ts'

@@ -1,6 +1,7 @@
 // The account of nodes that have not agreed on a leader in time.
 
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
+import { deadlineAt } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
 import { findElectionTrouble } from '../../../../pattern-parts/election/accounts.ts'
 import type { Account, AccountStep, Violation } from '../../../../sim/violation.ts'
 import { formatClockSeconds } from '../../../../text/durations.ts'
@@ -53,7 +54,7 @@ export function explainMissingLeader(violation: ElectionViolation): Account {
       },
     ],
     steps: [...findCauses(violation, side, state.since), { event, says }],
-    diagram: { kind: 'lanes', bars, line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } } },
+    diagram: { kind: 'lanes', bars, line: deadlineAt(event.t) },
   }
 }
 

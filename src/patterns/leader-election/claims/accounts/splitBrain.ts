@@ -1,7 +1,8 @@
 // The account of two leaders at once, in the bully and ring algorithms.
 
-import { lostMessageStep } from '../../../../pattern-parts/accounts/failedOperation.ts'
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
+import { deadlineAt } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../../pattern-parts/accounts/lostMessage.ts'
 import { rank } from '../../../../pattern-parts/election/rank.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../../sim/violation.ts'
@@ -49,7 +50,7 @@ export function explainSplitBrain(violation: ElectionViolation): Account {
         label: 'leader',
         isWrong: node === lower,
       })),
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
     limit: {
       en: 'This algorithm cannot tell a slow or unreachable leader from a crashed one, and it needs no majority to elect another. Raft does need one.',

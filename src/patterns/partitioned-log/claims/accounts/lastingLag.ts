@@ -1,7 +1,7 @@
 // What went wrong when a group does not catch up.
 
-import { foldedValues } from '../../../../pattern-parts/accounts/foldedValues.ts'
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
+import { foldedValues } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
 import { overdueTimelineOf } from '../../../../pattern-parts/accounts/timeline.ts'
 import type { Account, QuantityDiagram, Violation } from '../../../../sim/violation.ts'
 import { formatDuration } from '../../../../text/durations.ts'

@@ -1,8 +1,8 @@
 // What went wrong when a record that counted as written is missing from its partition.
 
-import { messagesOfType } from '../../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
-import { hasDamagedDisk, type Milestone, timelineOf } from '../../../../pattern-parts/accounts/timeline.ts'
+import { hasDamagedDisk } from '../../../../pattern-parts/accounts/dataLoss.ts'
+import { messagesOfType, required } from '../../../../pattern-parts/accounts/events.ts'
+import { type Milestone, timelineOf } from '../../../../pattern-parts/accounts/timeline.ts'
 import type { NodeContext } from '../../../../sim/trace.ts'
 import type { Account, Violation } from '../../../../sim/violation.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'

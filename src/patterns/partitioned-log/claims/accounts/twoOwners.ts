@@ -1,7 +1,6 @@
 // What went wrong when two consumers of a group both act as the owner of a partition.
 
-import { messagesOfType } from '../../../../pattern-parts/accounts/messagesOfType.ts'
-import { required } from '../../../../pattern-parts/accounts/parts.ts'
+import { messagesOfType, required } from '../../../../pattern-parts/accounts/events.ts'
 import { type Milestone, timelineOf } from '../../../../pattern-parts/accounts/timeline.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import type { Account, Violation } from '../../../../sim/violation.ts'

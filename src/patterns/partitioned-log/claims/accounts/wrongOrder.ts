@@ -1,8 +1,7 @@
 // What went wrong when a group processes two records with the same key out of order.
 
-import { messagesOfType } from '../../../../pattern-parts/accounts/messagesOfType.ts'
-import { operationOf, required } from '../../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../../pattern-parts/accounts/registerCalls.ts'
+import { messagesOfType, operationOf, required } from '../../../../pattern-parts/accounts/events.ts'
+import { formatTyped } from '../../../../pattern-parts/accounts/typedValues.ts'
 import type { MessageSent } from '../../../../sim/trace.ts'
 import type { Account, Violation } from '../../../../sim/violation.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'

@@ -1,8 +1,9 @@
 // The accounts of two chosen values, and of a value that was announced although it was never chosen.
 
-import { arrowOf, required } from '../../../../pattern-parts/accounts/parts.ts'
-import { formatTyped } from '../../../../pattern-parts/accounts/registerCalls.ts'
-import { diskLossLimit, findRestarts, type Restart } from '../../../../pattern-parts/accounts/restarts.ts'
+import { diskLossLimit, findRestarts, type Restart } from '../../../../pattern-parts/accounts/dataLoss.ts'
+import { arrowOf } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
+import { formatTyped } from '../../../../pattern-parts/accounts/typedValues.ts'
 import type { MessageDelivered, MessageSent } from '../../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../../sim/violation.ts'
 import { mentionAll } from '../../../../text/mentions.ts'

@@ -1,6 +1,7 @@
 // The account of a proposer whose ballots never succeed.
 
-import { arrowOf, required } from '../../../../pattern-parts/accounts/parts.ts'
+import { arrowOf, deadlineAt } from '../../../../pattern-parts/accounts/diagrams.ts'
+import { required } from '../../../../pattern-parts/accounts/events.ts'
 import type { MessageSent } from '../../../../sim/trace.ts'
 import type { Account, Violation } from '../../../../sim/violation.ts'
 import { formatClockSeconds } from '../../../../text/durations.ts'
@@ -46,7 +47,7 @@ export function explainNoDecision(violation: PaxosViolation): Account {
     diagram: {
       kind: 'lanes',
       ...(arrows.length > 0 ? { arrows } : { bars: [{ node, from: invoked.t, to: null, label, isWrong: true }] }),
-      line: { t: event.t, label: { en: 'deadline', fr: 'échéance' } },
+      line: deadlineAt(event.t),
     },
   }
 }

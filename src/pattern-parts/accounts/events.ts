@@ -1,4 +1,4 @@
-// Small parts from which a claim builds the account of its violation.
+// Finds the events that an account tells of: operations, messages and causes.
 
 import type { Settings } from '../../sim/run.ts'
 import {
@@ -8,7 +8,7 @@ import {
   type TraceEvent,
   type TraceTypes,
 } from '../../sim/trace.ts'
-import type { EventOf, Labelled, LanesDiagram, Violation } from '../../sim/violation.ts'
+import type { Violation } from '../../sim/violation.ts'
 
 /** For an event that every violation of the claim has. If it is missing, the account is dropped and the tests fail. */
 export function required<Value>(value: Value | undefined | null): Value {
@@ -27,23 +27,6 @@ export function operationOf<T extends TraceTypes>({ all }: Violation<Settings, T
     invoked: required(all('operation.invoked').find((event) => event.id === id)),
     completed: all('operation.completed').find((event) => event.id === id),
   }
-}
-
-export function barOf({ invoked, completed }: ClientOperation<TraceTypes>, look: Labelled) {
-  return { ...look, node: invoked.client, from: invoked.t, to: completed?.t ?? null }
-}
-
-type MessageEvent<T extends TraceTypes> = EventOf<`message.${string}`, T>
-
-/** The arrow of the message that this event sends, delivers or drops. */
-export function arrowOf(
-  { all }: Violation,
-  { id, from, to }: MessageEvent<TraceTypes>,
-  look: Labelled,
-): NonNullable<LanesDiagram['arrows']>[number] {
-  const sent = required([...all('message.sent'), ...all('message.duplicated')].find((event) => event.id === id))
-  const arrivedAt = all('message.delivered').find((event) => event.id === id)?.t ?? null
-  return { ...look, from, to, sentAt: sent.t, arrivedAt }
 }
 
 /**
@@ -69,4 +52,19 @@ function isOriginOf(effect: TraceEvent<TraceTypes>, earlier: TraceEvent<TraceTyp
   // Pieces of work without an id share one name, so only the due time tells them apart.
   if (effect.type !== 'timer.fired' || earlier.type !== 'timer.set') return false
   return earlier.node === effect.node && earlier.timer === effect.timer && earlier.due === effect.t
+}
+
+interface MessageEvent {
+  readonly message: { readonly type: string }
+}
+
+/** The events whose message has one of these types, narrowed so that its fields can be read. */
+export function messagesOfType<Event extends MessageEvent, Type extends Event['message']['type']>(
+  events: readonly Event[],
+  ...types: readonly Type[]
+) {
+  const wanted: readonly string[] = types
+  return events.filter((event): event is Event & { readonly message: { readonly type: Type } } =>
+    wanted.includes(event.message.type),
+  )
 }
