@@ -36,8 +36,8 @@ export function explainDivergence(
   })
   const [{ node: first }, { node: second }] = copies
   const says = {
-    en: `The deadline passes, and @${first} still differs from @${second}.`,
-    fr: `L’échéance passe, et @${first} diffère toujours de @${second}.`,
+    en: `At the deadline, @${first} still differs from @${second}.`,
+    fr: `À l’échéance, @${first} diffère toujours de @${second}.`,
   }
   return {
     what: {

@@ -51,7 +51,7 @@ function describeEnd({ invoked: { client, t }, completed }: Operation, { en, fr 
         en: `${request.en} had to succeed, but failed after ${en}.`,
         fr: `${request.fr} devait aboutir, mais elle a échoué au bout de ${fr}.`,
       },
-      says: { en: `The request of @${client} ends in an error.`, fr: `La requête de @${client} se termine en erreur.` },
+      says: { en: `@${client}’s request fails.`, fr: `La requête de @${client} échoue.` },
     }
   return {
     label: { en: 'gave up', fr: 'abandon' },

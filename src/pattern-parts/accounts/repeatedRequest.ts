@@ -35,7 +35,7 @@ export function findRepetition(
     en: `@${client} sends the same request again.`,
     fr: `@${client} renvoie la même requête.`,
   }
-  const loss = lost ? [lostMessageStep(lost, { en: 'The response', fr: 'Le message de réponse' })] : []
+  const loss = lost ? [lostMessageStep(lost, { en: 'The response', fr: 'La réponse' })] : []
   return [...loss, { event: retry, says }]
 }
 

@@ -121,11 +121,22 @@ function describe({ kind, read, witness }: ReadAnomaly): LocalizedText {
       return { en: `${en}, although ${newer.en}.`, fr: `${fr}, alors que ${newer.fr}.` }
     }
     case 'failedWrite':
+      if (read.values.length === 0)
+        return {
+          en: `${en}, although its deletion was reported as failed.`,
+          fr: `${fr}, alors que sa suppression a été déclarée en échec.`,
+        }
       return {
         en: `${en}, although the write of that value was reported as failed.`,
         fr: `${fr}, alors que l’écriture de cette valeur a été déclarée en échec.`,
       }
     case 'neverWritten':
+      // Only a key that starts with a value can be wrongly empty without any write.
+      if (read.values.length === 0)
+        return {
+          en: `${en}, although that key had an initial value and no client had deleted it.`,
+          fr: `${fr}, alors que cette clé avait une valeur initiale et qu’aucun client ne l’avait supprimée.`,
+        }
       return {
         en: `${en}, a value that no client had written.`,
         fr: `${fr}, une valeur qu’aucun client n’avait écrite.`,

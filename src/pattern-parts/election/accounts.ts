@@ -95,7 +95,7 @@ function failedCampaignStep(violation: Violation, { event, isPreVote, term, vote
       : { en: '', fr: '' }
   const says = {
     en: `@${node} times out in term ${term} with only ${pluralize('en', votes, 'its own vote', `${votes} votes`)}.${split.en}`,
-    fr: `Le timeout de @${node} expire au mandat ${term}, avec ${pluralize('fr', votes, 'sa seule voix', `${votes} voix seulement`)}.${split.fr}`,
+    fr: `Au mandat ${term}, @${node} n’a que ${pluralize('fr', votes, 'sa propre voix', `${votes} voix`)} quand son timeout expire.${split.fr}`,
   }
   return { event, says }
 }

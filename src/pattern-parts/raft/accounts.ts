@@ -141,7 +141,7 @@ export function explainTwoLeaders(violation: Violation): Account {
   return {
     what: {
       en: `@${first.node} and @${second.node} both became the leader of term ${term}, although a term can have only one.`,
-      fr: `@${first.node} et @${second.node} ont tous deux dirigé le mandat ${term}, alors qu’un mandat ne peut avoir qu’un leader.`,
+      fr: `@${first.node} et @${second.node} sont tous deux devenus leader du mandat ${term}, alors qu’un mandat ne peut en avoir qu’un.`,
     },
     marks: [...marks, ...(isThirdNode ? [{ node: votes[0].voter, label: VOTED_TWICE }] : [])],
     steps: [

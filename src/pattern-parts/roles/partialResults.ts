@@ -40,7 +40,7 @@ export const gaps = choice(
   },
 )
 
-/** One remedy for each value of `gaps`, best first. */
+/** The values of `gaps` that tell the client that a part is missing, best first. */
 export const GAP_REMEDIES = [
   {
     id: 'mark-partial-results',
@@ -62,18 +62,6 @@ export const GAP_REMEDIES = [
       fr: 'Une seule source lente ou en panne fait échouer toute la requête.',
     },
     parameters: { gaps: 'refused' },
-  },
-  {
-    id: 'hide-gaps',
-    title: {
-      en: 'Leave out the missing parts without saying so',
-      fr: 'Omettre les parties manquantes sans le signaler',
-    },
-    cost: {
-      en: 'The client cannot tell a partial result from a complete one, so this suits only parts that are optional.',
-      fr: 'Le client ne distingue plus un résultat partiel d’un résultat complet : cela ne convient qu’à des parties facultatives.',
-    },
-    parameters: { gaps: 'hidden' },
   },
 ] as const satisfies readonly Remedy[]
 

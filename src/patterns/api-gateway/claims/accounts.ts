@@ -25,7 +25,7 @@ export function explainForgedAccess(violation: GatewayViolation): Account {
   return {
     what: {
       en: `@${server} served a request from @${client} that carried no valid token.`,
-      fr: `@${server} a servi une requête de @${client} qui ne portait pas de jeton valide.`,
+      fr: `@${server} a servi une requête de @${client} sans jeton valide.`,
     },
     marks: [
       { node: server, label, isWrong: true },

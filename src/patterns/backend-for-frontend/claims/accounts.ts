@@ -64,7 +64,7 @@ const LOST_RULE = {
 
 const SEPARATE_COPIES = {
   en: 'Copies of a rule can always drift apart. To change the price on every screen, use the shared pricing service and change it there.',
-  fr: 'Des copies d’une règle peuvent toujours diverger. Pour changer le prix sur tous les écrans, activez le service de tarifs partagé et modifiez-le dans ce service.',
+  fr: 'Les copies d’une règle peuvent toujours diverger. Pour changer le prix sur tous les écrans, activez le service de tarifs partagé et modifiez-le dans ce service.',
 }
 
 export function explainStalePrice(violation: BffViolation): Account {
@@ -99,7 +99,7 @@ export function explainStalePrice(violation: BffViolation): Account {
   return {
     what: {
       en: `@${stale.client} showed ${oldPrice.en} on a screen that was opened after @${fresh.client} had shown the new price of ${newPrice.en}.`,
-      fr: `@${stale.client} a affiché ${oldPrice.fr}, alors que @${fresh.client} avait affiché le nouveau prix de ${newPrice.fr} avant même le début de ce chargement.`,
+      fr: `@${stale.client} a affiché ${oldPrice.fr} sur une page ouverte alors que @${fresh.client} avait déjà affiché le nouveau prix de ${newPrice.fr}.`,
     },
     marks: [
       {
@@ -136,7 +136,7 @@ function findPricing(violation: BffViolation, shown: OperationCompleted<BffTrace
 
 const SHARED_BACKEND = {
   en: 'Clients that share one backend all fail when it does. With a BFF for each, a crash affects only one client.',
-  fr: 'Des clients qui partagent un backend tombent tous en panne avec lui. Si chacun a son BFF, une panne ne touche qu’un seul client.',
+  fr: 'Les clients qui partagent un backend tombent tous en panne avec lui. Si chacun a son BFF, une panne ne touche qu’un seul client.',
 }
 
 export function explainBlankScreen(violation: BffViolation): Account {

@@ -163,9 +163,9 @@ function missedUpdateStep({ all }: CapViolation, missed: Request, { invoked }: R
     ({ to, message }) =>
       to === invoked.client && message.type === 'book' && (message.account[origin]?.call ?? -1) >= id,
   )
-  if (lost) return lostMessageStep(lost, { en: 'The account update', fr: 'Le message de mise à jour' })
+  if (lost) return lostMessageStep(lost, { en: 'The update', fr: 'La mise à jour' })
   const says = {
-    en: `The replica of @${invoked.client} does not have that transaction.`,
+    en: `@${invoked.client}’s replica does not have that transaction.`,
     fr: `Cette opération ne figure pas dans le réplica de @${invoked.client}.`,
   }
   return { event: invoked.t > required(missed.completed).t ? invoked : required(missed.completed), says }

@@ -44,7 +44,7 @@ export function explainNoRecovery(violation: BreakerViolation): Account {
   return {
     what: {
       en: `With no fault active, @breaker had ${within.en} to close, but it was still ${state.en}.`,
-      fr: `Aucune panne n’étant en cours, @breaker avait ${within.fr} pour se refermer, mais il était encore ${state.fr}.`,
+      fr: `En l’absence de panne, @breaker avait ${within.fr} pour se refermer, mais il était encore ${state.fr}.`,
     },
     marks: [{ node: 'breaker', label: { en: `still ${state.en}`, fr: `encore ${state.fr}` }, isWrong: true }],
     steps: [

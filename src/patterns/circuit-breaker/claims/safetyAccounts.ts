@@ -179,7 +179,7 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
   return {
     what: {
       en: `After ${streak.en}, @service had to be protected for ${wait.en}, but it was sent ${sent.en} within ${within.en}.`,
-      fr: `Après ${streak.fr}, il fallait protéger @service pendant ${wait.fr}, mais on lui a envoyé ${sent.fr} en ${within.fr}.`,
+      fr: `Après ${streak.fr}, il fallait protéger @service pendant ${wait.fr}, mais ${sent.fr} lui ${pluralize('fr', calls.length, 'a été envoyé', 'ont été envoyés')} en ${within.fr}.`,
     },
     marks: [{ node: 'service', label: { en: 'not protected', fr: 'sans protection' }, isWrong: true }],
     steps: [
@@ -196,7 +196,7 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
         event: lastCall,
         says: {
           en: `By now, ${sent.en} ${pluralize('en', calls.length, 'has', 'have')} gone to @service.`,
-          fr: `On a maintenant envoyé ${sent.fr} à @service.`,
+          fr: `À ce stade, ${sent.fr} ${pluralize('fr', calls.length, 'est parti', 'sont partis')} vers @service.`,
         },
       },
     ],

@@ -20,7 +20,7 @@ export const remedies: readonly Remedy<BreakerSettings>[] = [
     },
     cost: {
       en: 'A quiet client has to make up synthetic calls, and a busy one has to hold some back.',
-      fr: 'Un client peu actif doit générer des appels artificiels, et un client très actif doit en retenir.',
+      fr: 'Un client peu actif doit générer des appels artificiels, et un client très actif doit en différer une partie.',
     },
     parameters: { requestRate: 10 },
   },

@@ -148,10 +148,9 @@ function findLateUpdate(violation: StoreViolation, { missed, ops }: Story) {
     return undefined
   const entry = formatEntry(missed.key, valuesOf(missed.value))
   const lost = violation.all('message.dropped').find(isUpdate)
-  if (lost)
-    return { sent, step: lostMessageStep(lost, { en: `The update ${entry}`, fr: `Le message portant ${entry}` }) }
+  if (lost) return { sent, step: lostMessageStep(lost, { en: `The update ${entry}`, fr: `La mise à jour ${entry}` }) }
   const says = {
-    en: `The update ${entry} has not reached the replica of @${invoked.client} yet.`,
+    en: `The update ${entry} has not reached @${invoked.client}’s replica yet.`,
     fr: `La mise à jour ${entry} n’a pas encore atteint le réplica de @${invoked.client}.`,
   }
   return { sent, step: { event: invoked, says } }

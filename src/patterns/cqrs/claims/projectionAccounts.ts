@@ -104,7 +104,7 @@ function explainUnexplainedTotals(event: EventOf<'disk.synced'>): Account {
   }
 }
 
-const NOTIFICATION = { en: 'The notification', fr: 'L’avis de publication' }
+const NOTIFICATION = { en: 'The notification', fr: 'La notification' }
 
 export function explainMissingEvent(violation: Run): Account {
   const { byNode } = projectionsAfter(violation)
@@ -143,7 +143,7 @@ export function explainMissingEvent(violation: Run): Account {
   return {
     what: {
       en: `@${node} had still not applied ${name.en} after waiting ${wait.en} for it, although it had been stored.`,
-      fr: `@${node} n’avait toujours pas appliqué ${name.fr} au bout de ${wait.fr}, malgré son enregistrement dans le stockage.`,
+      fr: `@${node} n’avait toujours pas appliqué ${name.fr} au bout de ${wait.fr}, alors que celui-ci était bien enregistré.`,
     },
     marks: [missing],
     steps: [

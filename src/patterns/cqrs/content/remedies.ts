@@ -35,10 +35,10 @@ export const remedies: readonly Remedy<CqrsSettings>[] = [
   },
   {
     id: 'catch-up',
-    title: { en: 'Fetch missed events from the store', fr: 'Aller chercher les événements manqués dans le stockage' },
+    title: { en: 'Fetch missed events from the store', fr: 'Récupérer les événements manqués dans l’event store' },
     cost: {
       en: 'Each subscription polls the store, even when there are no new events.',
-      fr: 'Chaque abonnement interroge régulièrement le stockage, même sans nouvel événement.',
+      fr: 'Chaque abonnement interroge régulièrement l’event store, même sans nouvel événement.',
     },
     parameters: { catchUp: true },
   },

@@ -25,8 +25,8 @@ export const remedies: readonly Remedy<SyncSettings>[] = [
     id: 'gracePeriod',
     title: { en: 'Keep tombstones for 60 days', fr: 'Conserver les tombstones pendant 60 jours' },
     cost: {
-      en: 'Tombstones take up space for longer, and a longer absence still outlasts them.',
-      fr: 'Les tombstones occupent de la place plus longtemps, et une absence plus longue leur survit encore.',
+      en: 'Tombstones take up space for longer, and an absence can still outlast them.',
+      fr: 'Les tombstones occupent de la place plus longtemps, et une absence peut toujours dépasser ce délai.',
     },
     parameters: { graceTime: 60 },
   },

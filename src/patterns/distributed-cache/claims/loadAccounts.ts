@@ -87,7 +87,7 @@ export function explainFailedRequest(violation: Run): Account {
   const query = sent.find(({ message }) => message.type === 'query' && message.call === id)
   const says = {
     en: '@db has a full queue, so it rejects the request.',
-    fr: 'La file d’attente de @db est pleine, d’où le rejet de la requête.',
+    fr: '@db rejette la requête, car sa file d’attente est pleine.',
   }
   const account = explainFailedOperation(violation, [
     ...(query ? [loadStep(violation, query, false)] : []),

@@ -186,7 +186,7 @@ function findLostInvalidation(violation: Run, { key, since, cached }: StaleEntry
       ? Object.hasOwn(message.rows, key)
       : (message.type === 'delete' || message.type === 'set') && message.call !== undefined && message.key === key
   const lost = all('message.dropped').find(({ t, message }) => t >= since.t && carriesChange(message))
-  if (lost) return [lostMessageStep(lost, { en: 'The notification', fr: 'L’avis de modification' })]
+  if (lost) return [lostMessageStep(lost, { en: 'The notification', fr: 'La notification' })]
   const unacknowledged = all('message.dropped').find(
     ({ t, message }) => t >= since.t && message.type === 'updated' && message.key === key,
   )

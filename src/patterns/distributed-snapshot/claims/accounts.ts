@@ -118,7 +118,7 @@ export function explainUnfinishedSnapshot(violation: Run): Account {
       }
     : silent
       ? {
-          en: `@${client} is still waiting for the report of @${silent}.`,
+          en: `@${client} is still waiting for @${silent}’s report.`,
           fr: `@${client} attend toujours le rapport de @${silent}.`,
         }
       : {

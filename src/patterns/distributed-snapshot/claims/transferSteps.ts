@@ -97,7 +97,7 @@ export function diagramOf(violation: Run, { sent, amount, sender, receiver }: Co
   const pointOf = ({ event, node, balance }: Cut) => ({
     node,
     t: event.t,
-    label: { en: `records ${formatAmount(balance).en}`, fr: `note ${formatAmount(balance).fr}` },
+    label: { en: `records ${formatAmount(balance).en}`, fr: `enregistre ${formatAmount(balance).fr}` },
   })
   const arrow = arrowOf(violation, sent, { label: formatAmount(amount), isWrong: true })
   return { kind: 'lanes', arrows: [arrow], points: [pointOf(sender), pointOf(receiver)] }

@@ -67,7 +67,7 @@ export function explainMissedFailure(violation: HeartbeatViolation): Account {
   return {
     what: {
       en: `@${MONITOR} still considered @${node} alive ${en} after ${isStuck ? 'its worker thread had hung' : 'it had crashed'}.`,
-      fr: `@${MONITOR} comptait encore @${node} parmi les vivants ${fr} après ${isStuck ? 'le blocage de son thread de travail' : 'son crash'}.`,
+      fr: `@${MONITOR} croyait encore @${node} en vie ${fr} après ${isStuck ? 'le blocage de son thread de travail' : 'son crash'}.`,
     },
     marks: [
       { node: MONITOR, label: { en: 'missed a failure', fr: 'panne non détectée' }, isWrong: true },
@@ -81,7 +81,7 @@ export function explainMissedFailure(violation: HeartbeatViolation): Account {
         event,
         says: {
           en: `At the deadline, @${MONITOR} does not list @${node} as dead.`,
-          fr: `À l’échéance, @${MONITOR} ne compte pas @${node} parmi les morts.`,
+          fr: `À l’échéance, @${MONITOR} ne considère pas @${node} comme mort.`,
         },
       },
     ],
@@ -193,10 +193,10 @@ function explainOutdatedVerdict(violation: HeartbeatViolation): Account {
   return {
     what: {
       en: `@${MONITOR} still listed @${node} as dead ${en} after it had restarted.`,
-      fr: `@${MONITOR} comptait encore @${node} parmi les morts ${fr} après son redémarrage.`,
+      fr: `@${MONITOR} tenait encore @${node} pour mort ${fr} après son redémarrage.`,
     },
     marks: [
-      { node: MONITOR, label: { en: 'outdated verdict', fr: 'verdict périmé' }, isWrong: true },
+      { node: MONITOR, label: { en: 'outdated verdict', fr: 'verdict obsolète' }, isWrong: true },
       { node, label: ALIVE },
     ],
     steps: [
@@ -206,7 +206,7 @@ function explainOutdatedVerdict(violation: HeartbeatViolation): Account {
         event,
         says: {
           en: `@${MONITOR} still lists @${node} as dead.`,
-          fr: `@${MONITOR} compte toujours @${node} parmi les morts.`,
+          fr: `@${MONITOR} tient toujours @${node} pour mort.`,
         },
       },
     ],

@@ -77,10 +77,7 @@ function findRetry(violation: DepositViolation, original: Arrival, copy: Arrival
   const lost = violation
     .all('message.dropped')
     .find(({ t, message }) => message.type === 'response' && message.call === copy.message.call && t <= retry.event.t)
-  return [
-    lossMilestone(lost, { en: 'The response message', fr: 'Le message de réponse' }, { en: 'response', fr: 'réponse' }),
-    retry,
-  ]
+  return [lossMilestone(lost, { en: 'The response', fr: 'La réponse' }, { en: 'response', fr: 'réponse' }), retry]
 }
 
 /** The start of a sentence that says why the service took the copy for a new deposit. It is empty if nothing shows why. */

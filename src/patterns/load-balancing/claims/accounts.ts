@@ -94,7 +94,7 @@ function forwardStep({ nodes, settings }: LoadBalancingViolation, event: Sent): 
   const reason = !settings.healthChecks
     ? {
         en: `runs no health checks, so it keeps @${to} in rotation`,
-        fr: `ne fait aucun health check : il garde donc @${to} en service`,
+        fr: `ne fait aucun health check : il garde donc @${to} dans la rotation`,
       }
     : !balancerFields.of(balancer).down?.includes(to)
       ? { en: `has not marked @${to} as unhealthy`, fr: `n’a pas retiré @${to} de la rotation` }
@@ -140,7 +140,7 @@ export function explainUnfairShare(violation: LoadBalancingViolation): Account {
   return {
     what: {
       en: `@${server} had been sent ${received} of @${from}’s ${total} requests, although its weight entitled it to ${share.en}.`,
-      fr: `@${server} s’était vu confier ${received} des ${total} requêtes de @${from}, alors que son poids lui en attribuait ${share.fr}.`,
+      fr: `@${from} avait envoyé ${received} de ses ${total} requêtes à @${server}, alors que le poids de ce serveur lui en attribuait ${share.fr}.`,
     },
     marks: [{ node: server, label: { en: `${gap.en} than its share`, fr: `${gap.fr} que sa part` }, isWrong: true }],
     steps: [...(removal ? [{ event: removal, says: removes }] : []), { event: last, says: sends }],
@@ -207,7 +207,7 @@ function findServerFailure({ trace }: LoadBalancingViolation, forwarded: Sent, c
   const { from, to } = forwarded
   for (const event of trace.slice(trace.lastIndexOf(forwarded))) {
     if (event.type === 'message.dropped' && event.id === forwarded.id)
-      return [lostMessageStep(event, { en: 'The request', fr: 'Le message' })]
+      return [lostMessageStep(event, { en: 'The request', fr: 'La requête' })]
     if (
       event.type === 'message.sent' &&
       event.from === to &&

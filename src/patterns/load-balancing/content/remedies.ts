@@ -8,7 +8,7 @@ export const remedies: readonly Remedy<LoadBalancingSettings>[] = [
     title: { en: 'Check the health of the servers', fr: 'Activer les health checks' },
     cost: {
       en: 'The checks add load, and requests still go to a failed server until enough of them have failed.',
-      fr: 'Ils ajoutent de la charge, et un serveur en panne reçoit des requêtes tant qu’il n’en a pas manqué assez.',
+      fr: 'Ils ajoutent de la charge, et un serveur en panne reçoit des requêtes jusqu’à ce qu’assez de health checks aient échoué.',
     },
     parameters: { healthChecks: true },
   },

@@ -59,8 +59,8 @@ function describeMissingField(node: string, { record, written, as, taken }: Read
   const { one, none } = required(OPTIONAL_FIELDS[name])
   const content = { en: `which has ${none.en}`, fr: `qui n’a ${none.fr}` }
   const requirement = {
-    en: `@${node} reads it with version ${as}, which requires ${one.en},`,
-    fr: `@${node} la lit avec la version ${as}, qui exige ${one.fr},`,
+    en: `@${node} reads the order with version ${as}, which requires ${one.en},`,
+    fr: `@${node} lit la commande avec la version ${as}, qui exige ${one.fr},`,
   }
   if (taken === null)
     return {
@@ -77,7 +77,7 @@ function describeMissingField(node: string, { record, written, as, taken }: Read
     label: none,
     what: {
       en: `@${node} accepted order ${record.order} with ${none.en} and reported no error, although its schema requires one.`,
-      fr: `@${node} a accepté sans erreur la commande ${record.order}, qui n’avait ${none.fr} alors que son schéma l’exige.`,
+      fr: `@${node} a accepté en silence la commande ${record.order}, qui n’avait ${none.fr} alors que son schéma l’exige.`,
     },
     says: {
       en: `${requirement.en} but accepts it and leaves the field empty.`,
@@ -103,8 +103,8 @@ function describeMisreading(node: string, { by, record, as, taken }: Reading) {
       fr: `@${node} a lu le prix de la commande ${record.order} en euros, alors que @${by} l’exprimait en dollars.`,
     },
     says: {
-      en: `@${node} reads it with version ${as}, ${reason.en}.`,
-      fr: `@${node} la lit avec la version ${as}, ${reason.fr}.`,
+      en: `@${node} reads the order with version ${as}, ${reason.en}.`,
+      fr: `@${node} lit la commande avec la version ${as}, ${reason.fr}.`,
     },
   }
 }

@@ -17,7 +17,7 @@ export const remedies: readonly Remedy<ShopSettings>[] = [
     title: { en: 'Always route a user to the same side', fr: 'Toujours diriger un utilisateur du même côté' },
     cost: {
       en: 'Orders still stay behind when the share changes and a user moves to the other side.',
-      fr: 'Les commandes restent quand même sur place quand la part évolue et qu’un utilisateur change de côté.',
+      fr: 'Si la répartition évolue et qu’un utilisateur change de côté, ses commandes ne le suivent toujours pas.',
     },
     parameters: { sticky: true },
   },
@@ -35,7 +35,7 @@ export const remedies: readonly Remedy<ShopSettings>[] = [
     title: { en: 'Put a cache in front of the monolith', fr: 'Placer un cache devant le monolithe' },
     cost: {
       en: 'Public pages can be stale, and the pages of signed-in users gain nothing.',
-      fr: 'Les pages publiques peuvent être périmées, et celles des utilisateurs connectés n’y gagnent rien.',
+      fr: 'Les pages publiques peuvent être obsolètes, et celles des utilisateurs connectés n’y gagnent rien.',
     },
     variant: 'cachedMonolith',
   },
@@ -56,7 +56,7 @@ export const remedies: readonly Remedy<ShopSettings>[] = [
     title: { en: 'Put a cache in front of replicated services', fr: 'Placer un cache devant des services répliqués' },
     cost: {
       en: 'This architecture has the most processes to run, and public pages can be stale.',
-      fr: 'C’est l’architecture qui compte le plus de processus, et les pages publiques peuvent être périmées.',
+      fr: 'C’est l’architecture qui compte le plus de processus, et les pages publiques peuvent être obsolètes.',
     },
     variant: 'cache',
   },

@@ -50,7 +50,7 @@ export function explainDivergentSites(violation: SiteViolation): Account {
     .findLast(
       ({ to, message }) => [ahead, behind].includes(to) && message.type === 'change' && changes(message.product, key),
     )
-  const cause = lost && lostMessageStep(lost, { en: 'An update', fr: 'Un message de réplication' })
+  const cause = lost && lostMessageStep(lost, { en: 'An update', fr: 'Une mise à jour' })
   const copies = [copyAt(behind), copyAt(ahead)] as const
   return explainDivergence(violation, key, lost?.to === ahead ? [copies[1], copies[0]] : copies, cause)
 }

@@ -80,7 +80,7 @@ function findEndOfSpread({ variant, all, nodes }: Run): AccountStep[] {
   const stop = all('node.state').findLast(({ state }) => state === 'tired')
   if (!stop || Object.values(nodes()).some(({ state }) => state === 'informed')) return []
   const en = `@${stop.node} calls a node that is already informed, and is the last to stop gossiping.`
-  const fr = `@${stop.node} tombe sur un nœud déjà informé, et cesse à son tour de diffuser. C’était le dernier à le faire.`
+  const fr = `@${stop.node} contacte un nœud déjà informé, et cesse de diffuser la mise à jour. C’était le dernier à le faire.`
   return [{ event: stop, says: { en, fr } }]
 }
 

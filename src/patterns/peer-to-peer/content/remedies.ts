@@ -7,7 +7,7 @@ export const remedies: readonly Remedy<GossipSettings>[] = [
     id: 'keep-pushing',
     title: {
       en: 'Push the update in every round, without ever stopping',
-      fr: 'Pousser la mise à jour à chaque tour, sans jamais s’arrêter',
+      fr: 'Diffuser la mise à jour en push à chaque tour, sans jamais s’arrêter',
     },
     cost: {
       en: 'Nodes keep sending the update long after every node has it.',

@@ -199,9 +199,7 @@ export function explainStaleRead(violation: PrimerViolation): Account {
           fr: `Un achat est confirmé : il reste ${remaining.fr}.`,
         },
       },
-      ...(lost && answer.from === REPLICA
-        ? [lostMessageStep(lost, { en: 'An update', fr: 'Un message de mise à jour' })]
-        : []),
+      ...(lost && answer.from === REPLICA ? [lostMessageStep(lost, { en: 'An update', fr: 'Une mise à jour' })] : []),
       {
         event: answer,
         says: {

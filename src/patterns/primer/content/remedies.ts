@@ -48,7 +48,7 @@ export const remedies: readonly Remedy<PrimerSettings>[] = [
     id: 'read-from-database',
     title: {
       en: 'Read from the database instead of the replica',
-      fr: 'Lire sur la base de données plutôt que sur le réplica',
+      fr: 'Lire dans la base de données plutôt que dans le réplica',
     },
     cost: {
       en: 'The database has to serve every read, and reads fail while it is down.',

@@ -47,7 +47,7 @@ export const remedies: readonly Remedy<PubSubSettings>[] = [
     title: { en: 'Use QoS 2, exactly once', fr: 'Passer en QoS 2, exactement une fois' },
     cost: {
       en: 'Each delivery takes four packets, and both sides must store its state.',
-      fr: 'Chaque livraison demande quatre paquets, et les deux parties doivent enregistrer son état.',
+      fr: 'Chaque livraison demande quatre paquets, et l’émetteur comme le destinataire doivent en enregistrer l’état.',
     },
     parameters: { qos: '2', subscribedQos: '2' },
   },

@@ -55,8 +55,8 @@ export function explainLostWrite(violation: StoreViolation): Account {
   const lost = { label: { en: `${label} lost`, fr: `${label} perdu` }, isWrong: true }
   const rest = survivor
     ? {
-        en: 'no disk held it or any write that may replace it',
-        fr: 'aucun disque ne la détenait, pas plus qu’une écriture en droit de la remplacer',
+        en: 'no disk held it or any write that supersedes it',
+        fr: 'aucun disque ne contenait ni cette écriture, ni une autre qui la remplace',
       }
     : {
         en: `no disk held any value for ${formatTyped(key)}`,
@@ -109,7 +109,7 @@ function missedWriteStep({ all, settings }: StoreViolation, write: number, repli
     to === replica && message.type === 'WRITE' && message.id === write
   const lost = all('message.dropped').find(isForReplica)
   if (lost) {
-    const { event, says } = lostMessageStep(lost, { en: 'The newer write', fr: 'Le message d’écriture' })
+    const { event, says } = lostMessageStep(lost, { en: 'The newer write', fr: 'La nouvelle écriture' })
     const hints = all('disk.written').filter(({ key }) => key === hintRecord(replica))
     if (hints.some((record) => includesWrite(Object.values(hintRecords.writtenBy(record) ?? {}).flat(), write)))
       return { event, says }

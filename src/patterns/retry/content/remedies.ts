@@ -17,7 +17,7 @@ export const remedies: readonly Remedy<RetrySettings>[] = [
     title: { en: 'Drop queued requests that have expired', fr: 'Écarter de la file les requêtes expirées' },
     cost: {
       en: 'The service has to know the client’s timeout, and the retries still reach it.',
-      fr: 'Le service doit connaître le timeout du client, et il reçoit toujours autant de retries.',
+      fr: 'Le service doit connaître le timeout du client, et les retries lui parviennent toujours.',
     },
     parameters: { dropExpired: true },
   },

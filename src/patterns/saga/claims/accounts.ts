@@ -52,14 +52,14 @@ export function explainWrongOutcome(violation: SagaViolation): Account {
   const isAtResult = result.event.t === violation.event.t
   const says = isAtResult
     ? {
-        en: `@${result.node} reports the saga as ${label.en}, but the step of @${node} is ${state.en}.`,
+        en: `@${result.node} reports the saga as ${label.en}, but @${node}’s step is ${state.en}.`,
         fr: `@${result.node} annonce que la saga est ${label.fr}, mais l’étape de @${node} ${state.fr}.`,
       }
-    : { en: `The step of @${node} is ${state.en}.`, fr: `L’étape de @${node} ${state.fr}.` }
+    : { en: `@${node}’s step is ${state.en}.`, fr: `L’étape de @${node} ${state.fr}.` }
   const steps = isAtResult ? findHistory(violation, saga, node, 3) : [result, ...findHistory(violation, saga, node, 2)]
   return {
     what: {
-      en: `${reported.en}, but the step of @${node} was ${state.en}.`,
+      en: `${reported.en}, but @${node}’s step was ${state.en}.`,
       fr: `${reported.fr}, alors que l’étape de @${node} ${state.fr}.`,
     },
     ...timelineOf(violation, steps, { event: violation.event, node, label: state.label, says }),
@@ -90,12 +90,12 @@ function describeNetEffect(times: number): LocalizedText & { readonly label: Loc
     }
   if (times === 1)
     return {
-      en: 'left in effect',
-      fr: 'est toujours en vigueur',
+      en: 'still in effect',
+      fr: 'est toujours effective',
       label: { en: 'not compensated', fr: 'non compensée' },
     }
   if (times === 0)
-    return { en: 'not in effect', fr: 'n’est pas en vigueur', label: { en: 'step missing', fr: 'étape manquante' } }
+    return { en: 'not in effect', fr: 'n’est pas effective', label: { en: 'step missing', fr: 'étape manquante' } }
   return {
     en: 'compensated more often than performed',
     fr: 'a été compensée plus souvent qu’exécutée',
@@ -116,18 +116,18 @@ export function explainEarlyCompensation(violation: SagaViolation): Account {
   const { node, saga } = last
   const later = required(violation.cited('disk.written')[0]).node
   const says = {
-    en: `@${node} compensates its step, although that of @${later} is still in effect.`,
-    fr: `@${node} compense son étape, alors que celle de @${later} est toujours en vigueur.`,
+    en: `@${node} compensates its step, although @${later}’s step is still in effect.`,
+    fr: `@${node} compense son étape, alors que celle de @${later} est toujours effective.`,
   }
   return {
     what: {
-      en: `@${node} compensated its step of saga ${saga} while a later step, that of @${later}, was still in effect.`,
-      fr: `@${node} a compensé son étape de la saga ${saga} alors qu’une étape ultérieure, celle de @${later}, était toujours en vigueur.`,
+      en: `@${node} compensated its step of saga ${saga} while @${later}’s later step was still in effect.`,
+      fr: `@${node} a compensé son étape de la saga ${saga} alors qu’une étape ultérieure, celle de @${later}, était toujours effective.`,
     },
     ...timelineOf(violation, findHistory(violation, saga, later, 3), { ...last, says }),
     marks: [
       { node, label: { en: 'undone too early', fr: 'compensée trop tôt' }, isWrong: true },
-      { node: later, label: { en: 'still in effect', fr: 'toujours en vigueur' } },
+      { node: later, label: { en: 'still in effect', fr: 'toujours effective' } },
     ],
     limit: diskLimitOf(violation),
   }

@@ -37,7 +37,7 @@ export function explainCallToDead(violation: RegistryViolation): Account {
     },
     marks: [
       { node: instance, label, isWrong: true },
-      { node: caller, label: { en: 'stale list', fr: 'liste périmée' } },
+      { node: caller, label: { en: 'stale list', fr: 'liste obsolète' } },
     ],
     steps: [
       ...heartbeats.slice(-1).map((event) => ({
@@ -112,7 +112,7 @@ export function explainUndiscovered(violation: RegistryViolation): Account {
         event: joined,
         says: { en: `@${node} starts, and tries to register.`, fr: `@${node} démarre et tente de s’enregistrer.` },
       },
-      ...(lost ? [lostMessageStep(lost, { en: 'The registration', fr: 'Le message d’enregistrement' })] : []),
+      ...(lost ? [lostMessageStep(lost, { en: 'The registration', fr: 'La demande d’enregistrement' })] : []),
       ...omission.map((event) => ({
         event,
         says: {

@@ -155,7 +155,7 @@ export function explainFailedRequest(violation: Run): Account {
   if (error && queued >= violation.settings.queue) {
     const says = {
       en: `@${shard} has a full queue, so it rejects the request.`,
-      fr: `La file d’attente de @${shard} est pleine, d’où le rejet de la requête.`,
+      fr: `@${shard} rejette la requête, car sa file d’attente est pleine.`,
     }
     const account = explainFailedOperation(violation, [routing, { event: error, says }])
     const overloaded = { node: shard, label: { en: 'queue full', fr: 'file pleine' }, isWrong: true }

@@ -7,7 +7,7 @@ export const remedies: readonly Remedy<ShardingSettings>[] = [
     id: 'redirects',
     title: {
       en: 'Redirect the requests for keys that have moved',
-      fr: 'Rediriger les requêtes sur les clés déplacées',
+      fr: 'Rediriger les requêtes qui visent une clé déplacée',
     },
     cost: {
       en: 'A redirected request takes an extra round trip, and each shard must know the placement.',

@@ -29,7 +29,7 @@ export const remedies: readonly Remedy<SidecarSettings>[] = [
     title: { en: 'Do not retry orders', fr: 'Ne pas réessayer les commandes' },
     cost: {
       en: 'Every transient error reaches the client, even one that a retry would have hidden.',
-      fr: 'Chaque erreur passagère remonte au client, même celles qu’un retry aurait masquées.',
+      fr: 'Toutes les erreurs transitoires remontent au client, même celles qu’un retry aurait masquées.',
     },
     parameters: { proxyRetries: 0, appRetries: 0 },
   },

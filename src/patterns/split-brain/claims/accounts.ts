@@ -44,7 +44,7 @@ export function explainStaleWrite(violation: Run): Account {
     violation.settings.fencing && token < current.token
       ? lostRecordStep(violation, 'storage', LEDGER_KEY, LAST_TOKEN)
       : findLostToken(violation, node)
-  const stale = { label: { en: 'stale write', fr: 'écriture périmée' }, isWrong: true }
+  const stale = { label: { en: 'stale write', fr: 'écriture obsolète' }, isWrong: true }
   return {
     what: {
       en: `@storage accepted a write from @${node} with token ${token}, although it had already recognized @${current.node} as the leader, with token ${current.token}.`,

@@ -54,7 +54,7 @@ const STANCES = {
 
 const DISKS_MUST_LAST = {
   en: 'Two-phase commit assumes that a disk never loses a forced write.',
-  fr: 'Le commit en deux phases suppose qu’un disque ne perd jamais une écriture forcée.',
+  fr: 'La validation en deux phases suppose qu’un disque ne perd jamais une écriture forcée.',
 }
 
 export const diskLimitOf = (violation: TwoPhaseViolation) => (hasDamagedDisk(violation) ? DISKS_MUST_LAST : undefined)

@@ -13,7 +13,7 @@ import type { TwoPhaseViolation } from './accounts.ts'
 
 const COORDINATOR_DOWN = {
   en: 'Two-phase commit blocks while the coordinator is down, because a bank that has voted yes cannot decide alone.',
-  fr: 'Le commit en deux phases bloque tant que le coordinateur est en panne, car une banque qui a voté oui ne peut pas décider seule.',
+  fr: 'La validation en deux phases bloque tant que le coordinateur est en panne, car une banque qui a voté oui ne peut pas décider seule.',
 }
 
 const BANK_DOWN = {
@@ -48,11 +48,7 @@ export function explainBlocking(violation: TwoPhaseViolation): Account {
     )
   const steps = [
     start,
-    lossMilestone(
-      lostDecision,
-      { en: 'The decision message', fr: 'Le message de décision' },
-      { en: 'decision', fr: 'décision' },
-    ),
+    lossMilestone(lostDecision, { en: 'The decision', fr: 'La décision' }, { en: 'decision', fr: 'décision' }),
     request && !isDown(node)
       ? requestMilestone(request, isDown(COORDINATOR))
       : findForgottenTransfer(violation, prepared, tx),

@@ -5,6 +5,7 @@ import { required } from '../../../pattern-parts/accounts/events.ts'
 import { type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, Mark, Violation } from '../../../sim/violation.ts'
+import { withDe } from '../../../text/grammar.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { WalSettings } from '../parameters.ts'
@@ -42,7 +43,7 @@ function describeValue({ key, found, expected }: WrongValue): LocalizedText {
   if (found === undefined) return { en: `a table without ${was}`, fr: `une table sans ${was}` }
   if (expected === undefined)
     return { en: `${is}, a key that should not exist`, fr: `${is}, une clé qui ne devrait pas exister` }
-  return { en: `${is} instead of ${was}`, fr: `${is} au lieu de ${was}` }
+  return { en: `${is} instead of ${was}`, fr: `${is} au lieu ${withDe(was)}` }
 }
 
 function wrongValueMilestone(event: Milestone['event'], wrong: WrongValue, how: LocalizedText): Milestone & Mark {

@@ -70,7 +70,7 @@ function findSilence({ all, settings }: LogViolation, node: string, until: numbe
   const timeout = formatDuration(settings.sessionTimeout * US_PER_MS)
   const says = {
     en: `From here on, @controller receives no heartbeat from @${node} for more than the session timeout of ${timeout.en}.`,
-    fr: `À partir de là, @controller ne reçoit aucun heartbeat de @${node} pendant plus de ${timeout.fr}, la durée d’une session.`,
+    fr: `À partir de là, @controller ne reçoit aucun heartbeat de @${node} pendant plus de ${timeout.fr}, soit le timeout de session.`,
   }
   return { event, node: CONTROLLER, label: { en: 'silence begins', fr: 'début du silence' }, says }
 }
