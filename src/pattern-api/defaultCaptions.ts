@@ -9,6 +9,7 @@ import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { mention, mentionLabel } from '../text/mentions.ts'
 import type { Caption, Captions } from './caption.ts'
+import { describeViolation } from './describeViolation.ts'
 
 interface CaptionState {
   readonly patternState: unknown
@@ -135,14 +136,6 @@ function defaultCaptionFor(event: TraceEvent, { since, down }: CaptionState, cla
     default:
       return null
   }
-}
-
-/**
- * Returns the caption for a violated claim. It assigns no blame, because whether the claim's assumptions hold depends
- * on all the faults of the run.
- */
-export function describeViolation({ title }: Claim): LocalizedText {
-  return { en: `Violated: ${title.en}.`, fr: `Propriété violée : ${title.fr}.` }
 }
 
 function describeLifecycleEvent(node: string, event: TraceEvent, elapsed: LocalizedText): LocalizedText | null {

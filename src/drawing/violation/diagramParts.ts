@@ -26,10 +26,9 @@ export function wrapText(text: string, width: number): string[] {
   return lines
 }
 
-/** A dashed line is a limit, and is drawn over the bars that cross it. */
 export function drawLine(canvas: Canvas, points: readonly Point[], stroke: string, dashes?: string): void {
   canvas.add('line', {
-    layer: dashes ? 'mark' : 'link',
+    layer: 'link',
     x: 0,
     y: 0,
     path: pathThrough(points),

@@ -38,7 +38,8 @@ export function layOutLanes(diagram: LanesDiagram, { width, lang, nameOf }: Diag
     .filter(({ from, to }) => from !== to)
     .map((bar) => {
       const tag = { text: labelIn(lang, bar), isWrong: bar.isWrong, style: 'note' } as const
-      return { ...bar, tag, to: bar.to ?? NEVER, width: tagWidthOf(tag) }
+      // A tight label in its bar reads better than one above it.
+      return { ...bar, tag, to: bar.to ?? NEVER, width: tagWidthOf(tag) - SPACE.box }
     })
   const times = [
     ...periods.flatMap(({ from, to }) => [from, to]),

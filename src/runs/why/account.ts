@@ -1,6 +1,7 @@
 // Asks a claim what went wrong. This needs only the trace, so the sentence can be shown immediately.
-import { describeViolation } from '../../pattern-api/defaultCaptions.ts'
+
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { describeViolation } from '../../pattern-api/describeViolation.ts'
 import { resolveDeep } from '../../pattern-api/nodeMentions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'

@@ -84,7 +84,7 @@ test('a link opens the explanation, which follows edits, and a shared link inclu
   await page.goto(`./${EXPLAINED}`)
   await expect(clock).toHaveText(/^2\.810/)
   expect((await lab.readShareDialog()).link).toContain('&why=no-double-effect&')
-  await lab.panel.getByRole('switch', { name: 'Idempotency key' }).click()
+  await lab.panel.getByRole('checkbox', { name: 'Idempotency key' }).click()
   await expect(panel.getByRole('status')).toContainText('This run does not violate')
   await page.keyboard.press('Control+z')
   await expect(compare).toBeVisible()
@@ -146,7 +146,7 @@ test('a challenge hides the remedies until it is solved, and then leads to the n
   const { panel, headline, compare } = whyOf(page)
   const task = page.getByRole('region', { name: challengeTexts.en.challenge })
   const attempt = './#/leader-election?challenge=two-leaders&do=partition+n1,n2+|+n3,n4,n5+at+1s'
-  await page.goto(`${attempt}&do=crash+n5+at+9s&why=one-leader`)
+  await page.goto(`${attempt}&do=crash+n5+at+3.9s&why=one-leader`)
   await expect(task.getByRole('status')).toContainText(challengeTexts.en.outcome.invalid)
   await expect(panel).toContainText(texts.afterChallenge)
   await expect(compare.or(panel.getByRole('link'))).toHaveCount(0)

@@ -48,7 +48,7 @@ test('a challenge opens from a link, is judged from the run, and is submitted as
 
   await lab.showPanel('challenges')
   await expect(lab.panel.getByRole('button', { name: /^done / })).toHaveText([/two leaders/])
-  await lab.panel.getByRole('button', { name: 'Jump to the tenth term' }).click()
+  await lab.panel.getByRole('button', { name: 'Jump to the tenth term', exact: true }).click()
   await expect(task).toContainText('reach term 10')
   await runCommand('challenge elect two leaders')
   await expect(task).toContainText('Votes are not written to disk')

@@ -1,6 +1,7 @@
 // A learner's own invariant in the page, and the search when a program only gets stuck under a fault.
 import type { Page } from '@playwright/test'
 import { searchTexts } from '../../../src/app/lab/search/texts.ts'
+import { whyTexts } from '../../../src/app/lab/why/texts.ts'
 import { exerciseTexts } from '../../../src/app/learn/exercise/texts.ts'
 import { PROGRAM_TIMEOUT_MS } from '../../../src/runs/timeLimit.ts'
 import { PROGRAM_TOO_SLOW } from '../../../src/search/result.ts'
@@ -51,6 +52,11 @@ test('an invariant is a claim for as long as it is in the code, and the search c
   await expect(dialog).toContainText('your invariant is false')
   await click(texts.skip)
   await expect(marker(new RegExp(`^Violated.*${TITLE}`))).toBeVisible()
+  await page.getByRole('main').getByRole('button', { name: 'Why?' }).click()
+  const explanation = page.getByRole('complementary', { name: whyTexts.en.title(TITLE) })
+  await expect(explanation).toContainText('Without this fault')
+  await expect(explanation).not.toContainText(whyTexts.en.whatPreventsIt)
+  await explanation.getByRole('button', { name: whyTexts.en.close }).click()
   await removeInvariant()
   await expect(code).toBeFocused()
 })

@@ -1,5 +1,5 @@
 // How a violation happened: the steps that led to it, among which are the faults that it needed.
-import { type ReactNode, useEffect } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import type { Explanation, Step } from '../../../runs/why/explanation.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -27,9 +27,13 @@ export function Steps({ explanation: { steps, faults, faultsNote }, endUs, child
   const { step: shown, isPlaying } = useShownStep()
   const reached = usePlayback(({ playheadUs }) => steps.findLast(({ at }) => at <= playheadUs))
   const otherFaults = faults.filter((fault) => !steps.includes(fault))
+  const section = useRef<HTMLElement>(null)
   useEffect(() => hideStep, [])
+  useEffect(() => {
+    if (shown) section.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
+  }, [shown])
   return (
-    <section>
+    <section ref={section}>
       <div className={css.row}>
         <h3>{texts.howItHappened}</h3>
         {steps.length > 0 && (
