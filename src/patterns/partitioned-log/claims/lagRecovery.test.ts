@@ -92,3 +92,12 @@ it('a member that has left does not excuse another group', () => {
 it('even a small lag has a deadline', () => {
   expect(judge([leader(5, 'b1', 0, 1)].reduce(next, start))).toMatchObject({ deadline: { due: progressUs + 5 } })
 })
+
+it('a group that keeps up tests the claim, until a fault requires it to recover', () => {
+  const judgementOf = (...history: readonly TraceEvent[]) => judge(history.reduce(next, start))
+  const written = leader(0, 'b1', 0, 5)
+  const restart: TraceEvent = { t: 9, type: 'node.restarted', node: 'b2' }
+  expect(judgementOf(written)).toMatchObject({ untested: 'notExercised' })
+  expect(judgementOf(written, committed(3, 5))).toEqual({ verdict: 'held' })
+  expect(judgementOf(written, committed(3, 5), restart)).toMatchObject({ untested: 'notExercised' })
+})

@@ -73,6 +73,10 @@ export function normalLagOf(settings: LogSettings): number {
 const wasDisturbed = ({ disturbance, membershipChangedAt }: LagRecovery) =>
   hasSeenFault(disturbance) || membershipChangedAt > 0
 
+/** Until there is a fault to recover from, keeping up with the producers is the only test. */
+const isKeepingUp = (state: LagRecovery) =>
+  !wasDisturbed(state) && Object.values(state.committed).some((offset) => offset > 0)
+
 /** The time of the last fault or membership change (µs). */
 function undisturbedFrom({ disturbance, membershipChangedAt }: LagRecovery): number {
   return Math.max(faultFreeSince(disturbance), membershipChangedAt)
@@ -226,7 +230,7 @@ export function lagDrains(settings: LogSettings): Monitor<LagRecovery> {
       }
       const deadline = deadlineOf(state, [...late, ...idle])
       if (deadline && late.length > 0) return { verdict: 'pending', ...deadline }
-      const judgement = isExcused ? SUSPENDED : state.isTested ? HELD : NOT_EXERCISED
+      const judgement = isExcused ? SUSPENDED : state.isTested || isKeepingUp(state) ? HELD : NOT_EXERCISED
       return withDeadline(judgement, deadline)
     },
   }
