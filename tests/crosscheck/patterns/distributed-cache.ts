@@ -35,6 +35,16 @@ function stalePeriods({ trace, run }: FinishedRun): StalePeriod[] {
   return periods
 }
 
+/** True if the cache was asked to store a value that the database no longer had. */
+function receivesOldValue({ trace }: FinishedRun): boolean {
+  return trace.some((event, at) => {
+    if (event.type !== 'message.delivered' || event.message.type !== 'set') return false
+    const shown = eventsOf(trace.slice(0, at), 'node.context').findLast(({ changes }) => changes.rows)
+    const rows = new Map(Object.entries(shown?.changes.rows ?? {}))
+    return event.message.value !== (rows.get(String(event.message.key)) ?? null)
+  })
+}
+
 /** A generous bound on a request that waits behind a full queue at the database (ms). */
 function slowestMs({ latency, jitter, serviceTime, queue, workers }: Settings): number {
   return (
@@ -61,7 +71,7 @@ export const crossCheck: CrossCheck = {
     'never-stale-for-good': (finished) => {
       const { settings, run, trace } = finished
       const periods = stalePeriods(finished)
-      if (periods.length === 0) return 'untested'
+      if (periods.length === 0) return receivesOldValue(finished) ? 'held' : 'untested'
       const isEventDriven = run.variant === 'eventFed'
       const limit = slowestMs(settings) * US_PER_MS + (isEventDriven ? Number(settings.pollInterval) * US_PER_S : 0)
       // An app never resends a lost delete, so a cut link does not excuse a stale entry.

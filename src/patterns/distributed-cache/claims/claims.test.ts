@@ -1,8 +1,16 @@
 // Runs in which a verdict depends on typed keys, lasting faults or late replies.
 import { expect, test } from 'vitest'
 import { resolveSettings } from '../../../pattern-api/settings.ts'
-import { countMessages, type RunSpec, simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
+import {
+  countMessages,
+  type RunSpec,
+  runMonitor,
+  simulateSituation,
+  simulateSpec,
+} from '../../../pattern-parts/testing/simulate.ts'
+import { HELD, NOT_EXERCISED } from '../../../sim/claim.ts'
 import pattern from '../pattern.ts'
+import { invalidatedWithin } from './staleness.ts'
 
 const simulate = (spec: Partial<RunSpec>) => simulateSpec(pattern, { untilMs: 10_000, ...spec })
 const MANUAL = { requestRate: 0, jitter: 0 }
@@ -34,6 +42,14 @@ test('a value that expires soon after its delete was lost has not been invalidat
   ]
   const { verdicts } = simulate({ parameters: { ...MANUAL, ttl: 1 }, interventions })
   expect(verdicts).toMatchObject({ 'never-stale-for-good': 'violated', 'stale-at-most-ttl': 'held' })
+})
+
+test('a stale value that the cache rejects tests the invalidation, but a fresh one does not', () => {
+  const { run, trace } = simulateSituation(pattern, 'late-store-refused')
+  const monitor = invalidatedWithin(500, false)
+  expect(runMonitor(monitor, trace)).toEqual(HELD)
+  const withoutWrite = simulate({ variant: 'leases', parameters: run.parameters })
+  expect(runMonitor(monitor, withoutWrite.trace)).toEqual(NOT_EXERCISED)
 })
 
 test.each(['constructor', '__proto__', 'unknown'])(

@@ -2,7 +2,7 @@
 
 import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
-import { exercisedBy, HELD, type Monitor, violatedBy } from '../../../sim/claim.ts'
+import { exercisedBy, HELD, type Monitor, NOT_EXERCISED, violatedBy } from '../../../sim/claim.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -15,6 +15,8 @@ interface Invalidations {
   readonly copies: Copies
   /** When an expired value became stale. It still has not been invalidated. */
   readonly expired: EventRef | null
+  /** True once an outdated value has reached the cache, whether or not it was stored. */
+  readonly hasStaleSet: boolean
 }
 
 function nextInvalidations(before: Invalidations, event: TraceEvent<CacheTrace>, id: number): Invalidations {
@@ -22,7 +24,14 @@ function nextInvalidations(before: Invalidations, event: TraceEvent<CacheTrace>,
   const key = event.type === 'timer.fired' ? expiringKeyOf(event.timer) : null
   const isInvalidated = event.type === 'message.sent' && event.message.type === 'done'
   const expired = isInvalidated ? null : (before.expired ?? (key === null ? null : ownValue(copies.stale, key)) ?? null)
-  return copies === before.copies && expired === before.expired ? before : { copies, expired }
+  const hasStaleSet = before.hasStaleSet || isStaleSet(event, copies)
+  const isSame = copies === before.copies && expired === before.expired && hasStaleSet === before.hasStaleSet
+  return isSame ? before : { copies, expired, hasStaleSet }
+}
+
+function isStaleSet(event: TraceEvent<CacheTrace>, { db }: Copies): boolean {
+  if (event.type !== 'message.delivered' || event.message.type !== 'set') return false
+  return isOutdated(db, event.message.key, event.message.value)
 }
 
 const HARMLESS: readonly InterventionKind[] = ['do', 'skew', 'fail']
@@ -33,8 +42,8 @@ const LOSSES: readonly InterventionKind[] = ['cut', 'partition', 'heal', 'drop',
  * an invalidation, so only faults that delay one are a reason to wait.
  */
 export function invalidatedWithin(withinMs: number, catchesUp: boolean): Monitor<unknown> {
-  return finishesInTime<Invalidations, CacheTrace>({
-    start: { copies: NO_COPIES, expired: null },
+  const monitor = finishesInTime<Invalidations, CacheTrace>({
+    start: { copies: NO_COPIES, expired: null, hasStaleSet: false },
     next: nextInvalidations,
     outstanding: ({ copies, expired }) => [...Object.values(copies.stale), ...(expired ? [expired] : [])],
     withinMs,
@@ -42,6 +51,12 @@ export function invalidatedWithin(withinMs: number, catchesUp: boolean): Monitor
     ignoredFaults: { harmless: catchesUp ? HARMLESS : [...HARMLESS, ...LOSSES], observers: ['client'] },
     ...(!catchesUp && { outageMs: 0 }),
   })
+  // An outdated value that the cache rejects leaves nothing to invalidate, but it tests the claim too.
+  const judge: typeof monitor.judge = (progress) => {
+    const judgement = monitor.judge(progress)
+    return judgement === NOT_EXERCISED && progress.state.hasStaleSet ? HELD : judgement
+  }
+  return { ...monitor, judge }
 }
 
 interface Lifetimes {
