@@ -4,7 +4,14 @@ import type { Settings } from '../../../src/sim/run.ts'
 import type { TraceEvent, Untyped } from '../../../src/sim/trace.ts'
 import type { Violation } from '../../../src/sim/violation.ts'
 import { checkWaitsFinish, type Wait } from '../backlog.ts'
-import { type CrossCheck, eventsOf, type FaultPeriod, type FinishedRun, type NaiveVerdict } from '../naiveCheck.ts'
+import {
+  type CrossCheck,
+  eventsOf,
+  type FaultPeriod,
+  type FinishedRun,
+  faultPeriods,
+  type NaiveVerdict,
+} from '../naiveCheck.ts'
 
 const SUBSCRIBERS = ['sub1', 'sub2', 'sub3', 'sub4']
 const HANDLERS = ['email', 'analytics', 'gift']
@@ -50,12 +57,26 @@ function hasGap(finished: FinishedRun, id: string): boolean {
   })
 }
 
+/** True if the node handled a message while a fault could keep its acknowledgement from the broker. */
+function handlesWhileCutOff(finished: FinishedRun, id: string): boolean {
+  const isOnItsLinks = (fault: FaultPeriod['fault']) =>
+    fault.kind === 'partition' ||
+    ((fault.kind === 'cut' || fault.kind === 'drop') &&
+      [fault.link.a, fault.link.b].some((end) => end === id || end === '*'))
+  const handled = handledBy(finished.trace, id)
+  return faultPeriods(finished).some(
+    ({ fault, from, to }) => isOnItsLinks(fault) && handled.some(({ t }) => from <= t && t <= to),
+  )
+}
+
 function checkSafety(
-  { trace }: FinishedRun,
+  finished: FinishedRun,
   nodes: readonly string[],
   isViolatedAt: (id: string) => boolean,
 ): NaiveVerdict {
+  const { trace } = finished
   if (nodes.some(isViolatedAt)) return 'violated'
+  if (nodes.some((id) => handlesWhileCutOff(finished, id))) return 'held'
   const hasFault = trace.some(({ type }) => ['message.dropped', 'message.duplicated', 'node.crashed'].includes(type))
   return hasFault && nodes.some((id) => handledBy(trace, id).length > 0) ? 'held' : 'untested'
 }

@@ -1,4 +1,4 @@
-// Runs in which a delivery claim must not show a tick.
+// Runs at the edges of the delivery claims, which must show a tick only once they are tested.
 import { expect, test } from 'vitest'
 import { type RunSpec, runMonitor, simulateSpec } from '../../../pattern-parts/testing/simulate.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
@@ -36,6 +36,15 @@ test('delivery to all is still open while one durable subscriber is cut off', ()
 test('isolation is not tested until a handler fails', () => {
   const spec = { variant: 'inTurn', parameters: ONE_PER_SECOND, untilMs: 3500 }
   expect(judgementOf('handlers-isolated', spec)).toMatchObject({ untested: 'notExercised' })
+})
+
+test.each([
+  ['drop 100% on sub1->broker from 4s to 4.05s', undefined],
+  ['cut sub1->broker from 4s to 4.05s', undefined],
+  ['cut sub1->broker from 4.2s to 4.25s', 'notExercised'],
+])('QoS 0 is tested by a delivery that could not have been acknowledged: %s', (fault, untested) => {
+  const spec = { parameters: { ...ONE_PER_SECOND, qos: '0' }, interventions: [fault], untilMs: 6000 }
+  expect(judgementOf('at-most-once', spec)).toEqual({ verdict: 'held', untested })
 })
 
 test('a long backlog is counted in full', () => {

@@ -17,6 +17,8 @@ import {
   withDeadline,
 } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
+import { type Faults, findBarrier, selectsLink } from '../../../sim/interventions/activeFaults.ts'
+import { createDisturbanceTracker, UNDISTURBED } from '../../../sim/interventions/disturbance.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
 import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import type { Violation } from '../../../sim/violation.ts'
@@ -28,24 +30,36 @@ import { type Deliveries, deliveriesFold, receiverOf } from './deliveries.ts'
 
 const FAULTS: readonly TraceEvent<TraceTypes>['type'][] = ['message.dropped', 'message.duplicated', 'node.crashed']
 
+const trackDisturbance = createDisturbanceTracker({ harmless: [] })
+
+const cannotReachBroker = (faults: Faults, node: string) =>
+  findBarrier(faults, node, 'broker') !== null ||
+  faults.drops.some(({ link, percent }) => percent === 100 && selectsLink(link, node, 'broker'))
+
 /**
  * Checks `isViolation` whenever one of `receivers` handles a message. The claim is tested once one has handled a message, and a
- * packet was lost or duplicated or a node crashed.
+ * packet was lost or duplicated or a node crashed. QoS 0 has no acknowledgement to lose, so it is enough that one would have
+ * been lost.
  */
 export function checkEachDelivery(
   receivers: readonly string[],
   isViolation: (before: Deliveries, now: Deliveries, node: string) => boolean,
 ): Monitor<unknown> {
   const { start, next } = deliveriesFold('mqtt')
+  const initial = { deliveries: start, disturbance: UNDISTURBED, hasFault: false }
   return exercisedBy(
     (_, { state }) => state.hasFault && receivers.some((id) => receiverOf(state.deliveries, id).handled > 0),
-    safetyMonitor({ deliveries: start, hasFault: false }, (before, event: TraceEvent<PubSubTrace>, id, violate) => {
+    safetyMonitor(initial, (before, event: TraceEvent<PubSubTrace>, id, violate) => {
       const deliveries = next(before.deliveries, event, id)
-      const hasHandled =
-        event.type === 'node.context' && subscriberFields.changedBy(event).got && receivers.includes(event.node)
-      if (hasHandled && isViolation(before.deliveries, deliveries, event.node)) violate(id)
-      const hasFault = before.hasFault || (deliveries.published > 0 && FAULTS.includes(event.type))
-      return deliveries === before.deliveries && hasFault === before.hasFault ? before : { deliveries, hasFault }
+      const isIntervention = event.type === 'intervention' || event.type === 'intervention.ended'
+      const disturbance = isIntervention ? trackDisturbance(before.disturbance, event, id) : before.disturbance
+      let hasFault = before.hasFault || (deliveries.published > 0 && FAULTS.includes(event.type))
+      if (event.type === 'node.context' && subscriberFields.changedBy(event).got && receivers.includes(event.node)) {
+        if (isViolation(before.deliveries, deliveries, event.node)) violate(id)
+        hasFault ||= cannotReachBroker(disturbance.faults, event.node)
+      }
+      const isSame = deliveries === before.deliveries && hasFault === before.hasFault && !isIntervention
+      return isSame ? before : { deliveries, disturbance, hasFault }
     }),
   )
 }
