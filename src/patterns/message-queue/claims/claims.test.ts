@@ -24,6 +24,12 @@ test('a message is lost with the disk, even if the queue never restarts', () => 
   expect(run({}, faults).verdicts['not-lost']).toBe('violated')
 })
 
+test('a confirmation to the producer does not count as the processing of a message that has failed', () => {
+  const requests = [...sendCommands(1, '1s', ' poison=true'), ...sendCommands(1, '2s')]
+  const { verdicts, metrics } = run({}, [...requests, 'crash queue at 3.5s', 'disk lose queue at 3.6s'])
+  expect([verdicts['not-lost'], metrics.done]).toEqual(['violated', 1])
+})
+
 test('a message that a full disk could not store does not count as stuck', () => {
   const faults = ['disk full queue from 0.5s to 2s', ...sendCommands(1, '1s'), 'restart queue at 2s']
   const { verdicts, metrics } = run({}, faults, 60_000)

@@ -140,7 +140,8 @@ function next(state: State, event: TraceEvent<QueueTrace>, id: number, acknowled
       return finished === undefined ? state : { ...state, finished }
     }
     case 'node.context':
-      return afterAttempt(state, event, id)
+      // The producer shows a field `done` too, which counts its confirmed requests.
+      return event.node === 'producer' ? state : afterAttempt(state, event, id)
     default:
       return state
   }
