@@ -50,7 +50,11 @@ const ackedNotLost: NaiveCheck = (finished) => {
   const leaderEpochs = leaderEpochsOf(trace)
   const faults = faultPeriods(finished).map(({ fault }) => fault.kind)
   if (settings.acks === '0') {
-    if (eventsOf(trace, 'message.dropped').some(({ message }) => message.type === 'PRODUCE')) return 'violated'
+    const count = (events: readonly { readonly message: object }[], batch: object) =>
+      events.filter(({ message }) => JSON.stringify(message) === JSON.stringify(batch)).length
+    const dropped = eventsOf(trace, 'message.dropped').filter(({ message }) => message.type === 'PRODUCE')
+    const duplicates = eventsOf(trace, 'message.duplicated').filter(({ message }) => message.type === 'PRODUCE')
+    if (dropped.some(({ message }) => count(dropped, message) > count(duplicates, message))) return 'violated'
     // Without acknowledgements, the trace does not say which records a replaced leader had appended.
     return leaderEpochs.some(({ epoch }) => epoch > 0) || faults.includes('crash') ? 'borderline' : 'untested'
   }

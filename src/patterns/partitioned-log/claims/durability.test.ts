@@ -123,6 +123,19 @@ describe('with acks=0', () => {
     expect(violation('0', [...late, response('b1', 4)])).toEqual([2, 5])
   })
 
+  it.each([
+    { faults: ['drop 50% on p1->b1 from 990ms'], verdict: 'held', drops: 1 },
+    { faults: ['drop 100% on p1->b1 from 990ms'], verdict: 'violated', drops: 2 },
+  ])('a duplicated batch is lost only with its last copy: $faults', ({ faults, verdict, drops }) => {
+    const { trace, verdicts } = simulate({
+      parameters: { acks: '0', requestRate: 0 },
+      interventions: ['duplicate 100% on p1->b1 from 990ms', ...faults, 'ask p1 send key=foobar value=1 at 1s'],
+      untilMs: 2000,
+    })
+    const dropped = trace.filter((event) => event.type === 'message.dropped' && event.message.type === 'PRODUCE')
+    expect([dropped.length, verdicts['acked-not-lost']]).toEqual([drops, verdict])
+  })
+
   it('a dropped batch is lost', () => {
     const { t, ...sent } = produce('b1', 1)
     expect(

@@ -7,6 +7,7 @@ import type { LogSettings } from '../parameters.ts'
 import { brokerFields, type Leadership, leaderLogIn, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 import { epochAt } from '../protocol/broker/log.ts'
 import type { LogTrace } from '../protocol/trace.ts'
+import { addCopy, loseCopy, NO_SPARE_COPIES, type SpareCopies } from './spareCopies.ts'
 
 interface Acked {
   readonly epoch: number
@@ -26,6 +27,8 @@ interface Delivered {
   readonly node: string
   readonly partition: string
   readonly count: number
+  /** The id of the message that carried it. */
+  readonly message: number
   /** The trace event that delivered the batch, and the later deliveries to the same broker. */
   readonly id: number
   readonly later: readonly number[]
@@ -53,6 +56,7 @@ interface Durability {
   readonly isTested: boolean
   /** Used only with acks=0. */
   readonly delivered: readonly Delivered[]
+  readonly spares: SpareCopies
   readonly evidence: readonly number[] | null
   /** Absent if the evidence is about a batch that was never appended. */
   readonly loss?: Loss
@@ -127,8 +131,10 @@ function afterLogs(state: Durability, event: NodeContext, id: number): Durabilit
 // With acks=0, a record is also lost if it never reaches a leader, or if a broker receives it and does not append it.
 function afterEventWithoutAcks(state: Durability, event: TraceEvent<LogTrace>, id: number): Durability {
   switch (event.type) {
+    case 'message.duplicated':
+      return event.message.type === 'PRODUCE' ? { ...state, spares: addCopy(state.spares, event) } : state
     case 'message.dropped':
-      return event.message.type === 'PRODUCE' ? { ...state, evidence: [id] } : state
+      return event.message.type === 'PRODUCE' ? afterLostCopy(state, event.id, [id]) : state
     case 'message.delivered':
       return afterDelivery(state, event, id)
     case 'message.sent':
@@ -141,11 +147,18 @@ function afterEventWithoutAcks(state: Durability, event: TraceEvent<LogTrace>, i
   }
 }
 
-function afterDelivery(state: Durability, { message, to }: MessageDelivered<LogTrace>, id: number): Durability {
+function afterLostCopy(state: Durability, message: number, evidence: readonly number[]): Durability {
+  const spares = loseCopy(state.spares, message)
+  return spares ? { ...state, spares } : { ...state, evidence }
+}
+
+function afterDelivery(state: Durability, event: MessageDelivered<LogTrace>, id: number): Durability {
+  const { message, to } = event
   if (state.delivered.length === 0 && message.type !== 'PRODUCE') return state
   const delivered = state.delivered.map((one) => (one.node === to ? { ...one, later: [...one.later, id] } : one))
   if (message.type !== 'PRODUCE') return { ...state, delivered }
-  const batch = { node: to, partition: String(message.partition), count: message.records.length, id, later: [] }
+  const { partition, records } = message
+  const batch = { node: to, partition: String(partition), count: records.length, message: event.id, id, later: [] }
   return { ...state, delivered: [...delivered, batch] }
 }
 
@@ -159,7 +172,10 @@ function checkUnappended(
   const unappended = state.delivered.find((one) => {
     return one.node === node && (event.type === 'node.crashed' || one.later.includes(event.cause ?? -1))
   })
-  return unappended ? { ...state, evidence: [unappended.id, id] } : state
+  if (!unappended) return state
+  const delivered = state.delivered.filter((one) => one !== unappended)
+  const next = afterLostCopy({ ...state, delivered }, unappended.message, [unappended.id, id])
+  return next.evidence ? next : checkUnappended(next, event, id)
 }
 
 export function ackedNotLost(settings: LogSettings): Monitor<Durability, LogTrace> {
@@ -173,6 +189,7 @@ export function ackedNotLost(settings: LogSettings): Monitor<Durability, LogTrac
       damaged: [],
       isTested: false,
       delivered: [],
+      spares: NO_SPARE_COPIES,
       evidence: null,
     },
     next: (before, event, id) => {

@@ -12,12 +12,13 @@ import { CONTROLLER } from '../../protocol/config.ts'
 import { clusterFields } from '../../protocol/controller/fields.ts'
 import type { LogTrace } from '../../protocol/trace.ts'
 import { ackedNotLost, type Loss } from '../durability.ts'
+import { originalOf, type SpareCopies } from '../spareCopies.ts'
 
 type LogViolation = Violation<LogSettings, LogTrace>
 
 export function explainLostRecord(violation: LogViolation): Account {
-  const { loss } = violation.fold(ackedNotLost(violation.settings))
-  if (!loss) return explainUnappendedBatch(violation)
+  const { loss, spares } = violation.fold(ackedNotLost(violation.settings))
+  if (!loss) return explainUnappendedBatch(violation, spares)
   const { partition, acked, leader, isStartMissing } = loss
   const { node } = leader
   const isAckLate = acked.id > leader.id
@@ -136,7 +137,7 @@ function findElection(violation: LogViolation, { partition, leader }: Loss): Mil
 }
 
 /** With acks=0, a batch is also lost if it does not arrive, or if the broker does not append it. */
-function explainUnappendedBatch(violation: LogViolation): Account {
+function explainUnappendedBatch(violation: LogViolation, spares: SpareCopies): Account {
   const cited = [...violation.cited('message.dropped'), ...violation.cited('message.delivered')]
   const event = required(messagesOfType(cited, 'PRODUCE')[0])
   const {
@@ -145,7 +146,7 @@ function explainUnappendedBatch(violation: LogViolation): Account {
     id,
     message: { partition },
   } = event
-  const sent = violation.all('message.sent').find((one) => one.id === id)
+  const sent = violation.all('message.sent').find((one) => one.id === originalOf(spares, id))
   const sending = sent && {
     event: sent,
     label: { en: 'batch', fr: 'lot' },
