@@ -21,12 +21,14 @@ const MOCKING = ['src', 'build', 'gallery', 'record', 'tests']
 
 /**
  * A module that lists files must not be cached, or it would miss a file that is added later. Vitest knows this, but does
- * not recognize a glob that has a type argument.
+ * not recognize a glob that has a type argument, or an import whose path is a template.
  */
 const uncachedGlobs: Plugin = {
   name: 'uncached-globs',
   configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) => (sourceCode.includes('import.meta.glob<') ? false : ''))
+    experimental_defineCacheKeyGenerator(({ sourceCode }) =>
+      /import\.meta\.glob<|import\(`/.test(sourceCode) ? false : '',
+    )
   },
 }
 

@@ -4,6 +4,7 @@
 import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun, runOfCard, situationRun } from '../pattern-api/initialRuns.ts'
+import { RoleError } from '../pattern-api/role.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
 import { PATTERN_NOT_LOADED, unknownPattern } from '../patterns/loadPattern.ts'
 import type { Intervention } from '../sim/intervention.ts'
@@ -153,7 +154,9 @@ async function readPattern(
     return 'why' in result ? fail(result.why, 'design') : result
   }
   if (draft.design !== undefined) fail(errorTexts.designWithPattern, 'design')
-  const pattern = await load(id).catch(() => fail(PATTERN_NOT_LOADED))
+  const pattern = await load(id).catch((error) =>
+    fail(error instanceof RoleError ? { en: error.message, fr: error.message } : PATTERN_NOT_LOADED),
+  )
   return pattern ? { pattern } : fail(unknownPattern(id), 'pattern')
 }
 

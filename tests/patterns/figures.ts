@@ -52,11 +52,9 @@ export interface FigureLine {
 export function testFigures(pattern: Pattern): void {
   const { id } = pattern.card
   const loadChecks = checkFiles[`../../src/patterns/${id}/content/figureChecks.ts`]
-  // The starter is tested where it is kept, outside `src/patterns/`. It has no figures.
+  // The starter is tested where it is kept, outside `src/patterns/`. The `starter` stage checks its figure, in a copy.
   if (!existsSync(join(PATTERNS_DIR, id))) return
   const lessons = readLessons(id)
-  // A pattern that has just been created from the starter has none yet.
-  if (!loadChecks && !`${lessons.en}${lessons.fr}`.includes('figure:')) return
 
   test('the lessons have the same figures', () => {
     const [en, fr] = [lessons.en, lessons.fr].map((lesson) => readFigureLines(lesson).map(({ spec }) => spec))

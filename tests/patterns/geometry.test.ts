@@ -12,6 +12,9 @@ import { node } from '../../src/drawing/parts/node.ts'
 import { note } from '../../src/drawing/parts/text.ts'
 import { recent } from '../../src/drawing/parts/tokens.ts'
 import type { Picture } from '../../src/drawing/picture.ts'
+import type { Pattern } from '../../src/pattern-api/definePattern.ts'
+import { linkFactory, mesh } from '../../src/pattern-parts/topologies.ts'
+import { roles } from '../../src/templates/starter-pattern/content/roles.ts'
 import starter from '../../src/templates/starter-pattern/pattern.ts'
 import { findDrawingProblems } from './drawings.ts'
 import { samplesOfRun } from './extremes.ts'
@@ -88,8 +91,18 @@ describe('links', () => {
 })
 
 describe('a pattern’s picture', () => {
-  const samples = samplesOfRun(starter, { untilMs: 3000 })
-  const nodes = ring(['n1', 'n2', 'n3'].map((id) => node(id)))
+  const peers = ['n1', 'n2', 'n3']
+  const threePeers: Pattern = {
+    ...starter,
+    roles: { peer: { ...roles.store, kind: 'peer' } },
+    topology: (settings) => ({
+      nodes: peers.map((id) => ({ id, role: 'peer' })),
+      links: mesh(peers, linkFactory(settings)),
+      arrangement: 'ring',
+    }),
+  }
+  const samples = samplesOfRun(threePeers, { parameters: { requestRate: 0 }, untilMs: 3000 })
+  const nodes = ring(peers.map((id) => node(id)))
   const problemsOf = (scene: Picture<unknown>['scene'], description = '') =>
     findDrawingProblems({ scene, describe: () => description }, samples)
 

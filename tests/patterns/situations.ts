@@ -38,6 +38,7 @@ import { testFigures } from './figures.ts'
 import { findGrammarFaults } from './grammar.ts'
 import { loadPicture, toRecordedRun } from './pictures.ts'
 import type { PictureSample } from './sample.ts'
+import { findUnstyledMessages } from './shape/roles.ts'
 import { testWalkthroughs } from './walkthroughs.ts'
 
 type SeriesByChart = ReturnType<typeof createChartRecorder>['data']
@@ -64,7 +65,7 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
         const result = getSituation(id)
         expect(result.trace.find(({ type }) => type === 'limit')).toBeUndefined()
         expect(findGuaranteeViolations(pattern, result)).toEqual([])
-        expect(findUndeclaredMessages(pattern, result)).toEqual([])
+        expect(findUnstyledMessages(pattern, result)).toEqual([])
         expect(findUnexplainedStateChanges(pattern, result)).toEqual([])
         expect(findUndeclaredNearMisses(pattern, result)).toEqual([])
       },
@@ -207,12 +208,6 @@ function hasSafeguardOff({ parameters }: Pattern, run: Run): boolean {
     ({ id, safeguard, default: defaultValue }) =>
       safeguard && id in run.parameters && run.parameters[id] !== defaultValue,
   )
-}
-
-/** Returns the types of sent messages that are missing from the pattern's `messages`. */
-function findUndeclaredMessages({ messages }: Pattern, { trace }: RunResult): string[] {
-  const types = trace.flatMap((event) => (event.type === 'message.sent' ? [event.message.type] : []))
-  return [...new Set(types)].filter((type) => !(type in messages))
 }
 
 /** Returns the state changes that match no transition of the statechart, which the inspector could not explain. */

@@ -1,7 +1,7 @@
 // Runs `npm run new-pattern` in a copy of the project, then the checks that the new pattern must pass. The starter
 // itself is type-checked and linted with the rest of the project.
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -46,6 +46,15 @@ test('its own tests pass, and so do those that go through every pattern', () => 
 
 test('its claim holds in random runs', () => {
   expectSuccess(`npm run -s sim -- check ${ID} --runs 3`)
+})
+
+test('the command line names a role that lacks its machine', () => {
+  const file = join(copy, `src/patterns/${ID}/content/roles.ts`)
+  const source = readFileSync(file, 'utf8')
+  writeFileSync(file, source.replace('machine: storeMachine,', ''))
+  const { output } = run(`npm run -s sim -- run ${ID}`)
+  writeFileSync(file, source)
+  expect(output).toContain(`The role “store” of ${ID} has no machine.`)
 })
 
 test('the new and the edited files are formatted', () => {

@@ -1,9 +1,9 @@
 // These captions say what a program does, but not why, because its reasons may be wrong.
 import type { Caption, Captions } from '../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../pattern-parts/views/folds.ts'
+import { type History, historyFold } from '../../patterns/paxos/claims/history.ts'
 import { describeDecisiveEvent, NARRATED_BALLOTS } from '../../patterns/paxos/content/captions.ts'
 import type { PaxosSettings } from '../../patterns/paxos/parameters.ts'
-import { type History, historyFold } from '../../patterns/paxos/picture/history.ts'
 import type { PaxosTrace } from '../../patterns/paxos/protocol/trace.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 

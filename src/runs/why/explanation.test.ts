@@ -58,7 +58,7 @@ describe('the needed faults', () => {
     const spec = withoutChecks(['skew s1 +1s at 0s'], { servers: 1, requestRate: 200 })
     const { faults, faultsNote } = explainSpec(balancing, requestsSucceed, spec)
     expect(faults).toEqual([])
-    expect(faultsNote?.en).toMatch(/^No fault is needed/)
+    expect(faultsNote?.en).toMatch(/even without a fault/)
   })
 })
 

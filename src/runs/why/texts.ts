@@ -111,14 +111,14 @@ export const DECISIVE_FAULT: LocalizedText = {
 }
 
 export const NO_FAULT_NEEDED: LocalizedText = {
-  en: 'No fault is needed: the claim is violated even without one.',
-  fr: `Aucune panne n’est nécessaire${NNBSP}: la propriété est violée même sans panne.`,
+  en: 'The claim is violated even without a fault.',
+  fr: 'La propriété est violée même sans panne.',
 }
 
 /** An operator's action can stand for a failure, such as a worker that gets stuck, and is never removed. */
 export const ACTIONS_ARE_ENOUGH: LocalizedText = {
-  en: 'No crash or network fault is needed: the claim is violated with the operator’s actions alone.',
-  fr: `Ni crash ni panne du réseau ne sont nécessaires${NNBSP}: la propriété est violée avec les seules actions de l’opérateur.`,
+  en: 'The operator’s actions are enough to violate the claim, without a crash or a network fault.',
+  fr: 'Les actions de l’opérateur suffisent à violer la propriété, sans crash ni panne réseau.',
 }
 
 export const FAULTS_NOT_TESTED: LocalizedText = {

@@ -4,7 +4,7 @@ import { callTimeout, commonParameters, number, safeguard } from '../../pattern-
 
 export const parameters = [
   safeguard('syncFirst', {
-    title: { en: 'Sync before acknowledging', fr: 'Synchroniser avant de confirmer' },
+    title: { en: 'Sync before acknowledging', fr: 'Synchroniser avant d’acquitter' },
     help: {
       en: 'The store acknowledges a write only once it is on disk.',
       fr: 'La base ne confirme une écriture qu’une fois celle-ci sur le disque.',

@@ -42,7 +42,7 @@ export function explainInvalidOffer(violation: Violation<CompositionSettings, Co
         event: response,
         says: {
           en: 'No offer is cheaper, so @aggregator sends this one to the client.',
-          fr: 'Aucune offre n’est moins chère : @aggregator envoie donc celle-ci au client.',
+          fr: 'Aucune offre n’est moins chère : @aggregator envoie donc celle-ci au client.',
         },
       },
     ],

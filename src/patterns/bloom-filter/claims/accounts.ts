@@ -61,7 +61,7 @@ const ONLY_A_SUMMARY = {
   fr: 'Le filtre n’est qu’un résumé du stockage. Il ne peut pas retenir les clés que celui-ci a perdues.',
 }
 
-const quote = (key: string) => ({ en: `“${formatTyped(key)}”`, fr: `« ${formatTyped(key)} »` })
+const quote = (key: string) => ({ en: `“${formatTyped(key)}”`, fr: `« ${formatTyped(key)} »` })
 
 /** The removal or the rebuild that last left the bit at 0. */
 function findClearing(violation: Run, key: string, bit: number): (AccountStep & { isRebuild: boolean }) | undefined {

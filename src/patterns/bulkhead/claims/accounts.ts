@@ -79,7 +79,7 @@ function describeReply({ trace, nodes }: BulkheadViolation, reply: MessageSent<B
   return trace[reply.cause ?? -1]?.type === 'timer.fired'
     ? {
         en: 'The call to @a times out, so @app returns an error.',
-        fr: 'L’appel à @a expire : @app renvoie une erreur.',
+        fr: 'L’appel à @a expire : @app renvoie une erreur.',
       }
     : { en: '@a returns an error, which @app passes on.', fr: '@a renvoie une erreur, que @app transmet.' }
 }

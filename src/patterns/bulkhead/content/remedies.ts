@@ -8,7 +8,7 @@ export const remedies: readonly Remedy<BulkheadSettings>[] = [
     title: { en: 'Give each service its own permits', fr: 'Donner à chaque service ses propres permis' },
     cost: {
       en: 'A busy service can no longer borrow the other’s idle permits, so its bursts are rejected sooner.',
-      fr: 'Un service chargé ne peut plus emprunter les permis libres de l’autre : ses rafales sont rejetées plus tôt.',
+      fr: 'Un service chargé ne peut plus emprunter les permis libres de l’autre : ses rafales sont rejetées plus tôt.',
     },
     variant: 'semaphore',
     parameters: { walls: true },

@@ -34,5 +34,5 @@ export function findSilentSuccessor({ all, trace }: Run, node: string, until: Tr
 
 export const RINGS_NEVER_MERGE = {
   en: 'Stabilization only follows successors and predecessors, so Chord never merges separate rings.',
-  fr: 'La stabilisation ne suit que les successeurs et les prédécesseurs : Chord ne fusionne donc jamais des anneaux distincts.',
+  fr: 'La stabilisation ne suit que les successeurs et les prédécesseurs : Chord ne fusionne donc jamais des anneaux distincts.',
 }

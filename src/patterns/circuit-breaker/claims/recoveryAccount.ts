@@ -73,7 +73,7 @@ export function explainNoRecovery(violation: BreakerViolation): Account {
     limit: lacksCalls
       ? {
           en: 'A breaker tests the service with the client’s own calls, so it cannot close without traffic.',
-          fr: 'Un disjoncteur teste le service avec les appels du client : sans trafic, il ne peut pas se refermer.',
+          fr: 'Un disjoncteur teste le service avec les appels du client : sans trafic, il ne peut pas se refermer.',
         }
       : undefined,
   }
@@ -95,7 +95,7 @@ function findReopening({ all, variant }: BreakerViolation, states: readonly Node
             event,
             says: {
               en: 'The probes are too slow, so @breaker reopens.',
-              fr: 'Les appels de test sont trop lents : @breaker se rouvre.',
+              fr: 'Les appels de test sont trop lents : @breaker se rouvre.',
             },
           },
         ]

@@ -88,7 +88,7 @@ function findLimit({ trace, all }: BreakerViolation, exit: NodeState | undefined
   if (exit?.previous === 'crashed')
     return {
       en: 'A breaker keeps its state in memory, so it is closed after every restart.',
-      fr: 'Un disjoncteur garde son état en mémoire : il est donc fermé après chaque redémarrage.',
+      fr: 'Un disjoncteur garde son état en mémoire : il est donc fermé après chaque redémarrage.',
     }
   const hasDrifted = all('intervention').some(({ text }) => text.startsWith('drift breaker '))
   if (!hasDrifted || trace[exit?.cause ?? -1]?.type !== 'timer.fired') return undefined
@@ -130,7 +130,7 @@ export function explainExtraProbe(violation: BreakerViolation): Account {
         }
       : {
           en: `@breaker sends another call, so ${count} have now left for @service.`,
-          fr: `@breaker envoie un nouvel appel : ${count} sont maintenant partis vers @service.`,
+          fr: `@breaker envoie un nouvel appel : ${count} sont maintenant partis vers @service.`,
         }
   return {
     what: {

@@ -90,7 +90,7 @@ function describeLostUpdate(cycle: readonly Transaction[], writes: Writes): Stor
   const [lost, winner] = [formatWrite(missed), formatWrite(required(writes.get(blind.op)))]
   const what = {
     en: `@${blind.client} wrote ${winner} without having read the write ${lost} by @${missed.client}, so that update was lost.`,
-    fr: `@${blind.client} a écrit ${winner} sans avoir lu l’écriture ${lost} de @${missed.client} : cette mise à jour est donc perdue.`,
+    fr: `@${blind.client} a écrit ${winner} sans avoir lu l’écriture ${lost} de @${missed.client} : cette mise à jour est donc perdue.`,
   }
   return { what, ops: [missed.op, blind.op], missed }
 }

@@ -17,7 +17,7 @@ const storeDiskFold = { start: EMPTY_DISK, next: nextStoreDisk }
 
 const DISK_MUST_SURVIVE = {
   en: 'The store is the only record of the orders, so it must not lose its disk. A real one is replicated.',
-  fr: 'Le stockage est la seule trace des achats : il ne doit donc pas perdre son disque. Un vrai stockage est répliqué.',
+  fr: 'Le stockage est la seule trace des achats : il ne doit donc pas perdre son disque. Un vrai stockage est répliqué.',
 }
 
 /** The last restart at which the store had lost one of its records. */
@@ -147,7 +147,7 @@ export function explainReplayMismatch(violation: Run): Account {
 
 const describeSnapshot = ({ at, pieces }: State): LocalizedText => ({
   en: `@store saves a snapshot of version ${at} (items sold: ${pieces}).`,
-  fr: `@store enregistre un snapshot de la version ${at} (articles vendus : ${pieces}).`,
+  fr: `@store enregistre un snapshot de la version ${at} (articles vendus : ${pieces}).`,
 })
 
 const OVERWRITE = {

@@ -62,7 +62,7 @@ function purgeStep({ all }: SyncViolation, key: string, sinceUs: number): Accoun
   })
   const says = {
     en: `The grace period ends, so @server purges the tombstone for ${formatTyped(key)}.`,
-    fr: `Le délai de grâce expire : @server purge le tombstone de l’article ${formatTyped(key)}.`,
+    fr: `Le délai de grâce expire : @server purge le tombstone de l’article ${formatTyped(key)}.`,
   }
   return event && { event, says }
 }
@@ -101,7 +101,7 @@ export function explainResurrection(violation: SyncViolation): Account {
       event: deletion.step.event,
       says: {
         en: `This tombstone has an earlier timestamp than ${entry}, so last write wins prefers the value.`,
-        fr: `Ce tombstone a un horodatage antérieur à celui de ${entry} : la règle last write wins préfère donc la valeur.`,
+        fr: `Ce tombstone a un horodatage antérieur à celui de ${entry} : la règle last write wins préfère donc la valeur.`,
       },
     }
   const cause = violation.trace[event.cause ?? -1]

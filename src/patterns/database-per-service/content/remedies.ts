@@ -8,7 +8,7 @@ export const remedies: readonly Remedy<DatabaseSettings>[] = [
     title: { en: 'Give each service its own database', fr: 'Donner à chaque service sa propre base' },
     cost: {
       en: 'No join or transaction can span two services, so a purchase can fail halfway.',
-      fr: 'Aucune jointure ni transaction ne peut couvrir deux services : un achat peut donc échouer à mi-chemin.',
+      fr: 'Aucune jointure ni transaction ne peut couvrir deux services : un achat peut donc échouer à mi-chemin.',
     },
     variant: 'perService',
   },

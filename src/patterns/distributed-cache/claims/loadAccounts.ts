@@ -24,7 +24,7 @@ export function explainSecondLoad(violation: Run): Account {
   return {
     what: {
       en: `@${second.from} queried @db for “${name}”, although ${loader.en} for that key was still in progress.`,
-      fr: `@${second.from} a envoyé à @db une requête sur « ${name} », alors que ${loader.fr} sur cette clé était encore en cours.`,
+      fr: `@${second.from} a envoyé à @db une requête sur « ${name} », alors que ${loader.fr} sur cette clé était encore en cours.`,
     },
     marks: [again, { node: 'db', label: { en: 'already loading', fr: 'chargement en cours' } }],
     steps: [

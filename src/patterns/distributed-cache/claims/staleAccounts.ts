@@ -92,7 +92,7 @@ export function explainOutlivedTtl(violation: Run): Account {
 
 const SLOW_CLOCK = {
   en: 'A TTL is measured on the cache’s own clock, so a slow clock makes entries expire late.',
-  fr: 'Le TTL se mesure sur l’horloge du cache : si elle retarde, les entrées expirent trop tard.',
+  fr: 'Le TTL se mesure sur l’horloge du cache : si elle retarde, les entrées expirent trop tard.',
 }
 
 function accountFor(violation: Run, entry: StaleEntry, what: LocalizedText, end: LocalizedText): Account {

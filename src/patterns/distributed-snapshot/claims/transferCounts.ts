@@ -2,9 +2,9 @@
 import type { MessageSent, TraceEvent } from '../../../sim/trace.ts'
 import type { Violation } from '../../../sim/violation.ts'
 import type { SnapshotSettings } from '../parameters.ts'
-import { recordsChannels } from '../picture/history.ts'
 import { sum } from '../protocol/messages.ts'
 import { accountIn, recordIn, type SnapshotTrace } from '../protocol/trace.ts'
+import { recordsChannels } from './history.ts'
 
 type Run = Violation<SnapshotSettings, SnapshotTrace>
 type Event = TraceEvent<SnapshotTrace>

@@ -7,8 +7,8 @@ import type { AccountStep, Diagram, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatAmount } from '../../../text/numbers.ts'
 import type { SnapshotSettings } from '../parameters.ts'
-import { recordsChannels } from '../picture/history.ts'
 import type { SnapshotTrace } from '../protocol/trace.ts'
+import { recordsChannels } from './history.ts'
 import type { CountedTransfer, Cut } from './transferCounts.ts'
 
 type Run = Violation<SnapshotSettings, SnapshotTrace>

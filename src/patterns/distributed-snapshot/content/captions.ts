@@ -5,8 +5,8 @@ import { failureCaptions } from '../../../pattern-parts/views/failureCaptions.ts
 import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { MessageDropped, OperationInvoked, TraceEvent } from '../../../sim/trace.ts'
 import { formatAmount } from '../../../text/numbers.ts'
+import { historyFold, recordsChannels, type Snapshot, statusOf, type Transfer } from '../claims/history.ts'
 import { expectedTotal, MARKER_DELAY_MS, type SnapshotSettings } from '../parameters.ts'
-import { historyFold, recordsChannels, type Snapshot, statusOf, type Transfer } from '../picture/history.ts'
 import { type GlobalState, sum } from '../protocol/messages.ts'
 import { accountIn, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
 

@@ -1,10 +1,10 @@
 // The chart of the money: the sum of the balances, and the total of each snapshot.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
+import { type Activity, historyFold } from '../claims/history.ts'
 import { expectedTotal, type SnapshotSettings } from '../parameters.ts'
 import { sum } from '../protocol/messages.ts'
 import { resultIn } from '../protocol/trace.ts'
-import { type Activity, historyFold } from './history.ts'
 
 const sumOfBalances = ({ balances }: Activity) =>
   sum(Object.values(balances).map((points) => points.at(-1)?.balance ?? 0))

@@ -10,8 +10,8 @@ import { label } from '../../../drawing/parts/text.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { formatEuros } from '../../../text/numbers.ts'
+import { recordsChannels, statusOf, type Transfer } from '../claims/history.ts'
 import type { SnapshotTrace } from '../protocol/trace.ts'
-import { recordsChannels, statusOf, type Transfer } from './history.ts'
 import { COLOURS, type Props, REQUEST_LOOK, SNAPSHOT_TONE, transferKey } from './money.ts'
 
 const BEFORE_CUT = { en: 'Before the cut', fr: 'Avant la coupe' }

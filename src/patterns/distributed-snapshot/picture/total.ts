@@ -9,10 +9,10 @@ import { type Form, type Part, stretch } from '../../../drawing/layout/part.ts'
 import { named } from '../../../drawing/layout/wrappers.ts'
 import { largeNumber, note } from '../../../drawing/parts/text.ts'
 import { formatEuros } from '../../../text/numbers.ts'
+import { recordsChannels } from '../claims/history.ts'
 import { bankLetter } from '../content/names.ts'
 import { expectedTotal } from '../parameters.ts'
 import { sum } from '../protocol/messages.ts'
-import { recordsChannels } from './history.ts'
 import { balanceKey, COLOURS, type Props, transferKey } from './money.ts'
 
 export const TEXTS = {

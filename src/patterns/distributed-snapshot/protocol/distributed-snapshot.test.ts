@@ -11,9 +11,9 @@ import {
 } from '../../../pattern-parts/testing/simulate.ts'
 import { checkRun } from '../../../runs/checkRun.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import { historyFold, statusOf } from '../claims/history.ts'
 import type { SnapshotSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
-import { historyFold, statusOf } from '../picture/history.ts'
 import { resultIn, type SnapshotTrace } from './trace.ts'
 
 const play = scriptRunner<SnapshotTrace>(pattern, { parameters: { jitter: 0, requestRate: 0 } })

@@ -213,7 +213,7 @@ function explainOutdatedVerdict(violation: HeartbeatViolation): Account {
     diagram: {
       kind: 'lanes',
       bars: [{ node, from: restart.t, to: null, label: ALIVE }],
-      points: [{ node: MONITOR, t: event.t, label: { en: 'still “dead”', fr: 'toujours « mort »' }, isWrong: true }],
+      points: [{ node: MONITOR, t: event.t, label: { en: 'still “dead”', fr: 'toujours « mort »' }, isWrong: true }],
     },
     limit: SILENCE_IS_AMBIGUOUS,
   }

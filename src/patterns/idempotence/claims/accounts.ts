@@ -84,12 +84,12 @@ function findRetry(violation: DepositViolation, original: Arrival, copy: Arrival
 function describeBlindness({ nodes }: DepositViolation, original: Arrival, copy: Arrival): LocalizedText {
   const { key } = copy.message
   if (key === undefined)
-    return { en: 'The request has no idempotency key, so ', fr: 'La requête n’a pas de clé d’idempotence : ' }
+    return { en: 'The request has no idempotency key, so ', fr: 'La requête n’a pas de clé d’idempotence : ' }
   if (key !== original.message.key)
-    return { en: 'This copy has a different key, so ', fr: 'Cette copie porte une autre clé : ' }
+    return { en: 'This copy has a different key, so ', fr: 'Cette copie porte une autre clé : ' }
   if (nodes(copy).service?.disk[KEY_PREFIX + key]?.durable) return { en: '', fr: '' }
   return {
     en: `The key ${key} was not on the disk when the copy arrived, so `,
-    fr: `La clé ${key} n’était pas sur le disque à l’arrivée de la copie : `,
+    fr: `La clé ${key} n’était pas sur le disque à l’arrivée de la copie : `,
   }
 }

@@ -39,7 +39,7 @@ export const remedies: readonly Remedy<IdempotenceSettings>[] = [
     title: { en: 'Store the key before making the deposit', fr: 'Enregistrer la clé avant d’effectuer le dépôt' },
     cost: {
       en: 'A crash between the two writes leaves the key in progress, and the deposit is then never made.',
-      fr: 'Un crash entre les deux écritures laisse la clé « en cours », et le dépôt n’est alors jamais effectué.',
+      fr: 'Un crash entre les deux écritures laisse la clé « en cours », et le dépôt n’est alors jamais effectué.',
     },
     variant: 'keyFirst',
   },

@@ -94,14 +94,14 @@ function forwardStep({ nodes, settings }: LoadBalancingViolation, event: Sent): 
   const reason = !settings.healthChecks
     ? {
         en: `runs no health checks, so it keeps @${to} in rotation`,
-        fr: `ne fait aucun health check : il garde donc @${to} dans la rotation`,
+        fr: `ne fait aucun health check : il garde donc @${to} dans la rotation`,
       }
     : !balancerFields.of(balancer).down?.includes(to)
       ? { en: `has not marked @${to} as unhealthy`, fr: `n’a pas retiré @${to} de la rotation` }
       : balancer?.state === 'panicking'
         ? {
             en: `is in panic mode, so it ignores the failed health checks of @${to}`,
-            fr: `est en mode panique : il ignore donc les health checks en échec de @${to}`,
+            fr: `est en mode panique : il ignore donc les health checks en échec de @${to}`,
           }
         : { en: `ignores that it has marked @${to} as unhealthy`, fr: `ne tient pas compte du retrait de @${to}` }
   return {
@@ -155,7 +155,7 @@ export function explainUnfairShare(violation: LoadBalancingViolation): Account {
     },
     limit: removal && {
       en: 'While a server is out of the rotation, its requests go to the others, so the shares cannot follow the weights.',
-      fr: 'Tant qu’un serveur est écarté, ses requêtes vont aux autres : la répartition ne peut pas suivre les poids.',
+      fr: 'Tant qu’un serveur est écarté, ses requêtes vont aux autres : la répartition ne peut pas suivre les poids.',
     },
   }
 }

@@ -69,7 +69,7 @@ export function explainFalseOrder(violation: ClockViolation): Account {
 
 const DISK_LOSS = {
   en: 'A logical clock must never go back, so it assumes that the disk keeps its value across a restart.',
-  fr: 'Une horloge logique ne doit jamais reculer : elle suppose donc que le disque conserve sa valeur après un redémarrage.',
+  fr: 'Une horloge logique ne doit jamais reculer : elle suppose donc que le disque conserve sa valeur après un redémarrage.',
 }
 
 function accountOf(

@@ -47,7 +47,7 @@ export const remedies: readonly Remedy<ClockSettings>[] = [
     title: { en: 'Use total order broadcast', fr: 'Utiliser la diffusion totalement ordonnée' },
     cost: {
       en: 'Each delivery waits for an acknowledgement from every node, so one crash stops the group.',
-      fr: 'Chaque livraison attend l’acquittement de tous les nœuds : un seul crash bloque donc le groupe.',
+      fr: 'Chaque livraison attend l’acquittement de tous les nœuds : un seul crash bloque donc le groupe.',
     },
     variant: 'totalOrderBroadcast',
   },

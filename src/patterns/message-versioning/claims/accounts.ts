@@ -97,7 +97,7 @@ function describeMisreading(node: string, { by, record, as, taken }: Reading) {
           en: 'which cannot say that the price is in dollars',
           fr: 'qui ne peut pas préciser que le prix est en dollars',
         },
-    label: { en: '$ read as €', fr: '$ lu comme €' },
+    label: { en: '$ read as €', fr: '$ lu comme €' },
     what: {
       en: `@${node} read the price of order ${record.order} as euros, although @${by} meant dollars.`,
       fr: `@${node} a lu le prix de la commande ${record.order} en euros, alors que @${by} l’exprimait en dollars.`,

@@ -22,7 +22,7 @@ const countOrders = (count: number): LocalizedText => ({
 
 const LOST_ORDERS = {
   en: 'Each store keeps a single copy of its orders, so the shop assumes that disks keep their data intact.',
-  fr: 'Chaque base ne garde qu’un exemplaire de ses commandes : la boutique suppose donc que les disques conservent leurs données intactes.',
+  fr: 'Chaque base ne garde qu’un exemplaire de ses commandes : la boutique suppose donc que les disques conservent leurs données intactes.',
 }
 
 export function explainMissingOrder(violation: ShopViolation): Account {

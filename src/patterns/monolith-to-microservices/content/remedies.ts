@@ -26,7 +26,7 @@ export const remedies: readonly Remedy<ShopSettings>[] = [
     title: { en: 'Write each order to both sides', fr: 'Écrire chaque commande des deux côtés' },
     cost: {
       en: 'The two writes are not atomic, so a failure between them leaves the stores different.',
-      fr: 'Les deux écritures ne sont pas atomiques : une panne entre les deux fait diverger les bases.',
+      fr: 'Les deux écritures ne sont pas atomiques : une panne entre les deux fait diverger les bases.',
     },
     parameters: { orderData: 'dualWrite' },
   },

@@ -69,7 +69,7 @@ interface Origin {
 }
 
 const LIKES_UPDATE = {
-  name: { en: 'an update to the likes', fr: 'une mise à jour des « j’aime »' },
+  name: { en: 'an update to the likes', fr: 'une mise à jour des « j’aime »' },
   label: { en: 'likes', fr: 'j’aime' },
 }
 
@@ -170,7 +170,7 @@ export function explainLostUpdate(violation: SiteViolation): Account {
 
 const DISK_LOSS = {
   en: 'A leader confirms a write as soon as its own disk has it, so multi-leader replication assumes that disks keep their data.',
-  fr: 'Un leader confirme une écriture dès qu’elle est sur son propre disque : la réplication multi-leader suppose donc que les disques conservent leurs données.',
+  fr: 'Un leader confirme une écriture dès qu’elle est sur son propre disque : la réplication multi-leader suppose donc que les disques conservent leurs données.',
 }
 
 function explainVanishedUpdate(violation: SiteViolation, lost: Origin): Account {

@@ -23,7 +23,7 @@ export const remedies: readonly Remedy<MultiLeaderSettings>[] = [
   },
   {
     id: 'counter',
-    title: { en: 'Count likes with a CRDT', fr: 'Compter les « j’aime » avec un CRDT' },
+    title: { en: 'Count likes with a CRDT', fr: 'Compter les « j’aime » avec un CRDT' },
     cost: { en: 'The counter needs one entry for each site.', fr: 'Le compteur demande une entrée par site.' },
     parameters: { ownRows: true },
   },

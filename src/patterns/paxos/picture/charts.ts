@@ -2,10 +2,10 @@
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { countChart } from '../../../pattern-api/defaultCharts.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
+import { historyFold } from '../claims/history.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { LEARNER } from '../protocol/messages.ts'
 import type { PaxosTrace } from '../protocol/trace.ts'
-import { historyFold } from './history.ts'
 
 const RESPONSES = [
   { id: 'Promise', title: { en: 'promises', fr: 'promesses' }, tone: 'vote' },

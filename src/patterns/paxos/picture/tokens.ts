@@ -2,11 +2,11 @@
 import { seriesColour, textColour } from '../../../drawing/canvas/style.ts'
 import type { Token } from '../../../drawing/canvas/token.ts'
 import type { SceneProps } from '../../../drawing/moment.ts'
+import type { From, History } from '../claims/history.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { type Accepted, LEARNER, type Promised, type Proposal, type Value } from '../protocol/messages.ts'
 import type { PaxosTrace } from '../protocol/trace.ts'
 import { createAbbreviator } from './abbreviations.ts'
-import type { From, History } from './history.ts'
 import { TEXTS } from './texts.ts'
 
 export type Props = SceneProps<History, PaxosSettings, PaxosTrace>

@@ -156,7 +156,7 @@ const PURCHASE = { en: 'purchase', fr: 'achat' }
 
 const NEEDS_DISK = {
   en: 'The database knows what it has sold only from its disk, so it cannot survive the loss of that data.',
-  fr: 'La base de données ne connaît ses ventes que par son disque : elle ne survit pas à la perte de ces données.',
+  fr: 'La base de données ne connaît ses ventes que par son disque : elle ne survit pas à la perte de ces données.',
 }
 
 const ticketsLeft = (count: number): LocalizedText => ({
@@ -196,7 +196,7 @@ export function explainStaleRead(violation: PrimerViolation): Account {
         event: sale,
         says: {
           en: `A purchase is confirmed, which leaves ${remaining.en}.`,
-          fr: `Un achat est confirmé : il reste ${remaining.fr}.`,
+          fr: `Un achat est confirmé : il reste ${remaining.fr}.`,
         },
       },
       ...(lost && answer.from === REPLICA ? [lostMessageStep(lost, { en: 'An update', fr: 'Une mise à jour' })] : []),

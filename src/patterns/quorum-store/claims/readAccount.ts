@@ -71,7 +71,7 @@ export function timestampStep(
   const [later, earlier] = [formatEntry(key, [value]), formatEntry(key, [winner.value])]
   const says = {
     en: `@${event.from} sends ${later} with a lower timestamp than ${earlier}, so last write wins prefers ${earlier}.`,
-    fr: `@${event.from} envoie ${later} avec un horodatage inférieur à celui de ${earlier} : la règle last write wins préfère donc ${earlier}.`,
+    fr: `@${event.from} envoie ${later} avec un horodatage inférieur à celui de ${earlier} : la règle last write wins préfère donc ${earlier}.`,
   }
   return { event, says }
 }

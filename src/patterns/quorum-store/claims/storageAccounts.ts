@@ -19,7 +19,7 @@ import { includesWrite, type StoreViolation, timestampStep } from './readAccount
 
 const ALL_COPIES_LOST = {
   en: 'A write is acknowledged once W disks have it, so it cannot survive the loss of all those disks.',
-  fr: 'Une écriture est acquittée dès que W disques la détiennent : elle ne survit donc pas à la perte de tous ces disques.',
+  fr: 'Une écriture est acquittée dès que W disques la détiennent : elle ne survit donc pas à la perte de tous ces disques.',
 }
 
 export function explainLostWrite(violation: StoreViolation): Account {

@@ -80,7 +80,7 @@ function findRestart(period: Period): Reason | undefined {
       },
       limit: {
         en: 'This limiter keeps its count in memory, so every restart resets it.',
-        fr: 'Ce limiteur tient ses comptes en mémoire : chaque redémarrage les remet à zéro.',
+        fr: 'Ce limiteur tient ses comptes en mémoire : chaque redémarrage les remet à zéro.',
       },
     }
   )
@@ -119,7 +119,7 @@ function findDrift(violation: RateLimiterViolation, period: Period): Reason | un
 const AT_BOUNDARY: Readonly<Record<string, LocalizedText>> = {
   fixedWindow: {
     en: 'A new window has begun, so the requests of the previous one no longer count.',
-    fr: 'Une nouvelle fenêtre a commencé : les requêtes de la précédente ne comptent plus.',
+    fr: 'Une nouvelle fenêtre a commencé : les requêtes de la précédente ne comptent plus.',
   },
   slidingCounter: {
     en: 'A new window has begun. From now on, @limiter assumes that the requests of the previous one were evenly spread.',

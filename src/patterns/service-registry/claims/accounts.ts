@@ -71,7 +71,7 @@ function findMissedEviction({ nodes, all }: RegistryViolation, instance: string)
   if (!event || registry?.state !== 'preserving' || !registryFields.of(registry).listed?.includes(instance)) return []
   const says = {
     en: 'Too many heartbeats are missing, so @registry suspects the network, enters self-preservation and stops evicting.',
-    fr: 'Trop de heartbeats manquent : @registry soupçonne le réseau, passe en autopréservation et suspend les évictions.',
+    fr: 'Trop de heartbeats manquent : @registry soupçonne le réseau, passe en autopréservation et suspend les évictions.',
   }
   return [{ event, says }]
 }
@@ -88,7 +88,7 @@ function findStaleList(violation: RegistryViolation, instance: string): AccountS
 
 const NO_DISCOVERY = {
   en: 'Callers learn about instances only from the registry, so they discover no new one while it is down.',
-  fr: 'Les appelants ne connaissent les instances que par le registre : tant qu’il est en panne, ils n’en découvrent aucune nouvelle.',
+  fr: 'Les appelants ne connaissent les instances que par le registre : tant qu’il est en panne, ils n’en découvrent aucune nouvelle.',
 }
 
 export function explainUndiscovered(violation: RegistryViolation): Account {

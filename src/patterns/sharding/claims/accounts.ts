@@ -36,7 +36,7 @@ function accountForMissingKey(violation: Run, call: number): Account {
   return {
     what: {
       en: `@client was told that ${name} did not exist, although the key had been stored and not deleted.`,
-      fr: `@client a reçu « introuvable » pour la clé ${name}, alors qu’elle avait été stockée et n’avait pas été supprimée.`,
+      fr: `@client a reçu « introuvable » pour la clé ${name}, alors qu’elle avait été stockée et n’avait pas été supprimée.`,
     },
     marks: [{ node: reply.from, ...notFound }, ...held],
     steps: [
@@ -45,7 +45,7 @@ function accountForMissingKey(violation: Run, call: number): Account {
         event: completed,
         says: {
           en: `@client receives “not found” for ${name}.`,
-          fr: `@client reçoit la réponse « introuvable » pour ${name}.`,
+          fr: `@client reçoit la réponse « introuvable » pour ${name}.`,
         },
       },
     ],

@@ -37,7 +37,7 @@ function describeRemoval(event: TraceEvent<SidecarTrace>, line: number): Account
     event.type === 'disk.lost'
       ? {
           en: `Line ${line} existed only on @volume, so it is gone.`,
-          fr: `La ligne ${line} n’existait que sur @volume : elle est perdue.`,
+          fr: `La ligne ${line} n’existait que sur @volume : elle est perdue.`,
         }
       : {
           en: `@volume is full, so it drops its oldest line, number ${line}, to make room for a new one.`,
@@ -48,7 +48,7 @@ function describeRemoval(event: TraceEvent<SidecarTrace>, line: number): Account
 
 const ONE_COPY = {
   en: 'Until a line is shipped, its only copy is on the volume, so a log shipper assumes that the volume keeps its data.',
-  fr: 'Tant qu’une ligne n’est pas expédiée, son seul exemplaire est sur le volume : l’agent de collecte suppose que celui-ci conserve ses données.',
+  fr: 'Tant qu’une ligne n’est pas expédiée, son seul exemplaire est sur le volume : l’agent de collecte suppose que celui-ci conserve ses données.',
 }
 
 export function explainLostLine(violation: SidecarViolation): Account {

@@ -26,7 +26,7 @@ function findTimeout({ all }: SidecarViolation, call: number): AccountStep[] {
   if (!event) return []
   const says = {
     en: `The call times out at @${event.node}, which cannot know whether the order was executed.`,
-    fr: `Le timeout de @${event.node} expire : impossible de savoir si la commande a été exécutée.`,
+    fr: `Le timeout de @${event.node} expire : impossible de savoir si la commande a été exécutée.`,
   }
   return [{ event, says }]
 }
@@ -38,11 +38,11 @@ const REFUSALS: Readonly<Record<string, LocalizedText>> = {
   },
   ended: {
     en: '@sidecar has stopped while @app still needs it, so the call fails.',
-    fr: '@sidecar s’est arrêté alors que @app en a encore besoin : l’appel échoue.',
+    fr: '@sidecar s’est arrêté alors que @app en a encore besoin : l’appel échoue.',
   },
   ready: {
     en: 'The circuit breaker of @sidecar is open, so it rejects the call without forwarding it.',
-    fr: 'Le disjoncteur de @sidecar est ouvert : l’appel est rejeté sans être transmis.',
+    fr: 'Le disjoncteur de @sidecar est ouvert : l’appel est rejeté sans être transmis.',
   },
 }
 
@@ -65,7 +65,7 @@ export function explainFailedCall(violation: SidecarViolation): Account {
 
 const NOT_IDEMPOTENT = {
   en: 'The service is not idempotent: without an idempotency key, it cannot tell a second copy of an order from a new one.',
-  fr: 'Le service n’est pas idempotent : sans clé d’idempotence, il ne distingue pas la copie d’une commande d’une nouvelle commande.',
+  fr: 'Le service n’est pas idempotent : sans clé d’idempotence, il ne distingue pas la copie d’une commande d’une nouvelle commande.',
 }
 
 export function explainDuplicateOrder(violation: SidecarViolation): Account {
@@ -136,12 +136,12 @@ export function explainLingeringSidecar(violation: SidecarViolation): Account {
         }
       : {
           en: '@sidecar is an ordinary container, so nothing stops it when the app exits.',
-          fr: '@sidecar est un conteneur ordinaire : rien ne l’arrête quand l’application se termine.',
+          fr: '@sidecar est un conteneur ordinaire : rien ne l’arrête quand l’application se termine.',
         }
   return {
     what: {
       en: `The sidecar was still running ${en} after @app had exited, so the job could not complete.`,
-      fr: `Le sidecar tournait encore ${fr} après l’arrêt de @app : le job ne pouvait donc pas se terminer.`,
+      fr: `Le sidecar tournait encore ${fr} après l’arrêt de @app : le job ne pouvait donc pas se terminer.`,
     },
     marks: [
       { node: 'sidecar', label, isWrong: true },

@@ -20,7 +20,7 @@ export const remedies: readonly Remedy<SidecarSettings>[] = [
     title: { en: 'Run the proxy as a native sidecar', fr: 'Déclarer le proxy comme sidecar natif' },
     cost: {
       en: 'The app cannot start until its sidecar is ready, so the pod takes longer to start.',
-      fr: 'L’application ne démarre qu’une fois son sidecar prêt : le démarrage du pod est plus long.',
+      fr: 'L’application ne démarre qu’une fois son sidecar prêt : le démarrage du pod est plus long.',
     },
     parameters: { nativeSidecar: true },
   },

@@ -141,7 +141,7 @@ function describeOvertaking(violation: OutboxViolation, first: Order, second: Or
   if (variant === 'pollingPublisher' && required(second.sequence) < required(first.sequence))
     return {
       en: `${stores.en}: @relay follows the sequence numbers, which are assigned when a transaction starts.`,
-      fr: `${stores.fr} : @relay suit les numéros de séquence, attribués au début de chaque transaction.`,
+      fr: `${stores.fr} : @relay suit les numéros de séquence, attribués au début de chaque transaction.`,
     }
   return { en: `${stores.en}, because it was sent first.`, fr: `${stores.fr}, car il a été envoyé en premier.` }
 }

@@ -103,7 +103,7 @@ function findSkipped({ all, settings, variant }: OutboxViolation, order: Order):
   if (!event) return undefined
   const says = {
     en: `@relay moves on past number ${event.value}, so it will never read this order’s event, which gets number ${number}.`,
-    fr: `@relay avance jusqu’au numéro ${event.value} : il ne lira jamais l’événement de cette commande, qui reçoit le numéro ${number}.`,
+    fr: `@relay avance jusqu’au numéro ${event.value} : il ne lira jamais l’événement de cette commande, qui reçoit le numéro ${number}.`,
   }
   return [{ event, node: 'relay', says, label: { en: `skips no. ${number}`, fr: `saute le n°\u00a0${number}` } }]
 }

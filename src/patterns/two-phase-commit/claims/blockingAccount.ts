@@ -18,7 +18,7 @@ const COORDINATOR_DOWN = {
 
 const BANK_DOWN = {
   en: 'A bank that is down cannot learn the decision, so its prepared transfers keep their locks until it restarts.',
-  fr: 'Une banque en panne ne peut pas apprendre la décision : ses virements préparés gardent leurs verrous jusqu’à son redémarrage.',
+  fr: 'Une banque en panne ne peut pas apprendre la décision : ses virements préparés gardent leurs verrous jusqu’à son redémarrage.',
 }
 
 export function explainBlocking(violation: TwoPhaseViolation): Account {

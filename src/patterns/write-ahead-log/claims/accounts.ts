@@ -79,7 +79,7 @@ function appendMilestones({ all }: WalViolation, { key, change, status }: Entry)
     label: { en: 'torn write', fr: 'écriture partielle' },
     says: {
       en: 'Only part of that record reaches the disk, so recovery should discard it.',
-      fr: 'Seule une partie de cet enregistrement atteint le disque : la reprise devrait l’écarter.',
+      fr: 'Seule une partie de cet enregistrement atteint le disque : la reprise devrait l’écarter.',
     },
   }
   return status === 'torn' ? [append, torn] : [append]
@@ -167,7 +167,7 @@ function describeLoss({ isDamaged, lost: { length } }: Recovery): LocalizedText 
     : { en: 'Recovery replays everything that it can read', fr: 'La reprise rejoue tout ce qu’elle peut lire' }
   return {
     en: `${how.en}, which leaves ${length} acknowledged ${pluralize('en', length, 'write', 'writes')} missing.`,
-    fr: `${how.fr} : il manque ${length} ${pluralize('fr', length, 'écriture acquittée', 'écritures acquittées')}.`,
+    fr: `${how.fr} : il manque ${length} ${pluralize('fr', length, 'écriture acquittée', 'écritures acquittées')}.`,
   }
 }
 

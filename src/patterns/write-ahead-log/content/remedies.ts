@@ -9,7 +9,7 @@ export const remedies: readonly Remedy<WalSettings>[] = [
     title: { en: 'Call fsync before acknowledging each write', fr: 'Appeler fsync avant d’acquitter chaque écriture' },
     cost: {
       en: 'Each write waits for its own fsync, so the disk limits the number of writes per second.',
-      fr: 'Chaque écriture attend son propre fsync : le disque limite donc le nombre d’écritures par seconde.',
+      fr: 'Chaque écriture attend son propre fsync : le disque limite donc le nombre d’écritures par seconde.',
     },
     variant: 'everyWrite',
   },
@@ -39,7 +39,7 @@ export const remedies: readonly Remedy<WalSettings>[] = [
     title: { en: 'Truncate torn writes during recovery', fr: 'Tronquer les écritures partielles à la reprise' },
     cost: {
       en: 'The incomplete record is discarded, so its client must send that write again.',
-      fr: 'L’enregistrement incomplet est supprimé : son client doit donc refaire cette écriture.',
+      fr: 'L’enregistrement incomplet est supprimé : son client doit donc refaire cette écriture.',
     },
     parameters: { cutTail: true },
   },

@@ -41,7 +41,7 @@ export const claims: readonly Claim<StarterPatternSettings>[] = [
     },
     assumes: {
       en: 'The store syncs before it acknowledges, its disk keeps its data, and the network duplicates no request.',
-      fr: 'La base synchronise son disque avant de confirmer, ce disque conserve ses données, et le réseau ne duplique aucune requête.',
+      fr: 'La base synchronise son disque avant d’acquitter, ce disque conserve ses données, et le réseau ne duplique aucune requête.',
     },
     tolerates: ALL_BUT_DISK_LOSS.filter((kind) => kind !== 'duplicate'),
     promised: ({ syncFirst }) => syncFirst,

@@ -5,7 +5,7 @@ import type { StarterPatternSettings } from '../parameters.ts'
 export const remedies: readonly Remedy<StarterPatternSettings>[] = [
   {
     id: 'sync-first',
-    title: { en: 'Sync the disk before acknowledging', fr: 'Synchroniser le disque avant de confirmer' },
+    title: { en: 'Sync the disk before acknowledging', fr: 'Synchroniser le disque avant d’acquitter' },
     cost: { en: 'Every write waits for the disk.', fr: 'Chaque écriture attend le disque.' },
     parameters: { syncFirst: true },
   },

@@ -8,11 +8,11 @@ import type { MessageDelivered, MessageSent } from '../../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../../sim/violation.ts'
 import { mentionAll } from '../../../../text/mentions.ts'
 import type { PaxosSettings } from '../../parameters.ts'
-import { highestReport, historyFold } from '../../picture/history.ts'
 import { type AcceptorState, acceptorFields } from '../../protocol/acceptor.ts'
 import { LEARNER, type Proposal, requestedValue, type Value } from '../../protocol/messages.ts'
 import { proposerFields } from '../../protocol/proposer.ts'
 import type { PaxosTrace } from '../../protocol/trace.ts'
+import { highestReport, historyFold } from '../history.ts'
 import { announcedIn, type Votes, votesFold } from '../safety.ts'
 
 type PaxosViolation = Violation<PaxosSettings, PaxosTrace>

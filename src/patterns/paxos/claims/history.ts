@@ -4,10 +4,10 @@
 import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageDelivered, MessageSent, TraceEvent } from '../../../sim/trace.ts'
-import { type Votes, votesFold } from '../claims/safety.ts'
 import type { PaxosSettings } from '../parameters.ts'
 import { type Accepted, LEARNER, majorityOf, type Promised, requestedValue, type Value } from '../protocol/messages.ts'
 import type { PaxosTrace } from '../protocol/trace.ts'
+import { type Votes, votesFold } from './safety.ts'
 
 /** A response, with the acceptor that sent it. */
 export type From<Message> = Message & { readonly from: string }
