@@ -30,7 +30,7 @@ export function formatViolation(violation: ViolationReport, pattern: Pattern, la
       headings.steps,
       steps.map((step) => timed(step.at, step.says[lang] + (step.note ? ` ${step.note[lang]}` : ''))),
     ),
-    ...section(headings.faults, faultsNote ? [faultsNote[lang]] : neededFaults),
+    ...section(headings.faults, faultsNote ? [...neededFaults, faultsNote[lang]] : neededFaults),
     ...section(headings.remedies, remediesNote ? [...remedyLines, remediesNote[lang]] : remedyLines),
   ].map(toSafeLine)
 }

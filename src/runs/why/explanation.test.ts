@@ -125,3 +125,15 @@ test('a lost message is named with its two ends, at the time when it was sent', 
     says: { en: 'The service sends a response to the client, but the network loses it.' },
   })
 })
+
+test('an operator’s action is blamed only if the run without it has no violation', async () => {
+  const breaker = (await loadPattern('circuit-breaker')) as Pattern
+  const interventions = ['pause breaker from 100ms to 5.5s', 'do breaker forceClose at 500ms']
+  const spec = { variant: 'count', interventions, untilMs: 9000 }
+  expect(explainSpec(breaker, claimOf(breaker, 'failing-service-shielded'), spec).faults).toEqual(
+    interventions.map((line) => [line, true]),
+  )
+  const sharding = (await loadPattern('sharding')) as Pattern
+  const hotKey = explainSpec(sharding, claimOf(sharding, 'requests-succeed'), situationSpec(sharding, 'hot-key'))
+  expect(hotKey.faults).toEqual([])
+})

@@ -2,9 +2,11 @@
 // and the rest is found by simulating variations of the run. Nothing is called a cause or a remedy unless a run showed it.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
+import { tolerates } from '../../sim/assumptions.ts'
 import type { Claim } from '../../sim/claim.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { describeFault } from '../../sim/interventions/wording/describeFault.ts'
+import type { Topology } from '../../sim/model.ts'
 import type { Run } from '../../sim/run.ts'
 import type { Account } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -13,12 +15,14 @@ import { findNeededFaults, type NeededFault } from './neededFaults.ts'
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
 import {
-  ACTIONS_ARE_ENOUGH,
+  DECISIVE_ACTION,
   DECISIVE_FAULT,
+  describeAction,
   describeMessageFault,
   describeNoRemedy,
   FAULTS_NOT_TESTED,
   NO_FAULT_NEEDED,
+  OTHER_FAULTS_TOO,
   REMEDIES_NOT_TESTED,
 } from './texts.ts'
 
@@ -56,7 +60,7 @@ export interface Explanation extends Pick<Account, 'what' | 'marks' | 'diagram'>
   readonly steps: readonly Step[]
   /** Every needed fault, including those for which `steps` has no room. */
   readonly faults: readonly Step[]
-  /** Says that no fault was needed, or that this was not tested. */
+  /** Says that no fault was needed, that others would do too, or that this was not tested. */
   readonly faultsNote: LocalizedText | null
   readonly remedies: readonly TestedRemedy[]
   /** Says why nothing prevents the violation, or that not everything was tested. */
@@ -67,32 +71,45 @@ export interface Explanation extends Pick<Account, 'what' | 'marks' | 'diagram'>
 export function explain(run: Run, pattern: Pattern, claim: Claim, account: Account, findings?: Findings): Explanation {
   const { what, marks, diagram } = account
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
-  const faults = (findings?.neededFaults ?? []).map(({ fault, isDecisive, sent }) => ({
-    at: Math.max(startTime(fault), sent?.t ?? 0),
-    says: resolveMentions(sent ? describeMessageFault(fault, sent, pattern) : describeFault(fault), topology),
-    fault,
-    ...(isDecisive && { note: DECISIVE_FAULT }),
-  }))
-  const events = account.steps.map(({ event, says }) => ({ at: event.t, says }))
+  const needed = (findings?.neededFaults ?? []).map((found) => stepOf(found, pattern, topology))
+  // An account often tells an operator's action in its own words, and then only lacks the note.
+  const isToldAt = (t: number) => (step: Step) => step.fault?.kind === 'do' && step.at === t
+  const events = account.steps.map(({ event: { t }, says }, index): Step => {
+    const note = account.steps[index - 1]?.event.t === t ? undefined : needed.find(isToldAt(t))?.note
+    return { at: t, says, ...(note && { note }) }
+  })
+  const faults = needed.filter((step) => !events.some(({ at }) => isToldAt(at)(step)))
   return {
     what,
     marks,
     diagram,
     steps: [...faults.slice(events.length - STEPS_MAX), ...events].sort((a, b) => a.at - b.at),
     faults,
-    faultsNote: findings ? noteOnFaults(findings, run) : null,
+    faultsNote: findings ? noteOnFaults(findings) : null,
     remedies: findings?.remedies ?? [],
     remediesNote: findings ? noteOnRemedies(findings, claim, account) : null,
   }
 }
 
-function noteOnFaults({ neededFaults }: Findings, { interventions }: Run): LocalizedText | null {
-  if (!neededFaults) return FAULTS_NOT_TESTED
-  if (neededFaults.length > 0) return null
-  return interventions.some(({ kind }) => kind === 'do') ? ACTIONS_ARE_ENOUGH : NO_FAULT_NEEDED
+function stepOf({ fault, isDecisive, sent }: NeededFault, pattern: Pattern, topology: Topology): Step {
+  const isAction = fault.kind === 'do'
+  const ofFault = () => (sent ? describeMessageFault(fault, sent, pattern) : describeFault(fault))
+  return {
+    at: Math.max(startTime(fault), sent?.t ?? 0),
+    says: resolveMentions(isAction ? describeAction(fault, pattern, topology) : ofFault(), topology),
+    fault,
+    ...(isDecisive && { note: isAction ? DECISIVE_ACTION : DECISIVE_FAULT }),
+  }
 }
 
-function noteOnRemedies({ remedies, areAllRemediesTested }: Findings, claim: Claim, { limit }: Account) {
+function noteOnFaults({ neededFaults }: Findings): LocalizedText | null {
+  if (!neededFaults) return FAULTS_NOT_TESTED
+  if (neededFaults.length === 0) return NO_FAULT_NEEDED
+  return neededFaults.every(({ isDecisive }) => isDecisive) ? null : OTHER_FAULTS_TOO
+}
+
+function noteOnRemedies({ remedies, areAllRemediesTested, neededFaults }: Findings, claim: Claim, { limit }: Account) {
   if (!areAllRemediesTested) return REMEDIES_NOT_TESTED
-  return remedies?.length === 0 ? describeNoRemedy(claim, limit) : null
+  const untolerated = neededFaults?.find(({ fault }) => !tolerates(claim, fault.kind))?.fault.kind
+  return remedies?.length === 0 ? describeNoRemedy(claim, limit, untolerated) : null
 }

@@ -12,6 +12,7 @@ import { accountIn } from './account.ts'
 import type { Replayer } from './replay.ts'
 
 export interface NeededFault {
+  /** It can be an operator's action, since some of those stand for a failure, such as a worker that gets stuck. */
   readonly fault: Intervention
   /** True if the run without this one fault has no violation. Otherwise, other faults can take its place. */
   readonly isDecisive: boolean
@@ -19,9 +20,12 @@ export interface NeededFault {
   readonly sent?: EventOf<'message.sent'> | undefined
 }
 
+/** Each action takes a run to test, and the latest are the likeliest causes. */
+const ACTIONS_MAX = 8
+
 /**
- * Returns faults that are enough to violate the claim, and of which none can be left out. The list is empty if the claim
- * is violated without any fault, and null if the budget ran out. `at` is the time of the violation (µs).
+ * Returns each fault or operator's action without which the claim is not violated, with as few other faults as make a
+ * violation. Returns null if the budget ran out. `at` is the time of the violation (µs).
  */
 export function findNeededFaults(
   run: Run,
@@ -30,49 +34,50 @@ export function findNeededFaults(
   at: number,
   replayer: Replayer,
 ): NeededFault[] | null {
-  const allFaults = run.interventions.filter(isFault)
   const violationTimes = new Map<string, number | undefined>()
 
-  /** When the claim is violated if only these faults occur, less one. A crash takes its restart with it. */
-  function violatedWithout(fault: Intervention, faults: readonly Intervention[]): number | undefined {
-    const kept = run.interventions.filter((line) => !isFault(line) || (line !== fault && faults.includes(line)))
-    const key = JSON.stringify(kept)
+  /** When the claim is violated without these lines. A crash takes its restart with it. */
+  function violatedWithout(removed: readonly Intervention[]): number | undefined {
+    const interventions = run.interventions.filter((line) => !removed.includes(line))
+    const key = JSON.stringify(interventions)
     if (!violationTimes.has(key) && replayer.isComplete())
-      violationTimes.set(
-        key,
-        replayer.replay(withValidInterventions({ ...run, interventions: kept }, pattern))?.verdict.at,
-      )
+      violationTimes.set(key, replayer.replay(withValidInterventions({ ...run, interventions }, pattern))?.verdict.at)
     return violationTimes.get(key)
   }
 
-  let needed = allFaults.filter((fault) => startTime(fault) <= at).toReversed()
-  if (needed.length === 0) return []
+  const earlier = run.interventions.filter((line) => startTime(line) <= at)
+  const faults = earlier.filter(isFault)
+  const actions = earlier.filter(({ kind }) => kind === 'do').slice(-ACTIONS_MAX)
+  const decisive = [...faults, ...actions].filter((line) => violatedWithout([line]) === undefined)
+
+  const removed = run.interventions.filter((line) => isFault(line) && !faults.includes(line))
+  let others = faults.filter((fault) => !decisive.includes(fault)).toReversed()
   const removeEach = (isRemovable: (violatedAt: number | undefined) => boolean) => {
-    for (const fault of needed)
-      if (isRemovable(violatedWithout(fault, needed))) needed = needed.filter((other) => other !== fault)
+    for (const fault of others) if (isRemovable(violatedWithout([...removed, fault]))) removed.push(fault)
+    others = others.filter((fault) => !removed.includes(fault))
   }
   // Other faults may violate the claim too, in their own way. To keep those of this violation, first remove the faults
   // that change nothing, then those on nodes that play no part in it, and the latest first.
   removeEach((violatedAt) => violatedAt === at)
-  if (needed.length > 1) {
+  if (others.length > 1) {
     const involved = findInvolvedNodes(run, pattern, claim, replayer)
     const isInvolved = (fault: Intervention) => targetsOf(fault).every((node) => involved.includes(node))
-    needed = needed.toSorted((a, b) => Number(isInvolved(a)) - Number(isInvolved(b)))
+    others = others.toSorted((a, b) => Number(isInvolved(a)) - Number(isInvolved(b)))
   }
-  for (let count = Number.POSITIVE_INFINITY; needed.length < count; ) {
-    count = needed.length
+  for (let count = Number.POSITIVE_INFINITY; others.length < count; ) {
+    count = others.length
     removeEach((violatedAt) => violatedAt !== undefined)
   }
+
+  const needed = earlier.filter((line) => decisive.includes(line) || others.includes(line))
   const trace = needed.some(isOnMessage) ? (replayer.replay(run)?.trace ?? []) : []
   const sendings = trace.filter((event) => event.type === 'message.sent')
-  const result = allFaults
-    .filter((fault) => needed.includes(fault))
-    .map((fault) => ({
-      fault,
-      isDecisive: violatedWithout(fault, allFaults) === undefined,
-      sent: isOnMessage(fault) ? sendings.find(({ id }) => id === fault.message) : undefined,
-    }))
-  return replayer.isComplete() ? result : null
+  if (!replayer.isComplete()) return null
+  return needed.map((fault) => ({
+    fault,
+    isDecisive: decisive.includes(fault),
+    sent: isOnMessage(fault) ? sendings.find(({ id }) => id === fault.message) : undefined,
+  }))
 }
 
 const isOnMessage = (fault: Intervention) => fault.kind === 'dropMessage' || fault.kind === 'delayMessage'

@@ -2,7 +2,10 @@
 import type { Pattern, Variant } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
 import type { Claim } from '../../sim/claim.ts'
-import type { Intervention } from '../../sim/intervention.ts'
+import type { Intervention, InterventionKind } from '../../sim/intervention.ts'
+import { interventionKindNames } from '../../sim/interventions/wording/kindNames.ts'
+import { actionTitle, createWording } from '../../sim/interventions/wording/wording.ts'
+import type { Topology } from '../../sim/model.ts'
 import type { ParameterValue } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { EventOf } from '../../sim/violation.ts'
@@ -115,10 +118,23 @@ export const NO_FAULT_NEEDED: LocalizedText = {
   fr: 'La propriété est violée même sans panne.',
 }
 
-/** An operator's action can stand for a failure, such as a worker that gets stuck, and is never removed. */
-export const ACTIONS_ARE_ENOUGH: LocalizedText = {
-  en: 'The operator’s actions are enough to violate the claim, without a crash or a network fault.',
-  fr: 'Les actions de l’opérateur suffisent à violer la propriété, sans crash ni panne réseau.',
+export const OTHER_FAULTS_TOO: LocalizedText = {
+  en: 'The faults named here are enough for a violation, but other faults of this run could take their place.',
+  fr: 'Les pannes citées ici suffisent à provoquer une violation, mais d’autres pannes de cette exécution pourraient les remplacer.',
+}
+
+export const DECISIVE_ACTION: LocalizedText = {
+  en: 'Without this action, the claim is not violated.',
+  fr: 'Sans cette action, la propriété n’est pas violée.',
+}
+
+export function describeAction(
+  { node, action }: Extract<Intervention, { kind: 'do' }>,
+  pattern: Pattern,
+  topology: Topology,
+): LocalizedText {
+  const { en, fr } = quote(inBoth((lang) => actionTitle(node, action, createWording(pattern, topology, lang))))
+  return { en: `The operator chooses ${en} on @${node}.`, fr: `L’opérateur choisit ${fr} sur @${node}.` }
 }
 
 export const FAULTS_NOT_TESTED: LocalizedText = {
@@ -131,7 +147,12 @@ export const REMEDIES_NOT_TESTED: LocalizedText = {
   fr: 'Certains remèdes n’ont pas été testés, car cette exécution est trop longue.',
 }
 
-export function describeNoRemedy({ assumes }: Claim, limit: LocalizedText | undefined): LocalizedText {
+/** `untolerated` is the kind of a needed fault that is outside the claim's assumptions, if there is one. */
+export function describeNoRemedy(
+  { assumes }: Claim,
+  limit?: LocalizedText,
+  untolerated?: InterventionKind,
+): LocalizedText {
   const none = {
     en: 'We found no setting that reliably prevents it in this run.',
     fr: 'Nous n’avons trouvé aucun réglage qui l’évite de façon fiable dans cette exécution.',
@@ -140,7 +161,12 @@ export function describeNoRemedy({ assumes }: Claim, limit: LocalizedText | unde
     en: `The claim is guaranteed only under these assumptions. ${assumes.en}`,
     fr: `La propriété n’est garantie que sous les hypothèses suivantes. ${assumes.fr}`,
   }
-  return joinSentences([none, limit ?? assumptions])
+  const kind = untolerated && interventionKindNames[untolerated]
+  const outside = kind && {
+    en: `The claim is not guaranteed under this kind of fault: ${kind.en}.`,
+    fr: `La propriété n’est pas garantie avec ce type de panne${NNBSP}: ${kind.fr}.`,
+  }
+  return joinSentences([none, limit ?? outside ?? assumptions])
 }
 
 /** Says that a remedy gives no guarantee, and which claims it violates instead. */

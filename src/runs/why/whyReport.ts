@@ -2,6 +2,7 @@
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'
+import { isFault } from '../../sim/interventionCategory.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import { BUFFERED_EVENTS_MAX } from '../../sim/limits.ts'
 import type { Run, Settings } from '../../sim/run.ts'
@@ -29,9 +30,9 @@ export interface ViolationReport {
   readonly at: number
   readonly what: LocalizedText
   readonly steps: readonly { readonly at: number; readonly says: LocalizedText; readonly note?: LocalizedText }[]
-  /** Fault lines that are enough for a violation, and of which none can be left out. */
+  /** The lines of the faults without which there is no violation, with as few others as make one. */
   readonly neededFaults: readonly string[]
-  /** Says why `neededFaults` is empty: no fault was needed, or they could not be tested. */
+  /** Says that no fault was needed, that others would do too, or that they could not be tested. */
   readonly faultsNote: LocalizedText | null
   readonly remedies: readonly {
     readonly text: LocalizedText
@@ -76,7 +77,9 @@ export async function reportViolation(run: Run, pattern: Pattern, claim: Claim, 
     at: at / US_PER_MS,
     what: explanation.what,
     steps: explanation.steps.map(({ at: t, says, note }) => ({ at: t / US_PER_MS, says, ...(note && { note }) })),
-    neededFaults: explanation.faults.flatMap(({ fault }) => (fault ? [printIntervention(fault)] : [])),
+    neededFaults: explanation.faults.flatMap(({ fault }) =>
+      fault && isFault(fault) ? [printIntervention(fault)] : [],
+    ),
     faultsNote: explanation.faultsNote,
     remedies: await Promise.all(remedies),
     remediesNote: explanation.remediesNote,
