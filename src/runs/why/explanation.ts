@@ -73,12 +73,14 @@ export function explain(run: Run, pattern: Pattern, claim: Claim, account: Accou
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const needed = (findings?.neededFaults ?? []).map((found) => stepOf(found, pattern, topology))
   // An account often tells an operator's action in its own words, and then only lacks the note.
-  const isToldAt = (t: number) => (step: Step) => step.fault?.kind === 'do' && step.at === t
+  const actionAt = (t: number) => needed.find(({ fault, at }) => fault?.kind === 'do' && at === t)
   const events = account.steps.map(({ event: { t }, says }, index): Step => {
-    const note = account.steps[index - 1]?.event.t === t ? undefined : needed.find(isToldAt(t))?.note
+    const note = account.steps[index - 1]?.event.t === t ? undefined : actionAt(t)?.note
     return { at: t, says, ...(note && { note }) }
   })
-  const faults = needed.filter((step) => !events.some(({ at }) => isToldAt(at)(step)))
+  // Beside a needed fault, the other actions only set the scene.
+  const realFaults = needed.filter(({ fault }) => fault?.kind !== 'do')
+  const faults = realFaults.length > 0 ? realFaults : needed.filter((step) => !events.some(({ at }) => at === step.at))
   return {
     what,
     marks,
