@@ -5,6 +5,7 @@ import { formatClockSeconds, formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { barOf, deadlineAt } from './diagrams.ts'
 import { type ClientOperation, causesOf, operationOf, required } from './events.ts'
+import { withTransit } from './inTransit.ts'
 import { lostMessageStep } from './lostMessage.ts'
 
 type Operation = ClientOperation<TraceTypes>
@@ -17,10 +18,17 @@ export function explainFailedOperation(violation: Violation, causes?: readonly A
   const end = completed ?? violation.event
   const { label, what, says } = describeEnd(operation, formatDuration(end.t - invoked.t))
   const start = { event: invoked, says: { en: `@${client} starts a request.`, fr: `@${client} lance une requête.` } }
+  const reasons = causes ?? findLostMessage(violation, invoked)
+  const last = { event: end, says }
+  const isEndExplained = reasons.some(({ event }) => event.t === end.t)
   return {
     what,
     marks: [{ node: client, label, isWrong: true }],
-    steps: [start, ...(causes ?? findLostMessage(violation, invoked)), { event: end, says }],
+    steps: [
+      start,
+      ...reasons.map((step) => withTransit(violation, step)),
+      isEndExplained ? last : withTransit(violation, last),
+    ],
     diagram: {
       kind: 'lanes',
       bars: [barOf(operation, { label, isWrong: true })],

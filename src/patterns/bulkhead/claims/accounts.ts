@@ -23,8 +23,9 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
   const reply = violation.all('message.sent').find(({ to, message }) => to === 'client' && message.call === id)
   const isRejected = completed?.value === 'full'
   const isIsolated = hasBulkheads(settings, variant)
-  const { toB = 0 } = appFields.of(violation.nodes(reply).app)
-  if (reply && isRejected && !isIsolated && toB > 0) return explainStarvation(violation, reply, toB)
+  const { toA = 0, toB = 0 } = appFields.of(violation.nodes(reply).app)
+  const isFilledBySearch = !isIsolated && toB >= toA && toA + toB >= poolLimits(settings, variant).maxSize
+  if (reply && isRejected && isFilledBySearch) return explainStarvation(violation, reply, toB)
 
   const end = completed ?? violation.event
   const { en, fr } = formatDuration(end.t - invoked.t)
@@ -67,16 +68,40 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
   }
 }
 
-function describeReply({ trace, nodes }: BulkheadViolation, reply: MessageSent<BulkheadTrace>): LocalizedText {
-  if (reply.message.type === 'rejected') {
-    const { toA = 0, waitingForA = 0 } = appFields.of(nodes(reply).app)
-    const count = toA + waitingForA
+const countCalls = (count: number) => ({
+  en: `${count} ${pluralize('en', count, 'call', 'calls')}`,
+  fr: `${count} ${pluralize('fr', count, 'appel', 'appels')}`,
+})
+
+function describeRejection(
+  { nodes, settings, variant }: BulkheadViolation,
+  rejection: MessageSent<BulkheadTrace>,
+): LocalizedText {
+  const { toA = 0, toB = 0, waitingForA = 0, waitingForB = 0 } = appFields.of(nodes(rejection).app)
+  if (hasBulkheads(settings, variant) || toB + waitingForB === 0) {
+    const calls = countCalls(toA + waitingForA)
     return {
-      en: `@app already has ${count} ${pluralize('en', count, 'call', 'calls')} to @a in progress or waiting, and rejects this one.`,
-      fr: `@app a déjà ${count} ${pluralize('fr', count, 'appel', 'appels')} à @a en cours ou en attente, et rejette celui-ci.`,
+      en: `@app already has ${calls.en} to @a in progress or waiting, and rejects this one.`,
+      fr: `@app a déjà ${calls.fr} à @a en cours ou en attente, et rejette celui-ci.`,
     }
   }
-  return trace[reply.cause ?? -1]?.type === 'timer.fired'
+  const isPoolFull = toA + toB >= poolLimits(settings, variant).maxSize
+  const [full, forA, forB] = isPoolFull
+    ? [{ en: 'The shared pool is full', fr: 'Le pool partagé est plein' }, countCalls(toA), toB]
+    : [
+        { en: 'The shared pool’s queue is full', fr: 'La file du pool partagé est pleine' },
+        countCalls(waitingForA),
+        waitingForB,
+      ]
+  return {
+    en: `${full.en}, with ${forA.en} to @a and ${forB} to @b, so @app rejects this one.`,
+    fr: `${full.fr}, avec ${forA.fr} à @a et ${forB} à @b : @app rejette donc celui-ci.`,
+  }
+}
+
+function describeReply(violation: BulkheadViolation, reply: MessageSent<BulkheadTrace>): LocalizedText {
+  if (reply.message.type === 'rejected') return describeRejection(violation, reply)
+  return violation.trace[reply.cause ?? -1]?.type === 'timer.fired'
     ? {
         en: 'The call to @a times out, so @app returns an error.',
         fr: 'L’appel à @a expire : @app renvoie une erreur.',

@@ -10,7 +10,7 @@ import { bootstrapOf, successorAmong } from '../protocol/ring.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
 import { convergenceFold, findBrokenNode } from './convergence.ts'
 import { REPAIR_S } from './monitors.ts'
-import { findArrival, findSilentSuccessor, RINGS_NEVER_MERGE } from './ringChanges.ts'
+import { findArrival, findSilentSuccessor, RINGS_NEVER_MERGE, withChordTransit } from './ringChanges.ts'
 import { misdirectedNodes, type RingView, ringFold, ringsOf } from './ringView.ts'
 
 type Run = Violation<ChordSettings, ChordTrace>
@@ -38,7 +38,7 @@ export function explainUnrepairedRing(violation: Run): Account {
     steps: [
       ...(isMisdirected ? findArrival(violation, next) : []),
       ...(isStranded || isMisdirected ? findSilentSuccessor(violation, node, changed) : []),
-      { event: changed, says: describePointer(violation, changed, node, ring) },
+      withChordTransit(violation, { event: changed, says: describePointer(violation, changed, node, ring) }),
       {
         event: violation.event,
         says: isSplit ? STILL_SPLIT : violation.settings.stabilize ? STILL_BROKEN : NEVER_CHECKED,
@@ -143,6 +143,6 @@ const STILL_SPLIT = {
 }
 
 const LIST_MUST_SURVIVE = {
-  en: 'Chord assumes that at least one node in every successor list keeps responding.',
-  fr: 'Chord suppose qu’au moins un nœud de chaque liste de successeurs continue de répondre.',
+  en: 'Chord assumes that at least one node in every successor list keeps responding in time.',
+  fr: 'Chord suppose qu’au moins un nœud de chaque liste de successeurs continue de répondre à temps.',
 }

@@ -1,5 +1,6 @@
 // The changes to the ring that the accounts of both claims cite.
 
+import { withTransit } from '../../../pattern-parts/accounts/inTransit.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { AccountStep, Violation } from '../../../sim/violation.ts'
 import type { ChordSettings } from '../parameters.ts'
@@ -16,8 +17,12 @@ export function findArrival({ all }: Run, node: string): AccountStep[] {
   return event && event === states.at(-1) ? [{ event, says }] : []
 }
 
+export const withChordTransit = (violation: Run, step: AccountStep) =>
+  withTransit(violation, step, ['FindSuccessorReply', 'Neighbors', 'Pong'])
+
 /** The first of the successors that the node has dropped in a row, up to the event `until`. */
-export function findSilentSuccessor({ all, trace }: Run, node: string, until: TraceEvent<ChordTrace>): AccountStep[] {
+export function findSilentSuccessor(violation: Run, node: string, until: TraceEvent<ChordTrace>): AccountStep[] {
+  const { all, trace } = violation
   const changes = all('node.context').filter(
     (event) => event.node === node && nodeFields.changedBy(event).successor !== undefined,
   )
@@ -29,7 +34,7 @@ export function findSilentSuccessor({ all, trace }: Run, node: string, until: Tr
     en: `@${silent} does not reply in time, so @${node} drops it from its successor list.`,
     fr: `@${silent} ne répond pas à temps, et @${node} le retire donc de sa liste de successeurs.`,
   }
-  return [{ event: dropped, says }]
+  return [withChordTransit(violation, { event: dropped, says })]
 }
 
 export const RINGS_NEVER_MERGE = {

@@ -8,7 +8,6 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
-import { isClosed } from './history.ts'
 
 type BreakerViolation = Violation<BreakerSettings, BreakerTrace>
 
@@ -151,6 +150,20 @@ export function explainExtraProbe(violation: BreakerViolation): Account {
   }
 }
 
+const REACTIONS: Readonly<Record<string, LocalizedText>> = {
+  closed: { en: 'still closed', fr: 'toujours fermé' },
+  forcedClosed: {
+    en: 'unable to open, because an operator has forced it closed',
+    fr: 'incapable de s’ouvrir, car un opérateur a forcé sa fermeture',
+  },
+  halfOpen: { en: 'half-open', fr: 'semi-ouvert' },
+}
+
+const FORCED_CLOSED = {
+  en: 'A breaker that is forced closed lets every call through, however many fail.',
+  fr: 'Un disjoncteur forcé fermé laisse passer tous les appels, quel que soit le nombre d’échecs.',
+}
+
 export function explainUnprotectedService(violation: BreakerViolation): Account {
   const messages = violation.evidence.filter(isSending)
   const failures = messages.filter(({ to }) => to === 'client')
@@ -171,11 +184,7 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
   const exit = states.find(({ t }) => t > lastFailure.t)
   const before = exit && states[states.indexOf(exit) - 1]
   const endsEarly = exit && before && (before.state === 'open' || exit.previous === 'crashed')
-  const reaction = isClosed(state)
-    ? { en: 'still closed', fr: 'toujours fermé' }
-    : state === 'halfOpen'
-      ? { en: 'half-open', fr: 'semi-ouvert' }
-      : { en: 'open', fr: 'ouvert' }
+  const reaction = REACTIONS[state] ?? { en: 'open', fr: 'ouvert' }
   return {
     what: {
       en: `After ${streak.en}, @service had to be protected for ${wait.en}, but it was sent ${sent.en} within ${within.en}.`,
@@ -201,7 +210,7 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
       },
     ],
     diagram: callsDiagram(lastFailure.t, calls, calls.length - 1),
-    limit: endsEarly ? findLimit(violation, exit) : undefined,
+    limit: endsEarly ? findLimit(violation, exit) : state === 'forcedClosed' ? FORCED_CLOSED : undefined,
   }
 }
 

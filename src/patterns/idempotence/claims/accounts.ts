@@ -3,6 +3,7 @@
 import { hasDamagedDisk } from '../../../pattern-parts/accounts/dataLoss.ts'
 import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { lossMilestone, type Milestone, repeatMilestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
+import type { Json } from '../../../sim/json.ts'
 import type { MessageDelivered } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -22,8 +23,10 @@ function additionOf({ trace, all }: DepositViolation, syncId: number | undefined
     (arrival): arrival is Arrival =>
       arrival.message.type === 'add' && arrival.message.call === call && arrival.t <= event.t,
   )
-  return { event, call, balance: formatAmount(value), arrivals }
+  return { event, call, value, balance: formatAmount(value), arrivals }
 }
+
+const cents = (euros: Json) => Math.round(100 * Number(euros))
 
 export function explainDoubleDeposit(violation: DepositViolation): Account {
   const [firstId, secondId] = violation.event.evidence
@@ -43,16 +46,30 @@ export function explainDoubleDeposit(violation: DepositViolation): Account {
     },
   }
   const reason = copy ? describeBlindness(violation, original, copy) : { en: '', fr: '' }
+  const before = (cents(second.value) - cents((copy ?? original).message.amount)) / 100
+  const hasOtherDeposits = before > Number(first.value)
+  const meanwhile = hasOtherDeposits
+    ? {
+        en: `Other deposits have brought the balance to ${formatAmount(before).en}. `,
+        fr: `D’autres dépôts ont porté le solde à ${formatAmount(before).fr}. `,
+      }
+    : { en: '', fr: '' }
+  const result = hasOtherDeposits
+    ? { en: 'and with other deposits, the balance reached', fr: 'ce qui, avec d’autres dépôts, a porté le solde à' }
+    : { en: 'so the balance reached', fr: 'ce qui a porté le solde à' }
   const again = {
     event: second.event,
     node: 'service',
     label: { en: 'deposited twice', fr: 'double dépôt' },
-    says: { en: `${reason.en}@service makes the deposit again.`, fr: `${reason.fr}@service refait le dépôt.` },
+    says: {
+      en: `${meanwhile.en}${reason.en}@service makes the deposit again.`,
+      fr: `${meanwhile.fr}${reason.fr}@service refait le dépôt.`,
+    },
   }
   return {
     what: {
-      en: `@service made the same deposit of ${amount.en} twice, so the balance reached ${second.balance.en}.`,
-      fr: `@service a effectué deux fois le même dépôt de ${amount.fr}, ce qui a porté le solde à ${second.balance.fr}.`,
+      en: `@service made the same deposit of ${amount.en} twice, ${result.en} ${second.balance.en}.`,
+      fr: `@service a effectué deux fois le même dépôt de ${amount.fr}, ${result.fr} ${second.balance.fr}.`,
     },
     ...timelineOf(violation, [deposit, ...(copy ? findRetry(violation, original, copy) : [])], again),
     limit: hasDamagedDisk(violation) ? KEYS_MUST_LAST : undefined,

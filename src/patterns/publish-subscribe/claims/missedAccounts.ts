@@ -1,12 +1,18 @@
 // What went wrong when a receiver skips a message, or does not process it in time.
 
 import { messagesOfType, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
-import { type Milestone, overdueTimelineOf, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
+import {
+  lossMilestone,
+  type Milestone,
+  overdueTimelineOf,
+  timelineOf,
+} from '../../../pattern-parts/accounts/timeline.ts'
+import type { MessageSent, TraceTypes } from '../../../sim/trace.ts'
 import type { Account } from '../../../sim/violation.ts'
 import { formatClockSeconds } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { HANDLERS } from '../content/topology.ts'
-import { QOS_LEVELS } from '../protocol/session.ts'
+import { HANDLERS, publisherOf } from '../content/topology.ts'
+import { outgoingRecords, QOS_LEVELS } from '../protocol/session.ts'
 import { serialNumberIn } from '../protocol/trace.ts'
 import { deliveriesFold, receiverOf } from './deliveries.ts'
 import { explainDuplicate, type PubSubViolation, publicationsOf } from './duplicateAccount.ts'
@@ -31,7 +37,7 @@ export function explainDuplicateOrGap(violation: PubSubViolation): Account {
       en: `@${node} processed message ${newest} but skipped message ${skipped}, which had been published before it.`,
       fr: `@${node} a traité le message ${newest} mais a sauté le message ${skipped}, pourtant publié avant.`,
     },
-    ...timelineOf(violation, [findPublication(violation, skipped), findLoss(violation, node, skipped)], {
+    ...timelineOf(violation, [findPublication(violation, skipped), ...findLoss(violation, node, skipped)], {
       event,
       node,
       label: { en: `${skipped} skipped`, fr: `${skipped} sauté` },
@@ -61,8 +67,8 @@ export function explainOverdueMessage(violation: PubSubViolation): Account {
     label: numberOf(value),
     says: { en: `@${node} receives ${name.en}.`, fr: `@${node} reçoit ${name.fr}.` },
   }
-  const findCause = variant === 'inTurn' ? findFailedCall : findLoss
-  const earlier = [findPublication(violation, value), received, findCause(violation, node, value)]
+  const causes = variant === 'inTurn' ? [findFailedCall(violation, node, value)] : findLoss(violation, node, value)
+  const earlier = [findPublication(violation, value), received, ...causes]
   return {
     what: {
       en: `@${node} had to process ${name.en} by ${deadline.en}, but ${state.en}.`,
@@ -111,8 +117,10 @@ function findFailedCall(violation: PubSubViolation, node: string, value: number)
   return { event: completed, node: from, label: { en: 'call failed', fr: 'appel en échec' }, says }
 }
 
+const LOST = { en: 'lost', fr: 'perdu' }
+
 /** Where the message stopped on its way through the broker, if the trace shows it. */
-function findLoss(violation: PubSubViolation, node: string, value: number): Milestone | undefined {
+function findLoss(violation: PubSubViolation, node: string, value: number): (Milestone | undefined)[] {
   const publications = publicationsOf(violation, value)
   const { to: broker, t: publishedAt } = required(publications[0])
   const name = nameOf(violation, value)
@@ -127,7 +135,7 @@ function findLoss(violation: PubSubViolation, node: string, value: number): Mile
       en: `@${dropped.to} never receives ${name.en}, and with QoS 0, @${dropped.from} does not resend it.`,
       fr: `@${dropped.to} ne reçoit pas ${name.fr}, et en QoS 0, @${dropped.from} ne le renvoie pas.`,
     }
-    return { event: dropped, label: { en: 'lost', fr: 'perdu' }, says }
+    return [{ event: dropped, label: LOST, says }]
   }
   const arrival = violation.all('message.delivered').find(isLatest)
   if (arrival && latest.to === broker && qos === 0) {
@@ -135,7 +143,7 @@ function findLoss(violation: PubSubViolation, node: string, value: number): Mile
       en: `@${broker} sends no copy to @${node}, and with QoS 0, it does not keep one for later.`,
       fr: `@${broker} n’envoie pas de copie à @${node}, et en QoS 0, n’en garde aucune pour plus tard.`,
     }
-    return { event: arrival, node: broker, label: { en: 'not queued', fr: 'non conservé' }, says }
+    return [{ event: arrival, node: broker, label: { en: 'not queued', fr: 'non conservé' }, says }]
   }
   const newSession = messagesOfType(violation.all('message.sent'), 'CONNACK').find(
     ({ to, t, message }) => to === node && t >= publishedAt && !message.present,
@@ -144,5 +152,46 @@ function findLoss(violation: PubSubViolation, node: string, value: number): Mile
     en: `@${node} reconnects, but @${broker} no longer has its session, and so has nothing queued for it.`,
     fr: `@${node} se reconnecte, mais @${broker} n’a plus sa session, et donc aucun message à lui remettre.`,
   }
-  return newSession && { event: newSession, node: broker, label: { en: 'no session', fr: 'pas de session' }, says }
+  const noSession = newSession && {
+    event: newSession,
+    node: broker,
+    label: { en: 'no session', fr: 'pas de session' },
+    says,
+  }
+  const hasArrived = violation
+    .all('message.delivered')
+    .some(({ to, message }) => to === latest.to && serialNumberIn(message) === value)
+  if (hasArrived) return [noSession]
+  const subject =
+    violation.variant === 'mqtt' ? { en: 'The message', fr: 'Le message' } : { en: 'The event', fr: 'L’événement' }
+  return [lossMilestone(dropped, subject, LOST), findLostCopy(violation, latest, value) ?? noSession]
+}
+
+/** The restart at which the sender of this last attempt found that its disk had destroyed the copy kept for resending. */
+function findLostCopy(
+  violation: PubSubViolation,
+  { from, to, t }: MessageSent<TraceTypes>,
+  value: number,
+): Milestone | undefined {
+  const write = violation
+    .all('disk.written')
+    .filter(({ node, key }) => node === from && (from === publisherOf(violation.variant) || key.startsWith(`${to} `)))
+    .findLast((event) => outgoingRecords.writtenBy(event)?.content?.value === value)
+  if (!write) return undefined
+  const damage = violation.trace
+    .slice(violation.trace.lastIndexOf(write))
+    .find(
+      (event) =>
+        'keys' in event && event.type !== 'disk.synced' && event.node === from && event.keys.includes(write.key),
+    )
+  if (!damage || damage.type === 'disk.erased') return undefined
+  const event = violation
+    .all('node.restarted')
+    .find((restart) => restart.node === from && restart.t >= Math.max(t, damage.t))
+  const name = nameOf(violation, value)
+  const says = {
+    en: `@${from} restarts, but its stored copy has been destroyed, so it cannot resend ${name.en}.`,
+    fr: `@${from} redémarre, mais sa copie sur disque a été détruite : impossible de renvoyer ${name.fr}.`,
+  }
+  return event && { event, node: from, label: { en: 'copy destroyed', fr: 'copie détruite' }, says }
 }

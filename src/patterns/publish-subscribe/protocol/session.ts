@@ -116,7 +116,7 @@ export function receivePacket(session: Session, packet: Publish | DeliveryStep):
 
 /** A session's key is its name. The key of an outgoing message adds its id. */
 const sessionRecords = diskRecords<Pick<Session, 'held' | 'subscribed'>>()
-const outgoingRecords = diskRecords<Outgoing>()
+export const outgoingRecords = diskRecords<Outgoing>()
 
 /** Returns the disk writes that persist the changes to a session under `name`. */
 export function sessionWrites(name: string, before: Session | undefined, after: Session): readonly Effect[] {

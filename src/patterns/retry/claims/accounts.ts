@@ -20,8 +20,12 @@ export function explainFailedRequest(violation: RetryViolation): Account {
   const permanent = violation
     .all('message.sent')
     .find(({ message }) => message.call === call && isPermanentError(message))
+  const { callTimeout, latency } = violation.settings
   if (!permanent)
-    return explainFailedOperation(violation, [...findBacklog(violation, call), ...findLastFailure(violation, call)])
+    return {
+      ...explainFailedOperation(violation, [...findBacklog(violation, call), ...findLastFailure(violation, call)]),
+      limit: callTimeout < 2 * latency ? TIMEOUT_TOO_SHORT : undefined,
+    }
   return {
     ...explainFailedOperation(violation, [permanentErrorStep(permanent)]),
     limit: {
@@ -29,6 +33,11 @@ export function explainFailedRequest(violation: RetryViolation): Account {
       fr: 'Les retries ne remédient qu’aux pannes transitoires. Une erreur permanente revient à chaque tentative.',
     },
   }
+}
+
+const TIMEOUT_TOO_SHORT = {
+  en: 'Retries cannot make up for a timeout that is shorter than the round trip.',
+  fr: 'Les retries ne compensent pas un timeout plus court que l’aller-retour.',
 }
 
 const permanentErrorStep = (event: TraceEvent<RetryTrace>): AccountStep => ({

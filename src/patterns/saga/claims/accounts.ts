@@ -67,12 +67,21 @@ export function explainWrongOutcome(violation: SagaViolation): Account {
   }
 }
 
-/** Up to `count` steps: a service's latest transactions for the saga, and the reason for any that it repeated. */
+/** Up to `count` steps: a service's latest transactions for the saga. A repeated message comes with its effect. */
 function findHistory(violation: SagaViolation, saga: number, service: string, count: number): Milestone[] {
   const own = transactionsOf(violation, saga).filter(({ node }) => node === service)
-  const repeated = own.find(({ task }, index) => own.findIndex((other) => other.task === task) < index)
-  const reason = (repeated && findRepeat(violation, repeated)) ?? findAmnesia(violation, saga)
-  return reason ? [reason, ...own.slice(1 - count)] : own.slice(-count)
+  const last = own.at(-1)
+  const repeats = own.filter(({ task }, index) => own.findIndex((other) => other.task === task) < index)
+  const surplus = last && netEffect(last.after.entry) > 0 ? 'execute' : 'compensate'
+  const repeated = repeats.findLast(({ task }) => task === surplus) ?? repeats.at(-1)
+  const repeat = repeated && findRepeat(violation, repeated)
+  if (!repeat || !last) {
+    const amnesia = findAmnesia(violation, saga)
+    return amnesia ? [amnesia, ...own.slice(1 - count)] : own.slice(-count)
+  }
+  if (last !== repeated) return [repeat, repeated, last].slice(-count)
+  const earlier = own.filter(({ says }) => says.en !== repeated.says.en).slice(-1)
+  return [...earlier, repeat, repeated].slice(-count)
 }
 
 const ERASED = {

@@ -2,7 +2,7 @@
 
 import { lostRecordStep } from '../../../pattern-parts/accounts/dataLoss.ts'
 import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
-import { causesOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { causesOf, messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import type { SplitBrainSettings } from '../parameters.ts'
 import { LEDGER_KEY } from '../protocol/storage.ts'
@@ -18,6 +18,13 @@ const TOKENS_MUST_SURVIVE = {
   fr: 'Le fencing suppose que le dernier jeton survit sur disque. C’est pourquoi un vrai système le réplique.',
 }
 
+const TOKENS_MUST_INCREASE = {
+  en: 'Tokens keep increasing only if the latest one survives on disk. A real system therefore replicates it.',
+  fr: 'Les jetons ne restent croissants que si le dernier survit sur disque. C’est pourquoi un vrai système le réplique.',
+}
+
+const lostTokenLimit = ({ settings }: Run) => (settings.fencing ? TOKENS_MUST_SURVIVE : TOKENS_MUST_INCREASE)
+
 const tokenLabel = (token: number) => ({ en: `token ${token}`, fr: `jeton ${token}` })
 
 const takeoverStep = (event: AccountStep['event'], node: string, token: number): AccountStep => ({
@@ -28,6 +35,25 @@ const takeoverStep = (event: AccountStep['event'], node: string, token: number):
 /** The restart at which the node that issues this server's tokens had forgotten the last one. */
 const findLostToken = (violation: Run, server: string) =>
   lostRecordStep(violation, violation.variant === 'lease' ? 'lock' : server, TOKEN_KEY, LAST_TOKEN)
+
+/** The grant in which the lock service, after the `restart` that lost its last token, repeated one of these tokens. */
+function findReissue(
+  { all }: Run,
+  { event: restart }: AccountStep,
+  tokens: readonly number[],
+): AccountStep | undefined {
+  if (restart.type !== 'node.restarted' || restart.node !== 'lock') return undefined
+  const grants = messagesOfType(all('message.sent'), 'granted').filter(({ message }) => tokens.includes(message.token))
+  const issued = new Set(grants.filter(({ t }) => t < restart.t).map(({ message }) => message.token))
+  const event = grants.find(({ t, message }) => t >= restart.t && issued.has(message.token))
+  if (!event) return undefined
+  const { to, message } = event
+  const says = {
+    en: `@lock has restarted without its last token, so it issues the old token ${message.token} again, to @${to}.`,
+    fr: `@lock a redémarré sans son dernier jeton, et attribue donc de nouveau l’ancien jeton ${message.token}, à @${to}.`,
+  }
+  return { event, says }
+}
 
 export function explainStaleWrite(violation: Run): Account {
   const accepted = required(violation.cited('message.sent').at(-1))
@@ -56,7 +82,7 @@ export function explainStaleWrite(violation: Run): Account {
       { node: current.node, label: { en: 'new leader', fr: 'nouveau leader' } },
     ],
     steps: [
-      ...forgotten,
+      ...forgotten.map((restart) => findReissue(violation, restart, [token, current.token]) ?? restart),
       {
         event: takeover,
         says: {
@@ -97,7 +123,7 @@ export function explainStaleWrite(violation: Run): Account {
       ],
       points: [{ node: 'storage', t: accepted.t, label: { en: 'accepts', fr: 'accepte' }, isWrong: true }],
     },
-    limit: forgotten.length > 0 ? TOKENS_MUST_SURVIVE : undefined,
+    limit: forgotten.length > 0 ? lostTokenLimit(violation) : undefined,
   }
 }
 
@@ -129,6 +155,6 @@ export function explainReusedToken(violation: Run): Account {
         { ...mark, t: event.t },
       ],
     },
-    limit: forgotten.length > 0 ? TOKENS_MUST_SURVIVE : undefined,
+    limit: forgotten.length > 0 ? lostTokenLimit(violation) : undefined,
   }
 }
