@@ -68,12 +68,12 @@ export function describeViolationCause(
   const { en, fr } = claim.assumes
   return assumptionsHoldIn({ ...run, interventions: [] }, pattern, claim)
     ? {
-        en: `This is expected, because these faults break the claim’s assumptions: “${en}”`,
-        fr: `C’était prévisible, car ces pannes ne respectent pas les hypothèses de la propriété : « ${fr} »`,
+        en: `The claim is not guaranteed here, because these faults break its assumptions: “${en}”`,
+        fr: `La propriété n’est pas garantie ici, car ces pannes ne respectent pas ses hypothèses : « ${fr} »`,
       }
     : {
-        en: `This is expected, because these settings do not meet the claim’s assumptions: “${en}”`,
-        fr: `C’était prévisible, car ces paramètres ne respectent pas les hypothèses de la propriété : « ${fr} »`,
+        en: `The claim is not guaranteed here, because these settings do not meet its assumptions: “${en}”`,
+        fr: `La propriété n’est pas garantie ici, car ces paramètres ne respectent pas ses hypothèses : « ${fr} »`,
       }
 }
 

@@ -11,7 +11,7 @@ import type { Run } from '../../sim/run.ts'
 import type { Account } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { resolveMentions } from '../../text/mentions.ts'
-import { findNeededFaults, type NeededFault } from './neededFaults.ts'
+import { findNeededFaults, type NeededFault, nodesOf } from './neededFaults.ts'
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
 import {
@@ -73,14 +73,18 @@ export function explain(run: Run, pattern: Pattern, claim: Claim, account: Accou
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const needed = (findings?.neededFaults ?? []).map((found) => stepOf(found, pattern, topology))
   // An account often tells an operator's action in its own words, and then only lacks the note.
-  const actionAt = (t: number) => needed.find(({ fault, at }) => fault?.kind === 'do' && at === t)
-  const events = account.steps.map(({ event: { t }, says }, index): Step => {
-    const note = account.steps[index - 1]?.event.t === t ? undefined : actionAt(t)?.note
-    return { at: t, says, ...(note && { note }) }
+  const tellingOf = ({ fault, at }: Step) =>
+    fault?.kind === 'do' &&
+    account.steps.find(
+      ({ event }) => event.t === at && (event.type === 'intervention' || nodesOf(event)[0] === fault.node),
+    )
+  const events = account.steps.map((step): Step => {
+    const note = needed.find((action) => tellingOf(action) === step)?.note
+    return { at: step.event.t, says: step.says, ...(note && { note }) }
   })
   // Beside a needed fault, the other actions only set the scene.
   const realFaults = needed.filter(({ fault }) => fault?.kind !== 'do')
-  const faults = realFaults.length > 0 ? realFaults : needed.filter((step) => !events.some(({ at }) => at === step.at))
+  const faults = realFaults.length > 0 ? realFaults : needed.filter((action) => !tellingOf(action))
   return {
     what,
     marks,

@@ -87,7 +87,7 @@ function findInvolvedNodes(run: Run, pattern: Pattern, claim: Claim, { replay }:
   return [...marks.map(({ node }) => node), ...steps.flatMap(({ event }) => nodesOf(event))]
 }
 
-function nodesOf(event: TraceEvent): string[] {
+export function nodesOf(event: TraceEvent): string[] {
   if ('from' in event) return [event.from, event.to]
   if ('client' in event) return [event.client]
   return 'node' in event && event.node !== undefined ? [event.node] : []

@@ -157,6 +157,7 @@ const REACTIONS: Readonly<Record<string, LocalizedText>> = {
     fr: 'incapable de s’ouvrir, car un opérateur a forcé sa fermeture',
   },
   halfOpen: { en: 'half-open', fr: 'semi-ouvert' },
+  off: { en: 'switched off, so it cannot open', fr: 'désactivé, et ne peut donc pas s’ouvrir' },
 }
 
 const FORCED_CLOSED = {
@@ -184,7 +185,7 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
   const exit = states.find(({ t }) => t > lastFailure.t)
   const before = exit && states[states.indexOf(exit) - 1]
   const endsEarly = exit && before && (before.state === 'open' || exit.previous === 'crashed')
-  const reaction = REACTIONS[state] ?? { en: 'open', fr: 'ouvert' }
+  const reaction = REACTIONS[violation.settings.breaker ? state : 'off'] ?? { en: 'open', fr: 'ouvert' }
   return {
     what: {
       en: `After ${streak.en}, @service had to be protected for ${wait.en}, but it was sent ${sent.en} within ${within.en}.`,
