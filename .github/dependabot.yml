@@ -5,12 +5,14 @@ updates:
     directory: /
     schedule:
       interval: monthly
-    # The runtime dependencies can change a trace, so each gets its own pull request. The two QuickJS packages must match.
+    # The runtime dependencies, pure-rand and sucrase can change a trace, so each gets its own pull request.
+    # The two QuickJS packages must match.
     groups:
       quickjs:
         patterns: ["*quickjs*"]
       development:
         dependency-type: development
+        exclude-patterns: [pure-rand, sucrase]
         update-types: [minor, patch]
     ignore:
       # These types describe the oldest supported release of Node.

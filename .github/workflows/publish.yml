@@ -36,7 +36,9 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url') || url=
+          url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow") | .html_url' 2> error.txt) || url=
+          # Only a 404 means that Pages is off.
+          if [ -s error.txt ] && ! grep -q 'HTTP 404' error.txt; then cat error.txt; exit 1; fi
           echo "url=$url" >> "$GITHUB_OUTPUT"
           if [ -z "$url" ]; then
             echo "::notice title=Not published::To publish the site, set Settings > Pages > Source to GitHub Actions."

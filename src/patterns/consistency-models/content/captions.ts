@@ -56,7 +56,9 @@ export function captions(settings: ConsistencySettings, variant: string): Captio
     if (event.type === 'node.context' && replicaFields.changedBy(event).held) return captionFor(event.node, HOLDS_BACK)
     if (event.type !== 'operation.completed') return null
     const operation = operations.find(({ invoked }) => invoked.id === event.id)
-    return failureCaption(event) ?? (operation && (anomalyCaption(operation) ?? localWriteCaption(operation, variant)))
+    const failure = failureCaption(event)
+    if (failure || !operation) return failure
+    return anomalyCaption(operation) ?? localWriteCaption(operation, variant)
   })
 }
 

@@ -14,16 +14,16 @@ import { KEY } from '../protocol/database.ts'
 import { type CacheTrace, expiringKeyOf } from '../protocol/trace.ts'
 
 export function captions({ keepOnError }: CacheSettings, variant: string): Captions {
-  return captionsFromFold(historyFold, (event, before, now) => {
+  return captionsFromFold(historyFold, (event, before, after) => {
     switch (event.type) {
       case 'timer.fired':
         return expiringKeyOf(event.timer) !== null && { node: 'cache', once: 'expires', says: EXPIRED }
       case 'node.context':
-        return rejectionCaption(event, now) ?? stalenessCaption(event, before, now, variant)
+        return rejectionCaption(event, after) ?? stalenessCaption(event, before, after, variant)
       case 'message.sent':
-        return event.message.type === 'hit' && isFirstHit(now) && { node: 'cache', says: FIRST_HIT }
+        return event.message.type === 'hit' && isFirstHit(after) && { node: 'cache', says: FIRST_HIT }
       case 'message.delivered':
-        return loadCaption(event, now, keepOnError)
+        return loadCaption(event, after, keepOnError)
       default:
         return null
     }
@@ -36,11 +36,11 @@ function rejectionCaption(event: NodeContext, { steps }: History): Caption | nul
   return cacheFields.changedBy(event).refused ? { node: 'cache', says: refused(steps.at(-1)?.by ?? '') } : null
 }
 
-function stalenessCaption({ node, t }: NodeContext, before: History, now: History, variant: string): Caption | null {
+function stalenessCaption({ node, t }: NodeContext, before: History, after: History, variant: string): Caption | null {
   const wasStale = before.copies.stale[KEY]
-  const isStale = now.copies.stale[KEY]
-  if (isStale && isStale !== wasStale) return node === 'db' ? becameStale(now) : storedStale(now, variant)
-  const hasCaughtUp = wasStale && !isStale && now.steps.at(-1)?.action === 'changes'
+  const isStale = after.copies.stale[KEY]
+  if (isStale && isStale !== wasStale) return node === 'db' ? becameStale(after) : storedStale(after, variant)
+  const hasCaughtUp = wasStale && !isStale && after.steps.at(-1)?.action === 'changes'
   if (!hasCaughtUp || t - wasStale.t < MIN_REPORTED_LAG_US) return null
   return { node: 'cache', says: caughtUp(formatDuration(t - wasStale.t)) }
 }
@@ -48,10 +48,10 @@ function stalenessCaption({ node, t }: NodeContext, before: History, now: Histor
 /** Follows a read that the cache cannot serve. */
 function loadCaption(
   { from, to, message }: MessageDelivered<CacheTrace>,
-  now: History,
+  after: History,
   keepOnError: boolean,
 ): Caption | null {
-  const last = now.steps.at(-1)
+  const last = after.steps.at(-1)
   switch (message.type) {
     case 'miss':
       return { node: to, once: 'miss', says: cacheMiss(to) }
@@ -71,8 +71,8 @@ const MIN_REPORTED_LAG_US = 500_000
 
 const values = ({ copies: { cache, db } }: History) => [cache[KEY], db[KEY]] as const
 
-function becameStale(now: History): Caption {
-  const [old, value] = values(now)
+function becameStale(after: History): Caption {
+  const [old, value] = values(after)
   const says = {
     en: `The database now has ${formatEuros(value, 'en')}, but the cache still serves ${formatEuros(old, 'en')}. The cache entry is stale.`,
     fr: `La base contient maintenant ${formatEuros(value, 'fr')}, mais le cache sert toujours ${formatEuros(old, 'fr')}. Son entrée est obsolète.`,
@@ -80,22 +80,25 @@ function becameStale(now: History): Caption {
   return { node: 'db', once: 'change', says }
 }
 
-function storedStale(now: History, variant: string): Caption {
-  const [old, value] = values(now)
-  const { steps } = now
-  // True if a writer has updated the database, but not yet the cache.
+/** The app that has updated the database, but has yet to update the cache, if there is one. */
+function findPendingCorrector({ steps }: History, variant: string): string | undefined {
   const update = steps.findLastIndex(({ action }) => action === 'update')
-  const isCorrectionDue =
-    WRITE_STEPS[variant]?.at(-1) !== 'update' &&
-    update >= 0 &&
-    !steps.slice(update).some(({ action, by }) => action !== 'update' && by === steps[update]?.by)
-  const [en, fr] = isCorrectionDue
+  if (update < 0 || WRITE_STEPS[variant]?.at(-1) === 'update') return undefined
+  const app = steps[update]?.by
+  const hasCorrected = steps.slice(update).some(({ action, by }) => action !== 'update' && by === app)
+  return hasCorrected ? undefined : app
+}
+
+function storedStale(after: History, variant: string): Caption {
+  const [old, value] = values(after)
+  const corrector = findPendingCorrector(after, variant)
+  const [en, fr] = corrector
     ? [
-        `However, @${steps[update]?.by} is about to correct the entry.`,
-        `Mais @${steps[update]?.by} est sur le point de corriger cette entrée.`,
+        `However, @${corrector} is about to correct the entry.`,
+        `Mais @${corrector} est sur le point de corriger cette entrée.`,
       ]
     : ['No further invalidation is coming.', 'Aucune autre invalidation n’est prévue.']
-  const writer = steps.at(-1)?.by
+  const writer = after.steps.at(-1)?.by
   const says = {
     en: `@${writer} stores a stale price, ${formatEuros(old, 'en')}, although the database now has ${formatEuros(value, 'en')}. ${en}`,
     fr: `@${writer} stocke un prix obsolète, ${formatEuros(old, 'fr')}, alors que la base contient déjà ${formatEuros(value, 'fr')}. ${fr}`,
