@@ -1,6 +1,7 @@
-// Records the README's pictures: an animation of three patterns as they play, and a page of a lesson.
+// Records the README's pictures: an animation of three patterns as they play and of an explanation, and a page of a lesson.
 // The page's clock is stepped from frame to frame, so the animation does not depend on the machine's speed.
 import type { Browser, Page } from '@playwright/test'
+import { whyTexts } from '../src/app/lab/why/texts.ts'
 import { en } from '../src/app/ui/i18n/allTexts.ts'
 import { encodeGif, type GifFrame } from './gif.ts'
 
@@ -8,6 +9,8 @@ import { encodeGif, type GifFrame } from './gif.ts'
 const FRAME_MS = 80
 /** How long the last frame of a shot stays on screen. */
 const HOLD_MS = 800
+const HEADLINE_MS = 3000
+const EXPLANATION_MS = 6000
 /** Any time that the page's clock cannot have reached between being installed and being stopped. */
 const START_MS = 3_600_000
 const MAX_LOADING_FRAMES = 2000
@@ -16,10 +19,12 @@ const MAX_LOADING_FRAMES = 2000
 interface Shot {
   readonly link: string
   readonly durationMs: number
+  /** Ends as soon as a claim is violated, on its sentence and then on its explanation. */
+  readonly asksWhy?: true
 }
 
 const SHOTS: readonly Shot[] = [
-  { link: '#/consensus', durationMs: 16_000 },
+  { link: '#/consensus?situation=stale-read', durationMs: 30_000, asksWhy: true },
   { link: '#/load-balancing', durationMs: 10_000 },
   { link: '#/partitioned-log', durationMs: 7000 },
 ]
@@ -39,17 +44,38 @@ const PAGE_OPTIONS = {
 /** Returns the animation as a GIF. */
 export async function recordDemo(browser: Browser, baseUrl: string, shots = SHOTS): Promise<Uint8Array> {
   const frames: GifFrame[] = []
-  for (const { link, durationMs } of shots) {
+  for (const { link, durationMs, asksWhy } of shots) {
     const page = await browser.newPage(PAGE_OPTIONS)
     await openAtStart(page, baseUrl + link)
     for (let elapsedMs = FRAME_MS; elapsedMs <= durationMs; elapsedMs += FRAME_MS) {
       await page.clock.runFor(FRAME_MS)
       const png = await page.screenshot({ animations: 'disabled' })
       frames.push({ png, durationMs: elapsedMs + FRAME_MS > durationMs ? HOLD_MS : FRAME_MS })
+      if (asksWhy && (await whyButton(page).isVisible())) break
     }
+    if (asksWhy) frames.push(...(await askWhy(page)))
     await page.close()
   }
   return encodeGif(frames)
+}
+
+const whyButton = (page: Page) => page.getByRole('main').getByRole('button', { name: 'Why?' })
+
+/** Holds the headline, then the explanation's steps, then its remedies. */
+async function askWhy(page: Page): Promise<GifFrame[]> {
+  const headline = await page.screenshot({ animations: 'disabled' })
+  await whyButton(page).click()
+  await page.mouse.move(0, 0)
+  const remedy = page.getByRole('complementary').getByRole('button', { name: whyTexts.en.compare }).first()
+  await stepUntil(page, () => remedy.isVisible())
+  await page.clock.runFor(HOLD_MS)
+  const steps = await page.screenshot({ animations: 'disabled' })
+  await remedy.evaluate((button) => button.scrollIntoView({ block: 'center' }))
+  return [
+    { png: headline, durationMs: HEADLINE_MS },
+    { png: steps, durationMs: EXPLANATION_MS },
+    { png: await page.screenshot({ animations: 'disabled' }), durationMs: EXPLANATION_MS },
+  ]
 }
 
 /** Leaves the lab playing from where its situation starts, with the page's clock stopped. */
