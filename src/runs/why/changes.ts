@@ -7,6 +7,8 @@ import type { Remedy } from '../../pattern-api/remedy.ts'
 import { appliesToVariant, resolveSettings } from '../../pattern-api/settings.ts'
 import { claimAppliesTo } from '../../sim/assumptions.ts'
 import type { Claim } from '../../sim/claim.ts'
+import { startTime } from '../../sim/intervention.ts'
+import { isFault } from '../../sim/interventionCategory.ts'
 import type { ParameterValue, Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { checkRun } from '../checkRun.ts'
@@ -21,12 +23,24 @@ export interface Change {
 }
 
 /** The pattern's own remedies come first, those with a guarantee leading. Other single settings and a pair follow. */
-export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change & { readonly isGuaranteed: boolean })[] {
+export function listChanges(
+  run: Run,
+  pattern: Pattern,
+  claim: Claim,
+  at: number,
+): (Change & { readonly isGuaranteed: boolean })[] {
   const isValid = ({ comparison }: Change) => {
     const twin = twinOf(run, comparison, pattern)
     return countChanges(comparison) > 0 && claimAppliesTo(claim, twin.variant) && checkRun(twin, pattern).length === 0
   }
-  const guarantees = ({ comparison }: Change) => assumptionsHoldIn(twinOf(run, comparison, pattern), pattern, claim)
+  const guaranteesIn = (base: Run, { comparison }: Change) =>
+    assumptionsHoldIn(twinOf(base, comparison, pattern), pattern, claim)
+  // A fault after the violation, at `at` (µs), may be outside the assumptions. That must not hide the remedy.
+  const untilViolation = {
+    ...run,
+    interventions: run.interventions.filter((line) => !isFault(line) || startTime(line) <= at),
+  }
+  const guarantees = (change: Change) => guaranteesIn(untilViolation, change)
   const remedies = (pattern.remedies ?? [])
     .filter(({ offeredIn }) => offeredIn?.includes(run.variant) ?? true)
     .map((remedy) => ({ ...changeOf(remedy, run, pattern), id: remedy.id }))
@@ -38,7 +52,7 @@ export function listChanges(run: Run, pattern: Pattern, claim: Claim): (Change &
     ...new Set([...guaranteeing.filter(({ costs }) => costs.length > 0), ...candidates, ...guaranteeing, ...combined]),
   ].map((change) => ({
     ...change,
-    isGuaranteed: guarantees(change),
+    isGuaranteed: guaranteesIn(run, change),
   }))
 }
 

@@ -79,6 +79,12 @@ describe('the remedies', () => {
     expect(named.remedies).toMatchObject([{ text, guaranteed: false }])
   })
 
+  test('are not hidden by a later fault that is outside the claim’s assumptions', () => {
+    const claim = { ...onlyHealthy, candidates: [] }
+    const { remedies } = explainSpec(balancing, claim, withoutChecks(['crash s2 at 2s', 'crash balancer at 19s']))
+    expect(remedies).toMatchObject([{ comparison: { parameters: { healthChecks: true } }, guaranteed: false }])
+  })
+
   test('leave out a change under which the claim is not tested', () => {
     const endsWithFault = withoutChecks(['crash s2 at 2s', 'crash balancer at 19s'])
     expect(explainSpec(balancing, requestsSucceed, withoutChecks(['crash s2 at 2s'])).changes).not.toEqual([])

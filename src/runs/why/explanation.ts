@@ -43,7 +43,7 @@ export const hasRemedies = ({ program, design }: Run): boolean => program === un
 export function testViolation(run: Run, pattern: Pattern, claim: Claim, at: number, eventsMax?: number): Findings {
   const neededFaults = findNeededFaults(run, pattern, claim, at, createReplayer(pattern, claim.id, eventsMax))
   const replayer = createReplayer(pattern, claim.id, eventsMax)
-  const remedies = hasRemedies(run) ? testRemedies(run, pattern, claim, replayer) : null
+  const remedies = hasRemedies(run) ? testRemedies(run, pattern, claim, at, replayer) : null
   return { neededFaults, remedies, areAllRemediesTested: replayer.isComplete() }
 }
 

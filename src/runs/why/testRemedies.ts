@@ -24,8 +24,14 @@ export interface TestedRemedy {
   readonly violates: readonly string[]
 }
 
-export function testRemedies(run: Run, pattern: Pattern, claim: Claim, { replay }: Replayer): TestedRemedy[] {
-  const changes = listChanges(run, pattern, claim)
+export function testRemedies(
+  run: Run,
+  pattern: Pattern,
+  claim: Claim,
+  at: number,
+  { replay }: Replayer,
+): TestedRemedy[] {
+  const changes = listChanges(run, pattern, claim, at)
   const original = changes.length > 0 && replay(run, { goesOn: true })
   if (!original) return []
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
