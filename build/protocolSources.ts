@@ -9,6 +9,8 @@ const INDEX_ID = 'virtual:protocol-sources'
 const PATTERN_PREFIX = `\0${INDEX_ID}/source-`
 /** The shared folders that hold rules of a protocol. The others hold helpers that most patterns use. */
 const SHARED_PROTOCOL = /^pattern-parts\/(?:raft|election|algorithms)\//
+/** These files declare what the nodes show and send, so they come after the rules. */
+const DECLARATIONS = /\/(?:fields|trace)\.ts$/
 
 export function protocolSources(): Plugin {
   return {
@@ -28,6 +30,7 @@ export function listProtocolFiles(pattern: string): string[] {
     .filter((name) => /(?<!\.test|\btesting)\.ts$/.test(name))
     .map((name) => `${folder}/${normalizePath(name)}`)
     .sort()
+    .sort((a, b) => Number(DECLARATIONS.test(a)) - Number(DECLARATIONS.test(b)))
   const paths = new Set(own)
   for (const path of paths)
     for (const [specifier] of readFileSync(join(SRC, path), 'utf8').matchAll(/(?<= from ')\.[^']+/g)) {

@@ -49,7 +49,9 @@ test('fails when a machine throws', () => {
     throw new Error('oh')
   }
   const roles = Object.fromEntries(Object.entries(timeout.roles).map(([id, role]) => [id, { ...role, show }]))
-  expect(failuresOf({ ...timeout, roles })).toEqual(['stopped at 0 s: machine, client, oh'])
+  expect(failuresOf({ ...timeout, roles })).toEqual([
+    expect.stringMatching(/^stopped at 0 s: machine, client, .*“Error: oh”/),
+  ])
 })
 
 test('fails on excessive memory use or slowdown', () => {

@@ -14,7 +14,7 @@ test('finds a single partition that gives the bully algorithm two leaders, and p
 
   const french = (await runCommand(BULLY, {}, 'fr')).out
   expect(french).toContain(found.run.interventions[0])
-  expect(french).toContain('ces pannes ne respectent pas les hypothèses')
+  expect(french).toContain('ces pannes ne respectent pas ses hypothèses')
 })
 
 test('reports how many runs found no violation, and suggests what to try next', async () => {

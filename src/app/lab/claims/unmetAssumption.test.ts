@@ -68,14 +68,14 @@ describe('the explanation of a violation', () => {
   test('cites a fault that has already started', () => {
     expect(explain(WIPED_AT, { parameters: {} })).toEqual({
       page: 'Not guaranteed with this kind of fault (wiped disk).',
-      search: expect.stringContaining('these faults break the claim’s assumptions'),
+      search: expect.stringContaining('these faults break its assumptions'),
     })
   })
 
   test('cites the safeguard if the fault starts later', () => {
     expect(explain(WIPED_AT - 1)).toEqual({
       page: 'Not guaranteed, because “Votes on disk” is off.',
-      search: expect.stringContaining('these settings do not meet the claim’s assumptions'),
+      search: expect.stringContaining('these settings do not meet its assumptions'),
     })
   })
 
