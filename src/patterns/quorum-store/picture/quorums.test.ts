@@ -45,3 +45,12 @@ test('the picture stays on one of the generated keys, and turns to a key that th
   expect(followedKeyOf([])).toBe('a')
   expect(followedKeyOf(['ask client put y=1 at 500ms'])).toBe('y')
 })
+
+test('the picture turns to the key of a violation', () => {
+  const interventions = ['partition r1 | r2,r3 at 1s']
+  const { settings, trace } = simulate({ parameters: { R: 1, W: 1 }, interventions, untilMs: 3000 })
+  const followedKeyAfter = (count: number) =>
+    foldTrace(quorumsFold(settings as QuorumSettings), trace.slice(0, count)).followedKey
+  const violation = trace.findIndex(({ type }) => type === 'claim.violated')
+  expect([violation, violation + 1, trace.length].map(followedKeyAfter)).toEqual(['a', 'c', 'c'])
+})

@@ -5,8 +5,9 @@ import { ownValue } from '../../../pattern-parts/node/records.ts'
 import type { Call } from '../../../sim/history/calls.ts'
 import { missesWrite } from '../../../sim/history/writes.ts'
 import type { Json } from '../../../sim/json.ts'
+import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import type { OperationInvoked, Outcome, TraceEvent } from '../../../sim/trace.ts'
+import type { ClaimViolated, OperationInvoked, Outcome, TraceEvent } from '../../../sim/trace.ts'
 import { type Replicas, replicasFold } from '../claims/convergence.ts'
 import { type ReadCounts, readCounts, valuesRead } from '../claims/history.ts'
 import { copyCount, KEYS, type QuorumSettings, quorumSize } from '../parameters.ts'
@@ -61,6 +62,8 @@ export interface Quorums {
   readonly byKey: Readonly<Record<string, KeyActivity>>
   /** The key that the picture shows. */
   readonly followedKey: string
+  /** The key of each request, by the id of the event that completed it, which is what a violation cites. */
+  readonly completedKeys: PersistentMap<string>
   readonly replicas: Replicas
   readonly reads: ReadCounts
 }
@@ -103,11 +106,15 @@ export function quorumsFold(settings: QuorumSettings): TraceFold<Quorums, Quorum
   const fold = replicasFold(settings)
   const followedKey = settings.requestRate > 0 ? KEYS[0] : 'x'
   return {
-    start: { byKey: {}, followedKey, replicas: fold.start, reads: readCounts.start },
+    start: { byKey: {}, followedKey, completedKeys: EMPTY, replicas: fold.start, reads: readCounts.start },
     next: (before, event, id) => {
+      if (event.type === 'claim.violated') return { ...before, followedKey: violatedKey(before, event) }
       const replicas = fold.next(before.replicas, event, id)
       const reads = readCounts.next(before.reads, event, id)
-      const state = replicas === before.replicas && reads === before.reads ? before : { ...before, replicas, reads }
+      const completed = event.type === 'operation.completed' && lookUp(before.reads.history.pending, String(event.id))
+      const completedKeys = completed ? put(before.completedKeys, String(id), completed.call.key) : before.completedKeys
+      const isUnchanged = replicas === before.replicas && reads === before.reads
+      const state = isUnchanged ? before : { ...before, replicas, reads, completedKeys }
       return event.type === 'operation.invoked' ? startRequest(state, event, settings) : trackRequest(state, event)
     },
   }
@@ -145,6 +152,12 @@ function startRequest(
 function deservesAttention({ byKey, followedKey }: Quorums, key: string, { requestRate }: QuorumSettings): boolean {
   const isFirstRequest = requestRate === 0 && !ownValue(byKey, followedKey)
   return isFirstRequest || !KEYS.some((generated) => generated === key)
+}
+
+/** A violation of convergence cites no request. It concerns the divergent key that has been unchanged for longest. */
+function violatedKey({ completedKeys, replicas, followedKey }: Quorums, { evidence }: ClaimViolated): string {
+  const [cited] = evidence.flatMap((id) => lookUp(completedKeys, String(id)) ?? [])
+  return cited ?? replicas.divergent[0] ?? followedKey
 }
 
 function withVersion(activity: KeyActivity, value: Json): NonNullable<KeyActivity['versions']> {
