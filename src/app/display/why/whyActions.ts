@@ -1,4 +1,5 @@
 // Opens and closes the explanation of a violation.
+import { flushSync } from 'react-dom'
 import { useSession } from '../../../session/store.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 
@@ -9,7 +10,8 @@ export function openWhy(claim: string): void {
 }
 
 export function closeWhy(): void {
-  useSession.getState().showWhy(null)
+  // On a small screen, the stage is inert until the sheet has been removed.
+  flushSync(() => useSession.getState().showWhy(null))
   // The focused element disappears with the panel.
   document.getElementById('stage')?.focus()
 }

@@ -5,6 +5,7 @@ import { useState } from 'react'
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { addedInterventions } from '../../../runs/judging/challengeRules.ts'
+import { useSession } from '../../../session/store.ts'
 import { categoryOf } from '../../../sim/interventionCategory.ts'
 import { interventionKindNames } from '../../../sim/interventions/wording/kindNames.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -33,6 +34,8 @@ interface Props {
 export function ChallengeTask({ challenge, pattern, run }: Props) {
   const texts = useTexts(challengeTexts)
   const compact = useCompact()
+  // On a small screen, the picture needs all the room that an explanation leaves.
+  const isHidden = useSession(({ why }) => compact && why !== null)
   const text = useText()
   const [isHintShown, setHintShown] = useState(false)
   const [hasCopied, setCopied] = useState(false)
@@ -41,7 +44,7 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
   // include the faults that the teacher tried.
   const taskLink = pageUrl(`#/${run.pattern}?challenge=${challenge.id}`)
   return (
-    <section className={`${notesCss.task} ${css.challenge}`} aria-label={texts.challenge}>
+    <section className={`${notesCss.task} ${css.challenge}`} aria-label={texts.challenge} hidden={isHidden}>
       <details ref={details} open={!compact}>
         <summary>{texts.heading(text(challenge.title))}</summary>
         <p>{text(challenge.task)}</p>
