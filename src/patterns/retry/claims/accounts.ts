@@ -132,10 +132,10 @@ export function explainDuplicateOrder(violation: RetryViolation): Account {
     ],
     diagram: {
       kind: 'lanes',
-      arrows: [
-        ...arrivals.slice(0, 4).map((arrival) => arrowOf(violation, arrival, { label: attemptLabel(arrival) })),
-        arrowOf(violation, first, { label: { en: '1st order', fr: '1re commande' } }),
-        arrowOf(violation, second, { label: { en: '2nd order', fr: '2e commande' }, isWrong: true }),
+      arrows: arrivals.slice(0, 4).map((arrival) => arrowOf(violation, arrival, { label: attemptLabel(arrival) })),
+      points: [
+        { node: 'service', t: first.t, label: { en: '1st order', fr: '1re commande' } },
+        { node: 'service', t: second.t, label: { en: '2nd order', fr: '2e commande' }, isWrong: true },
       ],
     },
     limit: hasLostKey
