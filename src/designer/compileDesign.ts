@@ -1,10 +1,12 @@
 // Turns a design into a pattern, so that everything that works on a pattern's run also works on a design's.
 import { definePattern, type Pattern } from '../pattern-api/definePattern.ts'
+import { US_PER_MS } from '../sim/time.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { requestStreamsOf } from './components/client.ts'
 import { requestFormOf } from './components/requestForm.ts'
 import { rolesOf } from './components/roles.ts'
 import { topologyOf } from './components/topology.ts'
+import { reactionUs } from './control/reactionTime.ts'
 import type { Design } from './design.ts'
 import { captionsOf } from './measurements/captions.ts'
 import { chartsOf } from './measurements/charts.ts'
@@ -35,7 +37,7 @@ export function compileDesign(design: Design): Pattern {
     charts: () => chartsOf(design),
     captions: () => captionsOf(design),
     metrics: (trace) => metricsOf(design, asDesignEvents(trace)),
-    untilMs: UNTIL_MS,
+    untilMs: UNTIL_MS + reactionUs(design) / US_PER_MS,
     speed: 1,
   })
   return { ...pattern, requestStreams: requestStreamsOf(design) }

@@ -8,6 +8,10 @@ export interface Design {
   readonly name?: string
   /** The one-way latency of every link. */
   readonly network: { readonly latencyMs: number; readonly jitterMs: number }
+  /** How many availability zones the replicas are spread over. Default: the design has no zones. */
+  readonly zones?: number
+  /** Default: `ABRUPT_ROLLOUT`, in control/rollout.ts. */
+  readonly rollout?: Rollout
   readonly components: readonly Component[]
   readonly connections: readonly Connection[]
   readonly objectives: readonly Objective[]
@@ -18,7 +22,14 @@ export interface Design {
   readonly guessed?: Readonly<Record<string, Readonly<Record<string, number>>>>
 }
 
-export type Component = Client | Gateway | LoadBalancer | Service | Cache | Database | Queue | Worker
+/** How the replicas of services and workers behave in a rolling restart. */
+export interface Rollout {
+  /** How long a replica gets no new requests before it is stopped. With 0, it is stopped without warning. */
+  readonly drainMs: number
+  readonly startMs: number
+}
+
+export type Component = Client | Cdn | Gateway | LoadBalancer | Service | Cache | Database | Queue | Worker | ThirdParty
 
 interface Named {
   readonly id: string
@@ -54,6 +65,42 @@ export interface Server extends Named {
   readonly maxWaitMs?: number
   /** If true, it stops a job, and the job's calls, when its caller stops waiting. */
   readonly cancelsAbandoned?: boolean
+  /** Pins all its replicas to one zone. A `regional` component is a managed one, which outlives any zone. */
+  readonly zone?: Zone | 'regional'
+}
+
+export type Zone = 'a' | 'b' | 'c'
+
+/** Answers reads from its cache, and forwards the rest over its one connection. Each replica has its own cache. */
+export interface Cdn extends Server, CacheSettings {
+  readonly kind: 'cdn'
+  /** If the origin fails, it serves an entry that expired at most this long ago. */
+  readonly staleIfErrorMs?: number
+}
+
+/** A service that someone else runs, so no remedy changes it. It applies writes like a database. */
+export interface ThirdParty extends Server {
+  readonly kind: 'third-party'
+  /** The calls per second that it accepts, in bursts of up to one second's worth. */
+  readonly rateLimit?: number
+}
+
+/** Keeps the share of busy workers near a target, with `replicas` to `max` replicas. */
+export interface Autoscale {
+  readonly max: number
+  readonly targetPercent: number
+  /** How long a new replica takes to become ready. */
+  readonly startMs: number
+  /** The time between two decisions. */
+  readonly periodMs: number
+  /** It removes a replica only if no decision in this time has needed it. */
+  readonly stabilizeMs: number
+}
+
+export interface Failover {
+  /** How long a replica must be silent before it is given up. */
+  readonly detectMs: number
+  readonly promoteMs: number
 }
 
 export interface Gateway extends Server {
@@ -73,10 +120,14 @@ export interface Service extends Server {
   readonly kind: 'service'
   /** The steps that follow the service's own work. On any other route, it just responds. */
   readonly routes: Readonly<Record<string, readonly Step[]>>
+  readonly autoscale?: Autoscale
 }
 
-export interface Cache extends Server {
+export interface Cache extends Server, CacheSettings {
   readonly kind: 'cache'
+}
+
+interface CacheSettings {
   readonly ttlMs: number
   /** How many keys it holds. */
   readonly capacity: number
@@ -84,10 +135,13 @@ export interface Cache extends Server {
   readonly warm: boolean
 }
 
-/** Writes go to the first replica, and reads to any. `timeMs` is the time of a read. */
+/** Writes go to the primary, which is the first replica until a failover, and reads to any. `timeMs` is the time of a read. */
 export interface Database extends Server {
   readonly kind: 'database'
   readonly writeTimeMs: number
+  /** A write reaches the standbys this long after its acknowledgement. Default: replication is synchronous. */
+  readonly lagMs?: number
+  readonly failover?: Failover
 }
 
 /** Acknowledges a message once it is stored. */
@@ -104,6 +158,7 @@ export interface Queue extends Server {
 export interface Worker extends Server {
   readonly kind: 'worker'
   readonly steps: readonly Step[]
+  readonly autoscale?: Autoscale
 }
 
 export type Step = CallStep | ParallelStep | PublishStep
@@ -193,6 +248,8 @@ export type Objective =
   | { readonly kind: 'database-calls'; readonly perRequest: number }
   | { readonly kind: 'no-duplicate-write' }
   | { readonly kind: 'no-lost-message' }
+  | { readonly kind: 'no-lost-write' }
+  | { readonly kind: 'fresh-reads'; readonly staleMs: number }
 
 /** The share of requests that must succeed within a limit. `client` and `route` narrow which requests count. */
 export interface SuccessTarget {
@@ -205,9 +262,12 @@ export interface SuccessTarget {
 /** A killed replica refuses calls, and a crashed one is silent. Only `all-slow` strikes every replica. */
 export type FaultKind = 'kill' | 'crash' | 'slow' | 'all-slow' | 'cut-off'
 
-/** The design must meet its objectives under any one of these faults, on one of these components. */
+/** These strike several components together. */
+export type SystemFaultKind = 'zone' | 'rolling-restart'
+
+/** The design must meet its objectives under any one of these faults. A `FaultKind` strikes one of these components. */
 export interface MustSurvive {
-  readonly faults: readonly FaultKind[]
+  readonly faults: readonly (FaultKind | SystemFaultKind)[]
   /** Default: every component but the clients. */
   readonly components: readonly string[]
 }

@@ -16,7 +16,8 @@
 // restarts, a request or a check is dropped on arrival, and gets a reply although it never became a job.
 //
 // A database has made a write durable at `message.sent` of a `written` whose `applied` is true. Two of those with the
-// same `request` and `path`, from the same database, are a duplicate write.
+// same `request` and `path`, from the same database, are a duplicate write. A replicated database instead keeps a log,
+// which components/writeLog.ts describes.
 //
 // A message in a queue is identified by the job that stored it. On the queue's node, it is
 // - accepted at `message.sent` of `stored`,
@@ -27,14 +28,16 @@
 // crashes while the record is missing or damaged (`disk.lost`, `disk.corrupted`).
 import type { Json } from '../sim/json.ts'
 import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
+import type { Configuration, Phase } from './control/configuration.ts'
 import type { Client } from './design.ts'
 
-/** `degraded` means that an optional step failed. Only a cache answers `hit` or `miss`. */
+/** `degraded` means that an optional step failed, or that a CDN served a stale entry. Caches and CDNs answer `hit` or `miss`. */
 export type Success = 'done' | 'degraded' | 'hit' | 'miss'
 
 /**
  * Why a call failed.
  * - In the server: its own `error`, `queue-full`, or `waited-too-long` for a worker (`maxWaitMs`).
+ * - In a third party: its `quota` of calls is used up. In a database: a write has found `no-primary`.
  * - In the caller: a `timeout`, or a refusal by its `breaker`, `rate-limit` or `bulkhead`.
  * - In either: the `deadline` has passed.
  * - In the host of a killed server: the connection was `refused`, or reset during the call.
@@ -49,6 +52,8 @@ export type Cause =
   | 'bulkhead'
   | 'deadline'
   | 'refused'
+  | 'quota'
+  | 'no-primary'
 
 /** The origin of an error. It is passed unchanged up to the client. */
 export type Failure = {
@@ -94,11 +99,14 @@ export type Request = Subject & {
 
 type ReplyTo = { readonly call: number; readonly job: number; readonly request: number }
 
+/** Only from a replicated database: the position of a write in its log, or how much of the log a read has seen. */
+type InLog = { readonly key?: number; readonly position?: number }
+
 export type Reply =
-  | (ReplyTo & { readonly type: 'response'; readonly result: Success })
+  | (ReplyTo & InLog & { readonly type: 'response'; readonly result: Success })
   | (ReplyTo & { readonly type: 'error'; readonly failure: Failure })
   /** `applied` is false if the database had already seen the idempotency key. */
-  | (ReplyTo & { readonly type: 'written'; readonly path: string; readonly applied: boolean })
+  | (ReplyTo & InLog & { readonly type: 'written'; readonly path: string; readonly applied: boolean })
   | (ReplyTo & { readonly type: 'stored' })
 
 /** The caller has stopped waiting for an attempt. A server that cancels its job answers `cancelled`. */
@@ -140,6 +148,36 @@ export type DeliveryReply =
   | (DeliveryReplyTo & { readonly type: 'ack' })
   | (DeliveryReplyTo & { readonly type: 'nack'; readonly failure: Failure })
 
+/** A write in the log of a replicated database. */
+export type Entry = Pick<Subject, 'request' | 'path' | 'key' | 'idempotencyKey'> & {
+  /** The epoch of the primary that accepted it. */
+  readonly epoch: number
+  /** Identifies the first entry for the same `request` and `path`. That is this one, unless it is a duplicate. */
+  readonly first: string
+}
+
+/** The end of a standby's log. */
+type LogEnd = { readonly position: number; readonly lastEpoch: number }
+/** Asks the primary for what follows, and so confirms what the standby has. */
+export type Fetch = LogEnd & { readonly type: 'fetch' }
+/** Answers a `fetch`. The standby `keeps` that many of its entries, and adds these. */
+export type Entries = LogEnd & { readonly type: 'entries'; readonly keeps: number; readonly entries: readonly Entry[] }
+
+/** A node's heartbeat to the control plane. `at` is the node's own clock. */
+export type Report = {
+  readonly type: 'report'
+  readonly at: number
+  /** The mean share of its workers that were taken since the last report, or null if no time has passed. */
+  readonly busyPercent: number | null
+  readonly isDraining: boolean
+  /** From a replicated database: the length of its log and, if it is the primary, the standbys that keep up. */
+  readonly position?: number
+  readonly inSync?: readonly string[]
+}
+
+/** The control plane sends it after a change, and to answer the report whose `at` it `confirms`. */
+export type Update = Configuration & { readonly type: 'update'; readonly at: number; readonly confirms: number | null }
+
 export type DesignMessage =
   | Request
   | Reply
@@ -152,6 +190,10 @@ export type DesignMessage =
   | Poll
   | Delivery
   | DeliveryReply
+  | Fetch
+  | Entries
+  | Report
+  | Update
 
 export interface DesignTrace extends TraceTypes {
   readonly message: DesignMessage
@@ -173,6 +215,9 @@ export type DesignFields = {
   readonly avoided?: readonly string[]
   readonly messages?: number
   readonly deadLetters?: number
+  /** What a replica believes its phase to be. The control plane shows those that it has decided. */
+  readonly phase?: Phase
+  readonly logLength?: number
 }
 
 /** The id of the client's operation that a message follows from, if any. */
@@ -191,7 +236,7 @@ export function routeOf(client: Client, { route }: DesignTrace['operation']): st
 }
 
 /** The kinds of timers and disk records whose name ends in an id. */
-type Numbered = 'work' | 'timeout' | 'message' | 'dead'
+type Numbered = 'work' | 'timeout' | 'message' | 'dead' | 'entry'
 
 export const nameOf = (kind: Numbered, id: number): string => `${kind} ${id}`
 

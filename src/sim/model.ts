@@ -52,6 +52,8 @@ export interface NodeSpec {
   readonly isAttached?: true
   /** The host that the node shares with others, such as `pod`. A fault can target a whole host. */
   readonly host?: string
+  /** Its availability zone, such as `zone-a`. A fault can target a whole zone, whose nodes share nothing else. */
+  readonly zone?: string
   /** Disk capacity in records, shared by all nodes on the same host. Unlimited by default. */
   readonly diskSize?: number
   /** The records that are on the node's disk when the run begins. Default: none. */

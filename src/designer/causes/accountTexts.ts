@@ -33,6 +33,8 @@ export const LABELS = {
 export const MARKS: Readonly<Record<Cause | Activity, LocalizedText>> = {
   error: { en: 'errors', fr: 'erreurs' },
   refused: { en: 'refuses calls', fr: 'refuse les appels' },
+  quota: { en: 'over its limit', fr: 'limite dépassée' },
+  'no-primary': { en: 'no primary', fr: 'sans primaire' },
   'queue-full': { en: 'queue full', fr: 'file pleine' },
   'waited-too-long': { en: 'sheds load', fr: 'déleste' },
   breaker: { en: 'breaker open', fr: 'disjoncteur ouvert' },

@@ -68,6 +68,10 @@ export function describeFailure({ cause, at, caller }: Omit<FailureCount, 'count
       return { en: `the waiting limit of @${at}`, fr: `la limite d’attente de @${at}` }
     case 'refused':
       return { en: `a connection that @${at} refused`, fr: `une connexion refusée par @${at}` }
+    case 'quota':
+      return { en: `the rate limit of @${at}`, fr: `la limite de débit imposée par @${at}` }
+    case 'no-primary':
+      return { en: `the lack of a primary in @${at}`, fr: `l’absence de primaire dans @${at}` }
     case 'timeout':
       return { en: `the timeout ${call.en}`, fr: `le timeout ${call.fr}` }
     case 'breaker':

@@ -1,29 +1,34 @@
 // Why a database applied a write twice, or got too many calls.
-import type { MessageSent } from '../../sim/trace.ts'
+import type { MessageSent, TraceEvent } from '../../sim/trace.ts'
 import type { AccountStep } from '../../sim/violation.ts'
 import type { Design } from '../design.ts'
-import type { DesignTrace, Reply } from '../messages.ts'
+import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
-import { appliedWrite } from '../objectives/duplicateWrite.ts'
+import { type AppliedWrite, appliedWrite } from '../objectives/duplicateWrite.ts'
 import { WINDOW_US, windowEnd } from '../objectives/successWindows.ts'
 import * as account from './accountTexts.ts'
 import type { Cause, TracedViolation } from './cause.ts'
 import * as texts from './causeTexts.ts'
 
+type DesignEvent = TraceEvent<DesignTrace>
 type Sent = MessageSent<DesignTrace>
 
 export function causeOfDuplicate({ trace, evidence }: TracedViolation): Cause {
-  const [first, second] = [evidence[0], evidence.at(-1)] as [Sent, Sent]
-  const node = first.from
-  const writes: string[] = []
+  const [first, second] = [evidence[0], evidence.at(-1)] as [DesignEvent, DesignEvent]
+  const [original, { node }] = [appliedWrite(first), appliedWrite(second)] as [AppliedWrite, AppliedWrite]
+  const writes = new Set<string>()
+  const applications = new Set<string>()
   let repetition: Sent | undefined
   for (const event of trace) {
-    const write = appliedWrite(event)
-    if (write) writes.push(write[0])
-    if (event.type === 'message.sent' && event.t <= second.t && repeats(event, first)) repetition ??= event
+    const applied = appliedWrite(event)
+    if (applied) {
+      writes.add(applied.write)
+      applications.add(`${applied.write} ${applied.application}`)
+    }
+    if (event.type === 'message.sent' && event.t <= second.t && repeats(event, original)) repetition ??= event
   }
   const steps: AccountStep[] = [
-    { event: first, says: account.appliesWrite(node, false) },
+    { event: first, says: account.appliesWrite(original.node, false) },
     ...(repetition ? [{ event: repetition, says: account.repeats(repetition) }] : []),
     { event: second, says: account.appliesWrite(node, true) },
   ]
@@ -35,11 +40,11 @@ export function causeOfDuplicate({ trace, evidence }: TracedViolation): Cause {
     diagram: {
       kind: 'lanes',
       points: [
-        { node, t: first.t, label: account.LABELS.write },
+        { node: original.node, t: first.t, label: account.LABELS.write },
         { ...mark, t: second.t },
       ],
     },
-    severity: { unit: 'duplicates', value: writes.length - new Set(writes).size },
+    severity: { unit: 'duplicates', value: applications.size - writes.size },
     ...(repetition && {
       details: (repetition.message.type === 'delivery' ? texts.redelivered : texts.retried)(
         repetition.from,
@@ -50,8 +55,7 @@ export function causeOfDuplicate({ trace, evidence }: TracedViolation): Cause {
 }
 
 /** True for a retry or a redelivery on the way to this write. */
-function repeats({ message }: Sent, write: Sent): boolean {
-  const { request, path } = write.message as Extract<Reply, { type: 'written' }>
+function repeats({ message }: Sent, { request, path }: AppliedWrite): boolean {
   if ((message.type !== 'request' && message.type !== 'delivery') || message.request !== request) return false
   const leadsToWrite = message.path === '' || `${path}.`.startsWith(`${message.path}.`)
   return leadsToWrite && (message.type === 'request' ? message.attempt : message.receipt) > 1

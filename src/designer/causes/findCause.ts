@@ -6,6 +6,7 @@ import type { Cause, TracedViolation } from './cause.ts'
 import { componentNames } from './componentNames.ts'
 import { causeOfDatabaseCalls, causeOfDuplicate } from './databases.ts'
 import { causeOfBacklog, causeOfLoss } from './messages.ts'
+import { causeOfLostWrites, causeOfStaleRead } from './replication.ts'
 import { causeOfMissedRequests } from './requests.ts'
 
 export function findCause(design: Design, objective: Objective, violation: TracedViolation): Cause {
@@ -19,6 +20,10 @@ export function findCause(design: Design, objective: Objective, violation: Trace
       return causeOfLoss(violation)
     case 'no-duplicate-write':
       return causeOfDuplicate(violation)
+    case 'no-lost-write':
+      return causeOfLostWrites(design, violation)
+    case 'fresh-reads':
+      return causeOfStaleRead(design, violation)
     case 'database-calls':
       return causeOfDatabaseCalls(design, objective.perRequest, violation)
   }

@@ -24,7 +24,7 @@ const NAMED_MAX = 2
 
 /** True if a policy of the design refused the call. */
 const isRefusal = ({ cause }: FailureCount): boolean =>
-  ['breaker', 'rate-limit', 'bulkhead', 'waited-too-long'].includes(cause)
+  ['breaker', 'rate-limit', 'bulkhead', 'waited-too-long', 'quota'].includes(cause)
 
 export function causeOfMissedRequests(design: Design, objective: RequestObjective, violation: TracedViolation): Cause {
   const { trace, outcomes } = violation

@@ -3,7 +3,7 @@
 
 import type { NodeInput } from '../../sim/model.ts'
 import type { Received } from '../../sim/node.ts'
-import type { Cache, Component, Design } from '../design.ts'
+import type { Cache, Cdn, Component, Design } from '../design.ts'
 import { allVisits } from '../document/traffic.ts'
 import type { Fill, Request } from '../messages.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
@@ -13,7 +13,7 @@ import type { Behaviour } from './program.ts'
 import { respond, serverHandlers } from './server.ts'
 import type { NodeState } from './turn.ts'
 
-interface CacheData {
+export interface CacheData {
   /** The routes that can be looked up in this cache. */
   readonly routes: readonly string[]
   readonly entries: CacheEntries
@@ -29,10 +29,14 @@ export function keyCountOf({ components }: Design): number {
   return Math.max(1, ...components.map((component) => (component.kind === 'client' ? component.keys : 0)))
 }
 
-function start(component: Cache, { id, restarted, random }: NodeInput, design: Design): CacheData {
-  const { capacity, ttlMs, replicas } = component
+/** Every replica of a CDN can hold any key. */
+const shardsOf = ({ kind, replicas }: Cache | Cdn): number => (kind === 'cache' ? replicas : 1)
+
+export function startCache(component: Cache | Cdn, { id, restarted, random }: NodeInput, design: Design): CacheData {
+  const { capacity, ttlMs } = component
+  const shards = shardsOf(component)
   const routes = routesCachedIn(component.id, design)
-  const keysInShard = Math.ceil((keyCountOf(design) - nodeIdsOf(component).indexOf(id)) / replicas)
+  const keysInShard = Math.ceil((keyCountOf(design) - (nodeIdsOf(component).indexOf(id) % shards)) / shards)
   const warm = component.warm && !restarted
   const possible = keysInShard * routes.length
   return { routes, entries: createEntries({ capacity, ttlMs, possible, warm, warmPhase: random / 0x1_0000_0000 }) }
@@ -47,13 +51,16 @@ function routesCachedIn(cacheId: string, design: Design): readonly string[] {
  * Numbers the entries of a shard without gaps, by key and then by route. Returns null for a route that is not cached
  * here, which only a request sent by hand can have.
  */
-function entryOf({ component, data }: NodeState<Cache, CacheData>, { route, key }: Fill | Request): number | null {
+export function entryOf(
+  { component, data }: NodeState<Cache | Cdn, CacheData>,
+  { route, key }: Fill | Request,
+): number | null {
   const routeIndex = data.routes.indexOf(route)
-  return routeIndex < 0 ? null : Math.floor(key / component.replicas) * data.routes.length + routeIndex
+  return routeIndex < 0 ? null : Math.floor(key / shardsOf(component)) * data.routes.length + routeIndex
 }
 
 export const cache: Behaviour<Cache, CacheData> = {
-  start,
+  start: startCache,
   on: {
     ...serverHandlers<Cache, CacheData>((turn, job) => {
       const { state } = turn

@@ -1,26 +1,36 @@
 // A database acknowledges a write once it is on disk. It stores a write's idempotency key together with the write, so it
 // applies that write only once, even across a crash.
-// Simplified: the other replicas serve reads without any lag, and none takes over the writes. Keys never expire.
+// Simplified: keys never expire, and the other replicas serve reads without any replication. For a database that lags or
+// fails over, see replicatedDatabase.ts.
 
+import type { NodeInput } from '../../sim/model.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../sim/persistentMap.ts'
 import type { Database } from '../design.ts'
 import type { Request } from '../messages.ts'
 import type { Behaviour } from './program.ts'
 import { releaseWorker, respond, sendReply, serverHandlers } from './server.ts'
-import type { Job, Turn } from './turn.ts'
+import type { Job, ServerComponent, Turn } from './turn.ts'
 
 /** The records on the disk, as a set. */
-type Records = PersistentMap<true>
+export interface Records {
+  readonly records: PersistentMap<true>
+}
 
-function write(turn: Turn<Database, Records>, job: Job<Request>): void {
+export function readRecords({ disk }: NodeInput): Records {
+  return { records: Object.keys(disk).reduce<Records['records']>((records, key) => put(records, key, true), EMPTY) }
+}
+
+export function readOrWrite(turn: Turn<ServerComponent, Records>, job: Job<Request>): void {
+  if (!job.message.write) return respond(turn, job, 'done')
+  const { data } = turn.state
   const { call, request, path, key, idempotencyKey } = job.message
   const keyRecord = idempotencyKey === null ? null : `key ${request}/${path}/${idempotencyKey}`
-  const applied = keyRecord === null || !lookUp(turn.state.data, keyRecord)
+  const applied = keyRecord === null || !lookUp(data.records, keyRecord)
   if (applied) {
     turn.write(`row ${key}`, request)
     if (keyRecord !== null) {
       turn.write(keyRecord, true)
-      turn.state.data = put(turn.state.data, keyRecord, true)
+      turn.state.data = { ...data, records: put(data.records, keyRecord, true) }
     }
     turn.sync()
   }
@@ -28,10 +38,11 @@ function write(turn: Turn<Database, Records>, job: Job<Request>): void {
   releaseWorker(turn)
 }
 
+export function queryTimeMs({ state: { component } }: Turn<Database>, { write }: Request): number {
+  return write ? component.writeTimeMs : component.timeMs
+}
+
 export const database: Behaviour<Database, Records> = {
-  start: (_, { disk }) => Object.keys(disk).reduce<Records>((records, key) => put(records, key, true), EMPTY),
-  on: serverHandlers(
-    (turn, job) => (job.message.write ? write(turn, job) : respond(turn, job, 'done')),
-    ({ state: { component } }, request) => (request.write ? component.writeTimeMs : component.timeMs),
-  ),
+  start: (_, input) => readRecords(input),
+  on: serverHandlers<Database, Records>(readOrWrite, queryTimeMs),
 }

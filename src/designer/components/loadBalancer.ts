@@ -2,6 +2,7 @@
 // failed several in a row, until that replica passes one (`fall` and `rise 1` in HAProxy).
 
 import type { Received, Signal } from '../../sim/node.ts'
+import { getsRequests } from '../control/configuration.ts'
 import type { LoadBalancer } from '../design.ts'
 import type { CheckReply } from '../messages.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
@@ -27,6 +28,8 @@ type BalancerTurn = Turn<LoadBalancer, Health>
 
 const NEXT_ROUND = { type: 'checkInterval' }
 
+const isChecked = ({ state }: BalancerTurn, node: string): boolean => getsRequests(state.configuration.phases[node])
+
 function startChecks(turn: BalancerTurn): void {
   const dependency = turn.onlyDependency()
   if (!dependency) return
@@ -39,7 +42,7 @@ function sendChecks(turn: BalancerTurn): void {
   const { component, data } = turn.state
   if (!component.healthCheck) return
   const round = turn.nextId()
-  for (const { id } of data.replicas) turn.send(id, { type: 'check', round })
+  for (const { id } of data.replicas) if (isChecked(turn, id)) turn.send(id, { type: 'check', round })
   turn.state.data = { ...data, openRounds: [...data.openRounds, round] }
   turn.startTimer(`checkTimeout ${round}`, component.healthCheck.timeoutMs, { type: 'checkTimeout', about: round })
   turn.startTimer(NEXT_ROUND.type, component.healthCheck.intervalMs, NEXT_ROUND)
@@ -61,7 +64,9 @@ function closeRound(turn: BalancerTurn, { about: round }: Signal<'checkTimeout',
   setHealth(turn, {
     openRounds: openRounds.filter((other) => other !== round),
     replicas: replicas.map((replica) =>
-      replica.lastCountedRound >= round ? replica : { ...replica, failuresInARow: replica.failuresInARow + 1 },
+      replica.lastCountedRound >= round || !isChecked(turn, replica.id)
+        ? replica
+        : { ...replica, failuresInARow: replica.failuresInARow + 1 },
     ),
   })
 }
@@ -75,6 +80,13 @@ function setHealth({ state }: BalancerTurn, health: Health): void {
 export const loadBalancer: Behaviour<LoadBalancer, Health> = {
   start: () => ({ openRounds: [], replicas: [] }),
   onStart: startChecks,
+  // A replica that becomes ready starts with a clean record, which the rounds in progress do not spoil.
+  onUpdate(turn, before) {
+    const { openRounds, replicas } = turn.state.data
+    const isNew = (id: string) => isChecked(turn, id) && !getsRequests(before.phases[id])
+    const clean = { lastCountedRound: openRounds.at(-1) ?? 0, failuresInARow: 0 }
+    setHealth(turn, { openRounds, replicas: replicas.map((one) => (isNew(one.id) ? { ...one, ...clean } : one)) })
+  },
   on: {
     ...serverHandlers((turn, job) => forward(turn, job, turn.onlyDependency())),
     checkInterval: sendChecks,

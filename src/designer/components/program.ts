@@ -6,8 +6,10 @@ import type { NodeInput, Program } from '../../sim/model.ts'
 import type { Received, Signal } from '../../sim/node.ts'
 import { EMPTY } from '../../sim/persistentMap.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
+import { agentHandlers, countBusyTime, createAgent, sendReport } from '../control/agent.ts'
+import { type Configuration, heartbeatMsOf, initialConfiguration, reportingNodes } from '../control/configuration.ts'
 import type { Component, Design } from '../design.ts'
-import type { DesignFields, Reset } from '../messages.ts'
+import type { DesignFields, Report, Reset } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { openBreakersOf } from '../policies/breakers.ts'
 import { CALL_HANDLERS, resetAttemptsTo } from '../policies/calls.ts'
@@ -22,6 +24,10 @@ export interface Behaviour<C extends Component = Component, Data = unknown> {
   onStart?(turn: Turn<C, Data>): void
   /** Runs when it learns that a neighbour has been killed. */
   onReset?(turn: Turn<C, Data>, node: string): void
+  /** Runs when it has heard from the control plane. */
+  onUpdate?(turn: Turn<C, Data>, before: Configuration): void
+  /** What it adds to its reports. */
+  report?(turn: Turn<C, Data>): Pick<Report, 'position' | 'inSync'>
   readonly on: Handlers<C, Data>
   /** The fields that users see, beyond those that all kinds share. */
   show?(state: NodeState<C, Data>): DesignFields
@@ -38,6 +44,7 @@ export function programOf(behaviour: Behaviour, design: Design): Program {
   const components = componentsByNode(design)
   const common: Handlers = {
     ...CALL_HANDLERS,
+    ...agentHandlers(behaviour),
     cancel: onCancel,
     reset(turn, { from }: Received<Reset>) {
       cancelJobsOf(turn, from)
@@ -53,6 +60,7 @@ export function programOf(behaviour: Behaviour, design: Design): Program {
       const state = initialState(component, behaviour.start(component, input, design), input, design)
       const turn = new Turn(state, input.elapsed, input.random)
       behaviour.onStart?.(turn)
+      sendReport(turn, behaviour)
       refresh(state, behaviour)
       return { snapshot: state, actions: turn.actions }
     },
@@ -60,6 +68,7 @@ export function programOf(behaviour: Behaviour, design: Design): Program {
       const event = machineEvent as unknown as Signal<string>
       const state = copyOf(snapshot as NodeState)
       const turn = new Turn(state, event.elapsed, event.random)
+      if (state.agent) countBusyTime(state, state.agent, event.elapsed)
       if (event.type === REFRESH.type) refresh(state, behaviour)
       else {
         handlers.get(event.type)?.(turn, event)
@@ -71,14 +80,22 @@ export function programOf(behaviour: Behaviour, design: Design): Program {
   }
 }
 
-function initialState(component: Component, data: unknown, { boot, elapsed }: NodeInput, design: Design): NodeState {
+function initialState(
+  component: Component,
+  data: unknown,
+  { id, boot, elapsed }: NodeInput,
+  design: Design,
+): NodeState {
   const dependencies = dependenciesOf(component, design)
   return {
     status: 'active',
     value: '',
     context: {},
     isRefreshDue: false,
+    id,
     component,
+    configuration: initialConfiguration(design),
+    agent: reportingNodes(design).includes(id) ? createAgent(heartbeatMsOf(design), elapsed, boot === 0) : null,
     dependencies: new Map(dependencies.map((dependency) => [dependency.target.id, dependency])),
     dependencyStates: dependencies.map((dependency) => initialStateOf(dependency, elapsed)),
     pools: dependencies.map(() => SortedMap.EMPTY),
@@ -100,7 +117,10 @@ function copyOf(state: NodeState): NodeState {
     value: state.value,
     context: state.context,
     isRefreshDue: state.isRefreshDue,
+    id: state.id,
     component: state.component,
+    configuration: state.configuration,
+    agent: state.agent,
     dependencies: state.dependencies,
     dependencyStates: state.dependencyStates,
     pools: state.pools,
@@ -124,6 +144,8 @@ function refresh(state: NodeState, { show }: Behaviour): void {
     const open = openBreakersOf(dependency, dependencyStates[dependency.index] as DependencyState)
     fields = merge(fields, { openBreakers: fields.openBreakers?.concat(open) ?? open } satisfies DesignFields)
   }
+  const phase = state.configuration.phases[state.id]
+  if (phase) fields = merge(fields, { phase } satisfies DesignFields)
   state.context = show ? merge(fields, show(state)) : fields
   if (isClient) state.value = 'sending'
   else state.value = busy < component.workers ? 'available' : 'saturated'

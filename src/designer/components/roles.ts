@@ -2,11 +2,14 @@
 import type { MessageStyle, NodeKind, Role } from '../../pattern-api/role.ts'
 import { REQUEST_STYLES, RESPONSE_STYLES } from '../../pattern-parts/roles/messages.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { CONTROL_PLANE, drains, isReplicated, reportingNodes } from '../control/configuration.ts'
+import { controlPlaneRole } from '../control/controlPlane.ts'
 import type { Component, Design } from '../design.ts'
 import { KIND_NAMES } from '../kindNames.ts'
 import type { DesignFields, DesignMessage } from '../messages.ts'
 import { designFields } from '../shownFields.ts'
 import { cache } from './cache.ts'
+import { cdn } from './cdn.ts'
 import { client } from './client.ts'
 import { database } from './database.ts'
 import { gateway } from './gateway.ts'
@@ -14,7 +17,10 @@ import { whenKilledIn } from './killed.ts'
 import { loadBalancer } from './loadBalancer.ts'
 import { type Behaviour, programOf } from './program.ts'
 import { queue } from './queue.ts'
+import { replicatedDatabase } from './replicatedDatabase.ts'
 import { service } from './service.ts'
+import { thirdParty } from './thirdParty.ts'
+import { roleIdOf } from './topology.ts'
 import { worker } from './worker.ts'
 
 interface Kind {
@@ -24,6 +30,7 @@ interface Kind {
 
 const KINDS: Readonly<Record<Component['kind'], Kind>> = {
   client: { icon: 'client', behaviour: client },
+  cdn: { icon: 'cache', behaviour: cdn },
   gateway: { icon: 'guard', behaviour: gateway },
   'load-balancer': { icon: 'router', behaviour: loadBalancer },
   service: { icon: 'server', behaviour: service },
@@ -31,6 +38,7 @@ const KINDS: Readonly<Record<Component['kind'], Kind>> = {
   database: { icon: 'database', behaviour: database },
   queue: { icon: 'broker', behaviour: queue },
   worker: { icon: 'worker', behaviour: worker },
+  'third-party': { icon: 'payments', behaviour: thirdParty },
 }
 
 /** A sync blocks the whole node, so it is short, as on an SSD. The `disk slow` fault multiplies it. */
@@ -52,6 +60,8 @@ const FIELDS: Readonly<Record<keyof DesignFields, LocalizedText>> = {
   entries: { en: 'Cached entries', fr: 'Entrées en cache' },
   messages: { en: 'Stored messages', fr: 'Messages stockés' },
   deadLetters: { en: 'Dead letters', fr: 'Messages en file de rebut' },
+  phase: { en: 'Phase', fr: 'Phase' },
+  logLength: { en: 'Writes in the log', fr: 'Écritures dans le journal' },
 }
 
 const MESSAGES: Readonly<Record<DesignMessage['type'], MessageStyle>> = {
@@ -129,26 +139,57 @@ const MESSAGES: Readonly<Record<DesignMessage['type'], MessageStyle>> = {
     },
     tone: 'error',
   },
+  fetch: {
+    name: { en: 'a replication request', fr: 'une demande de réplication' },
+    title: { en: 'Asks the primary for its next writes.', fr: 'Demande au primaire ses écritures suivantes.' },
+    tone: 'probe',
+  },
+  entries: {
+    name: { en: 'a batch of writes', fr: 'un lot d’écritures' },
+    title: { en: 'Writes for a standby to copy.', fr: 'Des écritures à copier sur un réplica de secours.' },
+    tone: 'news',
+  },
+  report: {
+    name: { en: 'a heartbeat', fr: 'un heartbeat' },
+    title: {
+      en: 'Tells the control plane that the node is alive, and how busy it is.',
+      fr: 'Indique au plan de contrôle que le nœud fonctionne, et quelle est sa charge.',
+    },
+    tone: 'probe',
+  },
+  update: {
+    name: { en: 'a configuration', fr: 'une configuration' },
+    title: {
+      en: 'Says which replicas get requests, and which is the primary.',
+      fr: 'Indique quels réplicas reçoivent des requêtes, et lequel est le primaire.',
+    },
+    tone: 'news',
+  },
 }
 
-/** Returns the roles of the kinds that the design uses, by kind. */
+const DRAIN: Role['actions'] = { drain: { en: 'Drain until its restart', fr: 'Drainer jusqu’à son redémarrage' } }
+
+/** Returns the roles that the design uses, by id. */
 export function rolesOf(design: Design): Readonly<Record<string, Role>> {
-  const kinds = new Set(design.components.map(({ kind }) => kind))
-  return Object.fromEntries([...kinds].map((kind) => [kind, roleOf(kind, design)]))
+  const examples = new Map(design.components.map((component) => [roleIdOf(component), component]))
+  const roles = Object.fromEntries([...examples].map(([id, component]) => [id, roleOf(component, design)]))
+  return reportingNodes(design).length > 0 ? { ...roles, [CONTROL_PLANE]: controlPlaneRole(design) } : roles
 }
 
-function roleOf(kind: Component['kind'], design: Design): Role {
+function roleOf(component: Component, design: Design): Role {
+  const { kind } = component
   const { icon, behaviour } = KINDS[kind]
   const isClient = kind === 'client'
   return {
     title: KIND_NAMES[kind],
     kind: icon,
-    machine: programOf(behaviour, design),
+    machine: programOf(isReplicated(component) ? replicatedDatabase : behaviour, design),
+    ...(drains(design, component) && { actions: DRAIN }),
     client: isClient,
     answersErrors: !isClient,
     highVolume: true,
     whenKilled: whenKilledIn(design),
-    usesDisk: kind === 'database' || kind === 'queue',
+    usesDisk: kind === 'database' || kind === 'queue' || kind === 'third-party',
     syncMs: SYNC_MS,
     show: designFields.show,
     states: isClient ? CLIENT_STATES : SERVER_STATES,

@@ -8,6 +8,7 @@ import type { Signal } from '../../sim/node.ts'
 import type { PersistentMap } from '../../sim/persistentMap.ts'
 import type { SortedMap } from '../../sim/sortedMap.ts'
 import type { Outcome } from '../../sim/trace.ts'
+import type { Configuration } from '../control/configuration.ts'
 import type { Client, Component } from '../design.ts'
 import type { DesignFields, DesignMessage, Failure, Request, Result, Subject } from '../messages.ts'
 import type { Dependency, DependencyState, Replica } from '../policies/dependency.ts'
@@ -18,7 +19,12 @@ export interface NodeState<C extends Component = Component, Data = unknown> exte
   value: string
   context: DesignFields
   isRefreshDue: boolean
+  readonly id: string
   readonly component: C
+  /** The latest that it has heard from the control plane. */
+  configuration: Configuration
+  /** Null unless it reports to the control plane. */
+  agent: Agent | null
   /** The components that it calls, by id. */
   readonly dependencies: ReadonlyMap<string, Dependency>
   /** By the `index` of each dependency. */
@@ -38,6 +44,20 @@ export interface NodeState<C extends Component = Component, Data = unknown> exte
   /** By `cancelKey`. */
   cancellable: PersistentMap<CancellableJob>
   data: Data
+}
+
+/** What a node keeps for its reports. Times are in ms, on its own clock. */
+export interface Agent {
+  readonly heartbeatMs: number
+  readonly reportedAt: number
+  /** The time of its workers that was taken between `reportedAt` and `countedAt`. */
+  readonly busyMs: number
+  readonly countedAt: number
+  readonly isDraining: boolean
+  /** The `at` of the latest update, on the control plane's clock. */
+  readonly updatedAt: number
+  /** When it sent the latest report that renewed its lease as a primary. */
+  readonly confirmedAt: number
 }
 
 /** The calls that wait for room in a dependency's bulkhead, oldest first. */

@@ -4,6 +4,7 @@
 // finds no free slot waits in the worker, whatever its `queue` setting.
 
 import type { Received } from '../../sim/node.ts'
+import { getsRequests } from '../control/configuration.ts'
 import type { Design, Worker } from '../design.ts'
 import { type Delivery, isFailure, type Result } from '../messages.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
@@ -27,10 +28,13 @@ function sourcesOf(worker: Worker, { components, connections }: Design): readonl
   return components.filter(({ id }) => feedsWorker(id)).flatMap(nodeIdsOf)
 }
 
+function slotsOf({ state: { id, component, configuration } }: WorkerTurn): number {
+  return getsRequests(configuration.phases[id]) ? component.workers : 0
+}
+
 function poll(turn: WorkerTurn): void {
-  const { component, data } = turn.state
-  for (const [source, held] of Object.entries(data.held))
-    turn.send(source, { type: 'poll', slots: Math.max(0, component.workers - held) })
+  for (const [source, held] of Object.entries(turn.state.data.held))
+    turn.send(source, { type: 'poll', slots: Math.max(0, slotsOf(turn) - held) })
   turn.startTimer(NEXT_POLL.type, POLL_INTERVAL_MS, NEXT_POLL)
 }
 
@@ -43,7 +47,7 @@ function changeHeld({ state }: WorkerTurn, source: string, change: number): numb
 
 function reply(turn: WorkerTurn, { id: job, from, message: delivery }: Job<Delivery>, result: Result): void {
   const { request, message, receipt } = delivery
-  const isFree = changeHeld(turn, from, -1) < turn.state.component.workers
+  const isFree = changeHeld(turn, from, -1) < slotsOf(turn)
   if (isFailure(result)) turn.send(from, { type: 'nack', job, request, message, receipt, isFree, failure: result })
   else turn.send(from, { type: 'ack', job, request, message, receipt, isFree })
 }
@@ -64,6 +68,10 @@ export const worker: Behaviour<Worker, WorkerData> = {
     held: Object.fromEntries(sourcesOf(component, design).map((source) => [source, 0])),
   }),
   onStart: poll,
+  onUpdate(turn, before) {
+    const { id, configuration } = turn.state
+    if (configuration.phases[id] !== before.phases[id]) poll(turn)
+  },
   on: {
     pollInterval: poll,
     delivery(turn, event: Received<Delivery>) {

@@ -2,6 +2,7 @@
 // and objectives can have an effect.
 import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { Client, Design } from '../design.ts'
+import { operationProblems } from './checkOperations.ts'
 import { idProblems } from './checkWiring.ts'
 import { ATTEMPTS_PER_CHAIN_MAX, CALLS_PER_REQUEST_MAX } from './limits.ts'
 import type { Path, Problem } from './problem.ts'
@@ -20,6 +21,7 @@ export function* behaviourProblems(design: Design, written: AnyDesign): Generato
   yield* trafficProblems(design)
   yield* stepProblems(design)
   yield* policyProblems(written)
+  yield* operationProblems(design)
   const { attempts, components } = mostRetriedChain(design, () => true)
   if (attempts > ATTEMPTS_PER_CHAIN_MAX)
     yield {
@@ -102,9 +104,9 @@ function* objectiveProblems(design: Design): Generator<Problem> {
       if (route !== undefined && !routes.includes(route))
         yield { path: [...path, 'route'], why: unknownName(ROUTE, route, routes) }
     } else {
-      const needed =
-        objective.kind === 'no-duplicate-write' || objective.kind === 'database-calls' ? 'database' : 'queue'
-      if (!has(needed)) yield { path, why: texts.objectiveNeeds(needed) }
+      const needed = objective.kind === 'backlog' || objective.kind === 'no-lost-message' ? 'queue' : 'database'
+      const isMet = has(needed) || (objective.kind === 'no-duplicate-write' && has('third-party'))
+      if (!isMet) yield { path, why: texts.objectiveNeeds(needed) }
       if (objective.kind === 'backlog' && objective.queue !== undefined)
         yield* idProblems(design, objective.queue, [...path, 'queue'], ['queue'])
     }

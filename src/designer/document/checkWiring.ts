@@ -22,7 +22,7 @@ type Kind = Component['kind']
 /** Words of the fault syntax, with which a line such as `crash at at 5s` could not be read. */
 const RESERVED_WORD = /^(?:at|from|for|between|to|on|the|node|then|and|and-.*)$/i
 
-const CALLABLE: readonly Kind[] = ['gateway', 'load-balancer', 'service', 'database']
+const CALLABLE: readonly Kind[] = ['gateway', 'load-balancer', 'service', 'database', 'third-party']
 export const TARGETS_BY_USE: Readonly<Record<Reference['use'], readonly Kind[]>> = {
   call: CALLABLE,
   cache: ['cache'],
@@ -30,7 +30,8 @@ export const TARGETS_BY_USE: Readonly<Record<Reference['use'], readonly Kind[]>>
   forward: [...CALLABLE, 'queue'],
 }
 export const TARGETS_BY_KIND: Readonly<Record<Kind, readonly Kind[]>> = {
-  client: TARGETS_BY_USE.forward,
+  client: [...TARGETS_BY_USE.forward, 'cdn'],
+  cdn: ['gateway', 'load-balancer', 'service', 'third-party'],
   gateway: TARGETS_BY_USE.forward,
   'load-balancer': TARGETS_BY_USE.forward,
   service: [...CALLABLE, 'cache', 'queue'],
@@ -38,6 +39,7 @@ export const TARGETS_BY_KIND: Readonly<Record<Kind, readonly Kind[]>> = {
   queue: ['worker'],
   cache: [],
   database: [],
+  'third-party': [],
 }
 
 /** Only the first problem is reliable, because each check assumes that the earlier ones have passed. */
@@ -52,7 +54,7 @@ export function* wiringProblems(design: AnyDesign): Generator<Problem> {
 
 function* sizeProblems({ components }: AnyDesign): Generator<Problem> {
   const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0)
-  const nodes = sum(components.map((component) => (component.kind === 'client' ? 1 : component.replicas)))
+  const nodes = components.flatMap(nodeIdsOf).length
   const rate = sum(components.map((component) => (component.kind === 'client' ? component.rate : 0)))
   const steps = components.flatMap(stepsOf)
   const calledRoutes = steps.flatMap(({ step }) => ('call' in step ? (step.route ?? []) : []))
@@ -132,7 +134,8 @@ function* connectionCountProblems(design: AnyDesign): Generator<Problem> {
     const path = ['components', index]
     const outgoing = targetsOf(design, id).length
     const incoming = design.connections.filter(({ to }) => to === id).length
-    if ((kind === 'client' || kind === 'load-balancer') && outgoing > 1) yield { path, why: texts.severalTargets(kind) }
+    if ((kind === 'client' || kind === 'cdn' || kind === 'load-balancer') && outgoing > 1)
+      yield { path, why: texts.severalTargets(kind) }
     if (component.kind === 'gateway' && !component.routes && outgoing > 1)
       yield { path, why: texts.gatewayWithoutRoutes }
     if (kind === 'worker' && incoming > 1) yield { path, why: texts.workerNeedsOneQueue(id) }

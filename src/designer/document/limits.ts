@@ -3,10 +3,12 @@
 export const COMPONENTS_MAX = 20
 /** The characters in the name of a design or a component. */
 export const DISPLAY_NAME_MAX = 60
-/** A node is a client or one replica of a server. */
+/** A node is a client or one replica of a server, even if an autoscaler has not started it. */
 export const NODES_MAX = 40
 /** The requests per second of all clients together. */
 export const RATE_MAX = 1000
+/** Each delay of a failover, an autoscaler or a rolling restart. */
+export const DELAY_MAX_MS = 60_000
 /** The different names of routes in the whole design. */
 export const ROUTES_MAX = 50
 /** The steps of all components together. */

@@ -1,6 +1,7 @@
 // Finds the components that get more work than they can do, without any fault. The estimate is on the low side: it leaves
-// out retries, the network, reads through a cache, and calls that a bulkhead may refuse.
+// out retries, the network, reads through a cache, and calls that a bulkhead may refuse. An autoscaler counts at its maximum.
 import type { Component, Design, Step } from '../design.ts'
+import { nodeIdsOf } from '../nodeIds.ts'
 import { type Visit, visitsFrom } from './traffic.ts'
 import { findComponent, sourcesOf, stepsOf, targetsOf } from './wiring.ts'
 
@@ -50,7 +51,7 @@ function sentOver(design: Design, from: string, to: string, served: readonly Flo
   const caller = findComponent(design, from) as Component
   const { bulkhead, rateLimit } = connectionOf(design, from, to) ?? {}
   const isCached = stepsOf(caller).some(({ step }) => 'call' in step && step.call === to && step.cache !== undefined)
-  if (isCached || bulkhead !== undefined) return []
+  if (isCached || caller.kind === 'cdn' || bulkhead !== undefined) return []
   const flows = served.flatMap(({ route, rate }) =>
     visitsFrom(design, from, route)
       .filter((visit) => visit.to === to)
@@ -60,7 +61,7 @@ function sentOver(design: Design, from: string, to: string, served: readonly Flo
       })),
   )
   if (!rateLimit) return flows
-  const allowed = rateLimit.rate * (caller.kind === 'client' ? 1 : caller.replicas)
+  const allowed = rateLimit.rate * nodeIdsOf(caller).length
   return scale(flows, Math.min(1, allowed / totalOf(flows)))
 }
 
@@ -73,8 +74,10 @@ function shareOfMessages(design: Design, { from, to, route }: Visit): number {
 const SHORTEST_JOB_MS = 0.001
 
 function capacityOf(design: Design, id: string, route: string): number {
-  const { workers, replicas } = serverOf(design, id)
-  return (1000 * workers * replicas) / Math.max(SHORTEST_JOB_MS, busyMs(design, id, route))
+  const server = serverOf(design, id)
+  const workers = server.workers * nodeIdsOf(server).length
+  const rateLimit = (server.kind === 'third-party' && server.rateLimit) || Number.POSITIVE_INFINITY
+  return Math.min(rateLimit, (1000 * workers) / Math.max(SHORTEST_JOB_MS, busyMs(design, id, route)))
 }
 
 /** The mean time for which a request holds a worker: its own work, and that of the components that its steps call. */

@@ -1,7 +1,7 @@
 // The fields of a design document in format 1, with their ranges and defaults. The published JSON schema is generated
 // from this file. Defaults that depend on other fields are in completeDesign.ts. No default may change within a format.
 import * as z from 'zod'
-import { COMPONENTS_MAX, DISPLAY_NAME_MAX, NODES_MAX, OBJECTIVES_MAX, RATE_MAX } from './limits.ts'
+import { COMPONENTS_MAX, DELAY_MAX_MS, DISPLAY_NAME_MAX, NODES_MAX, OBJECTIVES_MAX, RATE_MAX } from './limits.ts'
 
 // Zod would otherwise compile its parsers with `new Function`, which the page's content security policy forbids.
 z.config({ jitless: true })
@@ -93,8 +93,67 @@ function serverFields<Kind extends string>(kind: Kind, defaults: Record<'workers
     errorPercent: percent.default(0),
     maxWaitMs: timeLimit.optional().describe('A request that has waited longer is rejected when its turn comes.'),
     cancelsAbandoned: z.boolean().optional().describe('If true, it stops work whose caller has stopped waiting.'),
+    zone: z
+      .enum(['a', 'b', 'c', 'regional'])
+      .optional()
+      .describe(
+        'Pins it to one zone. A "regional" component outlives any zone. Default: its replicas are spread, but a single load balancer is regional.',
+      ),
   }
 }
+
+const cacheFields = {
+  ttlMs: z
+    .number()
+    .min(1)
+    .max(24 * HOUR_MS)
+    .default(60_000)
+    .describe('The lifetime of an entry.'),
+  capacity: count(1, 100_000).default(10_000).describe('How many keys it holds.'),
+  warm: z.boolean().default(false).describe('If true, it is full at the start of the run. It always restarts empty.'),
+}
+
+const cdn = z
+  .strictObject({
+    ...serverFields('cdn', { workers: 10_000, queue: 1000, timeMs: 1 }),
+    ...cacheFields,
+    staleIfErrorMs: z
+      .number()
+      .min(1)
+      .max(24 * HOUR_MS)
+      .optional()
+      .describe('If the origin fails, it serves an entry that expired at most this long ago.'),
+  })
+  .omit({ zone: true })
+
+const thirdParty = z
+  .strictObject({
+    ...serverFields('third-party', { workers: 10_000, queue: 1000, timeMs: 200 }),
+    replicas: count(1, 1).default(1),
+    rateLimit: z.number().min(0.01).max(100_000).optional().describe('The calls per second that it accepts.'),
+  })
+  .omit({ zone: true })
+
+/** The table of weak points waits for these delays, so they are bounded more tightly than other durations. */
+const delay = (minMs: number) => z.number().min(minMs).max(DELAY_MAX_MS)
+
+export const autoscale = z.strictObject({
+  max: count(2, NODES_MAX).describe('The most replicas. "replicas" is the fewest, and the number at the start.'),
+  targetPercent: z.number().min(10).max(90).default(70).describe('The share of busy workers that it aims for.'),
+  startMs: delay(0).default(20_000).describe('How long a new replica takes to become ready.'),
+  periodMs: delay(2000).default(15_000).describe('The time between two decisions.'),
+  stabilizeMs: duration.default(300_000).describe('It removes a replica only if no decision in this time needed it.'),
+})
+
+export const failover = z.strictObject({
+  detectMs: delay(1000).default(10_000).describe('How long a replica must be silent before it is given up.'),
+  promoteMs: delay(0).default(5000).describe('How long a standby then takes to become the primary.'),
+})
+
+export const rollout = z.strictObject({
+  drainMs: delay(0).default(2000).describe('How long a replica gets no new requests before it is stopped.'),
+  startMs: delay(100).default(3000).describe('How long it then takes to start.'),
+})
 
 const gateway = z.strictObject({
   ...serverFields('gateway', { workers: 1000, queue: 1000, timeMs: 1 }),
@@ -122,23 +181,21 @@ const service = z.strictObject({
     .record(route, steps)
     .default({})
     .describe('The steps that follow its own work. On any other route, it just responds.'),
+  autoscale: autoscale.optional(),
 })
 
 const cache = z.strictObject({
   ...serverFields('cache', { workers: 64, queue: 1000, timeMs: 1 }),
-  ttlMs: z
-    .number()
-    .min(1)
-    .max(24 * HOUR_MS)
-    .default(60_000)
-    .describe('The lifetime of an entry.'),
-  capacity: count(1, 100_000).default(10_000).describe('How many keys it holds.'),
-  warm: z.boolean().default(false).describe('If true, it is full at the start of the run. It always restarts empty.'),
+  ...cacheFields,
 })
 
 const database = z.strictObject({
   ...serverFields('database', { workers: 8, queue: 100, timeMs: 10 }),
   writeTimeMs: duration.optional().describe('The mean time of a write. Default: "timeMs".'),
+  lagMs: delay(1)
+    .optional()
+    .describe('A write reaches the standbys this long after its acknowledgement. Default: replication is synchronous.'),
+  failover: failover.optional().describe('A standby takes over from a primary that has gone silent.'),
 })
 
 const queue = z.strictObject({
@@ -151,10 +208,12 @@ const queue = z.strictObject({
 const worker = z.strictObject({
   ...serverFields('worker', { workers: 8, queue: 0, timeMs: 20 }),
   steps: steps.default([]).describe('The steps that it runs for each message, before it acknowledges.'),
+  autoscale: autoscale.optional(),
 })
 
 export const component = z.discriminatedUnion('kind', [
   client,
+  cdn,
   gateway,
   loadBalancer,
   service,
@@ -162,6 +221,7 @@ export const component = z.discriminatedUnion('kind', [
   database,
   queue,
   worker,
+  thirdParty,
 ])
 
 export const retry = z.strictObject({
@@ -229,6 +289,11 @@ export const objective = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('no-duplicate-write') }),
   z.strictObject({ kind: z.literal('no-lost-message') }),
+  z.strictObject({ kind: z.literal('no-lost-write') }),
+  z.strictObject({
+    kind: z.literal('fresh-reads'),
+    staleMs: duration.default(0).describe('A read may miss the writes that were acknowledged within this time.'),
+  }),
 ])
 
 const coordinate = z.number().min(-1_000_000).max(1_000_000)
@@ -245,6 +310,10 @@ export const designSchema = z
       })
       .prefault({})
       .describe('The one-way latency of every link.'),
+    zones: count(2, 3).optional().describe('How many availability zones the replicas are spread over.'),
+    rollout: rollout
+      .optional()
+      .describe('How services and workers behave in a rolling restart. Default: no draining, and a start in 3 s.'),
     components: z.array(component).min(1).max(COMPONENTS_MAX),
     connections: z
       .array(connection)
@@ -256,7 +325,9 @@ export const designSchema = z
       .prefault([{ kind: 'success' }]),
     mustSurvive: z
       .strictObject({
-        faults: z.array(z.enum(['kill', 'crash', 'slow', 'all-slow', 'cut-off'])).default(['crash', 'slow', 'cut-off']),
+        faults: z
+          .array(z.enum(['kill', 'crash', 'slow', 'all-slow', 'cut-off', 'zone', 'rolling-restart']))
+          .default(['crash', 'slow', 'cut-off']),
         components: z.array(id).optional().describe('Default: every component but the clients.'),
       })
       .prefault({})

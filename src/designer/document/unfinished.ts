@@ -8,7 +8,7 @@ import * as texts from './wiringErrorTexts.ts'
 
 export function isUnwired(design: Design, { id, kind }: Component): boolean {
   if (kind === 'worker') return sourcesOf(design, id).length === 0
-  return (kind === 'client' || kind === 'gateway' || kind === 'load-balancer') && targetsOf(design, id).length === 0
+  return ['client', 'cdn', 'gateway', 'load-balancer'].includes(kind) && targetsOf(design, id).length === 0
 }
 
 /** Describes the first missing connection, with its place in the file. */

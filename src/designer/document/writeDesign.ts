@@ -1,5 +1,6 @@
 // Writes a design without its defaults, which keeps links short. Reading the result gives the same design again.
 import type { Component, Connection, Design, Step } from '../design.ts'
+import { autoscaleOf } from '../nodeIds.ts'
 import { defaultBurst, defaultMinimumCalls, defaultWrites, serversOf } from './completeDesign.ts'
 import { guessesOf } from './guesses.ts'
 import * as schema from './schema.ts'
@@ -15,6 +16,8 @@ export function writeDesign(design: Design): schema.WrittenDesign {
   const fields = {
     name: design.name,
     network: without(defaults.network, design.network),
+    zones: design.zones,
+    rollout: design.rollout && without(schema.rollout.parse({}), design.rollout),
     components: design.components.map(writeComponent),
     connections: design.connections.filter((connection) => !isImplied(connection)).map(writeConnection),
     objectives: design.objectives.map(({ kind, ...rest }) => ({
@@ -45,16 +48,29 @@ function writeComponent(component: Component): Fields {
     ...(kind === 'client' && { writes: defaultWrites(component.routes) }),
     ...(kind === 'database' && { writeTimeMs: component.timeMs }),
   }
-  return { id, kind, ...without(defaults, { ...component, ...writeNestedFields(component) }) }
+  return {
+    id,
+    kind,
+    ...without(defaults, { ...component, ...writeNestedFields(component), ...writeAutoscale(component) }),
+  }
 }
 
 function writeNestedFields(component: Component): Fields {
   if (component.kind === 'worker') return { steps: component.steps.map(writeStep) }
   if (component.kind === 'load-balancer' && component.healthCheck)
     return { healthCheck: without(schema.healthCheck.parse({}), component.healthCheck) }
+  if (component.kind === 'database' && component.failover)
+    return { failover: without(schema.failover.parse({}), component.failover) }
   if (component.kind !== 'service') return {}
   const routes = Object.entries(component.routes).map(([route, steps]) => [route, steps.map(writeStep)])
   return { routes: Object.fromEntries(routes) }
+}
+
+function writeAutoscale(component: Component): Fields {
+  const autoscale = autoscaleOf(component)
+  if (!autoscale) return {}
+  const { max: _, ...defaults } = schema.autoscale.parse({ max: 2 })
+  return { autoscale: without(defaults, autoscale) }
 }
 
 function writeStep(step: Step): Fields {

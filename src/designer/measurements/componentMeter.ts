@@ -80,11 +80,13 @@ export class ComponentMeter {
     const { component, totals } = this
     const busyPercents = [...this.busy.values()].map((gauge) => (100 * gauge.read().mean) / component.workers)
     const busiestReplicaPercent = Math.max(...busyPercents)
+    // Those that an autoscaler has not started do not count.
+    const usedReplicas = Math.max(component.replicas, busyPercents.filter((percent) => percent > 0).length)
     const busiest = [...this.waits.values()][busyPercents.indexOf(busiestReplicaPercent)] as WaitMeter
     return {
       received: totals.received,
       receivedByClient: this.receivedByClient,
-      busyPercent: busyPercents.reduce((sum, percent) => sum + percent) / component.replicas,
+      busyPercent: busyPercents.reduce((sum, percent) => sum + percent) / usedReplicas,
       busiestReplicaPercent,
       waits: busiest.read(),
       queueLength: this.queued.read(),

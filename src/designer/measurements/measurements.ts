@@ -79,7 +79,15 @@ export interface TimeSpent {
 
 /** How badly an objective was missed, in its own terms. */
 export interface Severity {
-  readonly unit: 'success-percent' | 'wait-ms' | 'dead-letters' | 'duplicates' | 'lost-messages' | 'calls-per-request'
+  readonly unit:
+    | 'success-percent'
+    | 'wait-ms'
+    | 'dead-letters'
+    | 'duplicates'
+    | 'lost-messages'
+    | 'lost-writes'
+    | 'stale-ms'
+    | 'calls-per-request'
   readonly value: number
   /** Set if the run only shows that it is at least `value`. */
   readonly isLowerBound?: boolean

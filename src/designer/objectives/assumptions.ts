@@ -1,16 +1,23 @@
 // Decides whether a run's faults are among those that the design must survive.
-import type { Intervention, InterventionKind } from '../../sim/intervention.ts'
+import { type Intervention, type InterventionKind, startTime } from '../../sim/intervention.ts'
 import { isFault } from '../../sim/interventionCategory.ts'
+import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import type { Design, FaultKind } from '../design.ts'
+import { joinSentences } from '../../text/sentences.ts'
+import { reportingNodes } from '../control/configuration.ts'
+import { rollingRestart } from '../control/rollout.ts'
+import type { Design, FaultKind, SystemFaultKind } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
+import { zoneId, zonesOf } from '../zones.ts'
 
-const INTERVENTION_KINDS: Readonly<Record<FaultKind, readonly InterventionKind[]>> = {
+const INTERVENTION_KINDS: Readonly<Record<FaultKind | SystemFaultKind, readonly InterventionKind[]>> = {
   kill: ['kill'],
   crash: ['crash'],
   slow: ['slow'],
   'all-slow': ['slow'],
   'cut-off': ['cut', 'partition'],
+  zone: ['crash'],
+  'rolling-restart': ['kill'],
 }
 
 export function toleratedKinds({ mustSurvive }: Design): InterventionKind[] {
@@ -22,14 +29,22 @@ export function mustSurvive(design: Design, interventions: readonly Intervention
   const faults = interventions.filter(isFault)
   const [fault] = faults
   if (!fault) return true
-  const nodeCount = design.components.flatMap(nodeIdsOf).length
+  const nodeCount = design.components.flatMap(nodeIdsOf).length + Math.sign(reportingNodes(design).length)
   const required = design.components.filter(({ id }) => design.mustSurvive.components.includes(id)).map(nodeIdsOf)
   const hasOneVictim = faults.length === 1 && victimsOf(fault, nodeCount).some((node) => required.flat().includes(node))
-  return design.mustSurvive.faults.some((kind) =>
-    kind === 'all-slow'
-      ? required.some((replicas) => slowsExactly(faults, replicas))
-      : hasOneVictim && INTERVENTION_KINDS[kind].includes(fault.kind === 'slowCall' ? 'slow' : fault.kind),
-  )
+  return design.mustSurvive.faults.some((kind) => {
+    if (kind === 'all-slow') return required.some((replicas) => slowsExactly(faults, replicas))
+    if (kind === 'rolling-restart') return isRollingRestart(design, interventions)
+    if (kind === 'zone')
+      return faults.length === 1 && fault.kind === 'crash' && zonesOf(design).map(zoneId).includes(fault.node)
+    return hasOneVictim && INTERVENTION_KINDS[kind].includes(fault.kind === 'slowCall' ? 'slow' : fault.kind)
+  })
+}
+
+function isRollingRestart(design: Design, interventions: readonly Intervention[]): boolean {
+  const lines = interventions.filter(({ kind }) => kind !== 'ask')
+  const print = (list: readonly Intervention[]) => list.map(printIntervention).sort().join()
+  return print(lines) === print(rollingRestart(design, Math.min(...lines.map(startTime))))
 }
 
 /** True if the faults slow down each of the replicas over the same period, and do nothing else. */
@@ -63,8 +78,26 @@ const FAULT_VERBS: Readonly<Record<FaultKind, LocalizedText>> = {
   'cut-off': { en: 'is cut off', fr: 'est isolé' },
 }
 
+const SYSTEM_FAULTS: Readonly<Record<SystemFaultKind, LocalizedText>> = {
+  zone: { en: 'the loss of a zone', fr: 'la perte d’une zone' },
+  'rolling-restart': { en: 'a rolling restart', fr: 'un redémarrage progressif' },
+}
+
+const isSystemFault = (kind: FaultKind | SystemFaultKind): kind is SystemFaultKind => kind in SYSTEM_FAULTS
+
 export function describeAssumptions({ mustSurvive: { faults, components } }: Design): LocalizedText {
-  if (faults.length === 0 || components.length === 0) return { en: 'There is no fault.', fr: 'Il n’y a aucune panne.' }
+  const local = components.length === 0 ? [] : faults.filter((kind): kind is FaultKind => !isSystemFault(kind))
+  const { en, fr } = joinWithOr(faults.filter(isSystemFault).map((kind) => SYSTEM_FAULTS[kind]))
+  if (local.length > 0)
+    return joinSentences([
+      describeLocalFaults(local, components),
+      en !== '' && { en: `It may also be ${en}.`, fr: `Ce peut aussi être ${fr}.` },
+    ])
+  if (en === '') return { en: 'There is no fault.', fr: 'Il n’y a aucune panne.' }
+  return { en: `There is at most one fault: ${en}.`, fr: `Il y a au plus une panne : ${fr}.` }
+}
+
+function describeLocalFaults(faults: readonly FaultKind[], components: readonly string[]): LocalizedText {
   const verbs = joinWithOr(faults.map((fault) => FAULT_VERBS[fault]))
   const ids = joinWithOr(components.map((id) => ({ en: id, fr: id })))
   return {

@@ -5,6 +5,7 @@ import type { Claim, Monitor } from '../../sim/claim.ts'
 import { explainObjective } from '../causes/findCause.ts'
 import type { Design, Objective } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
+import { freshReadMonitor, lostWriteMonitor } from './acknowledgedWrites.ts'
 import { describeAssumptions, mustSurvive, toleratedKinds } from './assumptions.ts'
 import { backlogMonitor } from './backlog.ts'
 import { databaseCallsMonitor } from './databaseCalls.ts'
@@ -18,7 +19,7 @@ export function claimsOf(design: Design): Claim[] {
   const assumes = describeAssumptions(design)
   return [...objectivesById(design)].map(([id, objective]) => ({
     id,
-    kind: objective.kind === 'no-duplicate-write' || objective.kind === 'no-lost-message' ? 'safety' : 'liveness',
+    kind: objective.kind.startsWith('no-') || objective.kind === 'fresh-reads' ? 'safety' : 'liveness',
     ...describeObjective(objective),
     assumes,
     tolerates: toleratedKinds(design),
@@ -67,6 +68,10 @@ function monitorOf(design: Design, objective: Objective): Monitor<unknown> {
       return duplicateWriteMonitor()
     case 'no-lost-message':
       return lostMessageMonitor(queueNodes(design))
+    case 'no-lost-write':
+      return lostWriteMonitor(design)
+    case 'fresh-reads':
+      return freshReadMonitor(design, objective.staleMs)
   }
 }
 

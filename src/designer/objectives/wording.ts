@@ -61,6 +61,30 @@ export function describeObjective(objective: Objective): Wording {
           fr: 'Une file conserve tout message accepté jusqu’à son acquittement, y compris les messages mis au rebut.',
         },
       }
+    case 'no-lost-write':
+      return {
+        title: { en: 'No lost write', fr: 'Aucune écriture perdue' },
+        sentence: {
+          en: 'A database keeps every write that it has acknowledged, even through a failover.',
+          fr: 'Une base de données conserve toute écriture qu’elle a acquittée, même après un basculement.',
+        },
+      }
+    case 'fresh-reads':
+      return describeFreshReads(objective.staleMs)
+  }
+}
+
+function describeFreshReads(staleMs: number): Wording {
+  const { en, fr } = formatMs(staleMs)
+  const isStrict = staleMs === 0
+  return {
+    title: isStrict
+      ? { en: 'No stale read', fr: 'Aucune lecture périmée' }
+      : { en: `Reads at most ${en} stale`, fr: `Lectures périmées de ${fr} au plus` },
+    sentence: {
+      en: `A read from a database sees every write of its key that was acknowledged ${isStrict ? 'before' : `more than ${en} earlier`}. Caches and CDNs are not checked.`,
+      fr: `Une lecture en base voit toute écriture de sa clé acquittée ${isStrict ? 'auparavant' : `plus de ${fr} auparavant`}. Les caches et les CDN ne sont pas vérifiés.`,
+    },
   }
 }
 

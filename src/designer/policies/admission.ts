@@ -3,7 +3,7 @@
 import { tokenBucket } from '../../pattern-parts/algorithms/rateLimiting.ts'
 import { lookUp, put } from '../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import type { Call } from '../components/turn.ts'
+import type { Call, Turn } from '../components/turn.ts'
 import type { Cause } from '../messages.ts'
 import { permittedReplicas } from './breakers.ts'
 import type { DependencyState, Replica } from './dependency.ts'
@@ -16,11 +16,12 @@ import { replicasFor } from './replicaChoice.ts'
 export function admitAttempt(
   { dependency, subject }: Call,
   state: DependencyState,
-  elapsed: number,
+  { elapsed, state: { configuration } }: Turn,
   hasWaited: boolean,
 ): readonly Replica[] | Cause {
   const { rateLimit, bulkhead } = dependency
-  const replicas = permittedReplicas(dependency, state, replicasFor(dependency, state.replicas, subject), elapsed)
+  const candidates = replicasFor(dependency, state.replicas, subject, configuration.phases)
+  const replicas = permittedReplicas(dependency, state, candidates, elapsed)
   if (replicas.length === 0) return 'breaker'
   if (rateLimit && !hasWaited) {
     const owner = rateLimit.perClient ? subject.client : ''

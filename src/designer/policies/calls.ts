@@ -63,7 +63,7 @@ function startAttempt(turn: Turn, call: Call, pooledMs?: number): void {
   // A cancelled job has no time left either.
   if (elapsed >= deadlineAt || isCancelled(turn, origin)) return refuse(turn, call, 'deadline')
   const state = turn.editState(dependency)
-  const admission = admitAttempt(call, state, elapsed, pooledMs !== undefined)
+  const admission = admitAttempt(call, state, turn, pooledMs !== undefined)
   if (admission === 'bulkhead' && dependency.bulkheadWaitMs > 0) return joinPool(turn, call)
   if (typeof admission === 'string') return refuse(turn, call, admission)
 

@@ -7,6 +7,7 @@ import {
   twoChoices,
 } from '../../pattern-parts/algorithms/loadBalancing.ts'
 import type { Turn } from '../components/turn.ts'
+import { getsRequests, type Phases } from '../control/configuration.ts'
 import type { Subject } from '../messages.ts'
 import type { Dependency, Replica } from './dependency.ts'
 
@@ -18,9 +19,18 @@ export function replicasFor(
   { target }: Dependency,
   replicas: readonly Replica[],
   { key, write }: Subject,
+  phases: Phases,
 ): readonly Replica[] {
   if (target.kind === 'cache') return [replicas[shardOf(key, replicas.length)] as Replica]
-  return target.kind === 'database' && write ? [replicas[0] as Replica] : replicas
+  const first = replicas[0] as Replica
+  const needsPrimary = target.kind === 'database' && write
+  if (phases[first.id] === undefined) return needsPrimary ? [first] : replicas
+  // During a failover, the future primary refuses the writes.
+  if (needsPrimary) return replicas.filter(({ id }) => phases[id] === 'primary' || phases[id] === 'promoting')
+  const ready = replicas.filter(({ id }) => getsRequests(phases[id]))
+  if (ready.length > 0) return ready
+  // With no better choice, it tries those that are draining or have been given up.
+  return replicas.filter(({ id }) => phases[id] !== 'off' && phases[id] !== 'starting')
 }
 
 /**

@@ -23,7 +23,7 @@ export const formatFactor = (factor: number): LocalizedText => inBoth((lang) => 
 
 /** `short` fits in a cell, and `long` is a clause. */
 export function describeSeverity({ unit, value, isLowerBound }: Severity): Record<'short' | 'long', LocalizedText> {
-  const isDuration = unit === 'wait-ms'
+  const isDuration = unit === 'wait-ms' || unit === 'stale-ms'
   const number = isDuration ? formatDuration(value * US_PER_MS) : inBoth((lang) => formatNumber(value, lang))
   const sign = isLowerBound ? '≥' : ''
   const en = `${isLowerBound ? 'at least ' : ''}${number.en}`
@@ -50,6 +50,19 @@ export function describeSeverity({ unit, value, isLowerBound }: Severity): Recor
           en: `${en} ${pluralize('en', value, 'message is', 'messages are')} lost`,
           fr: `on perd ${fr} message${s}`,
         },
+      }
+    case 'lost-writes':
+      return {
+        short: short(' lost', ` perdue${s}`),
+        long: {
+          en: `${en} acknowledged ${pluralize('en', value, 'write is', 'writes are')} lost`,
+          fr: `on perd ${fr} écriture${s} acquittée${s}`,
+        },
+      }
+    case 'stale-ms':
+      return {
+        short: short(' stale', ' de retard'),
+        long: { en: `a read is ${en} out of date`, fr: `une lecture a ${fr} de retard` },
       }
     case 'duplicates':
       return {

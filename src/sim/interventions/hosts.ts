@@ -1,15 +1,17 @@
 // A host is a machine that runs several nodes, like the containers of a pod. A fault that names a host affects all its
 // nodes. They share the disk, processor and clock, so the faults in `HOST_WIDE_KINDS` affect them all, even if a single
 // node is named. Each node is its own process, so it crashes and pauses alone unless the host is named.
+// A zone is named like a host, but its nodes share nothing.
 import type { Intervention, InterventionKind, LinkSelector } from '../intervention.ts'
 import type { NodeSpec } from '../model.ts'
 
 const HOST_WIDE_KINDS: readonly InterventionKind[] = ['slow', 'skew', 'drift', 'diskLose', 'diskFull', 'diskSlow']
 
-/** Returns the nodes of each host, by host name. */
+/** Returns the nodes of each host or zone, by name. */
 export function hostsOf(nodes: readonly NodeSpec[]): ReadonlyMap<string, readonly string[]> {
   const hosts = new Map<string, string[]>()
-  for (const { id, host } of nodes) if (host !== undefined) hosts.set(host, [...(hosts.get(host) ?? []), id])
+  for (const { id, zone, host = zone } of nodes)
+    if (host !== undefined) hosts.set(host, [...(hosts.get(host) ?? []), id])
   return hosts
 }
 
@@ -52,7 +54,7 @@ export function expandAllHosts(
   interventions: readonly Intervention[],
   nodes: readonly NodeSpec[],
 ): readonly Intervention[] {
-  if (nodes.every(({ host }) => host === undefined)) return interventions
+  if (nodes.every(({ host, zone }) => (host ?? zone) === undefined)) return interventions
   const cached = cache.get(interventions)
   if (cached?.nodes === nodes) return cached.expanded
   const expanded = interventions.flatMap((intervention) => expandHosts(intervention, nodes))
