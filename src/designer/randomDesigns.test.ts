@@ -59,19 +59,27 @@ function randomDesign(random: Random, hasTimeouts: boolean): Design {
   })
   const publish = () => ({ publish: 'jobs', ...options() })
   const entry = random.chance(50) ? 'lb' : 'api'
+  const autoscale = () =>
+    maybe({ autoscale: { max: 3, targetPercent: 10, periodMs: 2000, startMs: 100, stabilizeMs: 0 } })
   const calls = [
-    ...['users', 'bot'].map((client) => [client, 'edge']),
+    ['users', 'edge'],
+    ['bot', 'cdn'],
+    ['cdn', 'edge'],
     ['edge', entry],
     ['lb', 'api'],
-    ...['stock', 'cache', 'db', 'jobs'].map((target) => ['api', target]),
+    ...['stock', 'cache', 'db', 'jobs', 'pay'].map((target) => ['api', target]),
     ...['cache', 'db'].map((target) => ['stock', target]),
     ['packer', 'db'],
   ] as [string, string][]
   return designOf({
     network: { latencyMs: pick(random, [0, 1, 4]), jitterMs: pick(random, [0, 2]) },
+    ...maybe({ zones: 2 }),
+    ...maybe({ rollout: {} }),
     components: [
       { id: 'users', kind: 'client', rate: 50, keys: 12, routes: { read: 2, write: 1 } },
       { id: 'bot', kind: 'client', rate: 20, keys: 5, hotKeyPercent: 50, routes: { read: 1 } },
+      { id: 'cdn', kind: 'cdn', ...server(), ttlMs: 100, ...maybe({ staleIfErrorMs: 500 }) },
+      { id: 'pay', kind: 'third-party', ...server(), replicas: 1, ...maybe({ rateLimit: 5 }) },
       { id: 'edge', kind: 'gateway', ...server(), workers: 20 },
       {
         id: 'lb',
@@ -85,19 +93,35 @@ function randomDesign(random: Random, hasTimeouts: boolean): Design {
         id: 'api',
         kind: 'service',
         ...server(),
+        ...autoscale(),
         routes: {
           read: [{ parallel: [cached(), { call: 'stock', ...options() }], ...options() }],
-          write: random.chance(50) ? [{ call: 'db' }, publish()] : [{ parallel: [publish(), { call: 'db' }] }],
+          write: random.chance(50)
+            ? [{ call: 'pay' }, { call: 'db' }, publish()]
+            : [{ parallel: [publish(), { call: 'pay' }, { call: 'db' }] }],
         },
       },
       { id: 'stock', kind: 'service', ...server(), routes: { read: [cached()] } },
       { id: 'cache', kind: 'cache', ...server(), ttlMs: 300, capacity: random.int(2, 20), warm: random.chance(50) },
-      { id: 'db', kind: 'database', ...server() },
+      {
+        id: 'db',
+        kind: 'database',
+        ...server(),
+        ...maybe({ replicas: 2, lagMs: 50 }),
+        ...maybe({ replicas: 3, failover: { detectMs: 1000, promoteMs: 100 } }),
+      },
       { id: 'jobs', kind: 'queue', ...server(), capacity: random.int(3, 50), leaseMs: 300, maxDeliveries: 3 },
-      { id: 'packer', kind: 'worker', ...server(), steps: [{ call: 'db', ...options() }] },
+      { id: 'packer', kind: 'worker', ...server(), ...autoscale(), steps: [{ call: 'db', ...options() }] },
     ],
     connections: [...calls.map(([from, to]) => ({ from, to, ...policies() })), { from: 'jobs', to: 'packer' }],
-    objectives: [{ kind: 'success' }, { kind: 'backlog' }, { kind: 'no-duplicate-write' }, { kind: 'no-lost-message' }],
+    objectives: [
+      { kind: 'success' },
+      { kind: 'backlog' },
+      { kind: 'no-duplicate-write' },
+      { kind: 'no-lost-message' },
+      { kind: 'no-lost-write' },
+      { kind: 'fresh-reads' },
+    ],
   })
 }
 

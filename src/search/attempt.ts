@@ -70,7 +70,12 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
   const { run, pattern, claim, settings } = loaded
   // Monitor only the target claim. Monitors do not affect the run, so omitting the others only makes it faster.
   const simulation = createSimulation(run, { ...pattern, claims: [claim] }, settings)
-  const adversary = createAdversary(loaded, rules, simulation)
+  const adversary = createAdversary(
+    loaded,
+    rules,
+    simulation,
+    run.design && (await import('./widenFault.ts')).widenFault,
+  )
   const captions = pattern.captions(settings, run.variant)
   const triggersOf = createTriggerReader(simulation, captions, claim)
   const triggers = new Map<string, number>()
@@ -121,20 +126,22 @@ interface Adversary {
   schedule(): readonly Intervention[]
 }
 
-function createAdversary(target: LoadedTarget, rules: readonly Rule[], simulation: Simulation): Adversary {
+function createAdversary(
+  target: LoadedTarget,
+  rules: readonly Rule[],
+  simulation: Simulation,
+  widenFault?: typeof import('./widenFault.ts').widenFault,
+): Adversary {
   const { run, pattern, allows } = target
   const { topology } = simulation
   const random = randomStream(run.seed, 'adversary')
   const ruleStates = rules.map((rule) => ({ rule, remaining: rule.times, readyAt: rule.fromMs * US_PER_MS }))
   let schedule = run.interventions
 
-  /** Sometimes extends the slowdown of a design's replica to its whole component, if the search may try that. */
+  /** Sometimes extends a fault on a design's replica, if the search may try that. */
   function widen(faults: readonly Intervention[]): readonly Intervention[] {
-    const [fault] = faults
-    if (!run.design || fault?.kind !== 'slow') return faults
-    const component = topology.nodes.find(({ id }) => id === fault.node)?.line
-    const all = topology.nodes.filter(({ line }) => line === component).map(({ id }) => ({ ...fault, node: id }))
-    return all.length > 1 && allows(all) && random.chance(50) ? all : faults
+    const wider = widenFault?.(faults, run, topology) ?? []
+    return wider.length > 0 && allows(wider) && random.chance(50) ? wider : faults
   }
 
   function addFaults(faults: readonly Intervention[], from: number): void {

@@ -21,6 +21,10 @@ export function checkObjective(design: Design, objective: Objective, finished: F
       return checkWrites(finished)
     case 'no-lost-message':
       return checkLoss(finished)
+    case 'no-lost-write':
+      return replayLogs(finished, Infinity).kept
+    case 'fresh-reads':
+      return replayLogs(finished, objective.staleMs).fresh
   }
 }
 
@@ -126,7 +130,10 @@ function checkBacklog({ withinMs, queue }: Objective & { kind: 'backlog' }, { ru
   return messages.some(({ acknowledgedAt }) => acknowledgedAt <= run.until) ? 'held' : 'untested'
 }
 
-function checkWrites({ trace }: FinishedRun): NaiveVerdict {
+function checkWrites(finished: FinishedRun): NaiveVerdict {
+  const { trace } = finished
+  const { once } = replayLogs(finished, Infinity)
+  if (once !== 'untested') return once
   const writes = eventsOf(trace, 'message.sent')
     .filter(({ message }) => message.type === 'written' && message.applied)
     .map(({ from, message }) => JSON.stringify([from, message.request, message.path]))
@@ -156,4 +163,36 @@ function checkLoss(finished: FinishedRun): NaiveVerdict {
     }
     return false
   })
+}
+
+/** For a design whose only database is replicated. It keeps a copy of each disk, and looks the writes up there. */
+function replayLogs({ trace }: FinishedRun, staleMs: number): Record<'kept' | 'fresh' | 'once', NaiveVerdict> {
+  const nameOf = (write: unknown) => JSON.stringify(write, ['request', 'path'])
+  const disks: Record<string, Record<string, string>> = {}
+  let acknowledged: { record: string; name: string; key: unknown; t: number }[] = []
+  const [kept, fresh, once] = [[], [], []] as [NaiveVerdict[], NaiveVerdict[], NaiveVerdict[]]
+  const judge = (holds: boolean): NaiveVerdict => (holds ? 'held' : 'violated')
+  const has = (node: string, { record, name }: { record: string; name: string }) => disks[node]?.[record] === name
+  for (const event of trace) {
+    if (event.type === 'disk.erased') for (const key of event.keys) delete disks[event.node]?.[key]
+    if (event.type === 'disk.written' && event.key.startsWith('entry ')) {
+      const { [event.key]: _, ...others } = disks[event.node] ?? {}
+      once.push(judge(!Object.values(others).includes(nameOf(event.value))))
+      disks[event.node] = { ...others, [event.key]: nameOf(event.value) }
+    }
+    if (event.type === 'disk.written' && event.key === 'takeover' && acknowledged.length > 0) {
+      kept.push(judge(acknowledged.every((write) => has(event.node, write))))
+      acknowledged = acknowledged.filter((write) => has(event.node, write))
+    }
+    if (event.type !== 'message.sent' || event.message.position === undefined) continue
+    const { message, from, t } = event
+    if (message.type === 'written') {
+      acknowledged.push({ record: `entry ${message.position}`, name: nameOf(message), key: message.key, t })
+      kept.push('held')
+    } else if (message.type === 'response' && kept.length > 0) {
+      const due = acknowledged.filter((write) => write.key === message.key && t - write.t > staleMs * 1000)
+      fresh.push(judge(due.every((write) => has(from, write))))
+    }
+  }
+  return { kept: combine(kept), fresh: combine(fresh), once: combine(once) }
 }

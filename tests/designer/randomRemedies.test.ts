@@ -8,7 +8,7 @@ import { writeDesign } from '../../src/designer/document/writeDesign.ts'
 import { formatMs } from '../../src/designer/objectives/wording.ts'
 import { designOf } from '../../src/designer/testing.ts'
 import { runDesign, type TestDesign } from '../../src/designer/testRuns.ts'
-import { faultsOf } from '../../src/search/weakPoints/faults.ts'
+import { type Fault, faultsOf, systemFaultsOf } from '../../src/search/weakPoints/faults.ts'
 import { describeChanges } from '../../src/search/weakPoints/remedies/describeChanges.ts'
 import { findRemedies } from '../../src/search/weakPoints/remedies/findRemedies.ts'
 import { remediesFor } from '../../src/search/weakPoints/remedies/remedies.ts'
@@ -41,6 +41,7 @@ function randomDesign(random: Random): Design {
     ['packer', 'db'],
   ] as const
   return designOf({
+    ...maybe({ zones: 2 }),
     components: [
       { id: 'users', kind: 'client', rate: RATE, keys: 30, routes: { read: 4, write: 1 } },
       { id: 'lb', kind: 'load-balancer' },
@@ -51,7 +52,13 @@ function randomDesign(random: Random): Design {
         workers: random.int(2, 4),
         routes: { read: [{ call: 'db', cache: 'cache' }, { call: 'ads' }], write: [{ publish: 'jobs' }] },
       },
-      { id: 'ads', kind: 'service', ...server(), workers: 1 },
+      {
+        id: 'ads',
+        kind: 'service',
+        ...server(),
+        workers: 1,
+        ...maybe({ autoscale: { max: 4, periodMs: 2000, startMs: 1000 } }),
+      },
       { id: 'cache', kind: 'cache', ttlMs: 2000 },
       { id: 'db', kind: 'database', ...server(), workers: 1 },
       { id: 'jobs', kind: 'queue' },
@@ -75,7 +82,7 @@ const WORDS: Readonly<Record<string, string>> = {
 }
 /** The values of a new policy that need no mention: the format's defaults, and the single attempt that carries a key. */
 const UNSAID =
-  /\.(attempts=1|backoffMs=100|maxBackoffMs=10000|jitter=full|window=20|minimumCalls=10|trialCalls=3|\w+=false)$/
+  /\.(attempts=1|backoffMs=100|maxBackoffMs=10000|jitter=full|window=20|minimumCalls=10|trialCalls=3|startMs=3000|\w+=false)$/
 
 /** Nothing is removed, and each changed value is in a sentence about its component or its connection. */
 function expectTextToCover(before: Design, after: Design, text: string): void {
@@ -83,11 +90,15 @@ function expectTextToCover(before: Design, after: Design, text: string): void {
   expect([...old.keys()].filter((path) => edited.get(path) === undefined)).toEqual([])
   for (const [path, value] of edited) {
     if (value === old.get(path) || (!old.has(path) && UNSAID.test(`${path}=${value}`))) continue
-    const [, list, index, ...fields] = path.split('.')
-    const field = fields.at(-1) as string
+    const [, list, index] = path.split('.')
+    const field = path.split('.').at(-1) as string
     const { from, to } = after.connections[Number(index)] ?? {}
     const place =
-      list === 'connections' ? `From ${from} to ${to}` : `(For|Where) ${after.components[Number(index)]?.id}`
+      list === 'rollout'
+        ? 'In a rolling restart'
+        : list === 'connections'
+          ? `From ${from} to ${to}`
+          : `(For|Where) ${after.components[Number(index)]?.id}`
     const shown = field.endsWith('Ms') ? formatMs(value as number).en : String(value)
     expect(text, path).toMatch(
       new RegExp(`${place}((?!\\. ).)* ${value === true ? (WORDS[field] ?? field) : shown}\\b`),
@@ -109,7 +120,12 @@ function servedAfter(design: Design, factor: number): number {
 async function randomCase(seed: number) {
   const random = randomStream(seed, 'remedies')
   const table = await tableOf(writeDesign(randomDesign(random)))
-  return { table, design: table.design, fault: pick(random, faultsOf(table.design)), factor: random.int(2, 8) }
+  return {
+    table,
+    design: table.design,
+    fault: pick<Fault>(random, random.chance(25) ? systemFaultsOf(table.design) : faultsOf(table.design)),
+    factor: random.int(2, 8),
+  }
 }
 
 const SEED = fc.noShrink(fc.nat())

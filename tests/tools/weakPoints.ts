@@ -29,6 +29,7 @@ export const HEALTHY: DesignJobResult = {
   isComplete: true,
   until: 0,
   successPercent: 100,
+  outageMs: null,
   finalPercent: 100,
   finalUs: 0,
   succeeded: 100,

@@ -43,7 +43,7 @@ export function causeOfLostWrites(design: Design, { trace, evidence }: TracedVio
     loss.type === 'disk.written'
       ? {
           en: `@${loss.node} takes the writes from now on, and its log ends at write ${loss.value}.`,
-          fr: `@${loss.node} reçoit désormais les écritures, et son journal s’arrête à l’écriture n° ${loss.value}.`,
+          fr: `@${loss.node} reçoit désormais les écritures, et son journal s’arrête à l’écriture n° ${loss.value}.`,
         }
       : { en: `@${loss.node} loses the only copy.`, fr: `@${loss.node} perd l’unique copie.` }
   return {
@@ -85,7 +85,7 @@ export function causeOfStaleRead(design: Design, { trace, evidence }: TracedViol
         event: read,
         says: {
           en: `@${read.from} reads key ${key}, but its log ends at write ${position}.`,
-          fr: `@${read.from} lit la clé ${key}, mais son journal s’arrête à l’écriture n° ${position}.`,
+          fr: `@${read.from} lit la clé ${key}, mais son journal s’arrête à l’écriture n° ${position}.`,
         },
       },
     ],
@@ -104,6 +104,6 @@ function acknowledges({ from, message: { key, position } }: SentReply): Localize
   if (position === undefined) return { en: `@${from} acknowledges a write.`, fr: `@${from} acquitte une écriture.` }
   return {
     en: `@${from} acknowledges write ${position}, of key ${key}.`,
-    fr: `@${from} acquitte l’écriture n° ${position}, sur la clé ${key}.`,
+    fr: `@${from} acquitte l’écriture n° ${position}, sur la clé ${key}.`,
   }
 }

@@ -6,10 +6,10 @@ import type { NodeInput, Program } from '../../sim/model.ts'
 import type { Received, Signal } from '../../sim/node.ts'
 import { EMPTY } from '../../sim/persistentMap.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
-import { agentHandlers, countBusyTime, createAgent, sendReport } from '../control/agent.ts'
-import { type Configuration, heartbeatMsOf, initialConfiguration, reportingNodes } from '../control/configuration.ts'
+import { agentHandlers, countBusyTime, createAgent, type Managed, sendReport } from '../control/agent.ts'
+import { heartbeatMsOf, initialConfiguration, reportingNodes } from '../control/configuration.ts'
 import type { Component, Design } from '../design.ts'
-import type { DesignFields, Report, Reset } from '../messages.ts'
+import type { DesignFields, Reset } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
 import { openBreakersOf } from '../policies/breakers.ts'
 import { CALL_HANDLERS, resetAttemptsTo } from '../policies/calls.ts'
@@ -18,16 +18,12 @@ import { cancelJobsOf, onCancel } from './cancellation.ts'
 import { type Handlers, type NodeState, Turn } from './turn.ts'
 
 /** What one kind of component does. Every kind can also make calls (see policies/calls.ts). */
-export interface Behaviour<C extends Component = Component, Data = unknown> {
+export interface Behaviour<C extends Component = Component, Data = unknown> extends Managed<Turn<C, Data>> {
   /** Returns the node's data, at the start and after each restart. */
   start(component: C, input: NodeInput, design: Design): Data
   onStart?(turn: Turn<C, Data>): void
   /** Runs when it learns that a neighbour has been killed. */
   onReset?(turn: Turn<C, Data>, node: string): void
-  /** Runs when it has heard from the control plane. */
-  onUpdate?(turn: Turn<C, Data>, before: Configuration): void
-  /** What it adds to its reports. */
-  report?(turn: Turn<C, Data>): Pick<Report, 'position' | 'inSync'>
   readonly on: Handlers<C, Data>
   /** The fields that users see, beyond those that all kinds share. */
   show?(state: NodeState<C, Data>): DesignFields

@@ -1,9 +1,16 @@
 // A node's side of the control plane: it reports regularly, and takes the configuration from the answers.
 import type { Received } from '../../sim/node.ts'
-import type { Behaviour } from '../components/program.ts'
 import type { Agent, Handlers, NodeState, Turn } from '../components/turn.ts'
-import type { Update } from '../messages.ts'
-import { CONTROL_PLANE } from './configuration.ts'
+import type { Report, Update } from '../messages.ts'
+import { CONTROL_PLANE, type Configuration } from './configuration.ts'
+
+/** The part of a component's behaviour that concerns the control plane. */
+export interface Managed<T extends Turn = Turn> {
+  /** Runs when it has heard from the control plane. */
+  onUpdate?(turn: T, before: Configuration): void
+  /** What it adds to its reports. */
+  report?(turn: T): Pick<Report, 'position' | 'inSync'>
+}
 
 const NEXT_REPORT = { type: 'reportInterval' }
 
@@ -17,7 +24,7 @@ export function countBusyTime(state: NodeState, agent: Agent, now: number): void
   state.agent = { ...agent, countedAt: now, busyMs: agent.busyMs + state.busy * (now - agent.countedAt) }
 }
 
-export function sendReport(turn: Turn, behaviour: Behaviour): void {
+export function sendReport(turn: Turn, behaviour: Managed): void {
   const { state, elapsed } = turn
   const { agent, component } = state
   if (!agent) return
@@ -29,7 +36,7 @@ export function sendReport(turn: Turn, behaviour: Behaviour): void {
   turn.startTimer(NEXT_REPORT.type, agent.heartbeatMs, NEXT_REPORT)
 }
 
-export function agentHandlers(behaviour: Behaviour): Handlers {
+export function agentHandlers(behaviour: Managed): Handlers {
   return {
     reportInterval: (turn) => sendReport(turn, behaviour),
     drain(turn) {

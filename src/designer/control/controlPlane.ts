@@ -2,7 +2,7 @@
 // through it, so while it is down, nothing changes, except that a primary can no longer renew its lease.
 // Simplified: it is one node outside every zone, and callers learn of a change within one hop, with no DNS cache.
 import { defineRole, type Role } from '../../pattern-api/role.ts'
-import { type Effect, SYNC, send, startTimer, write } from '../../pattern-parts/node/effects.ts'
+import { type Effect, SYNC, typedEffects, write } from '../../pattern-parts/node/effects.ts'
 import { type HandlerResult, reducerMachine } from '../../pattern-parts/node/reducerMachine.ts'
 import type { NodeInput } from '../../sim/model.ts'
 import type { Received, Signal } from '../../sim/node.ts'
@@ -14,6 +14,8 @@ import { type Autoscaled, type Scaler, scale } from './autoscaler.ts'
 import { CONTROL_PLANE, heartbeatMsOf, initialConfiguration, reportingNodes } from './configuration.ts'
 import { type FailingOver, failOver, leaseEnd, recordStandbys } from './failover.ts'
 import { type Heard, type Plan, withPhase } from './plan.ts'
+
+const { send, startTimer } = typedEffects<Update, Signal<'wake'>>()
 
 interface State {
   readonly plan: Plan

@@ -11,14 +11,16 @@ export type Plan = Configuration & {
 /** The latest report of each node, and when it arrived. */
 export type Heard = Readonly<Record<string, { readonly at: number; readonly report?: Report }>>
 
+/** Returns the same plan if nothing changes. */
 export function withPhase(plan: Plan, nodes: readonly string[], phase: Phase, readyAt?: number): Plan {
-  return nodes.reduce((next, node) => {
-    if (next.phases[node] === phase) return next
-    const { [node]: _, ...others } = next.readyAt
-    return {
-      ...next,
-      phases: { ...next.phases, [node]: phase },
-      readyAt: readyAt === undefined ? others : { ...others, [node]: readyAt },
-    }
-  }, plan)
+  const changed = nodes.filter((node) => plan.phases[node] !== phase)
+  if (changed.length === 0) return plan
+  const others = Object.entries(plan.readyAt).filter(([node]) => !changed.includes(node))
+  return {
+    epochs: plan.epochs,
+    phases: { ...plan.phases, ...Object.fromEntries(changed.map((node) => [node, phase])) },
+    readyAt: Object.fromEntries(
+      readyAt === undefined ? others : [...others, ...changed.map((node) => [node, readyAt])],
+    ),
+  }
 }

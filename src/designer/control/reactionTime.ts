@@ -5,7 +5,7 @@ import { WINDOW_US } from '../objectives/successWindows.ts'
 
 /** How long the design's failovers and autoscalers take to answer a fault, rounded up to whole windows (µs). */
 export function reactionUs({ components }: Pick<Design, 'components'>): number {
-  return Math.ceil((Math.max(...components.map(reactionMs)) * US_PER_MS) / WINDOW_US) * WINDOW_US
+  return Math.ceil((Math.max(0, ...components.map(reactionMs)) * US_PER_MS) / WINDOW_US) * WINDOW_US
 }
 
 function reactionMs(component: Component): number {

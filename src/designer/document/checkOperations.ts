@@ -10,7 +10,7 @@ import { needsField } from './wiringErrorTexts.ts'
 
 const NEEDS_STANDBY: LocalizedText = {
   en: 'Failover and replication lag need a standby, so the database must have at least 2 replicas.',
-  fr: 'Le basculement et le retard de réplication supposent un réplica de secours : la base doit avoir au moins 2 réplicas.',
+  fr: 'Le basculement et le retard de réplication supposent un réplica de secours : la base doit avoir au moins 2 réplicas.',
 }
 const NEEDS_ROOM: LocalizedText = {
   en: 'The autoscaler’s maximum must be above the number of replicas, which is its minimum.',
@@ -18,7 +18,7 @@ const NEEDS_ROOM: LocalizedText = {
 }
 const NO_SUCH_ZONE: LocalizedText = {
   en: 'A component is pinned to zone C, so the design needs 3 zones.',
-  fr: 'Un composant est placé dans la zone C : l’architecture doit donc avoir 3 zones.',
+  fr: 'Un composant est placé dans la zone C : l’architecture doit donc avoir 3 zones.',
 }
 const NOTHING_TO_RESTART: LocalizedText = {
   en: 'A rolling restart concerns services and workers, and the design has none.',

@@ -94,7 +94,7 @@ export function describeAssumptions({ mustSurvive: { faults, components } }: Des
       en !== '' && { en: `It may also be ${en}.`, fr: `Ce peut aussi être ${fr}.` },
     ])
   if (en === '') return { en: 'There is no fault.', fr: 'Il n’y a aucune panne.' }
-  return { en: `There is at most one fault: ${en}.`, fr: `Il y a au plus une panne : ${fr}.` }
+  return { en: `There is at most one fault: ${en}.`, fr: `Il y a au plus une panne : ${fr}.` }
 }
 
 function describeLocalFaults(faults: readonly FaultKind[], components: readonly string[]): LocalizedText {

@@ -1,22 +1,49 @@
 // The faults that the table of weak points tries. Windows of success begin at 0, 5 and 10 s, so the first sees the fault
 // begin, the second is entirely under it, and the third shows what is left of it.
-import type { Component, Design, FaultKind } from '../../designer/design.ts'
-import { nodeIdsOf } from '../../designer/nodeIds.ts'
-import type { Intervention } from '../../sim/intervention.ts'
+import { isDeployed } from '../../designer/control/configuration.ts'
+import { reactionUs } from '../../designer/control/reactionTime.ts'
+import { rollingRestart } from '../../designer/control/rollout.ts'
+import type { Component, Design, FaultKind, Zone } from '../../designer/design.ts'
+import { findComponent } from '../../designer/document/wiring.ts'
+import { autoscaleOf, nodeIdsOf } from '../../designer/nodeIds.ts'
+import { zoneId, zonesOf } from '../../designer/zones.ts'
+import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { US_PER_S } from '../../sim/time.ts'
 
 export const FAULT_KINDS: readonly FaultKind[] = ['crash', 'slow', 'cut-off', 'kill', 'all-slow']
 export const FAULT_FROM_US = 2 * US_PER_S
+/** The end of a fault, unless the design needs longer to react. */
 export const FAULT_TO_US = 10 * US_PER_S
 export const SLOWDOWN = 10
 
-export interface Fault {
+export interface ComponentFault {
   readonly component: string
   readonly kind: FaultKind
 }
 
+export type SystemFault =
+  | { readonly kind: 'zone'; readonly zone: Zone; readonly component?: never }
+  | { readonly kind: 'rolling-restart'; readonly component?: never }
+
+export type Fault = ComponentFault | SystemFault
+
+export const isSystemFault = (fault: Fault): fault is SystemFault => fault.component === undefined
+
+/** A fault lasts until the design's failovers and autoscalers have had the time to react, and a whole window more. */
+export const faultEndUs = (design: Design): number => FAULT_TO_US + reactionUs(design)
+
+/** Only an autoscaler reacts to traffic. */
+export function spikeEndUs({ components }: Design): number {
+  return FAULT_TO_US + reactionUs({ components: components.filter(autoscaleOf) })
+}
+
+export function systemFaultsOf(design: Design): SystemFault[] {
+  const zones = zonesOf(design).map((zone): SystemFault => ({ kind: 'zone', zone }))
+  return design.components.some(isDeployed) ? [{ kind: 'rolling-restart' }, ...zones] : zones
+}
+
 /** Clients are spared, unless the design must survive their faults. With one replica, `all-slow` would repeat `slow`. */
-export function faultsOf({ components, mustSurvive }: Design): Fault[] {
+export function faultsOf({ components, mustSurvive }: Design): ComponentFault[] {
   return components
     .filter(({ id, kind }) => kind !== 'client' || mustSurvive.components.includes(id))
     .flatMap((component) =>
@@ -28,15 +55,18 @@ export function faultsOf({ components, mustSurvive }: Design): Fault[] {
 }
 
 /** A fault on one replica hits the first, which in a database is the one that takes the writes. */
-export function interventionsOf({ components }: Design, { component, kind }: Fault): Intervention[] {
-  const nodes = nodeIdsOf(components.find(({ id }) => id === component) as Component)
+export function interventionsOf(design: Design, fault: Fault): Intervention[] {
+  if (fault.kind === 'rolling-restart') return rollingRestart(design, FAULT_FROM_US)
+  const { kind } = fault
+  const nodes = kind === 'zone' ? [zoneId(fault.zone)] : nodeIdsOf(findComponent(design, fault.component) as Component)
   const node = nodes[0] as string
-  const span = { from: FAULT_FROM_US, to: FAULT_TO_US }
+  const span = { from: FAULT_FROM_US, to: faultEndUs(design) }
   switch (kind) {
+    case 'zone':
     case 'kill':
     case 'crash':
       return [
-        { kind, node, at: span.from },
+        { kind: kind === 'kill' ? kind : 'crash', node, at: span.from },
         { kind: 'restart', node, at: span.to },
       ]
     case 'slow':
@@ -48,6 +78,10 @@ export function interventionsOf({ components }: Design, { component, kind }: Fau
   }
 }
 
-export function spikeOf(factor: number, to = FAULT_TO_US): Intervention {
+export function lastEndUs(interventions: readonly Intervention[]): number {
+  return Math.max(0, ...interventions.map((one) => ('to' in one && one.to) || startTime(one)))
+}
+
+export function spikeOf(factor: number, to: number): Intervention {
   return { kind: 'traffic', factor, from: FAULT_FROM_US, to }
 }

@@ -3,6 +3,7 @@ import type { Design } from '../../designer/design.ts'
 import type { Outcomes } from '../../designer/measurements/outcomes.ts'
 import { roundShare, successTargetsOf } from '../../designer/measurements/recentSuccess.ts'
 import { targetIn, WINDOW_US } from '../../designer/objectives/successWindows.ts'
+import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 
 /** A system has recovered once a window has this share of its normal success. */
 export const RECOVERED_PERCENT = 90
@@ -38,6 +39,22 @@ export function healthPercent(design: Design, outcomes: Outcomes, untilUs: numbe
   const accepted = messages.filter(({ acceptedUs }) => isInWindow(acceptedUs)).length
   const processed = messages.filter(({ acknowledgedUs }) => isInWindow(acknowledgedUs)).length
   return Math.min(...windows.map(({ percent }) => percent), accepted === 0 ? 100 : (100 * processed) / accepted)
+}
+
+/**
+ * For a fault from `fromUs` to `toUs` under which the objectives were missed, but met again in its last window: how long they
+ * were missed, in whole seconds (ms). Otherwise null.
+ */
+export function outageMsOf(design: Design, outcomes: Outcomes, fromUs: number, toUs: number): number | null {
+  const targets = successTargetsOf(design).map((target) => targetIn(design, target))
+  const isMissed = (startUs: number, lengthUs: number) =>
+    targets.some((target) => outcomes.tally(target, startUs, startUs + lengthUs).percent < target.percent)
+  const lastWindowUs = (Math.floor(toUs / WINDOW_US) - 1) * WINDOW_US
+  let endUs = lastWindowUs + WINDOW_US
+  while (endUs > fromUs && !isMissed(endUs - WINDOW_US, WINDOW_US)) endUs -= WINDOW_US
+  if (endUs > lastWindowUs) return null
+  while (endUs > fromUs && !isMissed(endUs - US_PER_S, US_PER_S)) endUs -= US_PER_S
+  return endUs > fromUs ? (endUs - fromUs) / US_PER_MS : null
 }
 
 export function countResponses({ requests }: Outcomes, untilUs: number): Pick<Figures, 'succeeded' | 'degraded'> {

@@ -5,16 +5,26 @@ import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { writeLink } from '../../runs/links/link.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import type { Run } from '../../sim/run.ts'
+import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { inBoth } from '../../text/sentences.ts'
-import { type Fault, faultsOf, interventionsOf } from './faults.ts'
+import {
+  type ComponentFault,
+  type Fault,
+  faultEndUs,
+  faultsOf,
+  interventionsOf,
+  type SystemFault,
+  systemFaultsOf,
+} from './faults.ts'
 import { findHeadroom } from './headroom.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
 import { summarize } from './ranking.ts'
 import { findRemedies } from './remedies/findRemedies.ts'
 import type { TestedRemedy } from './remedies/tryRemedy.ts'
 import { createTable, judgeCase, type Table } from './table.ts'
-import { type Case, type FaultCase, type WeakPoints, worstVerdict } from './weakPoints.ts'
+import { nameSystemFault } from './tableTexts.ts'
+import { type Case, type FaultCase, type SystemCase, type WeakPoints, worstVerdict } from './weakPoints.ts'
 
 export interface WeakPointOptions {
   simulate(job: DesignJob): Promise<DesignJobResult>
@@ -30,30 +40,40 @@ export const NOT_A_DESIGN: LocalizedText = {
 /** Uses the design and the seed of `base`, and ignores its length and its interventions. */
 export async function findWeakPoints(base: Run, pattern: Pattern, options: WeakPointOptions): Promise<WeakPoints> {
   const table = createTable(base, pattern, withProgress(options))
-  const [withoutFaults, faults, { run: spike, ...headroom }] = await Promise.all([
+  const [withoutFaults, faults, system, { run: spike, ...headroom }] = await Promise.all([
     tryCase(table, pattern, null),
-    Promise.all(faultsOf(table.design).map((fault) => tryFault(table, pattern, fault))),
+    Promise.all(faultsOf(table.design).map((fault) => tryComponent(table, pattern, fault))),
+    Promise.all(systemFaultsOf(table.design).map((fault) => trySystem(table, pattern, fault))),
     findHeadroom(table),
   ])
-  const worst = withoutFaults.violations.length === 0 ? summarize(table.design, faults) : null
+  const worst = withoutFaults.violations.length === 0 ? summarize(table.design, faults, system) : null
   return {
     faultlineWeakPoints: 1,
     seed: base.seed,
-    verdict: worstVerdict([withoutFaults, ...faults.filter((fault) => fault.mustSurvive)]),
+    verdict: worstVerdict([withoutFaults, ...[...faults, ...system].filter((fault) => fault.mustSurvive)]),
     objectives: pattern.claims.map(({ id, title }) => ({ id, title })),
     summary: worst && inBoth((lang) => `${worst.title[lang]}. ${worst.text[lang]}`),
     withoutFaults,
     faults,
+    system,
+    faultsEndAt: faultEndUs(table.design) / US_PER_MS,
     headroom: { ...headroom, link: (await writeLink(spike, pattern)).hash },
     warnings: designWarnings(table.design),
   }
 }
 
-async function tryFault(table: Table, pattern: Pattern, fault: Fault): Promise<FaultCase> {
+async function tryComponent(table: Table, pattern: Pattern, fault: ComponentFault): Promise<FaultCase> {
+  return { component: fault.component, fault: fault.kind, ...(await tryFault(table, pattern, fault)) }
+}
+
+async function trySystem(table: Table, pattern: Pattern, fault: SystemFault): Promise<SystemCase> {
+  const zone = fault.kind === 'zone' ? fault.zone : null
+  return { fault: fault.kind, zone, title: nameSystemFault(fault), ...(await tryFault(table, pattern, fault)) }
+}
+
+async function tryFault(table: Table, pattern: Pattern, fault: Fault): Promise<Omit<FaultCase, 'component' | 'fault'>> {
   const interventions = interventionsOf(table.design, fault)
   return {
-    component: fault.component,
-    fault: fault.kind,
     interventions: interventions.map(printIntervention),
     mustSurvive: mustSurvive(table.design, interventions),
     ...(await tryCase(table, pattern, fault)),
@@ -61,7 +81,10 @@ async function tryFault(table: Table, pattern: Pattern, fault: Fault): Promise<F
 }
 
 async function tryCase(table: Table, pattern: Pattern, fault: Fault | null): Promise<Case> {
-  const { verdicts, violations, successPercent, recovers, collapse, limit, until } = await judgeCase(table, fault)
+  const { verdicts, violations, successPercent, outageMs, recovers, collapse, limit, until } = await judgeCase(
+    table,
+    fault,
+  )
   const { remedies, mitigations, tried, obstacle } = await findRemedies(table, fault)
   const linkTo = async (run: Run) => (await writeLink(run, pattern)).hash
   const withLink = async ({ run, ...remedy }: TestedRemedy) => ({
@@ -73,6 +96,7 @@ async function tryCase(table: Table, pattern: Pattern, fault: Fault | null): Pro
     verdicts,
     violations,
     successPercent,
+    outageMs,
     recovers,
     collapse,
     remedies: await Promise.all(remedies.map(withLink)),

@@ -6,7 +6,7 @@ import { findOverloads, type Overload } from '../../designer/document/overloads.
 import { successTargetsOf } from '../../designer/measurements/recentSuccess.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
-import { FAULT_TO_US, spikeOf } from './faults.ts'
+import { FAULT_TO_US, spikeEndUs, spikeOf } from './faults.ts'
 import { type Figures, hasRecovered, RECOVERED_PERCENT, RECOVERY_WATCH_US } from './figures.ts'
 import { overloadedWorkers } from './growingBacklogs.ts'
 import type { DesignJobResult } from './judgeDesign.ts'
@@ -89,7 +89,7 @@ async function tryTraffic(table: Table, design: Design, factor: number): Promise
   const objectives = own.some(({ kind }) => kind === 'success') ? own : [...implied, ...own].slice(0, OBJECTIVES_MAX)
   const judged = { ...design, objectives }
   return table.simulate({
-    run: { ...table.runOf(judged, null), interventions: [spikeOf(factor)], until: FAULT_TO_US },
+    run: { ...table.runOf(judged, null), interventions: [spikeOf(factor, FAULT_TO_US)], until: FAULT_TO_US },
     stopAtAny: [...objectivesById(judged).keys()],
     findsCauses: design === table.design,
   })
@@ -97,7 +97,12 @@ async function tryTraffic(table: Table, design: Design, factor: number): Promise
 
 interface Spike extends Pick<TestedHeadroom, 'recovers' | 'run'>, Figures {}
 
-export async function trySpike(table: Table, design: Design, factor: number, toUs = FAULT_TO_US): Promise<Spike> {
+export async function trySpike(
+  table: Table,
+  design: Design,
+  factor: number,
+  toUs = spikeEndUs(table.design),
+): Promise<Spike> {
   const run = { ...table.runOf(design, null), interventions: [spikeOf(factor, toUs)], until: toUs + WINDOW_US }
   const [normal, result] = await Promise.all([judgeCase(table, null), table.simulate({ run, judges: [] })])
   const recovers = result.isComplete ? hasRecovered(result, normal) : null

@@ -1,5 +1,6 @@
 // Simulates one run of a design until its objectives are decided. The job takes and returns plain data, so any worker
 // can run it.
+import { reactionUs } from '../../designer/control/reactionTime.ts'
 import type { Design, Objective } from '../../designer/design.ts'
 import { requireDesign } from '../../designer/document/readDesign.ts'
 import { Outcomes } from '../../designer/measurements/outcomes.ts'
@@ -19,16 +20,18 @@ import type { Run } from '../../sim/run.ts'
 import { createSimulation, type Simulation } from '../../sim/simulation.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { LimitName, TraceEvent } from '../../sim/trace.ts'
+import { FAULT_FROM_US, lastEndUs } from './faults.ts'
 import {
   countResponses,
   type Figures,
   healthPercent,
+  outageMsOf,
   RECOVERED_PERCENT,
   RECOVERY_WATCH_US,
   worstPercent,
 } from './figures.ts'
 import { explainViolation } from './violations.ts'
-import type { ObjectiveVerdict, ObjectiveViolation } from './weakPoints.ts'
+import type { Case, ObjectiveVerdict, ObjectiveViolation } from './weakPoints.ts'
 
 export interface DesignJob {
   /**
@@ -47,7 +50,7 @@ export interface DesignJob {
   readonly findsCauses?: boolean
 }
 
-export interface DesignJobResult extends Figures {
+export interface DesignJobResult extends Figures, Pick<Case, 'outageMs'> {
   readonly verdicts: Readonly<Record<string, ObjectiveVerdict>>
   /** Empty unless the job `findsCauses`. */
   readonly violations: readonly ObjectiveViolation[]
@@ -120,10 +123,12 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
     for (const [id] of objectives) if (!isViolated(id)) verdicts[id] = 'untested'
   const claims = simulation.verdicts().filter(({ id }) => violated.includes(id))
   const untilUs = violated.length > 0 ? windowEndUs : run.until
+  const mayHeal = violated.length > 0 && reactionUs(design) > 0 && canGoOn()
   return {
     verdicts,
     violations: trace ? claims.map((claim) => explainViolation(design, claim, { trace, outcomes, untilUs })) : [],
     successPercent: worstPercent(design, outcomes, untilUs),
+    outageMs: mayHeal ? outageMsOf(design, outcomes, FAULT_FROM_US, lastEndUs(run.interventions)) : null,
     finalPercent,
     finalUs: windowEndUs,
     ...countResponses(outcomes, run.until),
@@ -141,16 +146,11 @@ function isDecided(simulation: Simulation, id: string, objective: Objective, unt
   return simulation.now > judgedUntil + WINDOW_US / 10 && simulation.dueTime(id) > judgedUntil + limitUs
 }
 
-/** True if the run has a fault, and no request or message was sent to its component, or by it. */
-function missesTraffic(
-  design: Design,
-  { interventions: [fault] }: Run,
-  trace: Iterable<TraceEvent<DesignTrace>>,
-): boolean {
-  if (!fault) return false
+/** True if the run has a fault on one component, and no request or message was sent to it, or by it. */
+function missesTraffic(design: Design, { interventions }: Run, trace: Iterable<TraceEvent<DesignTrace>>): boolean {
   const components = componentsByNode(design)
-  const faulty = components.get(nodeOf(fault))
-  if (!faulty) return false
+  const [faulty, another] = new Set(interventions.map((fault) => components.get(nodeOf(fault))))
+  if (!faulty || another) return false
   for (const event of trace) {
     if (event.type !== 'message.sent') continue
     const { type } = event.message

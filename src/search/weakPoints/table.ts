@@ -8,7 +8,7 @@ import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { type DesignDocument, ENGINE, type Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import { FAULT_TO_US, type Fault, interventionsOf } from './faults.ts'
+import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
 import { hasRecovered } from './figures.ts'
 import { growingBacklogs } from './growingBacklogs.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
@@ -30,16 +30,20 @@ export function createTable(base: Run, pattern: Pattern, simulate: Table['simula
   return {
     design: requireDesign(base.design),
     simulate: memoize(simulate),
-    runOf: (design, fault) => ({
-      engine: ENGINE,
-      pattern: base.pattern,
-      variant: base.variant,
-      parameters: {},
-      seed: base.seed,
-      until: fault ? FAULT_TO_US + WINDOW_US : normalRunMs(design, pattern) * US_PER_MS,
-      interventions: fault ? interventionsOf(design, fault) : [],
-      design: writeDesign(design),
-    }),
+    runOf(design, fault) {
+      const interventions = fault ? interventionsOf(design, fault) : []
+      const windows = Math.ceil(lastEndUs(interventions) / WINDOW_US) + 1
+      return {
+        engine: ENGINE,
+        pattern: base.pattern,
+        variant: base.variant,
+        parameters: {},
+        seed: base.seed,
+        until: fault ? windows * WINDOW_US : normalRunMs(design, pattern) * US_PER_MS,
+        interventions,
+        design: writeDesign(design),
+      }
+    },
   }
 }
 
@@ -48,7 +52,7 @@ const NORMAL_RUN_MAX_MS = 120_000
 /** Gives a growing backlog twice the time that it needs on average to miss its objective. */
 function normalRunMs(design: Design, { untilMs }: Pattern): number {
   const neededMs = growingBacklogs(design).map(({ lateFromMs }) => Math.round(2 * lateFromMs))
-  return Math.min(NORMAL_RUN_MAX_MS, Math.max(untilMs, ...neededMs))
+  return Math.max(untilMs, Math.min(NORMAL_RUN_MAX_MS, Math.max(0, ...neededMs)))
 }
 
 export interface CaseResult extends DesignJobResult, Pick<Case, 'recovers' | 'collapse'> {}

@@ -2,6 +2,7 @@
 import { describeFailure } from '../../designer/causes/causeTexts.ts'
 import type { Component, Design } from '../../designer/design.ts'
 import { findComponent, stepsOf } from '../../designer/document/wiring.ts'
+import { FAULT_NAMES } from '../../designer/kindNames.ts'
 import type { FailureCount, Severity } from '../../designer/measurements/measurements.ts'
 import { nodeIdsOf } from '../../designer/nodeIds.ts'
 import { US_PER_MS } from '../../sim/time.ts'
@@ -11,9 +12,17 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { inBoth, joinPhrases, joinSentences } from '../../text/sentences.ts'
-import { FAULT_FROM_US, FAULT_TO_US, type Fault, SLOWDOWN } from './faults.ts'
+import {
+  FAULT_FROM_US,
+  FAULT_TO_US,
+  type Fault,
+  interventionsOf,
+  lastEndUs,
+  SLOWDOWN,
+  type SystemFault,
+} from './faults.ts'
 import { RECOVERY_WATCH_US } from './figures.ts'
-import type { Headroom } from './weakPoints.ts'
+import type { Case, Headroom } from './weakPoints.ts'
 
 export const formatPercent = (value: number): LocalizedText => ({
   en: `${value}%`,
@@ -80,7 +89,20 @@ export function describeSeverity({ unit, value, isLowerBound }: Severity): Recor
   }
 }
 
-function faultClause(design: Design, { component, kind }: Fault): LocalizedText {
+export function nameSystemFault(fault: SystemFault): LocalizedText {
+  if (fault.kind === 'rolling-restart') return FAULT_NAMES[fault.kind]
+  const zone = fault.zone.toUpperCase()
+  return { en: `Loss of zone ${zone}`, fr: `Perte de la zone ${zone}` }
+}
+
+function faultClause(design: Design, fault: Fault): LocalizedText {
+  if (fault.kind === 'rolling-restart')
+    return { en: 'the replicas restart in turn', fr: 'les réplicas redémarrent tour à tour' }
+  if (fault.kind === 'zone') {
+    const zone = fault.zone.toUpperCase()
+    return { en: `zone ${zone} goes down`, fr: `la zone ${zone} tombe` }
+  }
+  const { component, kind } = fault
   const [node] = nodeIdsOf(findComponent(design, component) as Component)
   switch (kind) {
     case 'kill':
@@ -101,7 +123,7 @@ function faultClause(design: Design, { component, kind }: Fault): LocalizedText 
 
 export function faultStrikes(design: Design, fault: Fault): LocalizedText {
   const { en, fr } = faultClause(design, fault)
-  const end = formatDuration(FAULT_TO_US)
+  const end = formatDuration(lastEndUs(interventionsOf(design, fault)))
   return {
     en: `${capitalize(en)}. The fault lasts until ${end.en}.`,
     fr: `${capitalize(fr)}. La panne dure jusqu’à ${end.fr}.`,
@@ -112,19 +134,31 @@ export function describeWorst(
   design: Design,
   fault: Fault,
   severity: Severity,
-  staysDown: boolean,
+  { collapse: staysDown, outageMs }: Pick<Case, 'collapse' | 'outageMs'>,
 ): Record<'title' | 'text', LocalizedText> {
   const { en, fr } = faultClause(design, fault)
   const { long } = describeSeverity(severity)
+  let subject = { en: `@${fault.component}`, fr: `@${fault.component}` }
+  if (fault.kind === 'zone')
+    subject = { en: `zone ${fault.zone.toUpperCase()}`, fr: `la zone ${fault.zone.toUpperCase()}` }
+  if (fault.kind === 'rolling-restart') subject = { en: 'the rolling restart', fr: 'le redémarrage progressif' }
   return {
-    title: {
-      en: `The worst weak point is @${fault.component}`,
-      fr: `Le principal point faible est @${fault.component}`,
-    },
-    text: {
-      en: `When ${en}, ${long.en}${staysDown ? ', and the system stays down' : ''}.`,
-      fr: `Quand ${fr}, ${long.fr}${staysDown ? ', et le système ne se rétablit pas' : ''}.`,
-    },
+    title: { en: `The worst weak point is ${subject.en}`, fr: `Le principal point faible est ${subject.fr}` },
+    text: joinSentences([
+      {
+        en: `When ${en}, ${long.en}${staysDown ? ', and the system stays down' : ''}.`,
+        fr: `Quand ${fr}, ${long.fr}${staysDown ? ', et le système ne se rétablit pas' : ''}.`,
+      },
+      outageMs !== null && describeOutage(outageMs),
+    ]),
+  }
+}
+
+export function describeOutage(outageMs: number): LocalizedText {
+  const { en, fr } = formatDuration(outageMs * US_PER_MS)
+  return {
+    en: `Success is back to normal after ${en}, while the fault still lasts.`,
+    fr: `La réussite revient à la normale au bout de ${fr}, avant la fin de la panne.`,
   }
 }
 

@@ -1,5 +1,5 @@
 // The table that `findWeakPoints` returns, and that `weak-points --json` prints. Times are in ms of virtual time.
-import type { FaultKind } from '../../designer/design.ts'
+import type { FaultKind, SystemFaultKind, Zone } from '../../designer/design.ts'
 import type { DesignWarning } from '../../designer/document/warnings.ts'
 import type { FailureCount, Severity, SpentBudget, TimeSpent } from '../../designer/measurements/measurements.ts'
 import type { DesignDocument } from '../../sim/run.ts'
@@ -21,6 +21,10 @@ export interface WeakPoints {
   readonly withoutFaults: Case
   /** Each kind of fault on each component, in the order of the design. */
   readonly faults: readonly FaultCase[]
+  /** A rolling restart, if there is a service or a worker, and the loss of each zone. */
+  readonly system: readonly SystemCase[]
+  /** When the faults end. A design that fails over or scales gets longer ones. */
+  readonly faultsEndAt: number
   readonly headroom: Headroom & { readonly link: string }
   /** What is probably a mistake in the design, such as a component that no request reaches. */
   readonly warnings: readonly DesignWarning[]
@@ -46,13 +50,15 @@ export interface Case {
   readonly violations: readonly ObjectiveViolation[]
   /** The share of requests that succeeded in time, in the worst window. */
   readonly successPercent: number
+  /** If a design that fails over or scales meets its objectives again while the fault lasts: how long that took. */
+  readonly outageMs: number | null
   /** False if the system is still down long after the fault. Null if a simulation limit stopped the run before that. */
   readonly recovers: boolean | null
   /** Says that the system stays down, and which of the model's assumptions that depends on. */
   readonly collapse: LocalizedText | null
   /** The remedies that worked, from the list of those that were `tried`. */
   readonly remedies: readonly Remedy[]
-  /** Changes that fix no objective, but clearly raise success or let the system recover. */
+  /** Changes that fix no objective, but clearly raise success let the system recover, or end an outage sooner. */
   readonly mitigations: readonly Remedy[]
   readonly tried: readonly string[]
   /** Why a violation has no remedy, and what to try instead, if that is known. */
@@ -68,6 +74,12 @@ export interface FaultCase extends Case {
   /** The fault, as lines that `--do` accepts. */
   readonly interventions: readonly string[]
   readonly mustSurvive: boolean
+}
+
+export interface SystemCase extends Omit<FaultCase, 'component' | 'fault'> {
+  readonly fault: SystemFaultKind
+  readonly zone: Zone | null
+  readonly title: LocalizedText
 }
 
 export interface ObjectiveViolation {

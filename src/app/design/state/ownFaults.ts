@@ -1,7 +1,7 @@
 // A cell of the table of weak points replaces the run's own faults. They come back from the undo history.
 import { requireDesign } from '../../../designer/document/readDesign.ts'
 import { withDesign } from '../../../runs/designOfRun.ts'
-import { FAULT_KINDS, interventionsOf, spikeOf } from '../../../search/weakPoints/faults.ts'
+import { FAULT_KINDS, interventionsOf, spikeEndUs, spikeOf, systemFaultsOf } from '../../../search/weakPoints/faults.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { readStored, removeStored, writeStored } from '../../../session/persistence/storage.ts'
 import { useSession } from '../../../session/store.ts'
@@ -34,9 +34,10 @@ export function restoreOwnFaults(): void {
 function hasOwnFaults(run: Run): boolean {
   const design = requireDesign(run.design)
   const print = (interventions: Run['interventions']) => interventions.map(printIntervention).join('\n')
-  const cells = design.components.flatMap(({ id }) =>
-    FAULT_KINDS.map((kind) => print(interventionsOf(design, { component: id, kind }))),
+  const faults = design.components.flatMap(({ id }) => FAULT_KINDS.map((kind) => ({ component: id, kind })))
+  const cells = [...faults, ...systemFaultsOf(design)].map((fault) => print(interventionsOf(design, fault)))
+  const spikes = run.interventions.flatMap((one) =>
+    one.kind === 'traffic' ? print([spikeOf(one.factor, spikeEndUs(design))]) : [],
   )
-  const spikes = run.interventions.flatMap((one) => (one.kind === 'traffic' ? print([spikeOf(one.factor)]) : []))
   return run.interventions.length > 0 && ![...cells, ...spikes].includes(print(run.interventions))
 }

@@ -2,8 +2,10 @@
 import { useMemo } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { lastEndUs } from '../../../search/weakPoints/faults.ts'
 import { worstViolation } from '../../../search/weakPoints/ranking.ts'
 import type { CaseResult } from '../../../search/weakPoints/table.ts'
+import { describeOutage } from '../../../search/weakPoints/tableTexts.ts'
 import { idsWith } from '../../../search/weakPoints/weakPoints.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { Steps } from '../../lab/why/Steps.tsx'
@@ -32,7 +34,7 @@ export function CellReport({ design, pattern, seed, cell, result, isUnsound, isP
   const text = useText()
   const { limits } = useMessages()
   const title = useCellTitle(design, cell)
-  const { verdicts, violations, collapse, limit } = result
+  const { verdicts, violations, collapse, outageMs, limit } = result
   const worst = worstViolation(result)
   const steps = useMemo(
     () => worst?.cause.steps.map((step) => ({ ...step, at: Math.round(step.at * US_PER_MS) })) ?? [],
@@ -58,6 +60,7 @@ export function CellReport({ design, pattern, seed, cell, result, isUnsound, isP
         ))}
       </ul>
       {worst && <p>{text(worst.cause.summary)}</p>}
+      {outageMs !== null && <p>{text(describeOutage(outageMs))}</p>}
       {collapse && <p className={css.note}>{text(collapse)}</p>}
       {isPlayed && lastStep && (
         <div className={why.parts}>
@@ -77,7 +80,7 @@ export function CellReport({ design, pattern, seed, cell, result, isUnsound, isP
           </p>
         ))}
         {isUntested && !isUnsound && <p>{t.trafficNeeded}</p>}
-        <p>{t.method(seed)}</p>
+        {cell.fault && <p>{t.method(seed, lastEndUs(cell.interventions))}</p>}
       </details>
     </section>
   )

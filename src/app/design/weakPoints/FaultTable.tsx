@@ -5,9 +5,10 @@ import { findComponent } from '../../../designer/document/wiring.ts'
 import { FAULT_NAMES } from '../../../designer/kindNames.ts'
 import { harmOf, layOut, worstViolation } from '../../../search/weakPoints/ranking.ts'
 import { describeSeverity } from '../../../search/weakPoints/tableTexts.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
-import { type Cell, casesOf, changeOf, statusOf } from './cells.ts'
+import { type Cell, casesOf, changeOf, statusOf, systemCells } from './cells.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import { weakPointsTexts } from './texts.ts'
 import { useCellTitle } from './useCellTitle.ts'
@@ -36,8 +37,9 @@ export function FaultTable(props: Props) {
     cases.filter(({ component, fault }) => component === id && columns.includes(fault)),
   )
   const [normal] = cells
-  const tabStop =
-    focusedId === normal?.id ? normal : (shown.find(({ cell }) => cell.id === focusedId) ?? shown[0])?.cell
+  const system = systemCells(cells)
+  const focusable = [...shown.map(({ cell }) => cell), ...system, normal]
+  const tabStop = focusable.find((cell) => cell?.id === focusedId) ?? focusable[0]
   const renderCell = (cell: Cell | undefined) =>
     cell && <CellButton {...props} cell={cell} isTabStop={cell === tabStop} onFocus={() => setFocusedId(cell.id)} />
   return (
@@ -71,15 +73,17 @@ export function FaultTable(props: Props) {
           ))}
       </tbody>
       <tfoot>
-        <tr>
-          <td colSpan={columns.length + 1}>{renderCell(normal)}</td>
-        </tr>
+        {[...system, normal].map((cell) => (
+          <tr key={cell?.id ?? ''}>
+            <td colSpan={columns.length + 1}>{renderCell(cell)}</td>
+          </tr>
+        ))}
       </tfoot>
     </table>
   )
 }
 
-/** Empty cells are skipped. The last row belongs to every column. */
+/** Empty cells are skipped. The rows for the whole system belong to every column. */
 function moveFocus(event: KeyboardEvent): void {
   if (!event.key.startsWith('Arrow') || event.altKey || event.metaKey) return
   event.preventDefault()
@@ -106,10 +110,13 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
   const severity = worst && describeSeverity(worst.severity)
   const status = statusOf(cell)
   const change = changeOf(cell, previous)
+  const title = useCellTitle(design, cell)
+  const outage = worst?.severity.unit === 'success-percent' && result?.outageMs && t.outage(result.outageMs * US_PER_MS)
   const parts = [
-    useCellTitle(design, cell),
+    title,
     t.statuses[status],
     severity && text(severity.long),
+    outage,
     result?.collapse && t.staysDown,
     !cell.isRequired && t.optional,
     change && t.changes[change],
@@ -129,10 +136,11 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
       onFocus={onFocus}
       onClick={() => cell.result && onChoose(cell)}
     >
-      {!fault && <span>{t.noFault}</span>}
+      {fault?.component === undefined && <span className={css.rowTitle}>{title}</span>}
       {severity ? text(severity.short) : <StatusIcon status={status} />}
       {severity && !cell.isRequired && '*'}
       {result?.collapse && ' ∞'}
+      {outage && <span className={css.outage}>{outage}</span>}
       {change && (
         <span className={css.change} data-change={change}>
           <Icon name="arrowRight" size={12} />

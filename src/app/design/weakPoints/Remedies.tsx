@@ -3,14 +3,15 @@ import { useId } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import { displayName } from '../../../designer/document/wiring.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isSystemFault } from '../../../search/weakPoints/faults.ts'
 import { nameRemedies } from '../../../search/weakPoints/remedies/remedyNames.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
 import { useSession } from '../../../session/store.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
-import { compareRemedy, isCompared } from './cellActions.ts'
-import type { Cell } from './cells.ts'
+import { compareRemedy, isCompared, stopComparing } from './cellActions.ts'
+import { type Cell, remediesOf } from './cells.ts'
 import { weakPointsTexts } from './texts.ts'
 import css from './WeakPoints.module.css'
 
@@ -36,12 +37,12 @@ export function Remedies(props: Props) {
         {remedies.length > 0 ? t.found(remedies.length) : excuse}
       </p>
       <ul className={css.remedies}>
-        {[...remedies, ...(advice?.mitigations ?? [])].map((remedy) => (
+        {remediesOf(props.cell).map((remedy) => (
           <RemedyRow key={remedy.text.en} {...props} remedy={remedy} />
         ))}
       </ul>
       {advice?.obstacle && <p>{advice.obstacle[language]}</p>}
-      {isStuck && fault && isRequired && (
+      {isStuck && fault && !isSystemFault(fault) && isRequired && (
         <button type="button" className={controls.button} onClick={() => props.onAccept(fault.component)}>
           {t.accept(displayName(props.design, fault.component))}
         </button>
@@ -60,9 +61,7 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
   )
   const fixed = pattern.claims.filter(({ id }) => remedy.fixes.includes(id)).map(({ title }) => title[language])
   const toggleComparison = () =>
-    isShown
-      ? useSession.getState().compare(null)
-      : compareRemedy(remedy, t.withRemedy(nameRemedies([remedy.id], language)))
+    isShown ? stopComparing(cell) : compareRemedy(remedy, t.withRemedy(nameRemedies([remedy.id], language)))
   return (
     <li>
       <div id={textId}>
@@ -77,15 +76,18 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
           <p className={css.note}>{fixed.length > 0 ? t.fixesOnly(format.list(fixed)) : t.notEnough}</p>
         )}
       </div>
-      <button
-        type="button"
-        className={controls.button}
-        aria-pressed={isShown}
-        aria-describedby={textId}
-        onClick={toggleComparison}
-      >
-        {t.compare}
-      </button>
+      {/* The lines of a rolling restart depend on the design, so two designs cannot share them. */}
+      {cell.fault?.kind !== 'rolling-restart' && (
+        <button
+          type="button"
+          className={controls.button}
+          aria-pressed={isShown}
+          aria-describedby={textId}
+          onClick={toggleComparison}
+        >
+          {t.compare}
+        </button>
+      )}
       <button
         type="button"
         className={isShown ? controls.primary : controls.button}

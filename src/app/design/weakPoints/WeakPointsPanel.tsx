@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import { screenWarnings } from '../../../designer/document/warnings.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isSystemFault } from '../../../search/weakPoints/faults.ts'
 import { growingBacklogs } from '../../../search/weakPoints/growingBacklogs.ts'
 import { layOut, summarize, worstViolation } from '../../../search/weakPoints/ranking.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
@@ -13,8 +14,19 @@ import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useDesign } from '../state/currentDesign.ts'
 import { showDesignTab } from '../state/designTab.ts'
 import { CellReport } from './CellReport.tsx'
-import { acceptFaults, applyRemedy, playFaults } from './cellActions.ts'
-import { type Cell, casesOf, cellOfRun, changeOf, conclude, hasAllVerdicts, isViolated, statusOf } from './cells.ts'
+import { acceptFaults, applyRemedy, isCompared, playFaults } from './cellActions.ts'
+import {
+  type Cell,
+  casesOf,
+  cellOfRun,
+  changeOf,
+  conclude,
+  hasAllVerdicts,
+  isViolated,
+  remediesOf,
+  statusOf,
+  systemCasesOf,
+} from './cells.ts'
 import { FaultTable } from './FaultTable.tsx'
 import { Remedies } from './Remedies.tsx'
 import { StatusIcon } from './StatusIcon.tsx'
@@ -68,11 +80,14 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
   const { cells, headroom } = current.key === tableKey(run) ? current : { cells: [], headroom: undefined }
   // A challenge has its own faults, so its cells are explained without being played.
   const isChallenge = run.challenge !== undefined
-  const open = isChallenge ? cells.find(({ id }) => id === clickedId) : cellOfRun(cells, run)
+  const comparison = useSession((session) => session.comparison)
+  // A remedy may be compared under a longer fault than its cell's.
+  const compared = cells.find((cell) => remediesOf(cell).some((remedy) => isCompared(remedy, comparison)))
+  const open = isChallenge ? cells.find(({ id }) => id === clickedId) : (cellOfRun(cells, run) ?? compared)
   // Every design starts without faults, which is only worth a report if something went wrong.
   const chosen = open && (open.fault || clickedId || !['held', 'pending'].includes(statusOf(open))) ? open : undefined
   const { kind, total } = conclude(cells)
-  const worst = kind === 'failsWithoutFaults' ? null : summarize(design, casesOf(cells))
+  const worst = kind === 'failsWithoutFaults' ? null : summarize(design, casesOf(cells), systemCasesOf(cells))
   const title = kind === 'violated' ? worst && text(worst.title) : t.conclusions[kind](total)
   const isUnsound = kind === 'failsWithoutFaults' || growingBacklogs(design).length > 0
   const units = cells.map(({ result }) => result && worstViolation(result)?.severity.unit)
@@ -183,7 +198,7 @@ interface HintProps {
 function Hint({ cells, previous, isChallenge }: HintProps) {
   const t = useTexts(weakPointsTexts)
   const { columns } = layOut(casesOf(cells))
-  const shown = cells.filter(({ fault }) => !fault || columns.includes(fault.kind))
+  const shown = cells.filter(({ fault }) => !fault || isSystemFault(fault) || columns.includes(fault.kind))
   const count = (change: 'better' | 'worse') => shown.filter((cell) => changeOf(cell, previous) === change).length
   if (previous.length > 0 && hasAllVerdicts(cells)) return t.sinceChange(count('better'), count('worse'))
   return isChallenge ? t.chooseToRead : t.chooseToWatch

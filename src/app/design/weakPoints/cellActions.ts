@@ -2,8 +2,8 @@
 
 import type { Design } from '../../../designer/design.ts'
 import type { Comparison } from '../../../runs/comparison.ts'
-import { designKey } from '../../../runs/designOfRun.ts'
-import { FAULT_FROM_US } from '../../../search/weakPoints/faults.ts'
+import { designKey, withDesign } from '../../../runs/designOfRun.ts'
+import { FAULT_FROM_US, lastEndUs } from '../../../search/weakPoints/faults.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
@@ -12,6 +12,7 @@ import { compareWith } from '../../display/comparison/comparisonActions.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { applyDesign } from '../state/currentDesign.ts'
 import { setOwnFaultsAside } from '../state/ownFaults.ts'
+import { type Cell, remediesOf } from './cells.ts'
 import { weakPointsTexts } from './texts.ts'
 import { useWeakPoints } from './weakPointsStore.ts'
 
@@ -20,9 +21,7 @@ const START_US = FAULT_FROM_US / 2
 
 export function playFaults({ interventions, until }: Pick<Run, 'interventions' | 'until'>): void {
   const { comparison, compare } = useSession.getState()
-  const remedies = useWeakPoints
-    .getState()
-    .current.cells.flatMap(({ advice }) => (advice ? [...advice.remedies, ...advice.mitigations] : []))
+  const remedies = useWeakPoints.getState().current.cells.flatMap(remediesOf)
   // A comparison with a design of the user's own stays open.
   if (remedies.some((remedy) => isCompared(remedy, comparison))) compare(null)
   setOwnFaultsAside()
@@ -31,11 +30,21 @@ export function playFaults({ interventions, until }: Pick<Run, 'interventions' |
 
 /** `name` is the title of the second run. */
 export function compareRemedy(remedy: TestedRemedy, name: string): void {
-  const { run } = useSession.getState()
-  if (!run) return
-  // The run may end too early to see the remedy meet its objectives.
-  editAndPlay(() => ({ ...run, until: Math.max(run.until, remedy.run.until) }))
+  const { run, pattern } = useSession.getState()
+  if (!run?.design || !pattern) return
+  // The fault may end too early for a failover, and the run too early to see the remedy meet its objectives.
+  const { interventions } = withDesign(remedy.run, run.design, pattern)
+  const isLonger = lastEndUs(interventions) > lastEndUs(run.interventions)
+  editAndPlay(() => ({ ...run, ...(isLonger && { interventions }), until: Math.max(run.until, remedy.run.until) }))
   compareWith({ parameters: {}, design: { ...designOf(remedy, run), name } })
+}
+
+/** Puts the cell's own fault back, if the comparison needed a longer one. */
+export function stopComparing({ interventions, result }: Cell): void {
+  const { run, compare } = useSession.getState()
+  if (run && result && lastEndUs(run.interventions) > lastEndUs(interventions))
+    playFaults({ interventions, until: result.until })
+  else compare(null)
 }
 
 export function isCompared({ run }: TestedRemedy, comparison: Comparison | null): boolean {

@@ -1,8 +1,9 @@
 // The cells of the table of weak points, and what they add up to.
 import { mustSurvive } from '../../../designer/objectives/assumptions.ts'
-import { type Fault, faultsOf } from '../../../search/weakPoints/faults.ts'
-import { harmOf, type RankedCase } from '../../../search/weakPoints/ranking.ts'
+import { type Fault, faultsOf, isSystemFault, systemFaultsOf } from '../../../search/weakPoints/faults.ts'
+import { harmOf, type RankedCase, type RankedSystemCase } from '../../../search/weakPoints/ranking.ts'
 import type { Advice } from '../../../search/weakPoints/remedies/findRemedies.ts'
+import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
 import type { CaseResult, Table } from '../../../search/weakPoints/table.ts'
 import { CLEAR_POINTS } from '../../../search/weakPoints/violations.ts'
 import { idsWith, type ObjectiveVerdict, worstVerdict } from '../../../search/weakPoints/weakPoints.ts'
@@ -26,9 +27,9 @@ export interface Cell {
 export type CellStatus = ObjectiveVerdict | 'stopped' | 'pending'
 
 export function emptyCells({ design, runOf }: Table): Cell[] {
-  return [null, ...faultsOf(design)].map((fault) => {
+  return [null, ...faultsOf(design), ...systemFaultsOf(design)].map((fault) => {
     const { interventions } = runOf(design, fault)
-    const id = fault ? `${fault.kind} ${fault.component}` : 'none'
+    const id = fault ? `${fault.kind} ${fault.kind === 'zone' ? fault.zone : (fault.component ?? 'all')}` : 'none'
     const isRequired = !fault || mustSurvive(design, interventions)
     return { id, fault, interventions, isRequired, result: null, advice: null }
   })
@@ -45,14 +46,25 @@ export const isViolated = (cell: Cell): boolean => statusOf(cell) === 'violated'
 export const hasAllVerdicts = (cells: readonly Cell[]): boolean =>
   cells.length > 0 && cells.every(({ result }) => result)
 
-/** The cells that have a fault. They all rank alike until the last has its result, so that the rows move only once. */
+/** The cells whose fault is on one component. They all rank alike until the last has its result, so that the rows move only once. */
 export function casesOf(cells: readonly Cell[]): (RankedCase & { readonly cell: Cell })[] {
   const isFull = hasAllVerdicts(cells)
   return cells.flatMap((cell) => {
     const { fault, result, isRequired } = cell
-    const outcome = isFull && result ? result : { verdicts: {}, violations: [], collapse: null }
-    return fault ? { ...outcome, component: fault.component, fault: fault.kind, mustSurvive: isRequired, cell } : []
+    const outcome = isFull && result ? result : { verdicts: {}, violations: [], collapse: null, outageMs: null }
+    return fault && !isSystemFault(fault)
+      ? { ...outcome, component: fault.component, fault: fault.kind, mustSurvive: isRequired, cell }
+      : []
   })
+}
+
+export const systemCells = (cells: readonly Cell[]): Cell[] =>
+  cells.filter(({ fault }) => fault && isSystemFault(fault))
+
+export function systemCasesOf(cells: readonly Cell[]): RankedSystemCase[] {
+  return (hasAllVerdicts(cells) ? systemCells(cells) : []).flatMap(({ fault, result, isRequired }) =>
+    result ? { ...result, zone: fault?.kind === 'zone' ? fault.zone : null, mustSurvive: isRequired } : [],
+  )
 }
 
 /** Returns the cell whose faults are exactly those of the run. */
@@ -84,4 +96,8 @@ export function conclude(cells: readonly Cell[]): Conclusion {
   if (cells.some((cell) => !cell.fault && isViolated(cell))) return { kind: 'failsWithoutFaults', total }
   if (!hasAllVerdicts(cells)) return { kind: 'pending', total }
   return { kind: worstVerdict(required.flatMap(({ result }) => result ?? [])), total }
+}
+
+export function remediesOf({ advice }: Cell): TestedRemedy[] {
+  return advice ? [...advice.remedies, ...advice.mitigations] : []
 }

@@ -1,5 +1,5 @@
 import { WINDOW_REQUESTS_MIN, WINDOW_US } from '../../../designer/objectives/successWindows.ts'
-import { FAULT_FROM_US, FAULT_TO_US, SLOWDOWN } from '../../../search/weakPoints/faults.ts'
+import { FAULT_FROM_US, SLOWDOWN } from '../../../search/weakPoints/faults.ts'
 import { withDe } from '../../../text/grammar.ts'
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
@@ -29,6 +29,7 @@ const en = {
   unitsHelp: 'A time is the longest wait of a message, and “dup.” counts duplicate writes.',
   collapseHelp: 'With ∞, the system stays down after the fault.',
   staysDown: 'stays down after the fault',
+  outage: (us: number) => `for ${enFormat.seconds(us)}`,
   traffic: 'More traffic',
   tryingTraffic: 'Searching for the limit…',
   watchSpike: 'Watch the spike',
@@ -58,8 +59,8 @@ const en = {
   trafficNeeded: `Success needs ${WINDOW_REQUESTS_MIN} requests in ${enFormat.seconds(WINDOW_US)}, and the other objectives need a write or a message. A fault tests nothing if no request reaches its component.`,
   stopped: (reason: string) => `The run stopped early: ${reason}`,
   details: 'Details',
-  method: (seed: number) =>
-    `Each fault lasts from ${enFormat.seconds(FAULT_FROM_US)} to ${enFormat.seconds(FAULT_TO_US)}, with seed ${seed}. Except for “All slow”, it hits the first replica. A slow replica takes ${SLOWDOWN} times as long. “Cut off” is shown only where it differs from “Silent”.`,
+  method: (seed: number, endUs: number) =>
+    `This fault lasts from ${enFormat.seconds(FAULT_FROM_US)} to ${enFormat.seconds(endUs)}, with seed ${seed}. Except for “All slow”, a fault on a component hits its first replica. A slow replica takes ${SLOWDOWN} times as long. “Cut off” is shown only where it differs from “Silent”.`,
 
   remedies: 'What helps, tested on this run and under more traffic',
   searching: 'Trying remedies…',
@@ -103,6 +104,7 @@ const fr: typeof en = {
   unitsHelp: 'Une durée est la plus longue attente d’un message, et « dup. » compte les écritures dupliquées.',
   collapseHelp: 'Avec ∞, le système ne se rétablit pas après la panne.',
   staysDown: 'aucun rétablissement après la panne',
+  outage: (us) => `durant ${frFormat.seconds(us)}`,
   traffic: 'Hausse du trafic',
   tryingTraffic: 'Recherche de la limite…',
   watchSpike: 'Voir le pic',
@@ -132,8 +134,8 @@ const fr: typeof en = {
   trafficNeeded: `Un taux de réussite demande ${WINDOW_REQUESTS_MIN} requêtes en ${frFormat.seconds(WINDOW_US)}, et les autres objectifs une écriture ou un message. Une panne ne teste rien si aucune requête n’atteint son composant.`,
   stopped: (reason) => `L’exécution a été écourtée : ${reason}`,
   details: 'Détails',
-  method: (seed) =>
-    `Chaque panne dure de ${frFormat.seconds(FAULT_FROM_US)} à ${frFormat.seconds(FAULT_TO_US)}, avec la graine ${seed}. Sauf pour « Tous lents », elle touche le premier réplica. Un réplica lent met ${SLOWDOWN} fois plus de temps. « Isolé » n’apparaît que si le résultat diffère de « Muet ».`,
+  method: (seed, endUs) =>
+    `Cette panne dure de ${frFormat.seconds(FAULT_FROM_US)} à ${frFormat.seconds(endUs)}, avec la graine ${seed}. Sauf pour « Tous lents », une panne sur un composant touche son premier réplica. Un réplica lent met ${SLOWDOWN} fois plus de temps. « Isolé » n’apparaît que si le résultat diffère de « Muet ».`,
 
   remedies: 'Remèdes testés sur cette exécution et avec plus de trafic',
   searching: 'Essai des remèdes…',

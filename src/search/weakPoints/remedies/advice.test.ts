@@ -126,6 +126,6 @@ describe('a shop with a payment service', () => {
 
   test('a remedy says that its shorter timeouts give up on a slow component', { tags: 'long' }, async () => {
     const { remedies } = await tryCase(shop, crash('web'))
-    expect(remedies[0]?.effect.en).toContain('a fault that it now survives: a slow replica (payments).')
+    expect(remedies[0]?.effect.en).toContain('if a replica of payments is slow, which it survives today.')
   })
 })

@@ -1,7 +1,9 @@
 // A change that might be a remedy, and what those who propose one need to know about a design.
 import type { Client, Component, Design } from '../../../designer/design.ts'
 import { findComponent } from '../../../designer/document/wiring.ts'
+import { editComponent } from '../../../designer/editing/changes.ts'
 import { successTargetsOf } from '../../../designer/measurements/recentSuccess.ts'
+import { autoscaleOf } from '../../../designer/nodeIds.ts'
 import type { RemedyId } from './remedyNames.ts'
 
 /** A round is only tried if the earlier ones leave an objective unmet. */
@@ -34,4 +36,15 @@ export function kindOf(design: Design, id: string): Component['kind'] {
 export function serverOf(design: Design, id: string | null | undefined): Server | undefined {
   const component = findComponent(design, id ?? undefined)
   return component?.kind === 'client' ? undefined : component
+}
+
+export function serversOf({ components }: Design): Server[] {
+  return components.filter((component) => component.kind !== 'client')
+}
+
+/** An autoscaler's maximum stays above its minimum. */
+export function withReplicas(design: Design, server: Server, replicas: number): Design {
+  const autoscale = autoscaleOf(server)
+  const room = autoscale && { autoscale: { ...autoscale, max: Math.max(autoscale.max, replicas + 1) } }
+  return editComponent(design, server.id, { replicas, ...room })
 }

@@ -1,16 +1,22 @@
 // Says what a remedy changes. The text is written from the difference between two designs, so that it leaves nothing out.
 import { nameComponents } from '../../../designer/causes/componentNames.ts'
 import type {
+  Autoscale,
   Breaker,
   CallStep,
+  Cdn,
   Component,
   Connection,
+  Database,
   Design,
+  Failover,
   LoadBalancer,
   Queue,
   Retry,
+  Rollout,
 } from '../../../designer/design.ts'
 import { stepsOf } from '../../../designer/document/wiring.ts'
+import { autoscaleOf } from '../../../designer/nodeIds.ts'
 import { formatMs } from '../../../designer/objectives/wording.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatNumber } from '../../../text/numbers.ts'
@@ -21,13 +27,30 @@ import { NO_RETRY } from './retries.ts'
 /** One phrase for each field that a remedy can change. `#` stands for the value. */
 type Phrases<Settings> = { readonly [Field in keyof Settings]?: LocalizedText }
 
-const COMPONENT: Phrases<Queue> = {
+const COMPONENT: Phrases<Omit<Queue, 'kind'> & Omit<Cdn, 'kind'>> = {
   replicas: { en: 'run # replicas', fr: '# réplicas' },
   workers: { en: 'use # workers', fr: '# workers' },
   queue: { en: 'queue up to # requests', fr: 'une file de # places' },
   cancelsAbandoned: { en: 'cancel abandoned work', fr: 'l’annulation du travail abandonné' },
   leaseMs: { en: 'use a lease of #', fr: 'un bail de #' },
   maxDeliveries: { en: 'allow # deliveries', fr: 'jusqu’à # livraisons' },
+  staleIfErrorMs: {
+    en: 'serve entries up to # after their expiry if the origin fails',
+    fr: 'de servir une entrée jusqu’à # après son expiration si l’origine échoue',
+  },
+}
+const FAILOVER: Phrases<Failover> = {
+  detectMs: { en: 'fail over after # of silence', fr: 'un basculement après # de silence' },
+  promoteMs: { en: 'allow # to promote a standby', fr: '# pour promouvoir un réplica de secours' },
+}
+const AUTOSCALE: Phrases<Autoscale> = { max: { en: 'scale up to # replicas', fr: 'un maximum de # réplicas' } }
+const ROLLOUT: Phrases<Rollout> = {
+  drainMs: { en: 'drain each replica for #', fr: 'un drainage de # par réplica' },
+}
+/** For the fields that a remedy can remove. */
+const REMOVED: Phrases<Database> = {
+  zone: { en: 'spread the replicas over the zones', fr: 'une répartition des réplicas entre les zones' },
+  lagMs: { en: 'acknowledge a write only once the standbys have it', fr: 'une réplication synchrone' },
 }
 /** It usually guards another change, so it is told last. */
 const SHEDDING: Phrases<Queue> = {
@@ -78,6 +101,10 @@ const CALL: Phrases<CallStep> = {
 /** A remedy adds and removes no component, connection or step, so the two designs line up. */
 export function describeChanges(before: Design, after: Design): LocalizedText[] {
   const sentences = [
+    sentence(
+      { en: 'In a rolling restart', fr: 'Lors d’un redémarrage progressif' },
+      changed(ROLLOUT, before.rollout, after.rollout),
+    ),
     ...after.components.flatMap((component, index) =>
       describeComponent(before.components[index] as Component, component),
     ),
@@ -107,7 +134,15 @@ function describeComponent(before: Component, after: Component): (LocalizedText 
         changed(CALL, stepsOf(before)[index]?.step, step),
       ),
   )
-  const own = [...changed(COMPONENT, before, after), ...changed(HEALTH_CHECK, checkOf(before), checkOf(after))]
+  const failoverOf = (one: Component) => (one.kind === 'database' ? one.failover : undefined)
+  const removed = Object.entries(REMOVED).filter(([field]) => field in before && !(field in after))
+  const own = [
+    ...changed(COMPONENT, before, after),
+    ...removed.map(([, phrase]) => phrase),
+    ...changed(FAILOVER, failoverOf(before), failoverOf(after)),
+    ...changed(AUTOSCALE, autoscaleOf(before), autoscaleOf(after)),
+    ...changed(HEALTH_CHECK, checkOf(before), checkOf(after)),
+  ]
   return [sentence(placeOf(after), own), ...calls]
 }
 

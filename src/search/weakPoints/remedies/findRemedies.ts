@@ -17,6 +17,9 @@ export interface Advice extends Pick<Case, 'obstacle' | 'tried'> {
 
 const MITIGATIONS_MAX = 2
 
+/** An outage that ends comes before a milder one that lasts. */
+const meritOf = ({ result }: Trial): number => result.successPercent + (result.outageMs === null ? 0 : 100)
+
 export async function findRemedies(table: Table, fault: Fault | null): Promise<Advice> {
   const result = await judgeCase(table, fault)
   const tried: string[] = []
@@ -46,7 +49,7 @@ export async function findRemedies(table: Table, fault: Fault | null): Promise<A
   }
 
   const lacksSuccess = unfixed().some(({ severity }) => severity.unit === 'success-percent')
-  const best = partial.toSorted((a, b) => b.result.successPercent - a.result.successPercent).slice(0, MITIGATIONS_MAX)
+  const best = partial.toSorted((a, b) => meritOf(b) - meritOf(a)).slice(0, MITIGATIONS_MAX)
   const mitigations = lacksSuccess ? await keepSafe(partial.filter((trial) => best.includes(trial))) : []
   const refused = unsafe.filter((id) => ![...remedies, ...mitigations].some((offered) => offered.id === id))
   const obstacle = joinSentences([

@@ -32,7 +32,10 @@ function obstacleTo(design: Design, fault: Fault | null, violation: ObjectiveVio
     }
     return faulty?.kind === 'queue' && !fault?.kind.endsWith('slow') ? texts.strandedMessages(faulty.id) : null
   }
-  if (objective?.kind !== 'success' || faulty?.kind !== 'database' || fault?.kind === 'all-slow') return null
+  if (objective?.kind !== 'success') return null
+  const culprit = faulty ?? findComponent(design, violation.cause.failures[0]?.at)
+  if (culprit?.kind === 'third-party') return texts.outOfReach(culprit.id)
+  if (faulty?.kind !== 'database' || fault?.kind.endsWith('slow')) return null
   const writes = arrivalsAwaitedBy(design, objective).some(({ at, write }) => at === faulty.id && write)
   return writes ? texts.onePrimary(faulty.id) : null
 }

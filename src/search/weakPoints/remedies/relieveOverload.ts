@@ -2,9 +2,10 @@
 import type { Design } from '../../../designer/design.ts'
 import { defaultBurst } from '../../../designer/document/completeDesign.ts'
 import { editComponent } from '../../../designer/editing/changes.ts'
+import { autoscaleOf } from '../../../designer/nodeIds.ts'
 import { roundTimeout } from '../../../designer/roundTimeout.ts'
 import { arrivalsFrom, requestsOf } from './arrivals.ts'
-import { type Change, clientsOf, kindOf, type Server, serverOf, timeLimitMs } from './change.ts'
+import { type Change, clientsOf, kindOf, type Server, serverOf, timeLimitMs, withReplicas } from './change.ts'
 import { editCalls, editConnections } from './designEdits.ts'
 
 const RETRY_BUDGET_PERCENT = 10
@@ -34,6 +35,9 @@ export function* relieveOverload(design: Design, server: Server, staysDown: bool
     yield { id: 'shed', design: withShedding(design, [id]), round: 'second choice' }
   }
   yield* limitLargestClient(design, server)
+  // Replicas that already run need no time to start.
+  if (autoscaleOf(server))
+    yield { id: 'higher-minimum', design: withReplicas(design, server, 2 * replicas), round: 'capacity' }
   yield { id: 'workers', design: editComponent(design, id, { workers: workers * WORKERS_FACTOR }), round: 'capacity' }
 }
 

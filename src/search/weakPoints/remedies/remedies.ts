@@ -5,7 +5,7 @@ import { readDesign } from '../../../designer/document/readDesign.ts'
 import { targetsOf } from '../../../designer/document/wiring.ts'
 import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { objectivesById } from '../../../designer/objectives/claimsOf.ts'
-import type { Fault } from '../faults.ts'
+import { type Fault, isSystemFault } from '../faults.ts'
 import type { Case, ViolationCause } from '../weakPoints.ts'
 import { type Arrival, arrivalsAwaitedBy, arrivalsOfMessages } from './arrivals.ts'
 import { avoidFailure } from './avoidFailure.ts'
@@ -14,6 +14,7 @@ import { fitInnerCalls } from './fitInnerCalls.ts'
 import { loosenLimits } from './loosenLimits.ts'
 import { idempotencyKeys, lengthenLease, outlastFailure, redeliverSooner, replicateWorker } from './protectMessages.ts'
 import { relieveOverload } from './relieveOverload.ts'
+import { replicateSynchronously, serveStale, surviveRestarts, surviveZoneLoss, withFailover } from './survive.ts'
 
 export interface Candidate extends Change {
   /** The violated objectives for which it may get the credit. */
@@ -22,7 +23,7 @@ export interface Candidate extends Change {
 
 /**
  * Returns the remedies of each round. Loosening the design's own limits comes first, and capacity last. Remedies that
- * would change nothing, or that would exceed the limits of a design, are left out.
+ * would change nothing, change a third party, or exceed the limits of a design, are left out.
  */
 export function remediesFor(
   design: Design,
@@ -37,7 +38,7 @@ export function remediesFor(
     const key = JSON.stringify(written)
     if (known.has(key)) return false
     known.add(key)
-    return 'design' in readDesign(written)
+    return thirdPartiesOf(change.design) === thirdPartiesOf(design) && 'design' in readDesign(written)
   }
   const violated = violations.map(({ objective }) => objective)
   // A replica that cannot take over an objective's work could only fix that objective by luck.
@@ -54,6 +55,9 @@ export function remediesFor(
   return ROUNDS.map((wanted) => candidates.filter(({ round = 'policy' }) => round === wanted))
 }
 
+const thirdPartiesOf = ({ components }: Design): string =>
+  JSON.stringify(components.filter(({ kind }) => kind === 'third-party'))
+
 function* changesFor(
   design: Design,
   fault: Fault | null,
@@ -63,7 +67,14 @@ function* changesFor(
 ): Generator<Change> {
   if (objective.kind === 'no-lost-message') return
   if (objective.kind === 'no-duplicate-write') return yield idempotencyKeys(design)
-  const suspect = serverOf(design, fault?.component ?? (cause.bottleneck ? null : cause.failures[0]?.at))
+  if (objective.kind === 'no-lost-write' || objective.kind === 'fresh-reads')
+    return yield replicateSynchronously(design)
+  if (fault?.kind === 'zone') yield* surviveZoneLoss(design, fault.zone)
+  if (fault?.kind === 'rolling-restart') yield* surviveRestarts(design)
+  const suspect = serverOf(design, fault ? fault.component : cause.bottleneck ? null : cause.failures[0]?.at)
+  if (suspect) yield serveStale(design, [suspect.id])
+  if (suspect && fault && !fault.kind.endsWith('slow'))
+    yield { id: 'failover', design: withFailover(design, suspect), round: 'capacity' }
   const bottleneck = serverOf(design, cause.bottleneck ?? cause.time.find(({ activity }) => activity === 'queue')?.at)
   const triesReplica = canTakeOver(design, fault, objective)
   if (suspect && suspect.kind !== 'worker') yield* avoidFailure(design, suspect, triesReplica, fault?.kind === 'kill')
@@ -82,6 +93,7 @@ function* changesFor(
 /** False if another replica could serve nothing of what the objective waits for. */
 function canTakeOver(design: Design, fault: Fault | null, objective: Objective): boolean {
   if (!fault || fault.kind === 'all-slow') return false
+  if (isSystemFault(fault)) return true
   const id = fault.component
   const kind = kindOf(design, id)
   // Only the first replica of a database takes writes, and no replica of a queue has the messages of another.

@@ -29,6 +29,13 @@ const NAMES = {
   redelivery: { en: 'more redeliveries', fr: 'plus de livraisons' },
   'longer-lease': { en: 'a longer lease', fr: 'un bail plus long' },
   'idempotency-key': { en: 'idempotency keys', fr: 'des clés d’idempotence' },
+  'serve-stale': { en: 'stale content from the CDN', fr: 'du contenu périmé servi par le CDN' },
+  synchronous: { en: 'synchronous replication', fr: 'la réplication synchrone' },
+  drain: { en: 'draining', fr: 'le drainage des connexions' },
+  'drain-pair': { en: 'draining and a second replica', fr: 'le drainage et un second réplica' },
+  failover: { en: 'automatic failover', fr: 'le basculement automatique' },
+  spread: { en: 'replicas in several zones', fr: 'des réplicas dans plusieurs zones' },
+  'higher-minimum': { en: 'more replicas in advance', fr: 'plus de réplicas prêts à l’avance' },
   replica: { en: 'one more replica', fr: 'un réplica de plus' },
   workers: { en: 'more workers', fr: 'plus de workers' },
 } satisfies Record<string, LocalizedText>

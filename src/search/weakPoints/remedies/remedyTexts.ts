@@ -29,8 +29,8 @@ export function degrades(count: number, total: number): LocalizedText {
 export function failsWhenSlow(ids: readonly string[]): LocalizedText {
   const { en, fr } = mentionAll(ids)
   return {
-    en: `The design then misses an objective under a fault that it now survives: a slow replica (${en}).`,
-    fr: `L’architecture manque alors un objectif sous une panne à laquelle elle résiste actuellement : un réplica lent (${fr}).`,
+    en: `The design then misses an objective if a replica of ${en} is slow, which it survives today.`,
+    fr: `L’architecture manque alors un objectif si un réplica de ${fr} ralentit, ce qu’elle supporte aujourd’hui.`,
   }
 }
 
@@ -71,10 +71,22 @@ export function leaseTooShort(worker: string, queue: string, leaseMs: number): L
   }
 }
 
+export const STALLS_WITHOUT_STANDBY: LocalizedText = {
+  en: 'Writes then wait for a standby that goes silent, until it is given up.',
+  fr: 'Si un réplica de secours ne répond plus, les écritures l’attendent alors jusqu’à ce qu’il soit écarté.',
+}
+
 export function onePrimary(id: string): LocalizedText {
   return {
-    en: `Writes to @${id} go to one primary, and nothing fails over. Send them through a queue, or accept this fault.`,
-    fr: `Les écritures dans @${id} vont à un seul primaire, sans basculement. Faites-les passer par une file, ou acceptez cette panne.`,
+    en: `Writes to @${id} go to one primary, so even a failover interrupts them. To keep accepting them meanwhile, send them through a queue.`,
+    fr: `Les écritures dans @${id} vont à un seul primaire : même un basculement les interrompt. Pour continuer à les accepter pendant ce temps, faites-les passer par une file.`,
+  }
+}
+
+export function outOfReach(id: string): LocalizedText {
+  return {
+    en: `@${id} is a third party, so no remedy changes it. Call it from a queue, so that requests do not wait for it, or call it less often.`,
+    fr: `@${id} est un service tiers : aucun remède ne le modifie. Appelez-le depuis une file, pour que les requêtes ne l’attendent pas, ou appelez-le moins souvent.`,
   }
 }
 

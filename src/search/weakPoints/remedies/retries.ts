@@ -28,11 +28,12 @@ export function leadsToWrite(design: Design, connection: Connection): boolean {
   return arrivalsFrom(design, callsOn(design, connection)).some(({ write }) => write)
 }
 
-/** A call to a service on a route that writes, such as a payment beside an order, may have an effect that the design does not show. */
+/** A call on a route that writes, such as a payment beside an order, may have an effect that the design does not show. */
 function servesWritingRoute(design: Design, connection: Connection): boolean {
-  const writing = allArrivals(design).flatMap(({ route, write }) => (write ? route : []))
-  const isBesideWrite = callsOn(design, connection).some(({ route }) => writing.includes(route))
-  return leadsToWrite(design, connection) || (isBesideWrite && kindOf(design, connection.to) === 'service')
+  const calls = callsOn(design, connection)
+  if (arrivalsFrom(design, calls).some(({ write }) => write)) return true
+  if (!['service', 'third-party'].includes(kindOf(design, connection.to))) return false
+  return allArrivals(design).some(({ route, write }) => write && calls.some((call) => call.route === route))
 }
 
 function callsOn(design: Design, { from, to }: Connection): Arrival[] {

@@ -1,5 +1,6 @@
 // Tests one remedy: under the fault, with other seeds, in normal operation, under more traffic, and with slow components.
 import { nameComponents } from '../../../designer/causes/componentNames.ts'
+import { reactionUs } from '../../../designer/control/reactionTime.ts'
 import type { Run } from '../../../sim/run.ts'
 import { joinSentences } from '../../../text/sentences.ts'
 import type { Fault } from '../faults.ts'
@@ -7,6 +8,7 @@ import { hasRecovered } from '../figures.ts'
 import { growingBacklogs } from '../growingBacklogs.ts'
 import type { DesignJobResult } from '../judgeDesign.ts'
 import { type DesignRun, judgeCase, type Table } from '../table.ts'
+import { describeOutage } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
 import { idsWith, type Remedy } from '../weakPoints.ts'
 import { describeChanges } from './describeChanges.ts'
@@ -20,7 +22,7 @@ export interface TestedRemedy extends Omit<Remedy, 'design' | 'link'> {
   readonly run: DesignRun
 }
 
-/** A candidate that helps under the fault. If it `fixes` nothing, it clearly raises success or ends a collapse. */
+/** A candidate that helps under the fault. If it `fixes` nothing, it clearly raises success, or ends a collapse or an outage. */
 export interface Trial extends Candidate {
   readonly fixes: readonly string[]
   readonly result: DesignJobResult
@@ -35,17 +37,23 @@ export async function tryUnderFault(table: Table, fault: Fault | null, candidate
   const run = table.runOf(design, fault)
   // A clear gain removes half of the failures.
   const clearPercent = before.successPercent + Math.max(CLEAR_POINTS, (100 - before.successPercent) / 2)
+  // A failover does not spare the worst window, so its run goes on until it can show the end of the outage.
+  const mayShortenOutage = before.outageMs === null && reactionUs(design) > 0
   const result = await table.simulate({
     run,
     stopAtAny: idsWith('held', before),
-    ...(!before.collapse && { stopAtAll: targets, stopBelowPercent: clearPercent }),
+    ...(!before.collapse && !mayShortenOutage && { stopAtAll: targets, stopBelowPercent: clearPercent }),
   })
   const recovers = hasRecovered(result, normal)
   if (!result.isComplete || breaksObjective(before, result) || (before.recovers && !recovers)) return null
   const growing = growingBacklogs(design).map(({ objective }) => objective)
   const held = targets.filter((objective) => result.verdicts[objective] === 'held' && !growing.includes(objective))
   const fixes = await confirm(table.simulate, run, held)
-  const helps = fixes.length > 0 || result.successPercent >= clearPercent || (before.collapse && recovers)
+  const helps =
+    fixes.length > 0 ||
+    result.successPercent >= clearPercent ||
+    (before.collapse && recovers) ||
+    (mayShortenOutage && result.outageMs !== null)
   return helps ? { ...candidate, fixes, result } : null
 }
 
@@ -68,10 +76,12 @@ export async function testSideEffects(
   const isSameLength = table.runOf(design, null).until === table.runOf(table.design, null).until
   const effect = joinSentences([
     successPercent !== before.successPercent && texts.successChanges(before.successPercent, successPercent),
+    result.outageMs !== null && describeOutage(result.outageMs),
     fixes.length === 0 && idsWith('violated', result).length === 0 && texts.UNCONFIRMED,
     before.collapse && (hasRecovered(result, normal) ? texts.RECOVERS : texts.STAYS_DOWN),
     degraded - before.degraded > (succeeded * CLEAR_POINTS) / 100 && texts.degrades(degraded, succeeded),
     fragile.length > 0 && nameComponents(texts.failsWhenSlow(fragile), design),
+    id === 'synchronous' && texts.STALLS_WITHOUT_STANDBY,
     ...costs,
     isSameLength &&
       calm.succeeded < SAME_SHARE * normal.succeeded &&

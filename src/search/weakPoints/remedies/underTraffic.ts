@@ -4,7 +4,7 @@ import type { Design } from '../../../designer/design.ts'
 import { WINDOW_US } from '../../../designer/objectives/successWindows.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { FAULT_FROM_US, FAULT_TO_US } from '../faults.ts'
+import { FAULT_FROM_US, spikeEndUs } from '../faults.ts'
 import { factorsOf, findHeadroom, holds, largestFactor, trySpike } from '../headroom.ts'
 import type { Table } from '../table.ts'
 import * as texts from './remedyTexts.ts'
@@ -29,7 +29,7 @@ export async function testUnderTraffic(table: Table, remedied: Design): Promise<
     largestFactor(tried, passes, tried.length - 1)
   // A long spike and a short, steep one, each the largest that the design survives.
   const spikes = [
-    { toUs: FAULT_TO_US, tried: [...factors.filter((one) => one < spikeFactor), spikeFactor] },
+    { toUs: spikeEndUs(design), tried: [...factors.filter((one) => one < spikeFactor), spikeFactor] },
     { toUs: FAULT_FROM_US + SHORT_SPIKE_US, tried: factors.filter((one) => one <= STEEPNESS * spikeFactor) },
   ]
   const losses: LocalizedText[] = []
