@@ -3,10 +3,11 @@
 import { expect, test } from 'vitest'
 import { readInput } from '../../src/api/simulate.ts'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
+import { judgeCase } from '../../src/search/weakPoints/table.ts'
 import { widenFault } from '../../src/search/widenFault.ts'
 import { parseScript } from '../../src/sim/interventions/syntax/parse.ts'
 import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
-import { crash, tryCase } from '../tools/weakPoints.ts'
+import { crash, tableOf, tryCase } from '../tools/weakPoints.ts'
 
 const shop = (api: object = {}, backend: object = {}, fields: object = {}) => ({
   faultlineDesign: 1,
@@ -32,6 +33,15 @@ test('a dead database gets a failover, which is tested under a fault that outlas
   expect(failover?.effect.en).toMatch(/Success is back to normal after 1[45]\ss, while the fault still lasts\./)
   expect(failover?.run.interventions.map(printIntervention)).toEqual(['crash db-1 at 2s', 'restart db-1 at 25s'])
   expect(obstacle?.en).toContain('even a failover interrupts them')
+})
+
+test('the cause of an outage tells the failover', async () => {
+  const table = await tableOf(shop({}, { replicas: 2, failover: { detectMs: 4000, promoteMs: 3000 } }))
+  const { violations, outageMs } = await judgeCase(table, crash('db'))
+  expect(outageMs).toBe(6000)
+  expect(violations[0]?.cause.steps.map(({ says }) => says.en)).toContainEqual(
+    expect.stringMatching(/db-2 is promoted, and will take writes from 8\ss/),
+  )
 })
 
 test('a service that is pinned to the lost zone is spread, and the other zone does not matter', async () => {

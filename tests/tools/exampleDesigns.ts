@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Design } from '../../src/designer/design.ts'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
 
-export const EXAMPLE_DESIGNS = ['cold-cache', 'five-tier', 'marketplace'] as const
+export const EXAMPLE_DESIGNS = ['cold-cache', 'five-tier', 'marketplace', 'two-zones'] as const
 
 type ExampleName = (typeof EXAMPLE_DESIGNS)[number]
 

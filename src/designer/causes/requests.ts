@@ -14,6 +14,7 @@ import { describeBottleneck, findBottleneck, summarizeBottleneck } from './bottl
 import type { Cause, TracedViolation } from './cause.ts'
 import * as texts from './causeTexts.ts'
 import { failureOf, followRequest } from './followRequest.ts'
+import { findReactions } from './reactions.ts'
 import { findSpentBudget } from './spentBudget.ts'
 
 type RequestObjective = Extract<Objective, { kind: 'success' | 'recovery' }>
@@ -58,9 +59,11 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
   const isTypical = (request: RequestOutcome) =>
     failureOf(request)?.cause === mainError?.cause && failureOf(request)?.at === mainError?.at
   const wholeRun = outcomes.tally(target, 0, outcomes.nowUs)
+  const { steps, marks } = followRequest(design, violation, missed.find(isTypical) ?? first, target)
   return {
     what: account.requestsMissed(objective, window, failed),
-    ...followRequest(design, violation, missed.find(isTypical) ?? first, target),
+    marks,
+    steps: [...steps, ...findReactions(trace, first.invoked.t)],
     diagram: diagramOf(window, target),
     severity: { unit: 'success-percent', value: roundShare(window.percent) },
     main: joinSentences([

@@ -7,8 +7,10 @@ export const DISPLAY_NAME_MAX = 60
 export const NODES_MAX = 40
 /** The requests per second of all clients together. */
 export const RATE_MAX = 1000
-/** Each delay of a failover, an autoscaler or a rolling restart. */
-export const DELAY_MAX_MS = 60_000
+/** Each delay of a failover or an autoscaler. */
+export const DELAY_MAX_MS = 180_000
+/** Each delay of a rolling restart, which repeats them for each batch of replicas. */
+export const ROLLOUT_DELAY_MAX_MS = 60_000
 /** The different names of routes in the whole design. */
 export const ROUTES_MAX = 50
 /** The steps of all components together. */

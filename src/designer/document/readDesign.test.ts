@@ -169,7 +169,7 @@ const MISTAKES: readonly (readonly [document: unknown, where: string, message: s
     'components[1] (api): There is no field “replica”. Did you mean “replicas”?',
   ],
   [withApi({ kind: 'servise' }), 'components[1].kind', 'Did you mean “service”?'],
-  [withApi({ kind: undefined }), 'components[1].kind', 'required. Choose from: client, gateway'],
+  [withApi({ kind: undefined }), 'components[1].kind', 'required. Choose from: client, cdn, gateway'],
   [withApi({ id: undefined }), 'components[1].id', 'required'],
   [withApi({ workers: '4' }), 'components[1].workers', 'Replace “4” with a number'],
   [withApi({ workers: 1.5 }), 'components[1].workers', 'Replace “1.5” with a whole number'],

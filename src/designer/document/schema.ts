@@ -1,7 +1,15 @@
 // The fields of a design document in format 1, with their ranges and defaults. The published JSON schema is generated
 // from this file. Defaults that depend on other fields are in completeDesign.ts. No default may change within a format.
 import * as z from 'zod'
-import { COMPONENTS_MAX, DELAY_MAX_MS, DISPLAY_NAME_MAX, NODES_MAX, OBJECTIVES_MAX, RATE_MAX } from './limits.ts'
+import {
+  COMPONENTS_MAX,
+  DELAY_MAX_MS,
+  DISPLAY_NAME_MAX,
+  NODES_MAX,
+  OBJECTIVES_MAX,
+  RATE_MAX,
+  ROLLOUT_DELAY_MAX_MS,
+} from './limits.ts'
 
 // Zod would otherwise compile its parsers with `new Function`, which the page's content security policy forbids.
 z.config({ jitless: true })
@@ -135,7 +143,7 @@ const thirdParty = z
   .omit({ zone: true })
 
 /** The table of weak points waits for these delays, so they are bounded more tightly than other durations. */
-const delay = (minMs: number) => z.number().min(minMs).max(DELAY_MAX_MS)
+const delay = (minMs: number, maxMs = DELAY_MAX_MS) => z.number().min(minMs).max(maxMs)
 
 export const autoscale = z.strictObject({
   max: count(2, NODES_MAX).describe('The most replicas. "replicas" is the fewest, and the number at the start.'),
@@ -151,8 +159,10 @@ export const failover = z.strictObject({
 })
 
 export const rollout = z.strictObject({
-  drainMs: delay(0).default(2000).describe('How long a replica gets no new requests before it is stopped.'),
-  startMs: delay(100).default(3000).describe('How long it then takes to start.'),
+  drainMs: delay(0, ROLLOUT_DELAY_MAX_MS)
+    .default(2000)
+    .describe('How long a replica gets no new requests before it is stopped.'),
+  startMs: delay(100, ROLLOUT_DELAY_MAX_MS).default(3000).describe('How long it then takes to start.'),
 })
 
 const gateway = z.strictObject({
