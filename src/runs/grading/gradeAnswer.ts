@@ -28,7 +28,7 @@ export async function* gradeAnswer(answer: Answer, onlyCheck?: string): AsyncGen
     const broken = failuresByRequirement(exercise, failures)
     for (const breach of failures.flatMap((failure) => breachesOf(exercise, failure))) knownBreaches.add(breach)
     const violations = results.flatMap((result) => result.violations)
-    const consequences = violations.filter((violation) => !found.includes(violation))
+    const consequences = results.flatMap((result) => result.consequences)
     const confirmed = confirmedByRequirement(exercise, results)
     const metrics = results.map((result) => result.metrics).filter((measured) => measured !== undefined)
     const hasCost = metrics.length > 0 && failures.length === 0

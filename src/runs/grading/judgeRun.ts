@@ -15,8 +15,9 @@ export interface RunResult {
   readonly run: Run
   /** An error comes first, because it has to be fixed first. Violations follow, in order of time. */
   readonly failures: readonly CheckFailure[]
-  /** Every violation, including the consequences that `failures` leaves out. */
+  /** Every violation, and those of them that `failures` leaves out. */
   readonly violations: readonly CheckFailure[]
+  readonly consequences: readonly CheckFailure[]
   /** The claims that were put to the test, and held. A run that stopped early confirms none. */
   readonly confirmedClaims: readonly string[]
   readonly hasStopped: boolean
@@ -51,10 +52,12 @@ export function judgeRun({ exercise, pattern }: LoadedAnswer, run: Run, simulati
     .map(({ id }) => id)
     .filter((id) => guaranteed.some((claim) => claim.id === id))
   const stop = findStop(run, simulation)
+  const causes = withoutConsequences(violations, exercise.consequences ?? [])
   return {
     run,
-    failures: [...(stop ? [stop] : []), ...withoutConsequences(violations, exercise.consequences ?? [])],
+    failures: stop ? [stop, ...causes] : causes,
     violations,
+    consequences: violations.filter((violation) => !causes.includes(violation)),
     confirmedClaims: stop ? [] : confirmedClaims,
     hasStopped: stop !== null,
     eventCount: trace.length,

@@ -48,6 +48,7 @@ export function playScenario(loaded: LoadedAnswer, scenario: SeededScenario): Ru
     ...result,
     level,
     failures: result.failures.map((failure) => ({ ...failure, level })),
+    consequences: result.consequences.map((failure) => ({ ...failure, level })),
     metrics: pattern.metrics(simulation.trace, run.until, settingsOf(pattern, run), run.variant),
   }
 }
