@@ -1,5 +1,7 @@
 // What the two kinds of diagram have in common.
+
 import type { Language } from '../../text/localizedText.ts'
+import { wrapText } from '../../text/wrapText.ts'
 import type { Canvas } from '../canvas/canvas.ts'
 import type { Point } from '../canvas/geometry.ts'
 import { circlePath, drawIcon, pathThrough, textWidthOf } from '../canvas/primitives.ts'
@@ -16,14 +18,8 @@ export interface DiagramOptions {
 export const LINE_HEIGHT = TEXT_STYLES.note.height + 1
 
 /** Breaks a text at its spaces into lines of at most `width` px. */
-export function wrapText(text: string, width: number): string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`
-    if (lines.length > 0 && textWidthOf(longer, 'note') <= width) lines[lines.length - 1] = longer
-    else lines.push(word)
-  }
-  return lines
+export function wrapNote(text: string, width: number): string[] {
+  return wrapText(text, (line) => textWidthOf(line, 'note') <= width)
 }
 
 export function drawLine(canvas: Canvas, points: readonly Point[], stroke: string, dashes?: string): void {

@@ -4,7 +4,7 @@ import type { Labelled, LanesDiagram } from '../../sim/violation.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import { textWidthOf } from '../canvas/primitives.ts'
 import { SPACE } from '../canvas/style.ts'
-import { type DiagramOptions, wrapText } from './diagramParts.ts'
+import { type DiagramOptions, wrapNote } from './diagramParts.ts'
 import { labelIn, tagWidthOf } from './label.ts'
 import { createTimeScale } from './timeScale.ts'
 
@@ -32,7 +32,7 @@ export function layOutLanes(diagram: LanesDiagram, { width, lang, nameOf }: Diag
   const instantBars = allBars.flatMap((bar) => (bar.from === bar.to ? { ...bar, t: bar.from } : []))
   const instants = [...instantBars, ...(diagram.points ?? [])]
   const nodes = [...new Set([...allBars.map(({ node }) => node), ...ends, ...instants.map(({ node }) => node)])]
-  const names = nodes.map((node) => wrapText(nameOf(node), NAME_WIDTH))
+  const names = nodes.map((node) => wrapNote(nameOf(node), NAME_WIDTH))
   const left = (max(names.flat(), (name) => textWidthOf(name, 'note')) ?? 0) + SPACE.box
   const periods = allBars
     .filter(({ from, to }) => from !== to)
@@ -50,7 +50,7 @@ export function layOutLanes(diagram: LanesDiagram, { width, lang, nameOf }: Diag
 
   /** The label is centred on `x`, or stands `beside` it by that many px, on the right if there is room. */
   function createNotes(item: Labelled, lane: Note['lane'], x: number, beside?: number): Note[] {
-    return wrapText(labelIn(lang, item), width - left).map((text) => {
+    return wrapNote(labelIn(lang, item), width - left).map((text) => {
       const textWidth = textWidthOf(text, 'note')
       const shift = beside === undefined ? 0 : beside + textWidth / 2
       const centre = x + shift + textWidth / 2 <= width ? x + shift : x - shift

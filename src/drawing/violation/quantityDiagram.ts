@@ -6,7 +6,7 @@ import { formatNumber } from '../../text/numbers.ts'
 import type { Canvas } from '../canvas/canvas.ts'
 import { drawText, pathThrough, textWidthOf } from '../canvas/primitives.ts'
 import { DASHES, OUTLINE, SPACE } from '../canvas/style.ts'
-import { type DiagramOptions, drawLine, drawPoint, LINE_HEIGHT, wrapText } from './diagramParts.ts'
+import { type DiagramOptions, drawLine, drawPoint, LINE_HEIGHT, wrapNote } from './diagramParts.ts'
 
 const PLOT_HEIGHT = 72
 const POINT_ROOM = 12
@@ -20,8 +20,8 @@ export function drawQuantityDiagram(canvas: Canvas, diagram: QuantityDiagram, { 
   const [limitText, lastText] = [formatNumber(limit.value, lang), formatNumber(lastValue, lang)]
   const left = textWidthOf(limitText, 'note') + SPACE.box
   const right = width - textWidthOf(lastText, 'label') - POINT_ROOM
-  const titleLines = wrapText(title[lang], width)
-  const limitLines = wrapText(limit.label[lang], right - left - POINT_ROOM)
+  const titleLines = wrapNote(title[lang], width)
+  const limitLines = wrapNote(limit.label[lang], right - left - POINT_ROOM)
   const limitHeight = limitLines.length * LINE_HEIGHT + SPACE.text
   const heightOf = (value: number) => ((value - low) / (high - low || 1)) * PLOT_HEIGHT
   // The limit's label is on the side that the quantity does not start on, if there is room for it.

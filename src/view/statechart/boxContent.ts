@@ -2,7 +2,8 @@
 // a 'full' chart also labels all transitions. All lengths are in px.
 import type { MessageTone } from '../../pattern-api/role.ts'
 import type { ChartState, ChartTransition } from '../../sim/machine/statechart.ts'
-import { LINE_HEIGHT, textWidth, wrapText } from './measureText.ts'
+import { wrapText } from '../../text/wrapText.ts'
+import { LINE_HEIGHT, textWidth } from './measureText.ts'
 
 export type Detail = 'small' | 'full'
 
@@ -90,7 +91,7 @@ export function measureBoxContent(
   loopIds: readonly number[],
   maxTitleWidth: number,
 ): BoxContent {
-  const title = wrapText(name, maxTitleWidth)
+  const title = wrapText(name, (line) => textWidth(line) <= maxTitleWidth)
   const block = lines.length > 0 ? labelSizeOf(lines) : { width: 0, height: 0 }
   const minWidth = state.kind === 'history' ? 0 : MIN_CONTENT_WIDTH
   return {

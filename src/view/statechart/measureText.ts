@@ -31,17 +31,6 @@ export function textWidth(text: string): number {
   return Math.ceil((hundredths * FONT_SIZE) / 100)
 }
 
-/** Wraps text at spaces, so that no line is wider than `maxWidth` px unless it is a single word. */
-export function wrapText(text: string, maxWidth: number): string[] {
-  const lines: string[] = []
-  for (const word of text.split(' ')) {
-    const extendedLine = `${lines.at(-1)} ${word}`
-    if (lines.length > 0 && textWidth(extendedLine) <= maxWidth) lines[lines.length - 1] = extendedLine
-    else lines.push(word)
-  }
-  return lines
-}
-
 /** Truncates text to `maxWidth` px, adding an ellipsis if anything was removed. */
 export function truncateText(text: string, maxWidth: number): string {
   if (textWidth(text) <= maxWidth) return text

@@ -5,12 +5,12 @@ import { resolveSettings } from '../../../../pattern-api/settings.ts'
 import { createRecordedSide } from '../../../../session/clips/recordedSide.ts'
 import { createFoldCache } from '../../../../sim/replay/traceFold.ts'
 import type { Language } from '../../../../text/localizedText.ts'
+import { wrapText } from '../../../../text/wrapText.ts'
 import { createEasing } from '../../../../view/picture/easing.ts'
 import { createMomentBuilder } from '../../../../view/picture/moment.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
 import { paintOnCanvas, readTheme } from './paintOnCanvas.ts'
 import type { Instant, Panel, Script } from './script.ts'
-import { wrapText } from './wrapText.ts'
 
 /** A frame is laid out at this size, then scaled to its canvas. The other lengths are in the same unit. */
 export const FRAME: Size = { width: 1280, height: 720 }

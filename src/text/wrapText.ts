@@ -1,5 +1,5 @@
 /** Breaks a text into lines at its ordinary spaces. A text that needs more than `maxLines` ends with an ellipsis. */
-export function wrapText(text: string, fits: (line: string) => boolean, maxLines: number): string[] {
+export function wrapText(text: string, fits: (line: string) => boolean, maxLines = Infinity): string[] {
   const lines: string[] = []
   for (const word of text.match(/[^ \n]+/g) ?? []) {
     const longer = `${lines.at(-1)} ${word}`
