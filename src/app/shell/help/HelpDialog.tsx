@@ -5,6 +5,7 @@ import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
+import { CharacterKeysSwitch } from './CharacterKeysSwitch.tsx'
 import css from './Help.module.css'
 import { listShortcuts } from './shortcuts.ts'
 
@@ -12,6 +13,7 @@ export function HelpDialog() {
   const m = useMessages()
   return (
     <Dialog title={m.help.title} width="wide" onClose={closeDialog}>
+      <CharacterKeysSwitch />
       <div className={css.groups}>
         {listShortcuts(m).map(({ title, rows }) => (
           <section key={title}>

@@ -1,6 +1,7 @@
 // The descriptions of the keyboard shortcuts, which are loaded with the help dialog.
 
 const en = {
+  characterKeys: 'Single-character shortcuts, such as C or Z',
   playback: 'Playback',
   editing: 'Faults and editing',
   navigation: 'Navigation',
@@ -30,6 +31,7 @@ const en = {
 }
 
 const fr: typeof en = {
+  characterKeys: 'Raccourcis à un seul caractère, comme C ou Z',
   playback: 'Lecture',
   editing: 'Pannes et modifications',
   navigation: 'Navigation',

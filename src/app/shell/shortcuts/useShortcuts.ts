@@ -20,6 +20,7 @@ import { stageActionTexts } from '../../lab/stage/menu/texts.ts'
 import { performAction, performTool } from '../../lab/stage/performAction.ts'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
+import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { openDialog, useUiStore } from '../../ui/state/uiStore.ts'
 import { isBuilding, redo, undo } from '../../ui/state/undoRedo.ts'
 import { bufferPaletteKey } from '../palette/typeAhead.ts'
@@ -98,6 +99,7 @@ function isAvailable(combination: string): boolean {
 function handleKeyDown(event: KeyboardEvent): void {
   // Shortcuts are off while a dialog is open or still loading.
   if (event.defaultPrevented || useUiStore.getState().dialog !== null || document.querySelector('dialog[open]')) return
+  if (isDisabledKey(event)) return
   if (event.key === 'Tab') lastClicked = null
   const combination = keyCombinationOf(event)
   if (combination === 'Escape' && (!hasEscapeAction() || document.querySelector(':popover-open'))) return

@@ -14,6 +14,7 @@ import {
 import { goToNextSlide, goToPreviousSlide } from '../../teach/projector/clicker.ts'
 import { closeProjector, openProjector } from '../../teach/projector/projectorMode.ts'
 import { openSpeaker } from '../../teach/speaker/openSpeaker.ts'
+import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 
 export function useWalkthroughKeys(): void {
@@ -50,7 +51,7 @@ function retreat(): void {
 function onKeyDown(event: KeyboardEvent): void {
   const { key, target } = event
   if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || event.repeat) return
-  if (document.querySelector('dialog:modal')) return
+  if (isDisabledKey(event) || document.querySelector('dialog:modal')) return
   const action = KEY_ACTIONS[key.length === 1 ? key.toLowerCase() : key] ?? answerActionFor(key)
   if (!action || isHandledByTarget(target, key)) return
   event.preventDefault()

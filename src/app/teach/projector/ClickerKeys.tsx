@@ -2,6 +2,7 @@
 // story has its own keys.
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { goToNextSlide, goToPreviousSlide, slidePosition } from './clicker.ts'
@@ -27,7 +28,7 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
 
 function onKeyDown(event: KeyboardEvent): void {
   const action = KEY_ACTIONS[event.key]
-  if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
+  if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
   const { projectorMode, dialog } = useUiStore.getState()
   if (!projectorMode || dialog !== null || useSession.getState().walkthrough || !slidePosition()) return
   // A focused slider or network needs the arrow keys. A presentation remote sends the page keys.

@@ -1,5 +1,6 @@
 // The speaker window's end of the channel to the main window.
 import { useLayoutEffect, useRef, useState } from 'react'
+import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { type Cue, type MainWindowMessage, openChannel, type SpeakerMessage } from './protocol.ts'
 
 /** Returns the main window's latest cue, and a function that forwards a key press to that window. */
@@ -22,6 +23,7 @@ export function useMainWindow() {
     const onKeyDown = (event: KeyboardEvent) => {
       const { key, target } = event
       if (event.altKey || event.ctrlKey || event.metaKey || event.repeat || !FORWARDED_KEYS.test(key)) return
+      if (isDisabledKey(event)) return
       // Let Space activate a button that has the keyboard focus.
       if (key === ' ' && target instanceof HTMLButtonElement && target.matches(':focus-visible')) return
       event.preventDefault()
