@@ -33,7 +33,7 @@ export function LessonBar({ card: { id, title }, onOpenLab }: Props) {
         <Logo />
       </div>
       <div className={`${bar.titles} ${css.titles}`}>
-        <p className={bar.title}>{text(title)}</p>
+        <div className={bar.title}>{text(title)}</div>
         <EnglishTitle title={title} />
       </div>
       <nav className={`${bar.navigation} ${css.navigation}`} aria-label={m.panels.pattern}>

@@ -47,12 +47,12 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
           {m.walkthrough.part(position.index + 1, position.plan.parts.length)}
         </a>
       )}
-      <p className={css.progress} data-review={isReview}>
+      <div className={css.progress} data-review={isReview}>
         {walkthrough.steps.map(({ id: stepId }, index) => (
           <span key={stepId} data-status={index < step ? 'done' : index === step ? 'current' : 'upcoming'} />
         ))}
         <span className={css.stepNumber}>{m.walkthrough.step(step + 1, stepCount)}</span>
-      </p>
+      </div>
       <button
         type="button"
         className={`${controls.quiet} ${css.openLab}`}
