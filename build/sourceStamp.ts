@@ -18,6 +18,8 @@ const SOURCES = [
   'package.json',
   'package-lock.json',
   'LICENSE',
+  'docs/accessibility.md',
+  'docs/accessibility.fr.md',
   'docs/homework.md',
   'docs/homework.fr.md',
   'docs/hosting.md',

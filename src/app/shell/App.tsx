@@ -1,16 +1,8 @@
 // Chooses the screen to show. Each screen is a separate chunk, which loads in parallel with the run's pattern.
 import { useEffect } from 'react'
-import {
-  isDesignerHash,
-  isEmbedded,
-  isGlossaryHash,
-  isSpeakerWindow,
-  LESSONS_LINK,
-  MARKING_LINK,
-} from '../../session/navigation/router.ts'
+import { isEmbedded, isSpeakerWindow } from '../../session/navigation/router.ts'
 import { usePreferences } from '../../session/persistence/preferences.ts'
 import { useSession } from '../../session/store.ts'
-import { useHash } from '../ui/browser/useHash.ts'
 import { useShellTexts } from '../ui/i18n/useShellTexts.ts'
 import { fetchCatalogue } from '../ui/state/useCatalogue.ts'
 import { lazyScreen } from './loading/lazyScreen.tsx'
@@ -40,7 +32,7 @@ const LazyWalkthroughPlayer = lazyScreen(
 export function App() {
   const isStartPage = useSession((session) => session.status === 'start')
   const isLesson = useSession((session) => session.status === 'lesson')
-  useDocumentTitle(isLesson)
+  usePatternTitle(!isStartPage && !isLesson)
   const hasWalkthrough = useSession((session) => session.walkthrough !== null)
   if (isSpeakerWindow) return <LazySpeakerView />
   if (hasWalkthrough) return <LazyWalkthroughPlayer />
@@ -49,22 +41,12 @@ export function App() {
   return isStartPage ? <LazyStartPage /> : <LazyLab />
 }
 
-function pageAt(hash: string): 'designer' | 'glossary' | 'lessons' | 'markHomework' | null {
-  if (isDesignerHash(hash)) return 'designer'
-  if (isGlossaryHash(hash)) return 'glossary'
-  if (hash === LESSONS_LINK) return 'lessons'
-  return hash === MARKING_LINK ? 'markHomework' : null
-}
-
-/** Keeps the document title in sync with the open pattern or page. A lesson sets the title itself. */
-function useDocumentTitle(isLesson: boolean): void {
+/** Keeps the document title in sync with the open pattern. The start page and a lesson set the title themselves. */
+function usePatternTitle(showsRun: boolean): void {
   const m = useShellTexts()
   const lang = usePreferences((preferences) => preferences.lang)
-  const title = useSession((session) => session.pattern?.card.title)
-  const [hash] = useHash()
-  const page = pageAt(hash)
-  const name = title?.[lang] ?? (page && m.page[page])
+  const name = useSession((session) => session.pattern?.card.title[lang])
   useEffect(() => {
-    if (!isLesson) document.title = name ? m.page.title(name) : 'Faultline'
-  }, [m, name, isLesson])
+    if (showsRun) document.title = name ? m.page.title(name) : 'Faultline'
+  }, [m, name, showsRun])
 }

@@ -50,6 +50,9 @@ export const MARKING_LINK = `${START_HASH}marking`
 /** The list of lessons, likewise. */
 export const LESSONS_LINK = `${START_HASH}lessons`
 
+/** The accessibility and privacy statement, likewise. */
+export const STATEMENT_LINK = `${START_HASH}accessibility`
+
 /** The designer's home, likewise. */
 export const DESIGNER_LINK = `${START_HASH}designer`
 
@@ -60,7 +63,7 @@ export function isDesignerHash(hash: string): boolean {
 
 /** True for a page that shows no run: the start page, what is shown in its place, and the lessons. */
 function isPageHash(hash: string): boolean {
-  if (readLessonLink(hash) || hash === LESSONS_LINK || isDesignerHash(hash)) return true
+  if (readLessonLink(hash) || hash === LESSONS_LINK || hash === STATEMENT_LINK || isDesignerHash(hash)) return true
   if (hash === MARKING_LINK || hash === PRIVATE_RUN_HASH || isPlanLink(hash)) return true
   return hash === START_HASH || hash === PRIMER_LINK || isGlossaryHash(hash) || hash.startsWith(`${START_HASH}?`)
 }

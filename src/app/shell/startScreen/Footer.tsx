@@ -1,4 +1,6 @@
-// The start page's footer, which shows whether the app is available offline, and leads crawlers to the plain HTML lessons.
+// The start page's footer. It shows whether the app is available offline, links to the accessibility and privacy
+// statement, and leads crawlers to the plain HTML lessons.
+import { STATEMENT_LINK } from '../../../session/navigation/router.ts'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { useOfflineCopy } from '../../ui/offline/offlineCopy.ts'
 import { offlineTexts } from '../../ui/offline/texts.ts'
@@ -8,12 +10,15 @@ import { useStartTexts } from './texts.ts'
 export function Footer() {
   const { language } = useMessages()
   const text = useText()
-  const { plainLessons } = useStartTexts()
+  const { plainLessons, statement } = useStartTexts()
   const status = useOfflineCopy((copy) => copy.status)
   return (
     <footer className={css.footer}>
       <output>{text(offlineTexts[status])}</output>
-      <a href={`./lessons/${language}/`}>{plainLessons}</a>
+      <p>
+        <a href={STATEMENT_LINK}>{statement}</a>
+        <a href={`./lessons/${language}/`}>{plainLessons}</a>
+      </p>
     </footer>
   )
 }

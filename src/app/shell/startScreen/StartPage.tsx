@@ -1,5 +1,5 @@
 // The start page: a live simulation, a way in for each kind of visitor, the catalogue and the course plans. The
-// list of lessons, the glossary, the marking page and the designer's home are shown in the same frame.
+// list of lessons, the glossary, the marking page, the designer's home and the statement are shown in the same frame.
 import { useEffect, useLayoutEffect } from 'react'
 import {
   GLOSSARY_LINK,
@@ -7,6 +7,7 @@ import {
   isGlossaryHash,
   LESSONS_LINK,
   MARKING_LINK,
+  STATEMENT_LINK,
 } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -31,8 +32,10 @@ import { Footer } from './Footer.tsx'
 import { LazyDesignerHome } from './LazyDesignerHome.tsx'
 import { LazyGlossaryPage } from './LazyGlossaryPage.tsx'
 import { LazyMarkingPage } from './LazyMarkingPage.tsx'
+import { LazyStatementPage } from './LazyStatementPage.tsx'
 import css from './StartPage.module.css'
 import { TeacherTools } from './TeacherTools.tsx'
+import { useStartTexts } from './texts.ts'
 import { Welcome } from './Welcome.tsx'
 
 const ProjectedCover = lazyComponent(
@@ -45,6 +48,7 @@ export function StartPage() {
   const isMarkingOpen = hash === MARKING_LINK
   const dialog = useUiStore((ui) => ui.dialog)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
+  usePageTitle(hash)
   useShortcuts()
   useSaveOffline()
   useEffect(() => {
@@ -85,6 +89,21 @@ export function StartPage() {
   )
 }
 
+function usePageTitle(hash: string): void {
+  const { page } = useMessages()
+  const { statement } = useStartTexts()
+  const names: Readonly<Record<string, string>> = {
+    [LESSONS_LINK]: page.lessons,
+    [MARKING_LINK]: page.markHomework,
+    [STATEMENT_LINK]: statement,
+  }
+  const name = isDesignerHash(hash) ? page.designer : isGlossaryHash(hash) ? page.glossary : names[hash]
+  const title = name ? page.title(name) : 'Faultline'
+  useEffect(() => {
+    document.title = title
+  }, [title])
+}
+
 function Content({ hash }: { readonly hash: string }) {
   // These pages would otherwise open as far down as the link that led to them.
   useLayoutEffect(() => {
@@ -93,6 +112,7 @@ function Content({ hash }: { readonly hash: string }) {
   if (isGlossaryHash(hash)) return <LazyGlossaryPage />
   if (isDesignerHash(hash)) return <LazyDesignerHome />
   if (hash === MARKING_LINK) return <LazyMarkingPage />
+  if (hash === STATEMENT_LINK) return <LazyStatementPage />
   if (hash === LESSONS_LINK)
     return (
       <main id="stage" className={css.main}>

@@ -13,6 +13,7 @@ export interface StartTexts {
   readonly teach: string
   readonly designSystem: string
   readonly plainLessons: string
+  readonly statement: string
   readonly patterns: string
   /** The question that each family of patterns answers. */
   readonly familyQuestions: Readonly<Record<Family, string>>
@@ -27,6 +28,7 @@ const en: StartTexts = {
   teach: 'Courses and homework',
   designSystem: 'Design a system and test it',
   plainLessons: 'Lessons as plain HTML pages',
+  statement: 'Accessibility and privacy',
   patterns: 'All patterns',
   familyQuestions: {
     coordination: 'How do nodes agree?',
@@ -48,6 +50,7 @@ const fr: StartTexts = {
   teach: 'Cours et devoirs',
   designSystem: 'Concevoir et tester un système',
   plainLessons: 'Les leçons en HTML simple',
+  statement: 'Accessibilité et confidentialité',
   patterns: 'Tous les patterns',
   familyQuestions: {
     coordination: 'Comment se mettre d’accord\u202f?',
