@@ -1,7 +1,8 @@
 // The Build tab: drawing a system on the canvas, and moving between the design's tabs.
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
+import { createFinger } from '../support/finger.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -138,4 +139,53 @@ test('Undo and Redo pass over the weak points that were played', async ({ page }
   await redo.click()
   await expect(part('Cache')).toBeVisible()
   await expect(redo).toBeDisabled()
+})
+
+test.describe('on a tablet', () => {
+  test.use({ viewport: { width: 1180, height: 820 }, hasTouch: true, isMobile: true })
+
+  async function pointOf(element: Locator, right = 0, down = 0) {
+    const box = await element.boundingBox()
+    if (!box) throw new Error('The element is not shown.')
+    return { x: box.x + box.width / 2 + right, y: box.y + box.height / 2 + down }
+  }
+
+  test('a finger draws a connection and moves a box, and a second finger cancels the move', async ({ page }) => {
+    const { part, kind } = builderOf(page)
+    const finger = await createFinger(page)
+    const service = part('Service')
+    const placeOfService = () => service.evaluate(({ style }) => style.transform)
+    await page.goto('./#/designer')
+    await page.getByRole('button', { name: 'Empty canvas' }).tap()
+    await expect(part('Users')).toBeVisible()
+    await kind('Service').tap()
+    await service.tap()
+
+    // The finger lands beside the arrow.
+    await finger.down(await pointOf(part('Users').getByTitle('Drag to connect'), 24))
+    await finger.move(await pointOf(service, 0, -20))
+    await expect(service.locator('[data-accepts=true]')).toBeVisible()
+    await finger.move(await pointOf(service))
+    await expect(service.locator('[data-aimed-at=true]')).toBeVisible()
+    await finger.up()
+    await expect(part('Users to Service')).toHaveCount(1)
+
+    async function dragDown() {
+      const from = await placeOfService()
+      const { x, y } = await pointOf(service)
+      await finger.down({ x, y })
+      for (const down of [30, 60]) await finger.move({ x, y: y + down })
+      await expect.poll(placeOfService).not.toBe(from)
+      return { x, y: y + 60 }
+    }
+    await dragDown()
+    await finger.up()
+    const moved = await placeOfService()
+    const first = await dragDown()
+    const second = { ...first, y: first.y - 200 }
+    await finger.down(first, second)
+    await finger.move({ ...first, y: first.y + 30 }, second)
+    await finger.up()
+    await expect.poll(placeOfService).toBe(moved)
+  })
 })

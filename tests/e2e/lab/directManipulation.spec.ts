@@ -2,6 +2,7 @@
 // and marking several nodes. Each action is previewed before it happens and confirmed afterwards.
 import type { Locator, Page } from '@playwright/test'
 import { actionTexts } from '../../../src/view/input/tools/actionTexts.ts'
+import { createFinger } from '../support/finger.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Lab, labOf } from '../support/lab.ts'
 
@@ -279,20 +280,3 @@ test.describe('on a phone with touch (390 × 844)', () => {
     await expect(lab.marker(/message \d+ dropped at 6\.007\ss/)).toBeVisible()
   })
 })
-
-interface Point {
-  readonly x: number
-  readonly y: number
-}
-
-/** Returns touch controls with separate down, move and up steps. Playwright itself offers only a whole tap. */
-async function createFinger(page: Page) {
-  const session = await page.context().newCDPSession(page)
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: Point[]) =>
-    session.send('Input.dispatchTouchEvent', { type, touchPoints })
-  return {
-    down: (point: Point) => send('touchStart', point),
-    move: (point: Point) => send('touchMove', point),
-    up: () => send('touchEnd'),
-  }
-}

@@ -21,6 +21,7 @@ export function Box({ id, selected, data: { design, component, label } }: NodePr
   const t = useTexts(canvasTexts)
   const { language } = useMessages()
   const caller = useConnection(({ fromNode }) => fromNode?.id)
+  const isAimedAt = useConnection(({ toNode }) => toNode?.id === id)
   const fontSize = nameSizeAt(useViewport().zoom)
   const isTarget = caller !== undefined && caller !== id
   return (
@@ -28,6 +29,7 @@ export function Box({ id, selected, data: { design, component, label } }: NodePr
       className={css.box}
       data-selected={selected}
       data-stack={isStack(component)}
+      data-aimed-at={isAimedAt}
       data-accepts={isTarget ? 'design' in connect(design, caller, id) : undefined}
     >
       <div className={css.face}>

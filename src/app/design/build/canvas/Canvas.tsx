@@ -123,6 +123,8 @@ function Flow({ design, selection, onOpenSettings }: Props) {
       onEdgeClick={onOpenSettings}
       onPaneClick={() => selectPart(WHOLE_DESIGN)}
       onNodeDragStop={(_, { id, position }) => finishMove({ [id]: snap(position) })}
+      // A second finger cancels a drag. React Flow then reports a last position, but no stop.
+      onTouchEndCapture={() => setTimeout(() => setMoving(null))}
       onConnect={({ source, target }) => source !== target && connectParts(source, target)}
       onKeyDown={handleKeyDown}
       onKeyUp={() => finishMove(moving)}
