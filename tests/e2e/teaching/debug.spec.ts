@@ -1,5 +1,6 @@
 // A run leads into the learner's code.
 import { codeTexts } from '../../../src/app/lab/code/texts.ts'
+import { whyTexts } from '../../../src/app/lab/why/texts.ts'
 import { audit } from '../support/audit.ts'
 import { editorOf } from '../support/editor.ts'
 import { expect, test } from '../support/fixtures.ts'
@@ -68,4 +69,25 @@ test('an explanation, the log and a message lead to the lines that ran, which ar
   await lab.showDetails('inspect')
   await lab.inspector.getByRole('button', { name: /line 3$/ }).click()
   await expect(code.locator('.cm-chosen')).toHaveText(markedCalls)
+})
+
+test('the Debug tab follows the violation that is chosen in the explanation', async ({ page }) => {
+  const { texts, code, write, ...lab } = editorOf(page)
+  const debug = page.getByRole('tabpanel', { name: texts.tabs.debug })
+  const count = debug.getByRole('row', { name: /^count/ }).getByRole('cell')
+  const violation = page.getByRole('combobox', { name: whyTexts.en.pick })
+  await page.goto('./#/blank-page?exercise=unique-ids')
+  // Every node answers its first request with the same id, and ignores the others.
+  await write(PROGRAM.replace('      answer(', '      if (node.count === 1) answer('))
+  await code.press('ControlOrMeta+Enter')
+  await expect(lab.marker(/^Violated/)).toHaveCount(2)
+  await lab.marker(/^Violated.*Ids are unique/).click()
+  await page.getByRole('main').getByRole('button', { name: 'Why?' }).click()
+
+  await violation.selectOption('ids-answered')
+  await expect(count).toHaveText(['1', '2'])
+  await expect(debug).toContainText(codeTexts.en.noCall)
+  await violation.selectOption('ids-unique')
+  await expect(count).toHaveText(['0', '1'])
+  await expect(code.locator('.cm-call')).toHaveText([/node\.reply/, /answer/])
 })
