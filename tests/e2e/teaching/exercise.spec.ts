@@ -209,3 +209,23 @@ test.describe('on a phone, in French with the dark theme', () => {
     await expect(code).not.toContainText('/* note */')
   })
 })
+
+test.describe('by touch', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('a tap shows a warning, and a completion’s help leaves the other options free', async ({ page }) => {
+    const { code, write } = editorOf(page)
+    const warning = page.locator('.cm-diagnostic')
+    await page.goto('./#/blank-page?exercise=unique-ids')
+    await write('let total = 0\nexport default { on: {} }\n')
+    await code.locator('.cm-lintRange', { hasText: 'total' }).tap()
+    await expect(warning).toContainText('total')
+    await code.locator('.cm-line').last().tap()
+    await expect(warning).toHaveCount(0)
+
+    await page.keyboard.type('node.re')
+    await expect(page.locator('.cm-completionInfo')).toContainText('node.reply(')
+    await page.getByRole('option', { name: 'restarted' }).tap()
+    await expect(code.locator('.cm-line').last()).toHaveText('node.restarted')
+  })
+})

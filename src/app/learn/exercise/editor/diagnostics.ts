@@ -1,8 +1,8 @@
 // Underlines the line at which the program stopped, and the mistakes that can be seen without running it.
 import { syntaxTree } from '@codemirror/language'
-import { type Diagnostic, forceLinting, linter } from '@codemirror/lint'
+import { type Diagnostic, forceLinting, forEachDiagnostic, linter } from '@codemirror/lint'
 import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state'
-import type { EditorView } from '@codemirror/view'
+import { activateHover, EditorView } from '@codemirror/view'
 import type { Contract } from '../../../../exercises/contract.ts'
 import { findWarnings } from '../../../../sandbox/warnings.ts'
 import type { ProgramProblem } from '../../../../sim/programError.ts'
@@ -25,6 +25,20 @@ export function showProblem(view: EditorView, problem: ProgramProblem | null = n
   if (problem) forceLinting(view)
 }
 
+/** A finger cannot hover, so a click also shows the message, for as long as the caret stays in the underlined text. */
+const showMessageOnClick = EditorView.domEventObservers({
+  click(event, view) {
+    const position = view.posAtCoords(event, false)
+    forEachDiagnostic(view.state, (_, from, to) => {
+      const isOutside = (offset: number) => offset < from || offset > to
+      if (isOutside(position)) return
+      activateHover(view, position, position === to ? -1 : 1, {
+        until: ({ docChanged, newSelection }) => docChanged || isOutside(newSelection.main.head),
+      })
+    })
+  },
+})
+
 export function diagnostics(contract: Contract, language: Language): Extension {
   const findAll = ({ state }: EditorView) =>
     [...findProblemLine(state, language), ...findMistakes(state, contract, language)].map((diagnostic) => ({
@@ -33,6 +47,7 @@ export function diagnostics(contract: Contract, language: Language): Extension {
     }))
   return [
     problemField,
+    showMessageOnClick,
     linter(findAll, {
       needsRefresh: ({ startState, state }) => startState.field(problemField) !== state.field(problemField),
     }),

@@ -19,6 +19,9 @@ const underline = (colour: string) => ({
   textUnderlineOffset: '3px',
 })
 
+/** A completion's help when it has no room beside the list. CodeMirror would lay it over the other options. */
+const NARROW_HELP = '.cm-completionInfo[class*=narrow]'
+
 const layout = EditorView.theme({
   '&': { height: '100%', background: 'var(--surface)', fontSize: 'var(--text-s)' },
   '&.cm-focused': { outline: 'none' },
@@ -43,6 +46,8 @@ const layout = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px var(--space-2)' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--accent)', color: 'var(--accent-ink)' },
   '.cm-tooltip.cm-completionInfo': { padding: '0', whiteSpace: 'normal' },
+  [`.cm-tooltip-below > ${NARROW_HELP}`]: { top: '100% !important', bottom: 'auto !important' },
+  [`.cm-tooltip-above > ${NARROW_HELP}`]: { top: 'auto !important', bottom: '100% !important' },
   '.cm-help, .cm-diagnostic': { maxWidth: 'min(26rem, 90vw)', padding: 'var(--space-2) var(--space-3)' },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--danger)' },
   '.cm-diagnostic-warning': { borderLeftColor: 'var(--tone-warning)' },
