@@ -99,6 +99,8 @@ function Flow({ design, selection, onOpenSettings }: Props) {
   return (
     <ReactFlow
       ref={area}
+      // A browser does not scroll to a focused connection, which is part of an SVG.
+      onFocus={({ target }) => target.matches(':focus-visible') && area.current?.scrollIntoView({ block: 'nearest' })}
       className={css.canvas}
       tabIndex={-1}
       aria-label={buildTexts[language].canvas}
