@@ -314,7 +314,7 @@ describe('bad usage exits with 2 and one line that explains the fix', () => {
     ['', 'list, run, why, check'],
     [
       'simulate circuit-breaker',
-      'There is no command “simulate”. Choose from: list, run, why, check, explore, weak-points, import, verify, exercises, grade.',
+      'There is no command “simulate”. Choose from: list, run, why, check, explore, weak-points, draw, import, verify, exercises, grade.',
     ],
     ['chek', 'There is no command “chek”. Did you mean “check”?'],
     ['toString', 'There is no command “toString”'],

@@ -16,6 +16,7 @@ import { type Io, printToStderr, UsageError } from './io.ts'
 export type Command = (args: readonly string[], io: Io) => Promise<number>
 
 // These load the designer on demand, so that the other commands do not wait for it.
+const draw: Command = async (args, io) => (await import('./commands/draw.ts')).draw(args, io)
 const importCommand: Command = async (args, io) => (await import('./commands/import.ts')).importCommand(args, io)
 const weakPoints: Command = async (args, io) => (await import('./commands/weakPoints.ts')).weakPoints(args, io)
 
@@ -26,6 +27,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   check,
   explore,
   'weak-points': weakPoints,
+  draw,
   import: importCommand,
   verify,
   exercises,

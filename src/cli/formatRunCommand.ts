@@ -18,6 +18,6 @@ export function formatDoOption(intervention: Intervention): string {
 }
 
 /** Uses double quotes, or single quotes if the text has a character that is special inside double quotes. */
-function shellQuote(text: string): string {
+export function shellQuote(text: string): string {
   return /["$`\\!]/.test(text) ? `'${text.replaceAll("'", `'\\''`)}'` : `"${text}"`
 }

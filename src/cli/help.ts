@@ -67,12 +67,20 @@ explore <pattern | design.json | run.json | link> --claim ID
 weak-points <design.json | link>
   Kill, silence, slow down and cut off each component of a design. Rank what breaks, with causes, remedies and traffic headroom.
     --seed N                   Random seed
+    --markdown                 Print a Markdown report, with links that replay each run
+    --site URL                 Address of Faultline for those links (default: http://localhost:${DEFAULT_PORT}/)
+
+draw <design.json | link>
+  Draw a design in normal operation, and print the image as SVG.
+    --output FILE              Write it to a .svg or .png file instead
+    --seed N                   Random seed
 
 import <compose.yml | flowchart.mmd | README.md>
   Print the design of a Compose file or a Mermaid flowchart as JSON, and say what was skipped or guessed.
   Save it to a file, or pipe it to “weak-points -”.
     --keep NAME                Keep a service that would be skipped (repeatable)
     --flowchart N              Which flowchart of a Markdown file to read (default: 1)
+    --scale-down               Divide the traffic and capacities of a design file whose traffic is above the limit
 
 verify <links.txt | table.csv | workbook.xlsx | submissions.zip | folder> [worksheet.csv]
   Mark homework: replay the students’ links and report which challenges and exercises each one solves.
@@ -144,12 +152,20 @@ explore <pattern | design.json | run.json | lien> --claim ID
 weak-points <design.json | lien>
   Met en panne chaque composant d’une architecture. Classe les points faibles, avec leurs causes, les remèdes et la marge de trafic.
     --seed N                   Graine aléatoire
+    --markdown                 Afficher un rapport en Markdown, avec des liens qui rejouent chaque exécution
+    --site URL                 Adresse de Faultline pour ces liens (http://localhost:${DEFAULT_PORT}/ par défaut)
+
+draw <design.json | lien>
+  Dessine une architecture en fonctionnement normal, et affiche l’image en SVG.
+    --output FICHIER           L’écrire plutôt dans un fichier .svg ou .png
+    --seed N                   Graine aléatoire
 
 import <compose.yml | diagramme.mmd | README.md>
   Affiche en JSON l’architecture d’un fichier Compose ou d’un diagramme Mermaid, et signale ce qui est ignoré ou supposé.
   Enregistrez-la dans un fichier, ou redirigez-la vers « weak-points - ».
     --keep NOM                 Conserver un service qui serait ignoré (répétable)
     --flowchart N              Numéro du diagramme à lire dans un fichier Markdown (1 par défaut)
+    --scale-down               Diviser le trafic et les capacités d’une architecture dont le trafic dépasse la limite
 
 verify <liens.txt | tableau.csv | classeur.xlsx | travaux.zip | dossier> [formulaire.csv]
   Corrige un devoir : rejoue les liens des étudiants et indique les défis et exercices que chacun résout.

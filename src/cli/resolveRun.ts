@@ -23,6 +23,7 @@ import { readFaultOptions } from './faultOptions.ts'
 import { readBytes, readTextFile } from './files.ts'
 import { type Io, printToStderr, UsageError } from './io.ts'
 import { type OptionKinds, type Options, parseInteger } from './options.ts'
+import { trafficError } from './trafficError.ts'
 
 /** The options that modify the run. */
 export const RUN_OPTIONS: OptionKinds = {
@@ -33,6 +34,11 @@ export const RUN_OPTIONS: OptionKinds = {
   do: 'values',
   script: 'values',
   program: 'value',
+}
+
+export const INTERVENTIONS_IGNORED: LocalizedText = {
+  en: 'Only the design and the seed of this run are used. Its faults and requests are left out.',
+  fr: 'Seules l’architecture et la graine de cette exécution sont utilisées. Ses pannes et ses requêtes sont ignorées.',
 }
 
 export interface ResolvedRun {
@@ -120,15 +126,19 @@ async function readSource(
 
 async function readRun(source: string, io: Io): Promise<ReadResult> {
   if (looksLikeLink(source)) return readLink(source)
-  if (source === '-' || /[./\\]/.test(source)) return readFileText(readTextFile(source, io))
+  if (source === '-' || /[./\\]/.test(source)) return readFile(source, io)
   // The id may name a pattern part, such as `hinted-handoff`. The run then starts from the situation that shows that
   // part.
   return readDraft(defaultDraft(source), loadPattern)
 }
 
-function readFileText(text: string): Promise<ReadResult> {
-  if (isRunFile(text) || !isImportable(text)) return readRunFile(text)
-  throw new UsageError(isKubernetes(text) ? kubernetes : IMPORT_FIRST)
+async function readFile(path: string, io: Io): Promise<ReadResult> {
+  const text = readTextFile(path, io)
+  if (!isRunFile(text) && isImportable(text)) throw new UsageError(isKubernetes(text) ? kubernetes : IMPORT_FIRST)
+  const result = await readRunFile(text)
+  const scaling = result.ok ? null : await (await import('../runs/files/scaleFile.ts')).scaleFile(text)
+  if (scaling && 'design' in scaling) throw trafficError(scaling, path)
+  return result
 }
 
 const IMPORT_FIRST: LocalizedText = {

@@ -66,6 +66,17 @@ test('`npx faultline grade` runs an answer in the sandbox', () => {
   expect(JSON.parse(out)).toMatchObject({ answers: [{ passed: true }] })
 })
 
+test('`npx faultline draw` writes an SVG as the repository does, and says what a PNG needs', async () => {
+  const design = readFileSync(join(root, 'examples/designs/cold-cache.json'), 'utf8')
+  writeFileSync(join(folder, 'drawn.json'), design)
+  const { out } = await runCommand('draw drawn.json', { 'drawn.json': design })
+  expect(run(command, ['draw', 'drawn.json'])).toEqual({ status: 0, out, err: '' })
+  expect(run(command, ['draw', 'drawn.json', '--output', 'drawn.png'])).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('npm install @napi-rs/canvas@'),
+  })
+})
+
 test('the help text shows `npx faultline` instead of `npm run`', () => {
   const { out } = run('npx', ['faultline', '--help'])
   expect(out).toMatch(/^Usage: npx faultline <command>/m)

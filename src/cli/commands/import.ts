@@ -11,8 +11,9 @@ import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { readBytes } from '../files.ts'
 import { type Io, printToStderr, toSafeLine, UsageError } from '../io.ts'
 import { type OptionKinds, parseInteger, parseOptions } from '../options.ts'
+import { trafficError } from '../trafficError.ts'
 
-const OPTIONS: OptionKinds = { keep: 'values', flowchart: 'value', json: 'flag' }
+const OPTIONS: OptionKinds = { keep: 'values', flowchart: 'value', 'scale-down': 'flag', json: 'flag' }
 
 export async function importCommand(args: readonly string[], io: Io): Promise<number> {
   const options = parseOptions(args, OPTIONS)
@@ -31,8 +32,11 @@ export async function importCommand(args: readonly string[], io: Io): Promise<nu
   for (const line of noteLines(result, io.language)) io.err(`${toSafeLine(line)}\n`)
   if (result.restorable?.some(({ key }) => !kept.includes(key))) printToStderr(io, HOW_TO_KEEP)
   if (result.why) throw new UsageError(result.why)
-  if (result.design?.guessed) printToStderr(io, GUESSES)
-  if (result.design) io.out(`${JSON.stringify(writeDesign(result.design), null, 2)}\n`)
+  const { scaling, design = scaling?.design } = result
+  if (scaling && !options.flag('scale-down')) throw trafficError(scaling, path)
+  for (const paragraph of scaling?.paragraphs ?? []) printToStderr(io, paragraph)
+  if (design?.guessed) printToStderr(io, GUESSES)
+  if (design) io.out(`${JSON.stringify(writeDesign(design), null, 2)}\n`)
   return 0
 }
 

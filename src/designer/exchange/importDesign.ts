@@ -1,6 +1,7 @@
 // Turns a Mermaid flowchart or a Compose file into a design to start from.
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import type { Design } from '../design.ts'
+import type { Scaling } from '../scaling/scaleDown.ts'
 import { adaptSketch } from './adapt/adaptSketch.ts'
 import { fitLimits, withShortNames } from './adapt/fitLimits.ts'
 import { mergeReplicas } from './adapt/mergeReplicas.ts'
@@ -24,9 +25,10 @@ export interface ImportChoices {
   readonly kept?: readonly string[]
 }
 
-/** It has either a `design`, or the reason `why` there is none. */
+/** It has a `design`, a `scaling` to offer because the traffic is above the limit, or the reason `why` it has neither. */
 export interface ImportResult {
   readonly design?: Design
+  readonly scaling?: Scaling
   readonly why?: LocalizedText
   readonly notes: readonly ImportNote[]
   /** For each component, its id in the file, or null if the import added it. */

@@ -7,12 +7,16 @@ import { skipped } from '../../designer/exchange/sketch/sketch.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { hasDesign, isJson } from './fileFormat.ts'
 import { FILE_READ_MAX, readRunFile } from './runFile.ts'
+import { scaleFile } from './scaleFile.ts'
 
 export async function importFile(text: string, lang: Language, choices: ImportChoices): Promise<ImportResult> {
   if (text.length > FILE_READ_MAX) return { why: tooLarge, notes: [] }
   if (!hasDesign(text) && (!isJson(text) || isImportable(text))) return importDesign(text, lang, choices)
   const file = await readRunFile(text)
-  if (!file.ok) return { why: file.why, notes: [] }
+  if (!file.ok) {
+    const scaling = (await scaleFile(text)) ?? file
+    return 'why' in scaling ? { why: scaling.why, notes: [] } : { scaling, notes: [] }
+  }
   const { design, interventions } = file.run
   if (!design) return { why: notADesign, notes: [] }
   return {

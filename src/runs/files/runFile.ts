@@ -86,12 +86,13 @@ export function writeRunFile(run: Run, comparison: Comparison | null = null): st
 
 /** Reads a run file, which may have been written by hand. Only `faultline`, and `pattern` or `design`, are required. */
 export async function readRunFile(text: string, load: PatternLoader = loadPattern): Promise<ReadResult> {
-  const draft = text.length > FILE_READ_MAX ? { why: errorTexts.fileTooLarge } : await parseAnyFormat(text)
+  const draft = await parseAnyFormat(text)
   if ('why' in draft) return { ok: false, why: isPlanFile(text) ? errorTexts.planInsteadOfRun : draft.why }
   return readDraft(draft, load)
 }
 
-async function parseAnyFormat(text: string): Promise<RunDraft | { readonly why: LocalizedText }> {
+export async function parseAnyFormat(text: string): Promise<RunDraft | { readonly why: LocalizedText }> {
+  if (text.length > FILE_READ_MAX) return { why: errorTexts.fileTooLarge }
   if (isJson(text) || !hasDesign(text)) return parseRunFile(text)
   const json = (await import('./designToJson.ts')).designToJson(text)
   return typeof json === 'string' ? parseRunFile(json) : json

@@ -3,6 +3,7 @@ import { useId } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { IMPORT_EXTENSIONS } from '../../../designer/exchange/detectFormat.ts'
+import { scaleAction } from '../../../designer/scaling/scalingTexts.ts'
 import { decodeWithFallback } from '../../../runs/files/decodeText.ts'
 import { useSession } from '../../../session/store.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
@@ -25,7 +26,7 @@ export function ImportDialog() {
   const id = useId()
   const source = useImportSource()
   const { result, isPending } = useImport(source, m.language)
-  const { design, flowchartLines = [] } = result
+  const { design, scaling, flowchartLines = [] } = result
   return (
     <Dialog title={texts.title} onClose={closeDialog}>
       <div className={css.form}>
@@ -67,6 +68,16 @@ export function ImportDialog() {
           {design && (
             <button type="button" className={controls.primary} disabled={isPending} onClick={() => void open(design)}>
               {texts.open}
+            </button>
+          )}
+          {scaling && (
+            <button
+              type="button"
+              className={controls.primary}
+              disabled={isPending}
+              onClick={() => void open(scaling.design)}
+            >
+              {scaleAction(scaling.divisor)[m.language]}
             </button>
           )}
         </div>

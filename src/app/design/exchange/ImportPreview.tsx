@@ -17,7 +17,8 @@ interface Props {
   readonly isPending: boolean
 }
 
-export function ImportPreview({ result: { design, why, notes, sourceKeys = [], restorable = [] }, isPending }: Props) {
+export function ImportPreview({ result, isPending }: Props) {
+  const { design, scaling, why, notes, sourceKeys = [], restorable = [] } = result
   const text = useText()
   const texts = useTexts(exchangeTexts)
   const chosenKinds = useImportSource(({ kinds }) => kinds)
@@ -28,6 +29,13 @@ export function ImportPreview({ result: { design, why, notes, sourceKeys = [], r
       <p role="status" className={why ? controls.error : 'visually-hidden'}>
         {why ? text(why) : design && texts.summary(design.components.length, skipped.length)}
       </p>
+      {scaling && (
+        <div className={css.scaling} role="alert">
+          {scaling.paragraphs.map((paragraph) => (
+            <p key={paragraph.en}>{text(paragraph)}</p>
+          ))}
+        </div>
+      )}
       {document && <DesignThumbnail document={document} />}
       {design?.guessed && <p className={css.reason}>{texts.guesses}</p>}
       <Notes kind="skipped" notes={notes} />

@@ -4,18 +4,27 @@ import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { MERMAID_OMISSIONS, writeMermaid } from '../../../designer/exchange/mermaid/writeMermaid.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
+import { describeFailure } from '../../lab/exports/exportFailure.ts'
 import { copyText } from '../../ui/browser/copyText.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import { toFileName } from '../../ui/browser/toFileName.ts'
 import { exchangeTexts } from './texts.ts'
 
-export function designFileName({ name = '' }: Design, extension: 'json' | 'mmd'): string {
+export function designFileName({ name = '' }: Design, extension: 'json' | 'mmd' | 'svg' | 'png'): string {
   return `${toFileName(name, 'design')}.${extension}`
 }
 
 export function saveJson(design: Design): void {
   const json = `${JSON.stringify(writeDesign(design), null, 2)}\n`
   saveFile(designFileName(design, 'json'), new Blob([json], { type: 'application/json' }))
+}
+
+export async function savePicture(design: Design, format: 'svg' | 'png', lang: Language): Promise<void> {
+  try {
+    await (await import('./saveImage.ts')).saveImage(designFileName(design, format), format, lang)
+  } catch (error) {
+    useSession.getState().showNotice(describeFailure(error))
+  }
 }
 
 export function saveMermaid(design: Design, lang: Language): void {

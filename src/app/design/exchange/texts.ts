@@ -18,6 +18,7 @@ const en = {
 
   export: 'Export',
   saveJson: 'Save the design (JSON)',
+  savePicture: (format: string) => `Save as an image (${format})`,
   saveMermaid: 'Save as a Mermaid flowchart',
   copyMermaid: 'Copy as a Mermaid flowchart',
   copied: 'Copied.',
@@ -45,6 +46,7 @@ const fr: typeof en = {
 
   export: 'Exporter',
   saveJson: 'Enregistrer l’architecture (JSON)',
+  savePicture: (format) => `Enregistrer l’image (${format})`,
   saveMermaid: 'Enregistrer le diagramme Mermaid',
   copyMermaid: 'Copier le diagramme Mermaid',
   copied: 'Copié.',

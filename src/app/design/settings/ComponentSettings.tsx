@@ -25,6 +25,7 @@ import { useRefusal } from './fields/useRefusal.ts'
 import { GatewayRoutes } from './GatewayRoutes.tsx'
 import { guessMarks } from './guessMarks.tsx'
 import { PolicySwitch } from './PolicySwitch.tsx'
+import { scaleOffer } from './ScaleOffer.tsx'
 import css from './Settings.module.css'
 import { settingsTexts } from './texts.ts'
 
@@ -45,6 +46,7 @@ export function ComponentSettings({ design, component, onSelect }: Props) {
     values: component,
     markOf: guessMarks(design, componentPlace(id)),
     statusOf: (name: string) => ({ isLocked: locked.includes(name) }),
+    offers: { rate: scaleOffer(design, id) },
     onChange: edit,
   }
   return (

@@ -29,6 +29,7 @@ import {
 } from './cells.ts'
 import { FaultTable } from './FaultTable.tsx'
 import { Remedies } from './Remedies.tsx'
+import { ReportButton } from './ReportButton.tsx'
 import { StatusIcon } from './StatusIcon.tsx'
 import { weakPointsTexts } from './texts.ts'
 import css from './WeakPoints.module.css'
@@ -184,6 +185,8 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
         ) : (
           <Remedies pattern={pattern} cell={chosen} design={design} onApply={apply} onAccept={accept} />
         ))}
+      {/* The report's remedies would be the answer to a challenge. */}
+      {!hasFailed && !isChallenge && <ReportButton key={tableKey(run)} design={design} pattern={pattern} run={run} />}
     </div>
   )
 }

@@ -33,6 +33,9 @@ const en = {
   traffic: 'More traffic',
   tryingTraffic: 'Searching for the limit…',
   watchSpike: 'Watch the spike',
+  saveReport: 'Save a report (Markdown)',
+  cancelReport: 'Cancel the report',
+  preparingReport: 'The report will be saved once every remedy has been tested. Stay on this tab.',
   noFault: 'No fault',
   oneOf: (replicas: number) => `1 of ${replicas}`,
   faults: {
@@ -108,6 +111,9 @@ const fr: typeof en = {
   traffic: 'Hausse du trafic',
   tryingTraffic: 'Recherche de la limite…',
   watchSpike: 'Voir le pic',
+  saveReport: 'Enregistrer un rapport (Markdown)',
+  cancelReport: 'Annuler le rapport',
+  preparingReport: 'Le rapport sera enregistré quand tous les remèdes auront été testés. Restez sur cet onglet.',
   noFault: 'Sans panne',
   oneOf: (replicas) => `1 sur ${replicas}`,
   faults: {

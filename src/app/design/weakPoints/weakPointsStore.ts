@@ -2,7 +2,9 @@
 import { create } from 'zustand'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { designKey } from '../../../runs/designOfRun.ts'
+import type { Runner } from '../../../runs/workerPool.ts'
 import type { TestedHeadroom } from '../../../search/weakPoints/headroom.ts'
+import type { DesignJob, DesignJobResult } from '../../../search/weakPoints/judgeDesign.ts'
 import { createTable } from '../../../search/weakPoints/table.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -36,6 +38,25 @@ export const useWeakPoints = create<WeakPointsState>()(() => ({
 
 let search: (TableFilling & { close(): void }) | null = null
 
+/** The results of the current table's runs, by job, so that its report need not simulate them again. */
+let judged = new Map<string, DesignJobResult>()
+
+const workerCount = (): number => Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 1)
+
+export function createSearchPool(): Runner<DesignJob, DesignJobResult> {
+  const pool = createDesignPool(workerCount())
+  const results = judged
+  return {
+    close: pool.close,
+    async run(job) {
+      const key = JSON.stringify(job)
+      const result = results.get(key) ?? (await pool.run(job))
+      results.set(key, result)
+      return result
+    },
+  }
+}
+
 /** Runs with the same key have the same table, whatever their faults, length and layout. */
 export function tableKey({ design, seed, challenge }: Run): string {
   return `${seed} ${challenge} ${designKey(design)}`
@@ -45,8 +66,8 @@ export function tableKey({ design, seed, challenge }: Run): string {
 export function startSearch(run: Run, pattern: Pattern): void {
   search?.close()
   const key = tableKey(run)
-  const workers = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 1)
-  const pool = createDesignPool(workers)
+  if (key !== useWeakPoints.getState().current.key) judged = new Map()
+  const pool = createSearchPool()
   const table = createTable(run, pattern, pool.run)
   const { current, previous } = useWeakPoints.getState()
   const known = [current, previous].find((results) => results.key === key) ?? { key, cells: emptyCells(table) }
@@ -59,7 +80,7 @@ export function startSearch(run: Run, pattern: Pattern): void {
   const filling = fillTable(table, known.cells, {
     // A remedy would be the answer to a challenge.
     findsRemedies: run.challenge === undefined,
-    workers,
+    workers: workerCount(),
     onChange: (cells) => update({ cells }),
     onHeadroom: (headroom) => update({ headroom }),
   })

@@ -1,6 +1,6 @@
 // Builds the HTML that embeds a run in another page: a frame, and a link under it. The link is for sites that block the
 // frame's scripts, as Moodle 4.5 does by adding `sandbox=""`.
-import { element } from '../../ui/browser/xmlMarkup.ts'
+import { element } from '../../../text/xmlMarkup.ts'
 
 /** In px. It fits a pattern's picture beside the network, or the two runs of a comparison side by side. */
 const EMBED_SIZE = { width: 960, height: 540 }

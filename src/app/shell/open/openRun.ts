@@ -45,14 +45,16 @@ async function tryOpenFile(file: File): Promise<boolean> {
     if (isProgressFile(text)) return await openProgress(file)
     if (isTooLarge) return showError(toLocalizedText((m) => m.open.tooLarge))
     if (isRunFile(text)) return await openRunFile(bytes)
-    // Loaded on demand, because the parser for typed lines is large and few users drop a script.
-    const reader = await import('./openPlainText.ts').catch(() => null)
+    const reader = await loadTextReader()
     const error = reader ? reader.openPlainText(bytes, file.name) : scriptReaderNotLoaded
     return error !== null && showError(error)
   } catch {
     return showError(toLocalizedText((m) => m.open.unreadable))
   }
 }
+
+/** Loaded on demand, because the parser for typed lines is large and few users drop a script. */
+const loadTextReader = () => import('./openPlainText.ts').catch(() => null)
 
 /** The code that reads course plans is loaded on demand. */
 async function openPlan(opener: 'openPlanFile' | 'openPlanLink' | 'refuseLargePlan', text: string): Promise<boolean> {
@@ -73,7 +75,7 @@ async function openRunFile(bytes: Uint8Array): Promise<boolean> {
   const decoded = decodeText(bytes)
   if ('why' in decoded) return showError(decoded.why)
   const result = await readRunFile(decoded.text)
-  if (!result.ok) return showError(result.why)
+  if (!result.ok) return !(await (await loadTextReader())?.offerScaling(decoded.text)) && showError(result.why)
   // `otherEngine` is set if the run was saved by another engine version. Such a run may play differently, so it opens
   // paused.
   const { run, otherEngine, comparison, dropped } = result

@@ -2,7 +2,7 @@
 
 import { recordRun } from '../../../session/clips/recordRun.ts'
 import type { Language } from '../../../text/localizedText.ts'
-import type { SvgImage } from '../../lab/exports/svg/exportImage.ts'
+import type { SvgImage } from '../../../view/picture/svgFile.ts'
 import { rasterize, toBase64 } from '../../lab/exports/svg/exportImage.ts'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { captureStills } from '../stills/captureStills.tsx'

@@ -2,7 +2,7 @@
 import type { Plan, PlanPart, StoryPart } from '../../../runs/plans/plan.ts'
 import type { RunRecorder } from '../../../session/clips/recordRun.ts'
 import type { Language } from '../../../text/localizedText.ts'
-import type { SvgImage } from '../../lab/exports/svg/exportImage.ts'
+import type { SvgImage } from '../../../view/picture/svgFile.ts'
 import type { Still, StillSubject } from '../stills/still.ts'
 
 /** What slides and quiz questions are made from. */

@@ -4,7 +4,7 @@ import { stepComparison } from '../../../pattern-api/initialRuns.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { Comparison } from '../../../runs/comparison.ts'
 import type { RecordedRun } from '../../../runs/walkthroughs/evaluateStep.ts'
-import type { SvgImage } from '../../lab/exports/svg/exportImage.ts'
+import type { SvgImage } from '../../../view/picture/svgFile.ts'
 import type { DrawingOptions } from '../../learn/walkthrough/StepDrawing.tsx'
 import type { PlayedStep } from './playStory.ts'
 

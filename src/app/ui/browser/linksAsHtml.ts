@@ -1,6 +1,6 @@
 // Writes the HTML version of a copied text that contains links. Moodle turns the name of any course activity into a link,
 // even in the middle of a pasted address, but it leaves existing links alone.
-import { element, escapeXml } from './xmlMarkup.ts'
+import { element, escapeXml } from '../../../text/xmlMarkup.ts'
 
 const ADDRESS = /^https?:\/\/\S+$/
 

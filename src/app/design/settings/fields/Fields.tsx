@@ -4,7 +4,7 @@ import { type ObjectSchema, ruleOf } from '../../../../designer/document/fieldRu
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { useText } from '../../../ui/i18n/messages.ts'
 import { ChoiceField } from './ChoiceField.tsx'
-import { NumberField } from './NumberField.tsx'
+import { NumberField, type RenderOffer } from './NumberField.tsx'
 import type { FieldProps, Refusal } from './Row.tsx'
 import { SwitchField } from './SwitchField.tsx'
 
@@ -23,10 +23,12 @@ interface Props<Values> {
   readonly values: Values
   markOf?(name: string): ReactNode
   statusOf?(name: string): Pick<FieldProps<unknown>, 'isLocked'>
+  readonly offers?: Readonly<Record<string, RenderOffer>>
   onChange(values: Values, changed: string): Refusal
 }
 
-export function Fields<Values extends object>({ schema, labels, values, markOf, statusOf, onChange }: Props<Values>) {
+export function Fields<Values extends object>(props: Props<Values>) {
+  const { schema, labels, values, markOf, statusOf, offers, onChange } = props
   const text = useText()
   return Object.entries(labels as Record<string, FieldLabel>).map(([name, label]) => {
     const { unit, help, whenEmpty, options } = label
@@ -51,6 +53,7 @@ export function Fields<Values extends object>({ schema, labels, values, markOf, 
         value={value as number | undefined}
         rule={rule}
         unit={unit}
+        renderOffer={offers?.[name]}
         whenEmpty={whenEmpty && text(whenEmpty)}
       />
     )

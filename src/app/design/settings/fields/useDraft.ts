@@ -40,5 +40,5 @@ export function useDraft(value: string, apply: (text: string) => Refusal) {
       setDraft(null)
     },
   }
-  return { input, why }
+  return { input, why, discard: () => setDraft(null) }
 }

@@ -6,9 +6,10 @@ import { frames } from '../../../../session/playback/playback.ts'
 import type { Side } from '../../../../session/side.ts'
 import { useSession } from '../../../../session/store.ts'
 import type { Run } from '../../../../sim/run.ts'
+import { element, openTag } from '../../../../text/xmlMarkup.ts'
+import { PNG_SCALE, type SvgImage, writeSvgFile } from '../../../../view/picture/svgFile.ts'
 import { comparedFieldsOf, describeSettings } from '../../../display/comparison/comparedFields.ts'
 import { type VisibleView, visibleViews } from '../../../display/views/visibleViews.ts'
-import { element, openTag } from '../../../ui/browser/xmlMarkup.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
 import { exportTexts } from '../texts.ts'
@@ -24,21 +25,21 @@ const LABEL_HEIGHT = 30
 const GAP = 12
 /** The space to the left of titles and labels, and above and below the stage's content, in px. */
 const MARGIN = 16
-/** Image pixels per CSS pixel in a PNG, so that text stays sharp in print and on large screens. */
-const PNG_SCALE = 2
-
-export interface SvgImage {
-  readonly svg: string
-  readonly width: number
-  readonly height: number
-}
 
 export async function exportSvg(run: Run, pattern: Pattern): Promise<Blob> {
-  return new Blob([(await drawImage(run, pattern)).svg], { type: 'image/svg+xml' })
+  return toSvgBlob(await drawImage(run, pattern))
 }
 
 export async function exportPng(run: Run, pattern: Pattern): Promise<Blob> {
-  const { canvas } = await rasterize(await drawImage(run, pattern))
+  return toPngBlob(await drawImage(run, pattern))
+}
+
+export function toSvgBlob({ svg }: SvgImage): Blob {
+  return new Blob([svg], { type: 'image/svg+xml' })
+}
+
+export async function toPngBlob(image: SvgImage): Promise<Blob> {
+  const { canvas } = await rasterize(image)
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('canvas.toBlob returned no image'))), 'image/png')
   })
@@ -82,14 +83,12 @@ async function writeSvg(
   content: readonly string[],
   title?: string,
 ): Promise<string> {
-  return [
-    openTag('svg', { xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox: `0 0 ${size.width} ${size.height}` }),
+  return writeSvgFile(size, await fetchFont(), [
     ...(title === undefined ? [] : [element('title', {}, title)]),
-    `<defs><style>${await embedFont().catch(() => '')}</style>${defs.join('')}</defs>`,
+    `<defs>${defs.join('')}</defs>`,
     element('rect', { ...size, ...paintAttributes('fill', backgroundColour) }),
     ...content,
-    '</svg>\n',
-  ].join('\n')
+  ])
 }
 
 async function drawImage(run: Run, pattern: Pattern): Promise<SvgImage> {
@@ -221,10 +220,10 @@ function messages(): Messages {
   return MESSAGES[usePreferences.getState().lang]
 }
 
-/**
- * Returns a `@font-face` rule that embeds the Latin subset of the page's font. Without it, viewers use a fallback font.
- */
-async function embedFont(): Promise<string> {
+/** Returns the Latin subset of the page's font in base64, or nothing if it cannot be fetched. */
+export const fetchFont = (): Promise<string> => fetchLatinFace().catch(() => '')
+
+async function fetchLatinFace(): Promise<string> {
   const rules = [...document.styleSheets].flatMap((stylesheet) => [...stylesheet.cssRules])
   const face = rules.find((rule) => rule instanceof CSSFontFaceRule && isUprightLatinFace(rule)) as
     | CSSFontFaceRule
@@ -233,10 +232,7 @@ async function embedFont(): Promise<string> {
   if (!face || path === undefined) return ''
   const url = new URL(path, face.parentStyleSheet?.href ?? document.baseURI)
   const response = await fetch(url)
-  if (!response.ok) return ''
-  const base64 = toBase64(await response.arrayBuffer())
-  const family = face.style.getPropertyValue('font-family')
-  return `@font-face{font-family:${family};font-weight:100 900;src:url(data:font/woff2;base64,${base64}) format("woff2")}`
+  return response.ok ? toBase64(await response.arrayBuffer()) : ''
 }
 
 export function toBase64(bytes: ArrayBuffer): string {

@@ -1,6 +1,6 @@
 // Copies an SVG element of the page as standalone markup, with its computed styles written as attributes.
 
-import { element, formatCoordinate, openTag } from '../../../ui/browser/xmlMarkup.ts'
+import { element, formatCoordinate, openTag } from '../../../../text/xmlMarkup.ts'
 import { type Attributes, baselineOffset, fontAttributes, paintAttributes, strokeAttributes } from './svgAttributes.ts'
 
 export interface SvgOutput {

@@ -1,7 +1,7 @@
 // Converts rendered HTML to SVG shapes and text. It reads computed styles, so the result needs no stylesheet. Only the
 // CSS features that the exported views use are supported.
 
-import { element, formatCoordinate, openTag } from '../../../ui/browser/xmlMarkup.ts'
+import { element, formatCoordinate, openTag } from '../../../../text/xmlMarkup.ts'
 import { drawSvg, isHidden, type SvgOutput, withOpacity } from './flattenSvg.ts'
 import { type Attributes, baselineOffset, fontAttributes, paintAttributes } from './svgAttributes.ts'
 

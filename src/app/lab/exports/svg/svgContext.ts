@@ -1,7 +1,8 @@
 // A stand-in for a 2D canvas context that records drawing calls as SVG. It implements only the methods needed to draw
 // the messages on the stage.
+
+import { element, formatCoordinate } from '../../../../text/xmlMarkup.ts'
 import type { VectorContext } from '../../../../view/stage/messages/paintOptions.ts'
-import { element, formatCoordinate } from '../../../ui/browser/xmlMarkup.ts'
 import { fontAttributes, paintAttributes } from './svgAttributes.ts'
 
 /** Creates the context, which exposes `canvas` but never draws on it. `toSvg` returns everything drawn so far. */

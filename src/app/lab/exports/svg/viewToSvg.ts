@@ -1,8 +1,9 @@
 // Converts one view on screen to SVG shapes.
+
+import { element, openTag } from '../../../../text/xmlMarkup.ts'
 import type { DiagramSource } from '../../../../view/spacetime/useController.ts'
 import type { StageExportSource } from '../../../../view/stage/useStagePainter.ts'
 import type { VisibleView } from '../../../display/views/visibleViews.ts'
-import { element, openTag } from '../../../ui/browser/xmlMarkup.ts'
 import type { SvgOutput } from './flattenSvg.ts'
 import { drawElement } from './htmlToSvg.ts'
 import { createSvgContext } from './svgContext.ts'

@@ -1,6 +1,6 @@
 // Writes questions in the Moodle XML format. The reference is Moodle's importer: `import_headers`, `import_multichoice`,
 // `import_essay` and `import_category` in https://github.com/moodle/moodle/blob/00e93a99/question/format/xml/format.php
-import { element, openTag } from '../../../ui/browser/xmlMarkup.ts'
+import { element, openTag } from '../../../../text/xmlMarkup.ts'
 
 export interface QuizCategory {
   /** The names of its parent categories, followed by its own. */

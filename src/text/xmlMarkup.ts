@@ -24,8 +24,10 @@ export function formatCoordinate(value: number): string {
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 
-// Escapes XML's special characters, and removes control characters other than tabs and line breaks, because XML
-// forbids many of them.
+// Escapes XML's special characters, and removes what XML forbids: control characters other than tabs and line
+// breaks, halves of surrogate pairs, and two non-characters.
 export function escapeXml(text: string): string {
-  return text.replaceAll(/(?![\t\n\r])\p{Cc}/gu, '').replaceAll(/[&<>"]/g, (character) => ESCAPES[character] as string)
+  return text
+    .replaceAll(/(?![\t\n\r])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
+    .replaceAll(/[&<>"]/g, (character) => ESCAPES[character] as string)
 }

@@ -1,4 +1,4 @@
-// The texts of the report that `weak-points` prints.
+// The texts of the report of weak points, in a terminal and in Markdown.
 import { WINDOW_REQUESTS_MIN, WINDOW_US } from '../../designer/objectives/successWindows.ts'
 import { US_PER_S } from '../../sim/time.ts'
 
@@ -26,6 +26,20 @@ const en = {
     `The design misses an objective under ${count} of the ${total} faults that it must survive.`,
   met: (total: number) => `The design meets its objectives under all the faults that it must survive (${total}).`,
   inconclusive: `No objective was missed, but not all were tested. Success needs ${WINDOW_REQUESTS_MIN} requests in ${WINDOW_S} s, and the other objectives need a write or a message. A fault tests nothing if no request reaches its component. A backlog that keeps growing never passes.`,
+
+  title: (name: string | undefined) => (name === undefined ? 'Weak points' : `Weak points: ${name}`),
+  warnings: 'Warnings',
+  faults: 'Faults',
+  cellsAreLinks: 'Each cell links to its run.',
+  headroom: 'Headroom',
+  failures: 'Causes and remedies',
+  remedies: 'Changes to try',
+  quote: (title: string) => `“${title}”`,
+  missedObjective: (title: string) => `Missed: ${title}.`,
+  replayRun: 'Replay this run',
+  replayRemedy: 'Replay with this change',
+  disclaimer:
+    'Faultline simulated this design with its own numbers and one seed, so these are not measurements of a real system. A remedy for one fault can make another worse.',
 }
 
 const fr: typeof en = {
@@ -52,6 +66,20 @@ const fr: typeof en = {
   met: (total) =>
     `L’architecture atteint ses objectifs pour toutes les pannes auxquelles elle doit résister (${total}).`,
   inconclusive: `Aucun objectif n’a été manqué, mais certains n’ont pas été testés. Un taux de réussite demande ${WINDOW_REQUESTS_MIN} requêtes en ${WINDOW_S} s, et les autres objectifs une écriture ou un message. Une panne ne teste rien si aucune requête n’atteint son composant. Une file qui ne cesse de grandir n’est jamais validée.`,
+
+  title: (name) => (name === undefined ? 'Points faibles' : `Points faibles : ${name}`),
+  warnings: 'Avertissements',
+  faults: 'Pannes',
+  cellsAreLinks: 'Chaque case renvoie à son exécution.',
+  headroom: 'Marge de trafic',
+  failures: 'Causes et remèdes',
+  remedies: 'Modifications à essayer',
+  quote: (title) => `« ${title} »`,
+  missedObjective: (title) => `Objectif manqué : ${title}.`,
+  replayRun: 'Rejouer cette exécution',
+  replayRemedy: 'Rejouer avec cette modification',
+  disclaimer:
+    'Ces résultats viennent d’une simulation par Faultline, avec les valeurs de l’architecture et une seule graine : ce ne sont pas les mesures d’un système réel. Le remède à une panne peut en aggraver une autre.',
 }
 
 export const weakPointsTexts = { en, fr }

@@ -1,0 +1,129 @@
+// Draws the picture of a design as an SVG file. It needs no browser, so the page and the command line share it.
+import { requireDesign } from '../../designer/document/readDesign.ts'
+import { pictureOf } from '../../designer/picture/picture.ts'
+import { LAYERS, type Shape } from '../../drawing/canvas/canvas.ts'
+import { sizeOf } from '../../drawing/canvas/geometry.ts'
+import { textWidthOf } from '../../drawing/canvas/primitives.ts'
+import { TEXT_STYLES, type TextStyle } from '../../drawing/canvas/style.ts'
+import { createComposer } from '../../drawing/compose.ts'
+import type { Moment } from '../../drawing/moment.ts'
+import type { Picture } from '../../drawing/picture.ts'
+import type { RecordedRun } from '../../runs/walkthroughs/evaluateStep.ts'
+import { faultsAt } from '../../sim/interventions/activeFaults.ts'
+import { createFoldCache } from '../../sim/replay/traceFold.ts'
+import type { DesignDocument, Run } from '../../sim/run.ts'
+import { US_PER_S } from '../../sim/time.ts'
+import { formatDuration } from '../../text/durations.ts'
+import type { Language } from '../../text/localizedText.ts'
+import { element, openTag } from '../../text/xmlMarkup.ts'
+import { createConstantPace } from '../frame.ts'
+import { createMomentBuilder } from './moment.ts'
+import { restingAttributesOf } from './paintShapes.ts'
+import { FONT_FAMILY, type SvgImage, writeSvgFile } from './svgFile.ts'
+
+/** The text of theme.css, and the font in base64. An image is always light, whatever the page's theme. */
+export interface Look {
+  readonly css: string
+  readonly font: string
+}
+
+/** Long enough for the rates and the figures to appear. */
+const SHOWN_US = 3 * US_PER_S
+const PADDING = 24
+const LINE_HEIGHT = 22
+const WIDE_FIT = { isTall: false, isCompact: false, spread: { x: 0.4, y: 0.4 } }
+
+const CAPTIONS = {
+  en: (time: string, seed: number) => `Simulated by Faultline for ${time}, without faults, with seed ${seed}`,
+  fr: (time: string, seed: number) => `Simulation Faultline de ${time}, sans panne, avec la graine ${seed}`,
+}
+
+/** The run that an image shows. Only the design and the seed of `run` matter. */
+export function imageRunOf({ engine, pattern, variant, seed, design }: Run): Run {
+  return { engine, pattern, variant, seed, design, parameters: {}, interventions: [], until: SHOWN_US }
+}
+
+export function drawDesignImage(recorded: RecordedRun, lang: Language, { css, font }: Look): SvgImage {
+  const { run, pattern } = recorded
+  const picture: Picture<unknown> = pictureOf(run.design as DesignDocument)
+  const moment = lastMomentOf(picture, recorded, lang)
+  const content = sizeOf(picture.scene({ ...moment, ...WIDE_FIT }).content({ ...WIDE_FIT, moment }).extent)
+  const title = pattern.card.title[lang]
+  const caption = CAPTIONS[lang](formatDuration(moment.t)[lang], run.seed)
+  const { shapes, ...area } = createComposer(picture)(moment, {
+    width: Math.ceil(Math.max(content.width, textWidthOf(title, 'title'), textWidthOf(caption, 'note'))) + 2 * PADDING,
+    height: Math.ceil(content.height) + 2 * PADDING,
+    maxScale: 1,
+  })
+  // The picture shortens long names, and a reader cannot point at them as in the page.
+  const fullNames = requireDesign(run.design)
+    .components.map(({ id, name = id }) => name)
+    .filter((name) => !shapes.some(({ text }) => text?.content.startsWith(name)))
+  const top = PADDING + LINE_HEIGHT
+  const notes = [...fullNames, caption].map((note, index) =>
+    lineOf(note, 'note', top + area.height + index * LINE_HEIGHT),
+  )
+  const size = {
+    width: Math.ceil(Math.max(area.width, ...fullNames.map((name) => textWidthOf(name, 'note') + 2 * PADDING))),
+    height: Math.ceil(top + area.height + notes.length * LINE_HEIGHT),
+  }
+  const colourOf = lightColoursOf(css)
+  const layered = LAYERS.flatMap((layer) => shapes.filter((shape) => shape.layer === layer))
+  const all = [lineOf(title, 'title', PADDING), ...layered.map((shape) => ({ ...shape, y: shape.y + top })), ...notes]
+  const svg = writeSvgFile(size, font, [
+    element('title', {}, title),
+    element('desc', {}, picture.describe(moment)),
+    element('rect', { ...size, fill: colourOf('var(--paper)'), stroke: 'none' }),
+    openTag('g', {
+      'font-family': `${FONT_FAMILY}, Arial, DejaVu Sans, sans-serif`,
+      'stroke-linecap': 'round',
+      'stroke-linejoin': 'round',
+    }),
+    ...all.map((shape) => printShape(shape, colourOf)),
+    '</g>',
+  ])
+  return { svg, ...size }
+}
+
+/** Leaves out the messages in flight, which mean nothing in a still image. */
+function lastMomentOf(picture: Picture<unknown>, recorded: RecordedRun, lang: Language): Moment {
+  const { run, pattern, recording, frontier } = recorded
+  const { variant, parameters: settings } = run
+  const t = Math.min(run.until, frontier)
+  const snapshot = recording.snapshotAt(t)
+  const fold = picture.fold?.(settings, variant)
+  const folded = fold && createFoldCache(fold)(recording.events, snapshot.index)
+  const subject = { patternStyles: pattern, topology: pattern.topology(settings, variant, run.seed), settings, variant }
+  const frame = {
+    t,
+    snapshot: { ...snapshot, flights: new Map(), lostMessages: [] },
+    events: [],
+    faults: faultsAt([], t),
+    pace: createConstantPace(1),
+    playing: false,
+  }
+  return createMomentBuilder({ ...subject, lang, highlighted: [], hidden: [], reducesMotion: true })(frame, folded)
+}
+
+function lineOf(content: string, style: TextStyle, y: number): Shape {
+  const fill = style === 'title' ? 'var(--ink)' : 'var(--ink-soft)'
+  const text = { content, style, anchor: 'start', hasHalo: false } as const
+  return { key: content, layer: 'text', parts: [], x: PADDING, y, fill, text }
+}
+
+/** Returns a function that resolves a colour such as `var(--ink)`, since most viewers know no CSS variables. */
+function lightColoursOf(css: string): (colour: string) => string {
+  const declarations = [...css.matchAll(/(--[\w-]+): light-dark\((#\w+),/g)]
+  const colours = new Map(declarations.map(([, name, light]) => [`var(${name})`, light]))
+  return (colour) => colours.get(colour) ?? colour
+}
+
+function printShape(shape: Shape, colourOf: (colour: string) => string): string {
+  const { text, fill = 'none', stroke = 'none' } = shape
+  const attributes = { ...restingAttributesOf(shape), 'data-part': undefined, fill: colourOf(fill) }
+  if (!text) return element('path', { ...attributes, stroke: colourOf(stroke) })
+  // Viewers that follow SVG 1.1 know only whole hundreds as weights, and no `paint-order` to put a halo behind its text.
+  const letters = { ...attributes, 'font-weight': Math.floor(TEXT_STYLES[text.style].weight / 100) * 100 }
+  const halo = text.hasHalo ? element('text', { ...letters, stroke: colourOf('var(--paper)') }, text.content) : ''
+  return halo + element('text', { ...letters, stroke: 'none' }, text.content)
+}
