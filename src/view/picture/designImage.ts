@@ -120,8 +120,11 @@ function lightColoursOf(css: string): (colour: string) => string {
 
 function printShape(shape: Shape, colourOf: (colour: string) => string): string {
   const { text, fill = 'none', stroke = 'none' } = shape
-  const attributes = { ...restingAttributesOf(shape), 'data-part': undefined, fill: colourOf(fill) }
-  if (!text) return element('path', { ...attributes, stroke: colourOf(stroke) })
+  const { opacity, 'data-part': _, ...geometry } = restingAttributesOf(shape)
+  // Given a plain `opacity`, ImageMagick fills a line that has no fill.
+  const attributes = { ...geometry, fill: colourOf(fill), 'fill-opacity': fill === 'none' ? undefined : opacity }
+  const strokeOpacity = stroke === 'none' ? undefined : opacity
+  if (!text) return element('path', { ...attributes, stroke: colourOf(stroke), 'stroke-opacity': strokeOpacity })
   // Viewers that follow SVG 1.1 know only whole hundreds as weights, and no `paint-order` to put a halo behind its text.
   const letters = { ...attributes, 'font-weight': Math.floor(TEXT_STYLES[text.style].weight / 100) * 100 }
   const halo = text.hasHalo ? element('text', { ...letters, stroke: colourOf('var(--paper)') }, text.content) : ''
