@@ -76,8 +76,13 @@ test('limits and defaults are divided, whereas replicas, durations and routes st
   ])
 })
 
+test('a third party’s rate limit is divided too', () => {
+  const { design } = scalingOf(shop(4000, { kind: 'third-party', rateLimit: 100 }))
+  expect(design.components[1]).toMatchObject({ rateLimit: 25 })
+})
+
 test('every number of a component or a connection is either scaled, or known not to grow with the traffic', () => {
-  const unscaled = ['replicas', 'percent', 'attempts', 'failures', 'maxDeliveries', 'window', 'trialCalls']
+  const unscaled = ['replicas', 'max', 'percent', 'attempts', 'failures', 'maxDeliveries', 'window', 'trialCalls']
   const numbers = new Set<string>()
   JSON.stringify([z.toJSONSchema(schema.component), z.toJSONSchema(schema.connection)], (name, value) => {
     if (value?.type === 'number' || value?.type === 'integer') numbers.add(name)

@@ -24,7 +24,7 @@ type Fields = Readonly<Record<string, unknown>>
  * The settings that grow with the traffic, in a component, a connection or a rate limit. Keys and a cache's capacity
  * shrink too, so that each key is requested as often as before. Replicas stay, so that a fault takes the same share.
  */
-export const SCALED_FIELDS = ['rate', 'burst', 'keys', 'workers', 'queue', 'capacity', 'bulkhead']
+export const SCALED_FIELDS = ['rate', 'rateLimit', 'burst', 'keys', 'workers', 'queue', 'capacity', 'bulkhead']
 const RATE_MIN = 0.01
 const TRAFFIC_MAX = 1e9
 /** Rounding that changes a capacity by less than this share is neither avoided nor mentioned. */
@@ -80,9 +80,9 @@ function roundingOf(part: unknown, divisor: number): number {
 function scaleFields(fields: unknown, divisor: number): unknown {
   if (!isFields(fields)) return fields
   return mapValues(fields, (value, name) => {
-    if (name === 'rateLimit') return scaleFields(value, divisor)
+    if (name === 'rateLimit' && isFields(value)) return scaleFields(value, divisor)
     if (name === 'breaker') return scaleBreaker(value, divisor)
-    if (name === 'rate') return typeof value === 'number' && value > 0 ? divideRate(value, divisor) : value
+    if (name === 'rate' || name === 'rateLimit') return typeof value === 'number' && value > 0 ? divideRate(value, divisor) : value
     return SCALED_FIELDS.includes(name) && isCount(value) ? divideCount(value, divisor) : value
   })
 }

@@ -9,6 +9,7 @@ import type { Language } from '../../text/localizedText.ts'
 import { rank } from './ranking.ts'
 import { nameRemedies } from './remedies/remedyNames.ts'
 import {
+  describeEnding,
   describeRemedy,
   faultTableOf,
   formatCell,
@@ -31,7 +32,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
 
   function details(heading: string, tried: Case, interventions: readonly string[] = []): string[] {
     if (!hasDetails(tried)) return []
-    const { violations, remedies, mitigations, collapse, limit, obstacle } = tried
+    const { violations, remedies, mitigations, limit, obstacle } = tried
     const hasNoRemedy = remedies.length === 0 && violations.length > 0
     return [
       `### ${escapeMarkdown(heading)}`,
@@ -40,7 +41,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
         `**${escapeMarkdown(texts.missedObjective(titlesOf([objective])))}** ${escapeMarkdown(cause.text[language])}`,
         list(cause.steps.map(({ at, says }) => texts.cause(formatStepTime(at, language), says[language]))),
       ]),
-      ...paragraphs([collapse?.[language], limit !== null && texts.stopped]),
+      ...paragraphs([...describeEnding(tried, language), limit !== null && texts.stopped]),
       remedies.length + mitigations.length > 0 ? `**${texts.remedies}**` : '',
       [
         ...remedies.map((one) => remedyItem(texts.remedy(titlesOf(one.fixes), describeRemedy(one, language)), one)),
@@ -50,7 +51,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
     ]
   }
 
-  const { caption, columns, rows, notes } = faultTableOf(result.faults, language)
+  const { caption, columns, rows, system, notes } = faultTableOf(result, language)
   const tableRows = [
     ['', ...columns],
     ['---', ...columns.map(() => '---')],
@@ -65,6 +66,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
       const name = `${displayName(design, fault.component)} · ${FAULT_NAMES[fault.fault][language]}`
       return details(texts.heading(name, fault.mustSurvive), fault, fault.interventions)
     }),
+    ...result.system.flatMap((fault) => details(texts.heading(fault.title[language], fault.mustSurvive), fault, fault.interventions)),
   ]
   const blocks = [
     `# ${escapeMarkdown(texts.title(design.name))}`,
@@ -76,6 +78,7 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
       link(texts.withoutFaults(formatCell(withoutFaults, language)), withoutFaults.link),
       escapeMarkdown(`${caption} ${texts.cellsAreLinks}`),
       tableRows.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
+      system.map((row) => `- ${texts.cause(escapeMarkdown(row.title), link(row.text, row.link))}`).join('\n'),
       escapeMarkdown(notes.join(' ')),
     ]),
     ...section(texts.headroom, [`${escapeMarkdown(headroom.text[language])} ${link(texts.replayRun, headroom.link)}`]),

@@ -2,36 +2,41 @@
 import { FAULT_NAMES } from '../../designer/kindNames.ts'
 import { printTime } from '../../sim/interventions/syntax/print.ts'
 import { US_PER_MS } from '../../sim/time.ts'
-import { formatClockSeconds } from '../../text/durations.ts'
+import { formatClockSeconds, formatDuration } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
-import { FAULT_FROM_US, FAULT_TO_US, SLOWDOWN } from './faults.ts'
+import { FAULT_FROM_US, SLOWDOWN } from './faults.ts'
 import { layOut, worstViolation } from './ranking.ts'
 import { weakPointsTexts } from './reportTexts.ts'
-import { describeSeverity } from './tableTexts.ts'
-import { type Case, type FaultCase, idsWith, type Remedy, type WeakPoints } from './weakPoints.ts'
+import { describeOutage, describeSeverity } from './tableTexts.ts'
+import { type Case, type FaultCase, idsWith, type Remedy, type SystemCase, type WeakPoints } from './weakPoints.ts'
 
 interface FaultTable {
   readonly caption: string
   readonly columns: readonly string[]
   /** A cell is null if its fault does not apply to the row. */
   readonly rows: readonly { readonly id: string; readonly cells: readonly (Record<'text' | 'link', string> | null)[] }[]
+  readonly system: readonly Record<'title' | 'text' | 'link', string>[]
   readonly notes: readonly string[]
 }
 
-export function faultTableOf(faults: readonly FaultCase[], language: Language): FaultTable {
+export function faultTableOf({ faults, system, faultsEndAt }: WeakPoints, language: Language): FaultTable {
   const texts = weakPointsTexts[language]
   const { rows, columns } = layOut(faults)
+  function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
+    const outage = tried.outageMs === null ? '' : ` ${texts.outage(formatDuration(tried.outageMs * US_PER_MS)[language])}`
+    const cell = formatCell(tried, language) + outage + (tried.collapse ? ' ∞' : '')
+    return { text: tried.mustSurvive ? cell : `(${cell})`, link: tried.link }
+  }
   const cellAt = (id: string, kind: FaultCase['fault']) => {
     const found = faults.find(({ component, fault }) => component === id && fault === kind)
-    if (!found) return null
-    const cell = formatCell(found, language) + (found.collapse ? ' ∞' : '')
-    return { text: found.mustSurvive ? cell : `(${cell})`, link: found.link }
+    return found ? cellOf(found) : null
   }
   return {
-    caption: texts.table(printTime(FAULT_FROM_US), printTime(FAULT_TO_US), SLOWDOWN),
+    caption: texts.table(printTime(FAULT_FROM_US), printTime(faultsEndAt * US_PER_MS), SLOWDOWN),
     columns: columns.map((kind) => FAULT_NAMES[kind][language]),
     rows: rows.map((id) => ({ id, cells: columns.map((kind) => cellAt(id, kind)) })),
-    notes: [texts.legend, ...(faults.every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses])],
+    system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
+    notes: [texts.legend, ...([...faults, ...system].every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses])],
   }
 }
 
@@ -43,6 +48,12 @@ export function formatCell(tried: Case, language: Language): string {
   if (worst) return `✗ ${describeSeverity(worst.severity).short[language]}`
   if (untested.length > 0) return `– ${notTested(untested.join(', '))}`
   return idsWith('held', tried).length > 0 ? '✓' : '–'
+}
+
+/** Says how the run ended: in a collapse, or in a recovery while the fault lasted. */
+export function describeEnding({ collapse, outageMs }: Case, language: Language): string[] {
+  const ending = collapse ?? (outageMs === null ? null : describeOutage(outageMs))
+  return ending ? [ending[language]] : []
 }
 
 export function hasDetails({ violations, limit, collapse }: Case): boolean {
@@ -57,9 +68,9 @@ export function describeRemedy({ text, effect }: Remedy, language: Language): st
   return `${text[language]} ${effect[language]}`.trim()
 }
 
-export function formatConclusion({ verdict, withoutFaults, faults }: WeakPoints, language: Language): string {
+export function formatConclusion({ verdict, withoutFaults, faults, system }: WeakPoints, language: Language): string {
   const texts = weakPointsTexts[language]
-  const required = faults.filter(({ mustSurvive }) => mustSurvive)
+  const required = [...faults, ...system].filter(({ mustSurvive }) => mustSurvive)
   if (withoutFaults.violations.length > 0) return `✗ ${texts.fixBaselineFirst}`
   const failedCount = required.filter(({ violations }) => violations.length > 0).length
   if (verdict === 'violated') return `✗ ${texts.missed(failedCount, required.length)}`

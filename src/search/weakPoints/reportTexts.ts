@@ -11,6 +11,7 @@ const en = {
   table: (from: string, to: string, factor: number) =>
     `With a fault from ${from} to ${to}, worst first. Slow means ${factor} times slower.`,
   legend: `A percentage is the success in the worst ${WINDOW_S} s, and a time is the longest wait of a message. ∞: stays down after the fault.\n“Cut off” is shown only where it differs from “Silent”.`,
+  outage: (duration: string) => `for ${duration}`,
   mitigation: (change: string) => `Helps, but is not enough: ${change}`,
   parentheses: 'The design need not survive the faults in parentheses.',
   notTested: (ids: string) => `not tested: ${ids}`,
@@ -49,6 +50,7 @@ const fr: typeof en = {
   table: (from, to, factor) =>
     `Avec une panne de ${from} à ${to}, par gravité décroissante. Un réplica ralenti met ${factor} fois plus de temps.`,
   legend: `Un pourcentage donne la réussite sur les ${WINDOW_S} s les pires, et une durée la plus longue attente d’un message. ∞ : aucun rétablissement.\nL’isolement n’est affiché que s’il diffère du silence.`,
+  outage: (duration) => `durant ${duration}`,
   mitigation: (change) => `Utile, mais insuffisant : ${change}`,
   parentheses: 'L’architecture n’est pas tenue de résister aux pannes entre parenthèses.',
   notTested: (ids) => `non testé : ${ids}`,
