@@ -32,6 +32,16 @@ test('a distant figure has its room but no picture, until the page is printed', 
   expect(await sizes()).toEqual(reserved)
 })
 
+test.describe('in French', () => {
+  test.use({ locale: 'fr-FR' })
+
+  test('a long label wraps, and leaves the choices their room', async ({ page }) => {
+    await page.goto('/#/lesson/service-registry')
+    const choices = page.getByRole('figure').getByRole('group', { name: /Intervalle de rafraîchissement/ })
+    expect(await choices.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+  })
+})
+
 test.describe('with motion', () => {
   test.use(withMotion)
 
