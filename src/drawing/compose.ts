@@ -9,6 +9,7 @@ import { type DrawnLinks, drawLinks } from './links/drawLinks.ts'
 import { createRouter } from './links/router.ts'
 import type { Moment } from './moment.ts'
 import { withoutOverprints } from './overprint.ts'
+import { boxOfCrown } from './parts/node.ts'
 import type { Picture } from './picture.ts'
 import { drawRegions } from './regions.ts'
 import { drawViolationMarks } from './violation/marks.ts'
@@ -93,8 +94,10 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     const places = hasHidden ? new Map([...parts.places].filter(([, place]) => isShown(place))) : parts.places
     drawRegions(canvas, context, scene.regions ?? [], places)
     const globalFaults = moment.faultTags.global.map(({ text }) => text).join(' · ')
+    // In the middle, they would read as the title of whatever is under them.
+    const corner = { x: MARGIN.side, y: MARGIN.top / 2 }
     if (globalFaults !== '')
-      drawText(canvas, 'faults', { x: width / 2, y: MARGIN.top / 2 }, globalFaults, { style: 'note', hue: 'bad' })
+      drawText(canvas, 'faults', corner, globalFaults, { style: 'note', hue: 'bad', anchor: 'start' })
     const sheet = { canvas, shapes, places, ways: parts.ways }
     const {
       links,
@@ -103,7 +106,7 @@ export function createComposer<State>(picture: Picture<State>): Composer<State> 
     } = drawLinks(sheet, context, scene, { router, area: { width, height } })
     const { violationMarks = [] } = moment
     if (violationMarks.length > 0) {
-      const obstacles = shapes.flatMap(({ footprint }) => footprint?.box ?? [])
+      const obstacles = shapes.flatMap((shape) => shape.footprint?.box ?? boxOfCrown(shape) ?? [])
       // A replica is only a lamp, so its mark goes on its stack.
       const placeOf = (id: string) => places.get(places.get(id)?.stack ?? id)
       drawViolationMarks(canvas, violationMarks, { ...moment, ...fit, width, height, obstacles, placeOf })

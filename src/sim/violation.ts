@@ -63,6 +63,8 @@ export interface Labelled {
 
 export interface Mark extends Labelled {
   readonly node: string
+  /** A named part inside the node, such as one request's row. It gets the mark instead, if the picture draws it. */
+  readonly part?: string
 }
 
 export type Diagram = LanesDiagram | QuantityDiagram

@@ -2,11 +2,14 @@
 import { cross } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import type { Shape } from '../../src/drawing/canvas/canvas.ts'
-import { type Box, overlapOf, padBox, sizeOf } from '../../src/drawing/canvas/geometry.ts'
+import { type Box, centreOf, overlapOf, padBox, sizeOf } from '../../src/drawing/canvas/geometry.ts'
 import { createComposer } from '../../src/drawing/compose.ts'
+import { boxOfCrown } from '../../src/drawing/parts/node.ts'
 import { drawDiagram } from '../../src/drawing/violation/drawDiagram.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
+import { required } from '../../src/pattern-parts/accounts/events.ts'
 import { simulateSituation } from '../../src/pattern-parts/testing/simulate.ts'
+import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { accountIn } from '../../src/runs/why/account.ts'
 import { nodeNamer } from '../../src/text/nodeNames.ts'
@@ -42,32 +45,60 @@ function findLayoutProblems(shapes: readonly Shape[], width: number, height: num
   ]
 }
 
-/** Returns the texts of the picture that a mark's tag covers. */
-function findCoveredTexts(shapes: readonly Shape[]): string[] {
-  const isMark = ({ key }: Shape) => key.startsWith('/violation')
-  const tags = shapes.flatMap((shape) => (isMark(shape) && shape.footprint ? shape.footprint.box : []))
+const isMark = ({ key }: Shape) => key.startsWith('/violation')
+const tagsIn = (shapes: readonly Shape[]) => shapes.filter(isMark).flatMap(({ footprint }) => footprint?.box ?? [])
+
+/** Returns the texts and crowns of the picture that a mark's tag covers. */
+function findCovered(shapes: readonly Shape[]): string[] {
+  const tags = tagsIn(shapes)
   return shapes
     .filter((shape) => !isMark(shape))
-    .flatMap(({ text, footprint }) =>
-      text && footprint && tags.some((tag) => overlapOf(tag, footprint.box) > 0) ? text.content : [],
-    )
+    .flatMap((shape) => {
+      const box = shape.text ? shape.footprint?.box : boxOfCrown(shape)
+      return box && tags.some((tag) => overlapOf(tag, box) > 0) ? (shape.text?.content ?? 'a crown') : []
+    })
 }
 
-function playCounterexamples(pattern: Pattern) {
-  return pattern.claims.map((claim) => {
-    const result = simulateSituation(pattern, claim.counterexample)
-    const { run, trace, settings } = result
-    const t = trace.find((event) => event.type === 'claim.violated' && event.claim === claim.id)?.t ?? 0
-    const topology = pattern.topology(settings, run.variant, run.seed)
-    return {
-      ...accountIn(run, pattern, trace, claim),
-      id: claim.id,
-      topology,
-      t,
-      recorded: toRecordedRun(pattern, result),
-    }
-  })
+function playViolation(pattern: Pattern, claim: Pattern['claims'][number], situation = claim.counterexample) {
+  const result = simulateSituation(pattern, situation)
+  const { run, trace, settings } = result
+  const t = trace.find((event) => event.type === 'claim.violated' && event.claim === claim.id)?.t ?? 0
+  const topology = pattern.topology(settings, run.variant, run.seed)
+  return {
+    ...accountIn(run, pattern, trace, claim),
+    id: claim.id,
+    topology,
+    t,
+    recorded: toRecordedRun(pattern, result),
+  }
 }
+
+const playCounterexamples = (pattern: Pattern) => pattern.claims.map((claim) => playViolation(pattern, claim))
+
+/** Draws the first violation of a situation on every stage. */
+async function drawViolation(patternId: string, situation: string) {
+  const pattern = required(await loadPattern(patternId))
+  const picture = required(await loadPicture(patternId))
+  const violated = simulateSituation(pattern, situation).trace.find((event) => event.type === 'claim.violated')
+  const claim = required(pattern.claims.find(({ id }) => id === violated?.claim))
+  const { marks, ...sample } = playViolation(pattern, claim, situation)
+  const moment = { ...createMomentFactory(picture)(sample), violationMarks: marks }
+  return STAGES.map((stage) => createComposer(picture)(moment, stage))
+}
+
+test('the marks of a lost update leave the leaders’ crowns visible', async () => {
+  for (const { shapes } of await drawViolation('multi-leader', 'writes-cross')) {
+    expect(shapes.filter(boxOfCrown)).toHaveLength(2)
+    expect(findCovered(shapes)).toEqual([])
+  }
+})
+
+test('the mark of a failed request is on its own row', async () => {
+  for (const { shapes, places } of await drawViolation('retry', 'retrying-together')) {
+    const outline = shapes.find((shape) => isMark(shape) && shape.key.endsWith('/outline'))
+    expect(outline?.y).toBeCloseTo(centreOf(required(places.get('lane 6')).box).y)
+  }
+})
 
 describe.each(registry)('the counterexamples of $id', ({ id: patternId, load }) => {
   let played: ReturnType<typeof playCounterexamples> | undefined
@@ -84,13 +115,13 @@ describe.each(registry)('the counterexamples of $id', ({ id: patternId, load }) 
     expect(problems).toEqual([])
   })
 
-  test('have marks that cover no text of the picture', async () => {
+  test('have marks that cover no text or crown of the picture', async () => {
     const picture = await loadPicture(patternId)
     const problems = cross(await counterexamples(), LANGUAGES).flatMap(([{ id, marks, ...sample }, lang]) => {
       if (!picture) return []
       const moment = { ...createMomentFactory(picture)(sample, lang), violationMarks: marks }
       return STAGES.flatMap((stage) =>
-        findCoveredTexts(createComposer(picture)(moment, stage).shapes).map(
+        findCovered(createComposer(picture)(moment, stage).shapes).map(
           (text) => `${id}, ${lang}, ${stage.width} px: ${text}`,
         ),
       )

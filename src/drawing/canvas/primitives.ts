@@ -51,7 +51,7 @@ export function drawBox(canvas: Canvas, name: string, box: Box, options: BoxOpti
 }
 
 /** Icons are paths on a grid of this size. */
-const ICON_GRID = 24
+export const ICON_GRID = 24
 
 interface IconOptions extends Partial<Pick<Shape, 'track' | 'layer'>> {
   readonly size: number

@@ -1,6 +1,6 @@
 // A node of the topology. It draws its own name, icon, state and faults, and links attach to it.
 import type { NodeKind, Tone } from '../../pattern-api/role.ts'
-import type { Canvas } from '../canvas/canvas.ts'
+import type { Canvas, Shape } from '../canvas/canvas.ts'
 import {
   addPoints,
   type Box,
@@ -14,7 +14,7 @@ import {
   sizeOf,
 } from '../canvas/geometry.ts'
 import { CROWN_ICON, faultToneOf, kindOf, NODE_ICONS, nodePaintOf, notableToneOf } from '../canvas/nodeLook.ts'
-import { drawBox, drawIcon, textWidthOf } from '../canvas/primitives.ts'
+import { drawBox, drawIcon, ICON_GRID, textWidthOf } from '../canvas/primitives.ts'
 import { NODE_SIZE, RADIUS, SPACE } from '../canvas/style.ts'
 import { type FlowSide, sideIn } from '../layout/form.ts'
 import { column, row } from '../layout/lines.ts'
@@ -216,6 +216,12 @@ function placeInlet({ extent, isHidden, draw }: Measured, body: Box, isTall: boo
 export function drawCrown(canvas: Canvas, box: Box, size: number): void {
   const at = { x: (box.left + box.right) / 2, y: box.top - size / 2 }
   drawIcon(canvas, 'crown', at, CROWN_ICON, { size, colour: 'var(--crown)', isFilled: true })
+}
+
+/** Returns the room that a shape takes, if it is a crown. */
+export function boxOfCrown({ path, x, y, scale = 1 }: Shape): Box | undefined {
+  if (path !== CROWN_ICON) return undefined
+  return { left: x, top: y, right: x + scale * ICON_GRID, bottom: y + scale * ICON_GRID }
 }
 
 export function cornerOf(box: Box, isRound: boolean): Point {

@@ -35,7 +35,7 @@ export function drawViolationMarks(root: Canvas, marks: readonly Mark[], surroun
   const style = isCompact ? 'note' : 'label'
   for (const [index, mark] of marks.entries()) {
     const canvas = root.child(`violation ${index}`)
-    const place = placeOf(mark.node)
+    const place = (mark.part === undefined ? undefined : placeOf(mark.part)) ?? placeOf(mark.node)
     // The tag of a node that the picture leaves out goes at the top, with the node's name.
     const body = place ? padBox(place.box, OUTLINE_GAP) : boxAround({ x: width / 2, y: 0 }, { width: 0, height: 0 })
     if (place && mark.isWrong) {

@@ -21,18 +21,23 @@ export function explainFailedRequest(violation: RetryViolation): Account {
     .all('message.sent')
     .find(({ message }) => message.call === call && isPermanentError(message))
   const { callTimeout, latency } = violation.settings
-  if (!permanent)
-    return {
-      ...explainFailedOperation(violation, [...findBacklog(violation, call), ...findLastFailure(violation, call)]),
-      limit: callTimeout < 2 * latency ? TIMEOUT_TOO_SHORT : undefined,
-    }
+  const account = explainFailedOperation(
+    violation,
+    permanent
+      ? [permanentErrorStep(permanent)]
+      : [...findBacklog(violation, call), ...findLastFailure(violation, call)],
+  )
+  const timeoutLimit = callTimeout < 2 * latency ? TIMEOUT_TOO_SHORT : undefined
   return {
-    ...explainFailedOperation(violation, [permanentErrorStep(permanent)]),
-    limit: {
-      en: 'Retries only help with transient failures. A permanent error comes back on every attempt.',
-      fr: 'Les retries ne remédient qu’aux pannes transitoires. Une erreur permanente revient à chaque tentative.',
-    },
+    ...account,
+    marks: account.marks.map((mark) => ({ ...mark, part: `request ${call}` })),
+    limit: permanent ? ERROR_IS_PERMANENT : timeoutLimit,
   }
+}
+
+const ERROR_IS_PERMANENT = {
+  en: 'Retries only help with transient failures. A permanent error comes back on every attempt.',
+  fr: 'Les retries ne remédient qu’aux pannes transitoires. Une erreur permanente revient à chaque tentative.',
 }
 
 const TIMEOUT_TOO_SHORT = {

@@ -87,7 +87,9 @@ export function lanes(props: Props): Part {
   const all = marks.map((own, index) => {
     const firstNamed = Math.max(1, ...marks.slice(0, index).map(({ length }) => length))
     const size = count === LANES ? 28 : 44
-    return named(`lane ${index}`, lane({ request: requests[index], marks: own, spanUs, firstNamed, size }))
+    const request = requests[index]
+    const part = lane({ request, marks: own, spanUs, firstNamed, size })
+    return named(`lane ${index}`, request ? named(`request ${request.call}`, part) : part)
   })
   const content = column([...all, note(TIME[props.lang])])
   return count === LANES ? named('lanes', content) : content
