@@ -25,8 +25,8 @@ export const figureChecks: FigureChecks = [
     },
     {
       says: 'its new slot is filled',
-      press: 'do c1 upgrade',
-      holds: (end) => lastReading(end, 'c1')?.taken?.currency === 'EUR',
+      press: 'do c1 upgrade at 2.9s',
+      holds: (end) => lastReading(end, 'c1')?.taken?.currency === 'EUR' && rejectedBy(end, 'c1') === 0,
     },
   ],
   [

@@ -87,10 +87,12 @@ function server(props: Props & Form, id: string): Part {
   const waiting = loadOf(folded.jobs, id).queue
   const isBottleneck = waiting.length >= BOTTLENECK_QUEUE
   const isReplica = /^p\d/.test(id)
+  // Hidden orders keep no room, or the server's note would seem to belong to the next server.
+  const showsOrders = variant === 'migration' && ORDER_OWNERS.includes(id) && !props.hidden.includes('orders')
   return node(id, {
     shortName: isReplica ? id.slice(1) : undefined,
     holds: modulesOf(props, id),
-    beside: variant === 'migration' && ORDER_OWNERS.includes(id) && storedOrders(props, id),
+    beside: showsOrders && storedOrders(props, id),
     // Requests that are sent by hand rarely wait.
     inlet:
       settings.requestRate > 0 && queue({ tokens: waiting.map((job) => tokenOf(props, job)), capacity: QUEUE_SIZE }),

@@ -24,6 +24,7 @@ import {
 import { bucketCapacity } from '../../../pattern-parts/algorithms/rateLimiting.ts'
 import { loadOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { pluralize } from '../../../text/pluralize.ts'
 import { decisionsFold } from '../claims/decisions.ts'
 import { isBucket, limitsOf, type RateLimiterSettings } from '../parameters.ts'
 import { type RateLimiterTrace, timers } from '../protocol/trace.ts'
@@ -34,8 +35,8 @@ import { windows } from './windows.ts'
 const TEXTS = {
   off: { en: 'off', fr: 'désactivé' },
   perSecond: { en: 'per second', fr: 'par seconde' },
-  admitted: { en: 'admitted', fr: 'admises' },
-  rejected: { en: 'rejected', fr: 'rejetées' },
+  admitted: (count: number) => ({ en: 'admitted', fr: pluralize('fr', count, 'admise', 'admises') }),
+  rejected: (count: number) => ({ en: 'rejected', fr: pluralize('fr', count, 'rejetée', 'rejetées') }),
   drip: { en: 'tokens', fr: 'jetons' },
   tokens: { en: 'Tokens in the bucket:', fr: 'Jetons dans le seau :' },
   delayed: { en: 'Requests in the bucket:', fr: 'Requêtes dans le seau :' },
@@ -87,7 +88,8 @@ function service({ folded, settings }: Props): Part {
 function total({ folded, lang }: Props, id: 'admitted' | 'rejected'): Part {
   const count = folded.decisions[id]
   const tone = id === 'rejected' && count > 0 ? 'bad' : undefined
-  return figure(`${id} count`, { value: String(count), name: TEXTS[id][lang], tone, longest: '000', align: 'middle' })
+  const name = TEXTS[id](count)[lang]
+  return figure(`${id} count`, { value: String(count), name, tone, longest: '000', align: 'middle' })
 }
 
 function client(props: Props): Part {
@@ -138,7 +140,7 @@ function describe(props: Props): string {
   const { admitted, rejected } = folded.decisions
   const state = settings.limiter ? describeGauge(props) : `${nameOf('limiter')} ${TEXTS.off[lang]}`
   const queued = `${TEXTS.queued[lang]} ${loadOf(folded.jobs, 'service').queue.length}`
-  return `${state}. ${admitted} ${TEXTS.admitted[lang]}, ${rejected} ${TEXTS.rejected[lang]}. ${queued}.`
+  return `${state}. ${admitted} ${TEXTS.admitted(admitted)[lang]}, ${rejected} ${TEXTS.rejected(rejected)[lang]}. ${queued}.`
 }
 
 function fold(settings: RateLimiterSettings, variant: string): TraceFold<Traffic, RateLimiterTrace> {

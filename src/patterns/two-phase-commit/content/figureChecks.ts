@@ -56,7 +56,11 @@ export const figureChecks: FigureChecks<TwoPhaseTrace> = [
       says: 'the last one has waited too long and aborts',
       holds: ({ metrics }) => metrics.committed === 4 && metrics.aborted === 1,
     },
-    { says: 'all five commit', set: { lockTimeout: 250 }, holds: ({ metrics }) => metrics.committed === 5 },
+    {
+      says: 'all five commit',
+      set: { lockTimeout: 250 },
+      holds: (end) => end.metrics.committed === 5 && countLockedBy(end, 't5') === 0,
+    },
   ],
   [
     { says: 'Bank A acknowledge the abort', holds: (end) => bothBanksAre('aborted')(end) && countAcks(end) === 1 },
