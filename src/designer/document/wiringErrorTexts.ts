@@ -10,6 +10,7 @@ type Kind = Component['kind']
 
 const KINDS: Readonly<Record<Kind, LocalizedText>> = {
   client: { en: 'a client', fr: 'un client' },
+  cdn: { en: 'a CDN', fr: 'un CDN' },
   gateway: { en: 'a gateway', fr: 'une passerelle' },
   'load-balancer': { en: 'a load balancer', fr: 'un répartiteur de charge' },
   service: { en: 'a service', fr: 'un service' },
@@ -17,10 +18,12 @@ const KINDS: Readonly<Record<Kind, LocalizedText>> = {
   database: { en: 'a database', fr: 'une base de données' },
   queue: { en: 'a queue', fr: 'une file de messages' },
   worker: { en: 'a worker', fr: 'un worker' },
+  'third-party': { en: 'a third party', fr: 'un service tiers' },
 }
 
 /** How to use the kinds of component that are not simply called. */
 const USAGE: Readonly<Partial<Record<Kind, LocalizedText>>> = {
+  cdn: { en: ' Only a client can call a CDN.', fr: ' Seul un client peut appeler un CDN.' },
   cache: {
     en: ' A service or a worker uses a cache in a step such as {"call": "db", "cache": "cache"}.',
     fr: ' Un service ou un worker utilise un cache dans une étape comme {"call": "db", "cache": "cache"}.',
@@ -37,8 +40,8 @@ const USAGE: Readonly<Partial<Record<Kind, LocalizedText>>> = {
 
 export function tooManyNodes(nodes: number): LocalizedText {
   return {
-    en: `The clients and replicas add up to ${nodes} nodes, but a design can have at most ${NODES_MAX}.`,
-    fr: `Les clients et les réplicas totalisent ${nodes} nœuds, mais une architecture est limitée à ${NODES_MAX}.`,
+    en: `The clients and replicas add up to ${nodes} nodes, but a design can have at most ${NODES_MAX}. An autoscaler counts at its maximum.`,
+    fr: `Les clients et les réplicas totalisent ${nodes} nœuds, mais une architecture est limitée à ${NODES_MAX}. En cas d’autoscaling, c’est le maximum qui compte.`,
   }
 }
 

@@ -38,14 +38,14 @@ export function watchNewBacklog(design: Design, before: Design): Design {
   return { ...design, objectives: [...objectives, backlog] }
 }
 
-/** True if the design has the client, route, queue or database that the objective is about. */
+/** True if the design has the client, route, queue or store that the objective is about. */
 export function hasSubject({ components }: Design, objective: Objective): boolean {
   const matching = (kind: Component['kind'], id?: string) =>
     components.filter((component) => component.kind === kind && component.id === (id ?? component.id))
-  if (objective.kind === 'no-duplicate-write' || objective.kind === 'database-calls')
-    return matching('database').length > 0
+  if (objective.kind === 'no-duplicate-write' && matching('third-party').length > 0) return true
   if (objective.kind === 'no-lost-message') return matching('queue').length > 0
   if (objective.kind === 'backlog') return matching('queue', objective.queue).length > 0
+  if (objective.kind !== 'success' && objective.kind !== 'recovery') return matching('database').length > 0
   const { client, route } = objective
   return matching('client', client).some((sender) => route === undefined || routesOf(sender).includes(route))
 }

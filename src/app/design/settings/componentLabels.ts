@@ -1,5 +1,15 @@
 // The fields of each kind of component: the few that matter most, and those that are folded away.
-import type { CallStep, Component, LoadBalancer, Server, Step } from '../../../designer/design.ts'
+import type {
+  Autoscale,
+  Cache,
+  CallStep,
+  Component,
+  Database,
+  Failover,
+  LoadBalancer,
+  Server,
+  Step,
+} from '../../../designer/design.ts'
 import type { FieldLabels } from './fields/Fields.tsx'
 
 const SIZE = {
@@ -46,7 +56,14 @@ const DETAILS: FieldLabels<Server> = {
   },
 }
 
+const CACHING: FieldLabels<Cache> = {
+  ttlMs: { en: 'Time to live (TTL)', fr: 'Durée de vie (TTL)', unit: 'ms' },
+  capacity: { en: 'Capacity (keys)', fr: 'Capacité (clés)' },
+  warm: { en: 'Warm at the start', fr: 'Préchauffé au départ' },
+}
+
 const { replicas, workers, timeMs } = SIZE
+const { errorPercent, ...CAPACITY_DETAILS } = DETAILS
 const RELAY_DETAILS = { workers, timeMs, ...DETAILS }
 
 export const COMPONENT_LABELS: {
@@ -58,6 +75,22 @@ export const COMPONENT_LABELS: {
       keys: { en: 'Distinct keys', fr: 'Clés distinctes' },
       hotKeyPercent: { en: 'Share of the hot key', fr: 'Part de la clé chaude', unit: '%' },
     },
+  },
+  cdn: {
+    main: {
+      ...CACHING,
+      staleIfErrorMs: {
+        en: 'Serve stale on error',
+        fr: 'Copie périmée si erreur',
+        unit: 'ms',
+        whenEmpty: { en: 'never', fr: 'jamais' },
+        help: {
+          en: 'If the origin fails or times out, it serves an entry that expired at most this long ago (stale-if-error).',
+          fr: 'Si l’origine échoue ou dépasse le timeout, il sert une entrée expirée depuis ce délai au plus (stale-if-error).',
+        },
+      },
+    },
+    more: { replicas, ...RELAY_DETAILS },
   },
   gateway: { main: { replicas }, more: RELAY_DETAILS },
   'load-balancer': {
@@ -78,11 +111,7 @@ export const COMPONENT_LABELS: {
   },
   service: { main: SIZE, more: DETAILS },
   cache: {
-    main: {
-      ttlMs: { en: 'Time to live (TTL)', fr: 'Durée de vie (TTL)', unit: 'ms' },
-      capacity: { en: 'Capacity (keys)', fr: 'Capacité (clés)' },
-      warm: { en: 'Warm at the start', fr: 'Préchauffé au départ' },
-    },
+    main: CACHING,
     more: { replicas: { en: 'Replicas (shards)', fr: 'Réplicas (shards)' }, ...RELAY_DETAILS },
   },
   database: {
@@ -90,8 +119,8 @@ export const COMPONENT_LABELS: {
       replicas: {
         ...replicas,
         help: {
-          en: 'Writes go to the first replica, and reads to any.',
-          fr: 'Les écritures vont au premier réplica, et les lectures à n’importe lequel.',
+          en: 'Writes go to the primary, and reads to any replica.',
+          fr: 'Les écritures vont au primaire, et les lectures à n’importe quel réplica.',
         },
       },
       workers,
@@ -130,6 +159,64 @@ export const COMPONENT_LABELS: {
     },
     more: DETAILS,
   },
+  'third-party': {
+    main: {
+      timeMs: { en: 'Average response time', fr: 'Temps moyen de réponse', unit: 'ms' },
+      errorPercent,
+      rateLimit: {
+        en: 'Rate limit',
+        fr: 'Limite de débit',
+        unit: '/s',
+        whenEmpty: { en: 'none', fr: 'aucune' },
+        help: {
+          en: 'It rejects the calls beyond this rate, as with HTTP 429.',
+          fr: 'Il rejette les appels au-delà de ce débit, comme avec le code HTTP 429.',
+        },
+      },
+    },
+    more: { workers: { en: 'Max concurrent calls', fr: 'Appels simultanés (max.)' }, ...CAPACITY_DETAILS },
+  },
+}
+
+export const AUTOSCALE_LABELS: Required<FieldLabels<Autoscale>> = {
+  max: { en: 'Max replicas', fr: 'Réplicas (max.)' },
+  targetPercent: {
+    en: 'Target utilisation',
+    fr: 'Utilisation cible',
+    unit: '%',
+    help: {
+      en: 'The share of busy workers that it aims for.',
+      fr: 'Part de workers occupés qu’il cherche à maintenir.',
+    },
+  },
+  startMs: { en: 'Start time of a replica', fr: 'Démarrage d’un réplica', unit: 'ms' },
+  periodMs: { en: 'Decision interval', fr: 'Intervalle de décision', unit: 'ms' },
+  stabilizeMs: {
+    en: 'Scale-down delay',
+    fr: 'Délai avant réduction',
+    unit: 'ms',
+    help: {
+      en: 'A replica is removed only if no decision in this time has needed it (stabilisation window).',
+      fr: 'Un réplica n’est retiré que s’il est resté superflu pendant tout ce délai (fenêtre de stabilisation).',
+    },
+  },
+}
+
+export const FAILOVER_LABELS: Required<FieldLabels<Failover>> = {
+  detectMs: {
+    en: 'Detection time',
+    fr: 'Délai de détection',
+    unit: 'ms',
+    help: {
+      en: 'How long a replica must be silent before it is given up.',
+      fr: 'Durée de silence au-delà de laquelle un réplica est considéré comme perdu.',
+    },
+  },
+  promoteMs: { en: 'Promotion time', fr: 'Durée de la promotion', unit: 'ms' },
+}
+
+export const LAG_LABELS: FieldLabels<Database> = {
+  lagMs: { en: 'Replication lag', fr: 'Retard de réplication', unit: 'ms' },
 }
 
 export const HEALTH_CHECK_LABELS: Required<FieldLabels<NonNullable<LoadBalancer['healthCheck']>>> = {

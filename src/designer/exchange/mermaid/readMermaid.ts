@@ -163,6 +163,7 @@ function guessKind({ id, shape = '' }: FlowNode, lines: readonly string[]): Kind
 /** How far a kind usually is from the users. */
 const DEPTH: Readonly<Record<Kind, number>> = {
   client: 0,
+  cdn: 1,
   gateway: 1,
   'load-balancer': 1,
   service: 1,
@@ -170,6 +171,7 @@ const DEPTH: Readonly<Record<Kind, number>> = {
   worker: 3,
   cache: 4,
   database: 5,
+  'third-party': 5,
 }
 
 const CONSUMING = /^(?:(?:consume|subscribe|poll|pull|read|listen|receive|dequeue)s?|consomme|lit|ecoute|s abonne)\b/

@@ -6,12 +6,13 @@ import type { Kind } from '../sketch/sketch.ts'
 import { escapeLabel } from './labels.ts'
 
 export const MERMAID_OMISSIONS: LocalizedText = {
-  en: 'A flowchart leaves out traffic, capacities, timings, routes, policies and objectives. The JSON file keeps them.',
-  fr: 'Un diagramme omet le trafic, les capacités, les durées, les routes, les politiques et les objectifs. Le fichier JSON les conserve.',
+  en: 'A flowchart leaves out traffic, capacities, timings, routes, policies, zones, failover, autoscaling and objectives. The JSON file keeps them.',
+  fr: 'Un diagramme omet le trafic, les capacités, les durées, les routes, les politiques, les zones, le basculement, l’autoscaling et les objectifs. Le fichier JSON les conserve.',
 }
 
 const BRACKETS: Readonly<Record<Kind, readonly [string, string]>> = {
   client: ['([', '])'],
+  cdn: ['>', ']'],
   gateway: ['{{', '}}'],
   'load-balancer': ['[/', '\\]'],
   service: ['[', ']'],
@@ -19,6 +20,7 @@ const BRACKETS: Readonly<Record<Kind, readonly [string, string]>> = {
   database: ['[(', ')]'],
   queue: ['[[', ']]'],
   worker: ['(', ')'],
+  'third-party': ['[/', '/]'],
 }
 
 const classOf = (kind: string): string => `faultline-${kind}`

@@ -19,7 +19,7 @@ const PRODUCTS: Partial<Record<Kind, RegExp>> = {
     qdrant`),
 }
 
-const ROLES: Record<Kind, RegExp> = {
+const ROLES: Record<Exclude<Kind, 'cdn' | 'third-party'>, RegExp> = {
   client:
     anyOf(`client user customer visitor browser mobile mobile.app client.app client.application i.?os i.?os.app android android.app internet utilisateur
     navigateur shopper customer.app user.app`),
