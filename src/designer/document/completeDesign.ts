@@ -43,9 +43,7 @@ export function routesBehind(id: string, design: AnyDesign): string[] {
   const target = findComponent(design, targetsOf(design, id)[0])
   if (!target) return [DEFAULT_ROUTE]
   if (routesOf(target).length > 0) return routesOf(target)
-  return target.kind === 'gateway' || target.kind === 'load-balancer'
-    ? routesBehind(target.id, design)
-    : [DEFAULT_ROUTE]
+  return ['cdn', 'gateway', 'load-balancer'].includes(target.kind) ? routesBehind(target.id, design) : [DEFAULT_ROUTE]
 }
 
 function completeComponent(component: ParsedComponent, design: ParsedDesign): Component {
