@@ -1,5 +1,5 @@
 // Lists what the components of a design say about each other. It works on a design before and after its completion.
-import type { CallStep, Connection, PublishStep, Step } from '../design.ts'
+import type { CallStep, Client, Connection, Design, PublishStep, Step } from '../design.ts'
 import type { Path } from './problem.ts'
 import type { ParsedComponent, ParsedDesign } from './schema.ts'
 
@@ -78,6 +78,10 @@ export function findComponent<C extends AnyComponent>(
 /** Returns the components that have a listed connection to `id`. */
 export function sourcesOf({ connections }: AnyDesign, id: string): string[] {
   return connections.filter(({ to }) => to === id).map(({ from }) => from)
+}
+
+export function clientsOf({ components }: Design): Client[] {
+  return components.filter((component) => component.kind === 'client')
 }
 
 /** Returns the name that users see. */

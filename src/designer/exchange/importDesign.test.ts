@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import type { Design } from '../design.ts'
 import { confirmGuess } from '../document/guesses.ts'
 import { writeDesign } from '../document/writeDesign.ts'
 import { editComponent } from '../editing/changes.ts'
@@ -129,4 +130,63 @@ test('the ids, and so the runs, do not depend on the language of the import', ()
   const idsIn = (lang: 'en' | 'fr') => importDesign('graph LR\nAPI --> DB', lang).design?.components.map(({ id }) => id)
   expect(idsIn('fr')).toEqual(['users', 'api', 'db'])
   expect(idsIn('en')).toEqual(idsIn('fr'))
+})
+
+describe('CDNs and third parties', () => {
+  test.each([
+    ['User --> x[CloudFront] --> LB --> API', 'cdn'],
+    ['x[Fastly] --> API', 'cdn'],
+    ['User --> x[CDN] --> API & Web', 'gateway'],
+    ['User --> x[CDN] --> S3', 'gateway'],
+    ['User --> Web --> x[Akamai] --> API', 'service'],
+    ['User --> x[CDN purge service] --> API', 'service'],
+    ...['Stripe', 'PayPal API', 'SMS gateway (Twilio)', 'External tax service', 'Banque externe'].map((name) => [
+      `User --> API --> x["${name}"]`,
+      'third-party',
+    ]),
+    ...['Stripe adapter', 'SendGrid service', 'External API connector', 'Payments'].map((name) => [
+      `User --> API --> x[${name}]`,
+      'service',
+    ]),
+    ['User --> API --> x[Stripe × 2]', 'service'],
+    ['User --> API --> x[Stripe] --> DB', 'service'],
+    ['User --> GW --> x[External API]', 'service'],
+    ['User --> API --> x[(External system)]', 'database'],
+  ])('in %s, x is a %s', (body, kind) => {
+    const { design, sourceKeys = [] } = importDesign(`graph LR\n${body}`, 'en')
+    expect(design?.components[sourceKeys.indexOf('x')]?.kind).toBe(kind)
+    expect(design?.connections.length).toBeGreaterThanOrEqual(body.split('-->').length - 1)
+  })
+
+  test('a container is a third party only if it is a mock', () => {
+    const { kinds } = imported(`services:
+  cdn: { image: nginx, ports: [80], depends_on: [api] }
+  api: { build: ., depends_on: [stripe, twilio] }
+  stripe: { image: stripe/stripe-mock }
+  twilio: { build: ./twilio }`)
+    expect(kinds).toMatchObject({ cdn: 'cdn', stripe: 'third-party', twilio: 'service' })
+  })
+
+  test('they meet the objective without a fault, and the CDN does not hide the loss of its origin', () => {
+    const { design, notes } = chart('User --> CDN --> API --> Stripe')
+    const verdictsOf = (tested: Design, ...interventions: string[]) =>
+      Object.values(
+        runDesign({ ...writeDesign(tested), objectives: [{ kind: 'success' }] }, { untilMs: 12_000, interventions })
+          .verdicts,
+      )
+    const onlyReads = editComponent(design, 'user', { routes: { read: 1 }, writes: [], keys: 1 })
+    expect(notes).toContain('CDN: The file does not say')
+    expect(verdictsOf(design)).not.toContain('violated')
+    expect(verdictsOf(onlyReads, 'crash api at 2s')).toContain('violated')
+  })
+
+  test('can be chosen by the user, even against the arrows', () => {
+    const kinds = new Map([
+      ['Edge', 'cdn'],
+      ['b', 'third-party'],
+    ] as const)
+    const { wiring, notes } = imported('graph LR\nEdge --> API --> b[Bank × 2] --> API', { kinds })
+    expect(wiring).toEqual(['API > Bank', 'Edge > API', 'Users > Edge'])
+    expect(notes).toContain('Bank → API: A third party makes no calls')
+  })
 })

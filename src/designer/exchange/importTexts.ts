@@ -110,6 +110,10 @@ export const storeCallsNothing: LocalizedText = {
   en: 'Databases and caches make no calls. To model replication, raise their number of replicas.',
   fr: 'Les bases de données et les caches n’émettent aucun appel. Pour modéliser la réplication, augmentez leur nombre de réplicas.',
 }
+export const thirdPartyCallsNothing: LocalizedText = {
+  en: 'A third party makes no calls. To model its webhooks, add a client.',
+  fr: 'Un service tiers n’émet aucun appel. Pour modéliser ses webhooks, ajoutez un client.',
+}
 export const onlyDesignOfRun: LocalizedText = {
   en: 'Only the design is imported. To replay the run with its faults, open it instead.',
   fr: 'Seule l’architecture est importée. Pour rejouer l’exécution avec ses pannes, ouvrez-la directement.',
@@ -200,6 +204,10 @@ export const queuePerWorker: LocalizedText = {
 export const sharedQueue: LocalizedText = {
   en: 'There is no room for one queue per worker. These workers share its messages, so the loss of one may go unnoticed.',
   fr: 'Faute de place pour une file par worker, ceux-ci se partagent les messages. La perte de l’un d’eux peut donc passer inaperçue.',
+}
+export const cdnCachesNothing: LocalizedText = {
+  en: 'The file does not say what this CDN caches, so requests go on to its origin until you raise its time to live.',
+  fr: 'Le fichier ne dit pas ce que ce CDN met en cache. Les requêtes vont donc à son origine tant que vous n’augmentez pas la durée de vie (TTL).',
 }
 export const assumedRead: LocalizedText = {
   en: 'This route is assumed only to read. If it writes, say so in the client’s settings.',

@@ -1,9 +1,9 @@
 // Rewrites what people commonly draw into what a design allows. Each rule relies on those before it.
 import type { Language } from '../../../text/localizedText.ts'
-import * as texts from '../importTexts.ts'
 import type { Sketch } from '../sketch/sketch.ts'
 import { lookAside, readFromStore, settleCache, settleProxy, skipResponses } from './callRules.ts'
 import { settleClient, skipIdleClient, splitClient, withClients } from './clientRules.ts'
+import { findCdn, findThirdParty } from './providerRules.ts'
 import {
   addConsumers,
   findConsumer,
@@ -28,9 +28,10 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     skipEchoes,
     addConsumers,
     lookAside,
+    findThirdParty,
     settleProxy,
     settleCache,
     splitClient,
   ]
-  return applyRule(withClients(rules.reduce(applyRule, sketch), texts.users[lang]), splitQueue)
+  return [findCdn, splitQueue].reduce(applyRule, withClients(rules.reduce(applyRule, sketch), lang))
 }

@@ -1,3 +1,4 @@
+import type { Language } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import {
   adapted,
@@ -27,7 +28,7 @@ export const skipIdleClient: Rule = (box, sketch) => {
 }
 
 export const splitClient: Rule = (box, sketch) => {
-  const targets = targetsOf(sketch, box).filter((target) => isCallable(target) || target.kind === 'queue')
+  const targets = targetsOf(sketch, box).filter((target) => isCallable(target) || is('cdn', 'queue')(target))
   if (box.kind !== 'client' || targets.length < 2) return null
   const others = targets.slice(1)
   const clientOf = (target: Box) => ({ ...box, key: `${box.key}\n${target.key}`, name: `${box.name} (${target.name})` })
@@ -40,23 +41,21 @@ export const splitClient: Rule = (box, sketch) => {
 }
 
 /** If nothing sends requests, each entrance of the system gets a client. */
-export function withClients(sketch: Sketch, name: string): Sketch {
+export function withClients(sketch: Sketch, lang: Language): Sketch {
   const sends = (box: Box) => box.kind === 'client' && (box.isExact || targetsOf(sketch, box).length > 0)
   if (sketch.boxes.some(sends)) return sketch
   const entrances = entrancesOf(sketch)
   return entrances.reduce((current, box) => {
-    const client: Box = {
-      key: `\n${box.key}`,
-      name: entrances.length > 1 ? `${name} (${box.name})` : name,
-      kind: 'client',
-    }
+    const suffix = entrances.length > 1 ? ` (${box.name})` : ''
+    // An id chooses its node's random stream, so it must not depend on the language.
+    const client: Box = { key: `\n${box.key}`, id: `users${suffix}`, name: texts.users[lang] + suffix, kind: 'client' }
     const notes = [adapted(box.name, texts.addedClient)]
     return applyChange(current, box, { boxes: [client, box], added: [arrowBetween(client, box)], notes })
   }, sketch)
 }
 
 function entrancesOf(sketch: Sketch): Box[] {
-  const servers = sketch.boxes.filter((box) => isProxy(box) || box.kind === 'service')
+  const servers = sketch.boxes.filter((box) => isProxy(box) || is('cdn', 'service')(box))
   const uncalled = servers.filter((box) => sourcesOf(sketch, box).length === 0)
   const choices = [
     uncalled.filter(({ isPublic }) => isPublic),

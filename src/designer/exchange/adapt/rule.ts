@@ -47,7 +47,7 @@ export const is =
   (box: Box) =>
     kinds.includes(box.kind)
 export const isProxy = is('gateway', 'load-balancer')
-export const isCallable = is('gateway', 'load-balancer', 'service', 'database')
+export const isCallable = is('gateway', 'load-balancer', 'service', 'database', 'third-party')
 
 export function convert(box: Box, kind: Kind, why: LocalizedText): Change | null {
   return box.isKindChosen ? null : { boxes: [{ ...box, kind }], notes: [adapted(box.name, why)] }

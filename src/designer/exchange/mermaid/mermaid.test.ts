@@ -150,6 +150,22 @@ describe('an exported flowchart', () => {
     expect(imported(text)).toMatchObject({ ...outlineOf(design), design: { name } })
   })
 
+  test('keeps a CDN and a third party, whatever their names', () => {
+    const design = designOf({
+      components: [
+        { id: 'users', kind: 'client' },
+        { id: 'edge', kind: 'cdn', replicas: 2 },
+        { id: 'api', kind: 'service', routes: { read: [{ call: 'db' }] } },
+        { id: 'db', kind: 'third-party' },
+      ],
+      connections: [
+        { from: 'users', to: 'edge' },
+        { from: 'edge', to: 'api' },
+      ],
+    })
+    expect(imported(writeMermaid(design, 'en'))).toMatchObject({ ...outlineOf(design), notes: '' })
+  })
+
   test('keeps a call that bypasses a load balancer', () => {
     const { design, wiring } = chart('User --> Web --> LB --> API; Web --> API')
     expect(wiring).toEqual(['LB > API', 'User > Web', 'Web > API', 'Web > LB'])

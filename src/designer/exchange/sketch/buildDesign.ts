@@ -1,8 +1,9 @@
 // Builds a design from a sketch with the canvas's own edits, so that it gets the same defaults, routes and steps.
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import type { Client, Connection, Design } from '../../design.ts'
+import type { Client, Component, Connection, Design } from '../../design.ts'
 import { componentPlace, markGuesses } from '../../document/guesses.ts'
 import * as schema from '../../document/schema.ts'
+import { clientsOf } from '../../document/wiring.ts'
 import { editComponent, editConnection, findConnection } from '../../editing/changes.ts'
 import { checkEdit, type EditResult } from '../../editing/checkEdit.ts'
 import { addComponent } from '../../editing/components.ts'
@@ -22,7 +23,10 @@ const TOTAL_RATE = 50
 
 /** The components are in the order of the boxes. */
 export function buildDesign(sketch: Sketch): EditResult & { readonly notes: readonly ImportNote[] } {
-  const notes = [...sketch.notes]
+  const notes = [
+    ...sketch.notes,
+    ...sketch.boxes.filter(isForeignCdn).map(({ name }) => adapted(name, texts.cdnCachesNothing)),
+  ]
   if (!sketch.boxes.some(({ kind }) => kind === 'client')) return { why: texts.nothingToImport, notes }
   let design = withComponents(sketch)
   const idOf = (box: Box) => design.components[sketch.boxes.indexOf(box)]?.id ?? ''
@@ -57,11 +61,17 @@ function withComponents({ name, boxes }: Sketch): Design {
   const rate = Math.ceil(TOTAL_RATE / boxes.filter(({ kind }) => kind === 'client').length)
   const empty: Design = { ...emptyDesign(), ...(name && { name }), components: [] }
   return boxes.reduce((current, box) => {
-    // An id chooses its node's random stream, so that of the added client must not depend on the language.
-    const { design, id } = addComponent(current, box.kind, box.name.replace(texts.users.fr, texts.users.en))
-    const size = box.kind === 'client' ? { rate } : { replicas: box.replicas ?? 1 }
-    return editComponent(design, id, { name: box.name, ...size })
+    const { design, id } = addComponent(current, box.kind, box.id ?? box.name)
+    return editComponent(design, id, { name: box.name, ...(box.kind === 'client' ? { rate } : settingsOf(box)) })
   }, empty)
+}
+
+/** A CDN that cached every read would hide its origin's faults, and other people's files do not say what it caches. */
+const isForeignCdn = ({ kind, isExact }: Box): boolean => kind === 'cdn' && !isExact
+
+function settingsOf(box: Box): Partial<Component> {
+  const replicas = box.kind === 'third-party' ? 1 : (box.replicas ?? 1)
+  return isForeignCdn(box) ? { replicas, ttlMs: 1, warm: false } : { replicas }
 }
 
 /** A gateway gives each of its targets a route, and the file does not say which of them write. One that publishes does. */
@@ -81,8 +91,6 @@ function assumedReadNotes(design: Design): ImportNote[] {
   return [...routes].map((route) => adapted(route, texts.assumedRead))
 }
 
-const clientsOf = ({ components }: Design): Client[] => components.filter((component) => component.kind === 'client')
-
 function addedRoutes({ routes, writes }: Client): string[] {
   return Object.keys(routes).filter((route) => !(route in STARTING_ROUTES) && !writes.includes(route))
 }
@@ -96,6 +104,7 @@ function unreachedNotes(design: Design): ImportNote[] {
 
 function reasonToSkip({ kind, isExact }: Box, closesLoop: boolean): LocalizedText | undefined {
   if (kind === 'cache' || kind === 'database') return texts.storeCallsNothing
+  if (kind === 'third-party') return texts.thirdPartyCallsNothing
   return closesLoop && !isExact ? texts.cycle : undefined
 }
 

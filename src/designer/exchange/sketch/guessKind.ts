@@ -46,6 +46,23 @@ export function wordsOf(name: string): string {
 
 export const mentionsNginx = (text: string): boolean => /nginx|openresty/i.test(text)
 
+const CDNS = anyOf('cdn cloud.?front fastly akamai')
+
+/** A “CDN purge service” is not one. */
+export const namesCdn = (name: string): boolean => wordsOf(name).search(CDNS) >= 0 && kindOfName(name) !== 'service'
+
+const VENDORS = anyOf('stripe pay.?pal adyen braintree twilio send.?grid mailgun')
+const VENDOR_DETAILS = anyOf('api gateway provider payment paiement e.?mail mail sms mock')
+const OUTSIDE_NAME =
+  /^(?:external|third party|3 rd party)\b.*\b(?:api|service|system|provider|gateway)s?$|\bextern(?:al|e)$/
+
+/** A “Stripe adapter” or an “External API connector” is the user's own code. */
+export function namesThirdParty(name: string): boolean {
+  const words = wordsOf(name)
+  const rest = words.replace(VENDORS, '').replace(VENDOR_DETAILS, '')
+  return OUTSIDE_NAME.test(words) || (words.search(VENDORS) >= 0 && rest.trim() === '')
+}
+
 export function kindOfProduct(name: string): Kind | undefined {
   return lastMatch(wordsOf(name), PRODUCTS)
 }

@@ -8,6 +8,8 @@ export interface Box {
   /** Unique within the sketch. */
   readonly key: string
   readonly name: string
+  /** What its id is made from. Default: its name. */
+  readonly id?: string
   /** The first line of its label. */
   readonly heading?: string
   readonly kind: Kind
