@@ -11,7 +11,8 @@ export function screenTexts(design: Design): WarningTexts {
   const arrow = (connection: Connection) => connectionName(design, connection)
   return {
     unwired: fileTexts.unwired,
-    overload: (id, arriving, capacity) => fileTexts.overload(name(id), arriving, capacity),
+    overload: (component, arriving, capacity) =>
+      fileTexts.overload({ ...component, id: name(component.id) }, arriving, capacity),
     unusedRoute: (id, route, received) => fileTexts.unusedRoute(name(id), route, received),
     queueWithoutWorker: (id) => fileTexts.queueWithoutWorker(name(id)),
     nothingToCancel: (id) => fileTexts.nothingToCancel(name(id)),

@@ -4,6 +4,7 @@ import { findNearestWord } from '../../sim/interventions/syntax/nearestWord.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { withDecimalComma } from '../../text/punctuation.ts'
 import type { Component, Connection } from '../design.ts'
+import { autoscaleOf } from '../nodeIds.ts'
 
 const arrow = ({ from, to }: Connection): string => `${from} → ${to}`
 
@@ -34,6 +35,11 @@ function unwired({ id, kind, name = id }: Component): LocalizedText {
     return {
       en: `“${name}” has no messages to process. Connect a queue to it.`,
       fr: `« ${name} » n’a aucun message à traiter. Connectez-y une file de messages.`,
+    }
+  if (kind === 'cdn')
+    return {
+      en: `“${name}” has no origin. Connect it to a gateway, a load balancer or a service.`,
+      fr: `« ${name} » n’a pas d’origine. Connectez-le à une passerelle, à un répartiteur de charge ou à un service.`,
     }
   return {
     en: `“${name}” has nowhere to send requests. Connect it to a service.`,
@@ -85,11 +91,26 @@ function fraction(field: string, value: number): LocalizedText {
   }
 }
 
-function overload(id: string, arriving: number, capacity: number): LocalizedText {
+function overloadAdvice(component: Component): LocalizedText {
+  if (component.kind === 'third-party')
+    return {
+      en: 'You cannot add capacity to a third party, so call it less often.',
+      fr: 'La capacité d’un service tiers ne dépend pas de vous : appelez-le moins souvent.',
+    }
+  if (autoscaleOf(component))
+    return {
+      en: 'That is at the autoscaler’s maximum, so raise it, or add workers.',
+      fr: 'Cette capacité est celle du maximum de l’autoscaling : relevez-le, ou ajoutez des workers.',
+    }
+  return { en: 'Add workers or replicas.', fr: 'Ajoutez des workers ou des réplicas.' }
+}
+
+function overload(component: Component, arriving: number, capacity: number): LocalizedText {
+  const [{ id }, advice] = [component, overloadAdvice(component)]
   const [load, most] = [Number(arriving.toPrecision(3)), Number(capacity.toPrecision(3))]
   return {
-    en: `“${id}” gets more work than it can do: ${load} per second, for a capacity of ${most}. Add workers or replicas.`,
-    fr: `La charge de « ${id} » dépasse sa capacité : ${withDecimalComma(load)} par seconde, contre ${withDecimalComma(most)}. Ajoutez des workers ou des réplicas.`,
+    en: `“${id}” gets more work than it can do: ${load} per second, for a capacity of ${most}. ${advice.en}`,
+    fr: `La charge de « ${id} » dépasse sa capacité : ${withDecimalComma(load)} par seconde, contre ${withDecimalComma(most)}. ${advice.fr}`,
   }
 }
 

@@ -100,3 +100,17 @@ test('warns when more work arrives than a component can do, counting the calls t
   expect(warningsAt({ replicas: 3 })).toEqual([])
   expect(warningsAt({}, { rateLimit: { rate: 30 } })).toEqual([])
 })
+
+test.each([
+  [{ kind: 'third-party', rateLimit: 30 }, 'capacity of 30. You cannot add capacity'],
+  [{ kind: 'service', workers: 1, timeMs: 100, autoscale: { max: 3 } }, 'capacity of 30. That is at the autoscaler’s'],
+] as const)('the advice on an overload suits %j', (fields, advice) => {
+  const design = designOf({
+    components: [
+      { id: 'users', kind: 'client', rate: 50 },
+      { id: 'api', ...fields },
+    ],
+    connections: [{ from: 'users', to: 'api', timeoutMs: 1000 }],
+  })
+  expect(designWarnings(design).map(({ text }) => text.en)).toEqual([expect.stringContaining(advice)])
+})

@@ -1,7 +1,7 @@
 // Finds what is allowed in a design, but is probably a mistake.
 import { backoffMs } from '../../pattern-parts/algorithms/retryPolicy.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import type { Connection, Design } from '../design.ts'
+import type { Component, Connection, Design } from '../design.ts'
 import { findOverloads } from './overloads.ts'
 import { mostRetriedChain } from './retryChains.ts'
 import { screenTexts, type WarningTexts } from './screenWarningTexts.ts'
@@ -79,8 +79,10 @@ function* unusedCancellations({ components }: Design, texts: WarningTexts): Gene
 }
 
 function* overloadedComponents(design: Design, texts: WarningTexts): Generator<DesignWarning> {
-  for (const { id, arriving, capacity } of findOverloads(design))
-    yield { kind: 'overload', components: [id], text: texts.overload(id, arriving, capacity) }
+  for (const { id, arriving, capacity } of findOverloads(design)) {
+    const text = texts.overload(findComponent(design, id) as Component, arriving, capacity)
+    yield { kind: 'overload', components: [id], text }
+  }
 }
 
 /** Finds percentages that look like fractions, in the fields where so small a value makes little sense. */
