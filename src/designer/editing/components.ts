@@ -1,13 +1,19 @@
 // Adds, replaces and removes components. `checkEdit` says if the result is beyond a limit, or has no client left.
+import { CONTROL_PLANE } from '../control/configuration.ts'
 import type { Component, Design } from '../design.ts'
 import { serversOf } from '../document/completeDesign.ts'
 import * as schema from '../document/schema.ts'
 import { referencesOf, sourcesOf, targetsOf } from '../document/wiring.ts'
+import { zoneId, zonesOf } from '../zones.ts'
 import { editComponent, filterValues } from './changes.ts'
 import { link, unlink } from './links.ts'
 import { slugOf, unusedName } from './names.ts'
+import { possibleFaults } from './operations.ts'
 import { reroute } from './reroute.ts'
 import { STARTING_ROUTES } from './routes.ts'
+
+/** These ids would be refused once the design has a control plane or zones. */
+const RESERVED_IDS = [CONTROL_PLANE, ...zonesOf({ zones: 3 }).map(zoneId)]
 
 /** The id is made from the name. Both get a number if they are taken. */
 export function addComponent(
@@ -17,10 +23,7 @@ export function addComponent(
   position?: readonly [number, number],
 ): { readonly design: Design; readonly id: string } {
   const { components, mustSurvive, layout } = design
-  const id = unusedName(
-    slugOf(name ?? kind, kind),
-    components.map((other) => other.id),
-  )
+  const id = unusedName(slugOf(name ?? kind, kind), [...RESERVED_IDS, ...components.map((other) => other.id)])
   const names = components.map((other) => other.name)
   const component = { ...newComponent(id, kind), ...(name && { name: unusedName(name, names, ' ') }) }
   const joinsFaults = kind !== 'client' && serversOf(design).every((server) => mustSurvive.components.includes(server))
@@ -42,23 +45,29 @@ function newComponent(id: string, kind: Component['kind']): Component {
       return { ...defaults, routes: STARTING_ROUTES, writes: ['write'] }
     case 'gateway':
       return { ...defaults, routes: {} }
+    case 'cdn':
     case 'cache':
       return { ...defaults, warm: true }
     case 'database':
       return { ...defaults, writeTimeMs: defaults.timeMs }
+    case 'third-party':
+      // With the format's default, its slowest calls would miss the starting objective without any fault.
+      return { ...defaults, timeMs: 100 }
     default:
       return defaults
   }
 }
 
-/** Also removes its connections, and the steps, routes and objectives that are about it. */
+/** Also removes its connections, and the steps, routes, objectives and faults that are about it. */
 export function removeComponent(design: Design, id: string): Design {
   const rest = sourcesOf(design, id).reduce((current, source) => unlink(current, source, id), design)
+  const components = rest.components.filter((component) => component.id !== id)
+  const faults = rest.mustSurvive.faults.filter((fault) => possibleFaults({ ...rest, components }).includes(fault))
   const removed = {
     ...rest,
-    components: rest.components.filter((component) => component.id !== id),
+    components,
     connections: rest.connections.filter(({ from }) => from !== id),
-    mustSurvive: { ...rest.mustSurvive, components: rest.mustSurvive.components.filter((other) => other !== id) },
+    mustSurvive: { faults, components: rest.mustSurvive.components.filter((other) => other !== id) },
     layout: filterValues(rest.layout, (_, other) => other !== id),
   }
   return reroute(removed, design)

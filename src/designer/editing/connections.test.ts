@@ -17,6 +17,7 @@ import { renameRoute } from './routes.ts'
 
 const KINDS = {
   admins: 'client',
+  cdn: 'cdn',
   gate: 'gateway',
   lb: 'load-balancer',
   api: 'service',
@@ -26,6 +27,7 @@ const KINDS = {
   jobs: 'queue',
   mails: 'queue',
   packer: 'worker',
+  bank: 'third-party',
 } as const
 
 function accepted(result: EditResult): Design {
@@ -67,6 +69,7 @@ test.each([
   'users>api api>cache cache>db',
   'users>api api>jobs jobs>packer packer>db',
   'users>gate gate>lb lb>api api>db',
+  'users>cdn cdn>lb lb>api api>bank',
 ])('%s gives the same traffic, and no warning, in any order', (lines) => {
   const expected = trafficOf(draw(lines))
   for (const order of ordersOf(lines.split(' '))) {
@@ -92,6 +95,10 @@ test.each([
   ['users>api users>lb', 'users>lb lb>api'],
   ['users>api gate>api users>gate', 'users>gate gate>api'],
   ['users>gate gate>api gate>lb lb>api', 'users>gate gate>lb lb>api'],
+  ['users>api users>cdn', 'users>cdn cdn>api'],
+  ['users>api api>cdn cdn>users', 'users>cdn cdn>api'],
+  ['users>cdn cdn>api cdn>lb', 'users>cdn cdn>lb lb>api'],
+  ['jobs>packer bank>packer', 'jobs>packer packer>bank'],
   ['api>search lb>search api>lb', 'lb>search api>lb'],
 ])('%s means %s', (drawn, meant) => {
   expect(linesOf(draw(drawn))).toBe(meant)
@@ -114,6 +121,9 @@ test.each([
   ['api>packer', 'Put a queue between'],
   ['jobs>api', 'Only a worker'],
   ['jobs>packer mails>packer', 'already takes its messages from “JOBS”'],
+  ['users>db users>cdn', '“DB” cannot be the origin of “CDN”'],
+  ['users>cdn users>gate', 'Only a client can call “CDN”'],
+  ['cdn>api cdn>search', '“API” is already the origin'],
   ['cache>db', 'Connect a service to “CACHE”'],
 ])('%s is refused with advice', (lines, advice) => {
   expect(() => draw(lines)).toThrow(advice)
@@ -124,7 +134,7 @@ test('a new timeout leaves a slow target time to respond', () => {
   expect(findConnection(draw('api>db', slow), 'api', 'db')?.timeoutMs).toBeGreaterThanOrEqual(4000)
 })
 
-test.each(['gate>search', 'api>cache', 'api>jobs', 'api>search'])(
+test.each(['gate>search', 'api>cache', 'api>jobs', 'api>search', 'api>bank'])(
   'removing the target of %s restores the design',
   (line) => {
     const before = draw('users>gate gate>api api>db')
@@ -146,6 +156,12 @@ test('an objective goes with its subject', () => {
   expect(objectives.map(({ kind }) => kind)).toEqual(['success', 'recovery'])
 })
 
+test('a third party is only called by the routes that write, which can be checked for duplicates', () => {
+  const design = draw('users>api api>bank')
+  expect(trafficOf(design)).toEqual(['api>bank write', 'users>api read', 'users>api write'])
+  expect(newObjectives(design).map(({ kind }) => kind)).toEqual(['success', 'recovery', 'no-duplicate-write'])
+})
+
 test('the last client cannot be removed', () => {
   expect(checkEdit(removeComponent(emptyDesign(), 'users'))).toHaveProperty(
     'why.en',
@@ -153,9 +169,9 @@ test('the last client cannot be removed', () => {
   )
 })
 
-test('a second client sends the routes that the system has', () => {
-  const shop = renameRoute(renameRoute(draw('users>api api>db'), 'read', 'browse'), 'write', 'pay')
-  expect(findComponent(draw('admins>api', shop), 'admins')).toMatchObject({
+test.each(['api', 'cdn'])('a second client of %s sends the routes that the system has', (id) => {
+  const shop = renameRoute(renameRoute(draw('users>cdn cdn>api api>db'), 'read', 'browse'), 'write', 'pay')
+  expect(findComponent(draw(`admins>${id}`, shop), 'admins')).toMatchObject({
     routes: { browse: 1, pay: 1 },
     writes: ['pay'],
   })
@@ -173,6 +189,7 @@ test.each([
   ['Base de données', 'base-de-donnees'],
   ['API 1', 'api1'],
   ['Users', 'users2'],
+  ['Control plane', 'control-plane2'],
   ['constructor', 'service'],
   ['商店', 'service'],
 ])('a component named %s gets the id %s', (name, id) => {

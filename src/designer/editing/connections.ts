@@ -41,7 +41,7 @@ export function canLeadTo(source: Component, target: Component): boolean {
   return TARGETS_BY_KIND[source.kind].includes(target.kind) || (source.kind === 'cache' && target.kind === 'database')
 }
 
-const isStore = ({ kind }: Component): boolean => kind === 'cache' || kind === 'database'
+const callsNothing = ({ kind }: Component): boolean => TARGETS_BY_KIND[kind].length === 0
 
 /** A worker consumes from its first queue, and publishes to any other. A line from a queue always means consuming. */
 function isBackwards(design: Design, source: Component, target: Component): boolean {
@@ -51,7 +51,7 @@ function isBackwards(design: Design, source: Component, target: Component): bool
     source.kind !== 'queue' &&
     !canLeadTo(source, target) &&
     canLeadTo(target, source) &&
-    (target.kind !== 'worker' || isStore(source))
+    (target.kind !== 'worker' || callsNothing(source))
   )
 }
 
@@ -66,17 +66,19 @@ function wire(design: Design, source: Component, target: Component): EditResult 
     return queue === undefined ? { design: link(design, from, to) } : { why: texts.hasQueue(name(to), name(queue)) }
   }
   if (reaches(design, to, from, 'calls')) return { why: texts.cycle(name(from), name(to)) }
-  const [current] = source.kind === 'client' || source.kind === 'load-balancer' ? targetsOf(design, from) : []
+  const [current] = ['client', 'cdn', 'load-balancer'].includes(source.kind) ? targetsOf(design, from) : []
   if (current !== undefined) return insertBefore(design, source, target, current)
   const linked = link(freeCachesFor(design, source, target), from, to)
   return { design: [source, target].reduce(sendThroughBalancer, adoptRoutes(linked, source)) }
 }
 
-/** A client or a load balancer has one target, so a second one can only go between the two. */
+/** A client, a CDN or a load balancer has one target, so a second one can only go between the two. */
 function insertBefore(design: Design, source: Component, target: Component, current: string): EditResult {
   const isFree = isUnwired(design, target) && !reaches(design, current, target.id, 'calls')
   if (!isFree && !reaches(design, target.id, current, 'calls-and-messages'))
     return { why: texts.hasTarget(source, displayName(design, current)) }
+  const behind = findComponent(design, current) as Component
+  if (isFree && !canLeadTo(target, behind)) return { why: texts.cannotConnect(target, behind) }
   const moved = redirect(design, source.id, current, target.id)
   return { design: isFree ? link(moved, target.id, current) : moved }
 }

@@ -32,16 +32,18 @@ export function servedSteps(design: Design, caller: Caller): { route: string; st
 export const writesOn = (design: Design, caller: Caller, route: string): boolean =>
   caller.kind === 'worker' || isWriteRoute(design, route)
 
-/** Every route calls the target, except that only the routes that write publish to a queue, if there are any. */
+/** Every route calls the target, except that a queue or a third party only gets the routes that write, if there are any. */
 export function addStepsTo(design: Design, caller: Caller, target: Component): Caller {
   const step = stepTo(target)
   if (caller.kind === 'worker') return { ...caller, steps: [...caller.steps, step] }
   const served = servedRoutes(design, caller)
-  const publishing = served.filter((route) => target.kind === 'queue' && isWriteRoute(design, route))
+  const writing = served.filter(
+    (route) => ['queue', 'third-party'].includes(target.kind) && isWriteRoute(design, route),
+  )
   const routes = { ...caller.routes }
   for (const route of served) {
     const steps = routes[route] ?? []
-    routes[route] = publishing.length === 0 || publishing.includes(route) ? [...steps, step] : steps
+    routes[route] = writing.length === 0 || writing.includes(route) ? [...steps, step] : steps
   }
   return { ...caller, routes }
 }

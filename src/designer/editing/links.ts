@@ -9,7 +9,7 @@ import { stopForwarding } from './gatewayRouting.ts'
 type Timeouts = Readonly<Partial<Record<Component['kind'], number>>>
 
 /** Timeouts get shorter along a request's way, so that an inner call ends before its caller gives up. */
-const TIMEOUT_MS_FROM: Timeouts = { client: 3000, gateway: 2000, 'load-balancer': 2000 }
+const TIMEOUT_MS_FROM: Timeouts = { client: 3000, cdn: 2500, gateway: 2000, 'load-balancer': 2000 }
 const TIMEOUT_MS_TO: Timeouts = { cache: 50, database: 500, queue: 500 }
 const TIMEOUT_MS = 1000
 /** A healthy target almost never takes this many times its mean. */

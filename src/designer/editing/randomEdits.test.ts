@@ -11,16 +11,20 @@ import { allVisits } from '../document/traffic.ts'
 import { isUnwired } from '../document/unfinished.ts'
 import { findComponent, stepsOf } from '../document/wiring.ts'
 import { KIND_NAMES } from '../kindNames.ts'
+import { componentsByNode, nodeIdsOf } from '../nodeIds.ts'
+import { zonesOf } from '../zones.ts'
+import { editComponent, isCaller } from './changes.ts'
 import { checkEdit } from './checkEdit.ts'
 import { addClientRoute } from './clientRoutes.ts'
 import { addComponent, removeComponent } from './components.ts'
 import { connect, disconnect } from './connections.ts'
 import { emptyDesign } from './emptyDesign.ts'
 import { newObjectives } from './objectives.ts'
+import { addFailover, possibleFaults, setReplicas, setZones, startingAutoscale, switchFault } from './operations.ts'
 
 const KINDS = [...Object.keys(KIND_NAMES), 'service', 'service'] as Component['kind'][]
 const SEEDS = Array.from({ length: 60 }, (_, index) => index + 1)
-const EDITS = 50
+const EDITS = 60
 
 function editAtRandom(design: Design, random: Random): Design {
   const { components, connections } = design
@@ -30,6 +34,7 @@ function editAtRandom(design: Design, random: Random): Design {
   if (source.id !== 'users' && random.chance(6)) return removeComponent(design, source.id)
   if (random.chance(4)) return { ...design, objectives: newObjectives(design) }
   if (source.kind === 'client' && random.chance(10)) return addClientRoute(design, source)
+  if (random.chance(25)) return operateAtRandom(design, source, random)
   if (connections.length > 0 && random.chance(10)) {
     const { from, to } = pick(random, connections)
     return disconnect(design, from, to)
@@ -38,6 +43,20 @@ function editAtRandom(design: Design, random: Random): Design {
   if ('design' in result) return result.design
   expect(result.why.en).not.toMatch(/[[{]|field|no target/)
   return design
+}
+
+function operateAtRandom(design: Design, component: Component, random: Random): Design {
+  const { id, kind } = component
+  if (kind === 'client') return setZones(design, pick(random, [undefined, 2, 3]))
+  if (kind === 'third-party') return { ...design, rollout: { drainMs: 500, startMs: 500 } }
+  if (kind === 'cdn' || random.chance(20))
+    return switchFault(design, pick(random, possibleFaults(design).slice(-2)), true)
+  if (design.zones && random.chance(30)) return editComponent(design, id, { zone: pick(random, zonesOf(design)) })
+  if (kind === 'database' && !component.failover)
+    return editComponent(addFailover(design, component), id, { lagMs: pick(random, [undefined, 100]) })
+  if (isCaller(component) && nodeIdsOf(component).length === 1)
+    return editComponent(design, id, { autoscale: startingAutoscale(design, component) })
+  return setReplicas(design, id, pick(random, [1, 2, 3]))
 }
 
 /** The connections from a reached component, except those that wait for another: to a dead end, or to a cache with nothing behind it. */
@@ -69,7 +88,8 @@ test.each(SEEDS)('random edits give designs that read back, and whose connection
   const calls = eventsOfType(simulate(finished), 'message.sent').filter(
     ({ message }) => message.type === 'request' || message.type === 'delivery',
   )
-  const used = new Set(calls.map(({ from, to }) => `${from}>${to}`))
+  const owners = componentsByNode(finished)
+  const used = new Set(calls.map(({ from, to }) => `${owners.get(from)?.id}>${owners.get(to)?.id}`))
   expect(liveConnections(finished).filter((line) => !used.has(line))).toEqual([])
 })
 
@@ -80,7 +100,7 @@ function withNothingInTheWay(design: Design): Design {
   const deadEnd = design.components.find((component) => component.kind !== 'client' && isUnwired(design, component))
   if (deadEnd) return withNothingInTheWay(removeComponent(design, deadEnd.id))
   const components = design.components.map((component) =>
-    component.kind === 'cache'
+    component.kind === 'cache' || component.kind === 'cdn'
       ? { ...component, warm: false, ttlMs: 1, timeMs: 2, shape: 'fixed' as const }
       : component,
   )

@@ -25,6 +25,16 @@ export function cannotConnect(source: Component, target: Component): LocalizedTe
       en: `Only a worker can take messages from “${from}”. Add a worker, and connect the queue to it.`,
       fr: `Seul un worker peut consommer les messages de « ${from} ». Ajoutez un worker et connectez-y la file.`,
     }
+  if (target.kind === 'cdn')
+    return {
+      en: `Only a client can call “${to}”, which stands in front of the system. Draw the connection from the CDN to its origin.`,
+      fr: `Seul un client peut appeler « ${to} », qui se place devant le système. Tracez la connexion du CDN vers son origine.`,
+    }
+  if (source.kind === 'cdn')
+    return {
+      en: `“${to}” cannot be the origin of “${from}”. Choose a gateway, a load balancer, a service or a third party.`,
+      fr: `« ${to} » ne peut pas être l’origine de « ${from} ». Choisissez une passerelle, un répartiteur de charge, un service ou un service tiers.`,
+    }
   if (target.kind === 'worker')
     return {
       en: `“${to}” only takes messages from a queue. Put a queue between the two.`,
@@ -42,6 +52,11 @@ export function cannotConnect(source: Component, target: Component): LocalizedTe
 }
 
 export function hasTarget({ id, kind, name = id }: Component, target: string): LocalizedText {
+  if (kind === 'cdn')
+    return {
+      en: `“${target}” is already the origin of “${name}”. Remove that connection, or put a gateway behind the CDN to reach several services.`,
+      fr: `« ${target} » est déjà l’origine de « ${name} ». Supprimez cette connexion, ou placez une passerelle derrière le CDN pour atteindre plusieurs services.`,
+    }
   if (kind === 'load-balancer')
     return {
       en: `“${name}” already spreads requests over the replicas of “${target}”. For more servers, add replicas there. For different services, use a gateway.`,

@@ -114,6 +114,29 @@ test('the settings edit numbers, steps, policies and objectives, and keep what t
   await expect(rowOf(page, 'API → Orders')).toContainText('Optional')
 })
 
+test('failover, autoscaling and zones bring what they need, and take it away again', async ({ page }) => {
+  const toggle = (name: string) => page.getByRole('switch', { name, exact: true })
+  await openShop(page)
+  await button(page, 'Zones and restarts').click()
+  await toggle('Availability zones').check()
+
+  await button(page, 'API').click()
+  await toggle('Autoscaling').check()
+  await enter(field(page, 'Replicas'), '4')
+  await expect(rowOf(page, 'API')).toContainText('× 4–6')
+
+  await button(page, 'Orders').click()
+  await expect(page.getByText('One replica cannot be spread')).toBeVisible()
+  await toggle('Failover').check()
+  await page.getByRole('combobox', { name: 'Replication' }).selectOption('Asynchronous')
+  await page.getByRole('combobox', { name: 'Placement' }).selectOption('Zone B')
+  await expect(rowOf(page, 'Orders')).toContainText('× 2 · failover · async · zone B')
+
+  await button(page, 'Objectives and settings').click()
+  await toggle('Availability zones').uncheck()
+  await expect(rowOf(page, 'Orders')).not.toContainText('zone B')
+})
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 

@@ -4,9 +4,11 @@ import { componentPlace } from '../../../designer/document/guesses.ts'
 import * as schema from '../../../designer/document/schema.ts'
 import { connectionName, displayName, targetsOf } from '../../../designer/document/wiring.ts'
 import { editComponent, isCaller } from '../../../designer/editing/changes.ts'
+import { setReplicas } from '../../../designer/editing/operations.ts'
+import { KIND_NAMES } from '../../../designer/kindNames.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { MenuButton } from '../../ui/menu/MenuButton.tsx'
 import { designChallengeTexts } from '../challenges/texts.ts'
 import { useLockedFields } from '../challenges/useLocks.ts'
@@ -24,6 +26,9 @@ import { useFocusKeys } from './fields/useFocusKeys.ts'
 import { useRefusal } from './fields/useRefusal.ts'
 import { GatewayRoutes } from './GatewayRoutes.tsx'
 import { guessMarks } from './guessMarks.tsx'
+import { LessonNote } from './LessonNote.tsx'
+import { Operations } from './Operations.tsx'
+import { LESSONS, operationTexts } from './operationTexts.ts'
 import { PolicySwitch } from './PolicySwitch.tsx'
 import { scaleOffer } from './ScaleOffer.tsx'
 import css from './Settings.module.css'
@@ -35,6 +40,8 @@ interface Props extends Omit<EditorProps, 'selection'> {
 
 export function ComponentSettings({ design, component, onSelect }: Props) {
   const t = useTexts(settingsTexts)
+  const text = useText()
+  const { help } = useTexts(operationTexts)
   const { id, kind } = component
   const challengeTexts = useTexts(designChallengeTexts)
   const locked = useLockedFields(id)
@@ -47,10 +54,16 @@ export function ComponentSettings({ design, component, onSelect }: Props) {
     markOf: guessMarks(design, componentPlace(id)),
     statusOf: (name: string) => ({ isLocked: locked.includes(name) }),
     offers: { rate: scaleOffer(design, id) },
-    onChange: edit,
+    onChange: (edited: Component, name: string) =>
+      name === 'replicas' && edited.kind !== 'client'
+        ? applyDesign(setReplicas(design, id, edited.replicas))
+        : edit(edited),
   }
   return (
     <>
+      {(kind === 'cdn' || kind === 'third-party') && (
+        <LessonNote subject={text(KIND_NAMES[kind])} lesson={LESSONS[kind]} help={help[kind]} />
+      )}
       <TextField
         label={t.name}
         value={component.name ?? ''}
@@ -59,6 +72,7 @@ export function ComponentSettings({ design, component, onSelect }: Props) {
       />
       <Fields {...fields} labels={COMPONENT_LABELS[kind].main} />
       {hasLocked('main') && lockNote}
+      <Operations design={design} component={component} />
       {kind === 'load-balancer' && (
         <PolicySwitch
           title={t.healthChecks}

@@ -93,10 +93,9 @@ function Fallback({ design, connection: { from, to } }: Omit<Props, 'onSelect'>)
     <PolicySwitch
       title={text(STEP_LABELS.optional)}
       lesson="circuit-breaker"
+      help={text(STEP_LABELS.optional.help)}
       isOn={isOptionalCall(design, { from, to })}
       onSwitch={setOptional}
-    >
-      <p className={css.note}>{text(STEP_LABELS.optional.help)}</p>
-    </PolicySwitch>
+    />
   )
 }

@@ -1,21 +1,23 @@
-import type { Design, FaultKind, MustSurvive } from '../../../designer/design.ts'
+import type { Design } from '../../../designer/design.ts'
 import { NETWORK_PLACE } from '../../../designer/document/guesses.ts'
 import * as schema from '../../../designer/document/schema.ts'
 import { displayName } from '../../../designer/document/wiring.ts'
+import { possibleFaults, setZones, switchFault } from '../../../designer/editing/operations.ts'
 import { FAULT_NAMES } from '../../../designer/kindNames.ts'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useIsChallenge } from '../challenges/useLocks.ts'
 import { applyDesign } from '../state/currentDesign.ts'
-import { FAULT_HELP, NETWORK_LABELS } from './designLabels.ts'
+import { FAULT_HELP, NETWORK_LABELS, ROLLOUT_LABELS } from './designLabels.ts'
+import { ChoiceField } from './fields/ChoiceField.tsx'
 import { Fields } from './fields/Fields.tsx'
 import { Fold } from './fields/Fold.tsx'
 import { SwitchField } from './fields/SwitchField.tsx'
 import { TextField } from './fields/TextField.tsx'
 import { guessMarks } from './guessMarks.tsx'
 import { Objectives } from './Objectives.tsx'
+import { LESSONS, operationTexts } from './operationTexts.ts'
+import { PolicySwitch } from './PolicySwitch.tsx'
 import { settingsTexts } from './texts.ts'
-
-const FAULTS = Object.keys(FAULT_NAMES) as FaultKind[]
 
 export function DesignSettings({ design }: { readonly design: Design }) {
   const t = useTexts(settingsTexts)
@@ -25,6 +27,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
     <>
       <TextField label={t.name} value={design.name ?? ''} onChange={(name) => edit({ name: name || undefined })} />
       {!isChallenge && <Objectives design={design} />}
+      <ZonesAndRestarts design={design} />
       <Fold title={t.mustSurvive}>
         <FaultsToSurvive design={design} />
       </Fold>
@@ -42,22 +45,68 @@ export function DesignSettings({ design }: { readonly design: Design }) {
   )
 }
 
+function ZonesAndRestarts({ design }: { readonly design: Design }) {
+  const t = useTexts(operationTexts)
+  const isLocked = useIsChallenge()
+  const { zones, rollout } = design
+  const isUsed = Boolean(zones ?? rollout)
+  if (isLocked && !isUsed) return null
+  return (
+    <Fold title={t.zonesAndRestarts} startsOpen={isUsed}>
+      <PolicySwitch
+        title={t.zones}
+        lesson={LESSONS.zones}
+        help={t.help.zones}
+        isOn={zones !== undefined}
+        isLocked={isLocked}
+        onSwitch={(isOn) => applyDesign(setZones(design, isOn ? 2 : undefined))}
+      >
+        <ChoiceField
+          label={t.zoneCount}
+          value={String(zones)}
+          options={[{ id: '2' }, { id: '3' }]}
+          isLocked={isLocked}
+          onChange={(count) => applyDesign(setZones(design, Number(count)))}
+        />
+      </PolicySwitch>
+      <PolicySwitch
+        title={t.draining}
+        lesson={LESSONS.draining}
+        help={t.help.draining}
+        isOn={rollout !== undefined}
+        isLocked={isLocked}
+        onSwitch={(isOn) => applyDesign({ ...design, rollout: isOn ? schema.rollout.parse({}) : undefined })}
+      >
+        {rollout && (
+          <Fields
+            schema={schema.rollout}
+            labels={ROLLOUT_LABELS}
+            values={rollout}
+            statusOf={() => ({ isLocked })}
+            onChange={(edited) => applyDesign({ ...design, rollout: edited })}
+          />
+        )}
+      </PolicySwitch>
+    </Fold>
+  )
+}
+
 function FaultsToSurvive({ design }: { readonly design: Design }) {
   const t = useTexts(settingsTexts)
   const text = useText()
   const { faults, components } = design.mustSurvive
   const ids = design.components.map(({ id }) => id)
-  const edit = (changes: Partial<MustSurvive>) =>
-    applyDesign({ ...design, mustSurvive: { faults, components, ...changes } })
+  // The components keep their order, so that switching one off and on again gives the same design.
+  const toggle = (id: string) => ids.filter((other) => components.includes(other) !== (other === id))
   return (
     <>
-      {FAULTS.map((fault) => (
+      {possibleFaults(design).map((fault) => (
         <SwitchField
           key={fault}
           label={text(FAULT_NAMES[fault])}
           help={text(FAULT_HELP[fault])}
           value={faults.includes(fault)}
-          onChange={() => edit({ faults: toggle(fault, faults, FAULTS) })}
+          onChange={(isOn) => applyDesign(switchFault(design, fault, isOn))}
         />
       ))}
       <h3>{t.canFail}</h3>
@@ -66,14 +115,9 @@ function FaultsToSurvive({ design }: { readonly design: Design }) {
           key={id}
           label={displayName(design, id)}
           value={components.includes(id)}
-          onChange={() => edit({ components: toggle(id, components, ids) })}
+          onChange={() => applyDesign({ ...design, mustSurvive: { faults, components: toggle(id) } })}
         />
       ))}
     </>
   )
-}
-
-/** Keeps the order of `all`, so that switching an item off and on again gives the same design. */
-function toggle<Item>(item: Item, chosen: readonly Item[], all: readonly Item[]): Item[] {
-  return all.filter((other) => chosen.includes(other) !== (other === item))
 }

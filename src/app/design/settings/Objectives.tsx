@@ -20,6 +20,7 @@ import { Disclosure } from './fields/Fold.tsx'
 import { type Refusal, RefusalNote } from './fields/Row.tsx'
 import { useItemList } from './fields/useItemList.ts'
 import { guessMarks } from './guessMarks.tsx'
+import { LessonNote } from './LessonNote.tsx'
 import css from './Settings.module.css'
 import { settingsTexts } from './texts.ts'
 
@@ -91,7 +92,9 @@ interface Props {
 
 function ObjectiveFields({ design, objective, onChange }: Props) {
   const t = useTexts(settingsTexts)
+  const text = useText()
   const { kind } = objective
+  const { title, lesson } = OBJECTIVE_FORMS[kind]
   const countsRequests = 'percent' in objective
   const routes = allRoutes(design).map((id) => ({ id }))
   const scope = (field: 'client' | 'route' | 'queue', all: string, candidates: readonly { id: string }[]) => (
@@ -107,6 +110,9 @@ function ObjectiveFields({ design, objective, onChange }: Props) {
   )
   return (
     <>
+      {lesson && (
+        <LessonNote subject={text(title)} lesson={lesson} help={text(describeObjective(objective).sentence)} />
+      )}
       <Fields
         schema={schemaOfKind(schema.objective, kind)}
         labels={OBJECTIVE_FORMS[kind].labels}

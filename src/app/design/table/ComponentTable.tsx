@@ -9,6 +9,7 @@ import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import type { MenuItem } from '../../ui/menu/Menu.tsx'
 import { MenuButton } from '../../ui/menu/MenuButton.tsx'
 import { connectItems } from '../settings/connectItems.ts'
+import { describeComponent } from '../settings/describeComponent.ts'
 import { RefusalNote } from '../settings/fields/Row.tsx'
 import { useFocusKeys } from '../settings/fields/useFocusKeys.ts'
 import { useRefusal } from '../settings/fields/useRefusal.ts'
@@ -69,10 +70,7 @@ export function ComponentTable({ design, selection, onSelect, onAdd, announce }:
     const kind = KIND_NAMES[component.kind][language]
     const prefix = (field: string) => guessPrefix(design, componentPlace(component.id), field)
     if (component.kind === 'client') return [kind, `${prefix('rate')}${format.number(component.rate)}/s`]
-    return [
-      component.replicas > 1 ? `${kind} × ${component.replicas}` : kind,
-      prefix('timeMs') + format.unit(component.timeMs, 'ms'),
-    ]
+    return [...describeComponent(kind, component, language), prefix('timeMs') + format.unit(component.timeMs, 'ms')]
   }
   const additions = KINDS.map(
     (kind): MenuItem => ({ icon: 'plus', title: KIND_NAMES[kind][language], onSelect: () => add(kind) }),

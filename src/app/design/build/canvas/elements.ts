@@ -6,6 +6,7 @@ import type { Item } from '../../../../designer/picture/graph/columns.ts'
 import { NODE_SIZE } from '../../../../drawing/canvas/style.ts'
 import { formatExactDuration } from '../../../../text/durations.ts'
 import type { Language } from '../../../../text/localizedText.ts'
+import { describeComponent } from '../../settings/describeComponent.ts'
 import type { DesignSelection } from '../../state/designSelection.ts'
 import type { Centre } from '../buildActions.ts'
 import { itemOf, type Route, routesBetween } from './route.ts'
@@ -24,7 +25,7 @@ export function elementsOf(design: Design, centres: Design['layout'], selection:
   const nodes = design.components.map((component): BoxNode => {
     const { id } = component
     const [x, y] = centreOf(id)
-    const label = isStack(component) ? `${nameOf(id)} × ${component.replicas}` : nameOf(id)
+    const label = describeComponent(nameOf(id), component, language).join('\u00a0· ')
     return {
       id,
       type: 'box',
@@ -68,7 +69,7 @@ export function elementsOf(design: Design, centres: Design['layout'], selection:
   return { nodes, edges }
 }
 
-export function isStack(component: Component): component is Component & { readonly replicas: number } {
+export function isStack(component: Component): boolean {
   return component.kind !== 'client' && component.replicas > 1
 }
 
