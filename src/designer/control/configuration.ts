@@ -32,7 +32,7 @@ export function drains({ rollout }: Design, component: Component): boolean {
   return isDeployed(component) && (rollout?.drainMs ?? 0) > 0
 }
 
-export function isManaged(design: Design, component: Component): boolean {
+function isManaged(design: Design, component: Component): boolean {
   const failsOver = component.kind === 'database' && component.failover !== undefined
   return failsOver || autoscaleOf(component) !== undefined || drains(design, component)
 }

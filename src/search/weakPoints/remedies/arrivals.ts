@@ -1,8 +1,8 @@
 // Follows requests through a design to see where they read and write, assuming that every cache misses.
 import type { CallStep, Client, Component, Design, SuccessTarget } from '../../../designer/design.ts'
 import { visitsFrom } from '../../../designer/document/traffic.ts'
-import { findComponent, flattenSteps } from '../../../designer/document/wiring.ts'
-import { clientsOf, kindOf } from './change.ts'
+import { clientsOf, findComponent, flattenSteps } from '../../../designer/document/wiring.ts'
+import { kindOf } from './change.ts'
 
 /** A request or a message that reaches the component `at`. */
 export interface Arrival {

@@ -25,10 +25,6 @@ export function timeLimitMs(design: Design): number {
   return Math.min(...successTargetsOf(design).map(({ withinMs }) => withinMs))
 }
 
-export function clientsOf({ components }: Design): Client[] {
-  return components.filter((component) => component.kind === 'client')
-}
-
 export function kindOf(design: Design, id: string): Component['kind'] {
   return (findComponent(design, id) as Component).kind
 }

@@ -1,11 +1,12 @@
 // Remedies for a component that has run out of workers.
 import type { Design } from '../../../designer/design.ts'
 import { defaultBurst } from '../../../designer/document/completeDesign.ts'
+import { clientsOf } from '../../../designer/document/wiring.ts'
 import { editComponent } from '../../../designer/editing/changes.ts'
 import { autoscaleOf } from '../../../designer/nodeIds.ts'
 import { roundTimeout } from '../../../designer/roundTimeout.ts'
 import { arrivalsFrom, requestsOf } from './arrivals.ts'
-import { type Change, clientsOf, kindOf, type Server, serverOf, timeLimitMs, withReplicas } from './change.ts'
+import { type Change, kindOf, type Server, serverOf, timeLimitMs, withReplicas } from './change.ts'
 import { editCalls, editConnections } from './designEdits.ts'
 
 const RETRY_BUDGET_PERCENT = 10

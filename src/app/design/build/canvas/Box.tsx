@@ -44,7 +44,7 @@ export function Box({ id, selected, data: { design, component, label } }: NodePr
           </small>
         )}
       </div>
-      {component.kind !== 'database' && (
+      {component.kind !== 'database' && component.kind !== 'third-party' && (
         <Handle type="source" position={Position.Right} className={css.source} title={t.dragToConnect} aria-hidden>
           <Icon name="arrowRight" size={20} />
         </Handle>
