@@ -4,8 +4,8 @@ import { SEEDS } from '../../src/designer/challenges/challenge.ts'
 import { findFailure, judgeAnswer } from '../../src/designer/challenges/judge.ts'
 import { challengeAfter, designChallenges } from '../../src/designer/challenges/registry.ts'
 import { countWorkers, findBrokenRule } from '../../src/designer/challenges/rules.ts'
-import { answerTo, challengeOf, defer, type Edit, link, remove, set, steps, unlink } from './edits.ts'
-import { SOLUTIONS } from './solutions.ts'
+import { answerTo, autoscale, challengeOf, defer, type Edit, link, remove, set, steps, unlink } from './edits.ts'
+import { avoidDeadReviews, patientClients, SOLUTIONS, synchronous } from './solutions.ts'
 
 const judge = (id: string, edits: readonly Edit[]) => judgeAnswer(challengeOf(id), answerTo(id, edits))
 
@@ -40,6 +40,7 @@ type Case = readonly [name: string, challenge: string, edits: readonly Edit[], r
 
 const queued = defer('api', 'order', 'db')
 const fallback = steps('api', 'browse', { call: 'suggestions', optional: true })
+const behindCdn = [unlink('clients', 'api'), set('cdn', { kind: 'cdn' }), link('clients', 'cdn'), link('cdn', 'api')]
 const withoutSuggestions = [steps('api', 'browse'), unlink('api', 'suggestions')]
 
 test.each<Case>([
@@ -115,6 +116,35 @@ test.each<Case>([
   ],
   ['a second queue', 'flash-sale', [...queued, set('later', { kind: 'queue' })], 'at most one queue'],
   ['a queued read', 'twenty-seven-calls', defer('api', 'read', 'db'), 'cannot wait in a queue'],
+  ['a CDN', 'one-hot-key', behindCdn, 'Remove cdn'],
+  [
+    'an autoscaler on a fixed size',
+    'slow-recommendations',
+    [set('suggestions', { autoscale: { max: 2 } })],
+    'not allow autoscaling',
+  ],
+  ['an autoscaler beyond the budget', 'late-autoscaling', [autoscale({ max: 9 })], '36 workers, and the budget is 32'],
+  ['an instant start', 'late-autoscaling', [autoscale({ startMs: 0 })], 'same start-up time'],
+  ['more frequent decisions', 'late-autoscaling', [autoscale({ periodMs: 2000 })], 'between decisions'],
+  ['a higher minimum', 'late-autoscaling', [set('api', { replicas: 5 })], 'replicas and workers of API'],
+  ['a faster failover', 'failover', [set('db', { failover: { detectMs: 1000, promoteMs: 0 } })], 'failover settings'],
+  ['a lag too short to be caught', 'failover', [set('db', { lagMs: 1 })], 'replication lag'],
+  ['a regional service', 'lose-a-zone', [set('reviews', { zone: 'regional' })], 'Any zone could fail'],
+  ['a move to a zone that is spared', 'lose-a-zone', [set('api', { zone: 'b' })], 'Any zone could fail'],
+  ['fewer zones', 'lose-a-zone', [(draft) => ({ ...draft, zones: 2 })], 'number of zones'],
+  ['a larger quota', 'too-many-requests', [set('sms', { rateLimit: undefined })], 'SMS is a third party'],
+  [
+    'a queued sign-in code',
+    'too-many-requests',
+    [unlink('api', 'sms'), steps('api', 'login', { publish: 'outbox' })],
+    'must still call “SMS”',
+  ],
+  [
+    'a worker that empties the given queue',
+    'too-many-requests',
+    [set('idle', { kind: 'worker', workers: 1 }), link('outbox', 'idle')],
+    'same calls',
+  ],
 ])('the rules refuse %s', (_, id, edits, reason) => {
   expect(judge(id, edits)).toMatchObject({ outcome: 'invalid', why: { en: expect.stringContaining(reason) } })
 })
@@ -163,6 +193,36 @@ test.each<Case>([
     [set('balancer', { replicas: 20, healthCheck: { intervalMs: 10 } }), set('api', { replicas: 10, workers: 2 })],
     'too many messages',
   ],
+  ['retries, but a standby that lags', 'failover', [patientClients(true)], 'No lost write'],
+  ['retries without a key', 'failover', [synchronous, patientClients(false)], 'No duplicate write'],
+  [
+    'retries that end before the failover',
+    'failover',
+    [synchronous, link('api', 'db', { retry: { idempotencyKey: true } })],
+    '100%',
+  ],
+  ['retries against a spent quota', 'too-many-requests', [link('api', 'sms', { retry: {} })], '100%'],
+  [
+    'the spare quota given to each replica',
+    'too-many-requests',
+    [link('sender', 'sms', { rateLimit: { rate: 13 } })],
+    '100%',
+  ],
+  [
+    'a rate limit that makes dead letters',
+    'too-many-requests',
+    [link('sender', 'sms', { rateLimit: { rate: 6 } })],
+    'Messages processed',
+  ],
+  ['a third replica of the API alone', 'lose-a-zone', [set('api', { replicas: 3 })], '95%'],
+  [
+    'the whole budget in two zones',
+    'lose-a-zone',
+    [set('api', { workers: 9 }), set('reviews', { zone: undefined, workers: 3 }), avoidDeadReviews],
+    '95%',
+  ],
+  ['a higher maximum', 'late-autoscaling', [autoscale({ max: 8 })], '(buyers)'],
+  ['load shedding that also hits the buyers', 'late-autoscaling', [set('api', { queue: 2 })], '(buyers)'],
 ])('an answer fails with %s', { tags: 'long' }, (_, id, edits, reason) => {
   expect(judge(id, edits)).toMatchObject({ outcome: 'failed', why: { en: expect.stringContaining(reason) } })
 })

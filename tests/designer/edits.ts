@@ -44,6 +44,14 @@ export function steps(id: string, route: string, ...list: readonly Fields[]): Ed
   }
 }
 
+/** Changes some of the settings of the API's autoscaler. */
+export function autoscale(fields: Fields): Edit {
+  return (draft) => {
+    const before = draft.components.find(({ id }) => id === 'api')?.autoscale as Fields | undefined
+    return set('api', { autoscale: { ...before, ...fields } })(draft)
+  }
+}
+
 /** Replaces a call by a message to `queue`, from which `worker` makes the call. */
 export function defer(from: string, route: string, to: string): Edit[] {
   return [

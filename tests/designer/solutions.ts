@@ -1,8 +1,14 @@
 // Two solutions of each design challenge. The first follows its last hint.
-import { defer, type Edit, link, set, steps, unlink } from './edits.ts'
+import { autoscale, defer, type Edit, link, set, steps, unlink } from './edits.ts'
 
 const noRetry = { retry: undefined }
 const fallback = steps('api', 'browse', { call: 'suggestions', optional: true })
+export const synchronous = set('db', { lagMs: undefined })
+export const patientClients = (idempotencyKey: boolean): Edit =>
+  link('clients', 'api', {
+    retry: { attempts: 10, backoffMs: 1000, maxBackoffMs: 1000, jitter: 'none', idempotencyKey },
+  })
+export const avoidDeadReviews = link('api', 'reviews', { retry: {}, breaker: { perReplica: true } })
 
 export const SOLUTIONS: Readonly<Record<string, Readonly<Record<string, readonly Edit[]>>>> = {
   'lose-a-server': {
@@ -60,6 +66,40 @@ export const SOLUTIONS: Readonly<Record<string, Readonly<Record<string, readonly
       set('intake', { kind: 'service', workers: 4 }),
       link('clients', 'intake'),
       ...defer('intake', 'order', 'api'),
+    ],
+  },
+  failover: {
+    'retries that outlast the failover': [synchronous, patientClients(true)],
+    'a queue that holds the orders meanwhile': [
+      synchronous,
+      ...defer('api', 'order', 'db'),
+      link('worker', 'db', { timeoutMs: 300, retry: { attempts: 1, idempotencyKey: true } }),
+    ],
+  },
+  'too-many-requests': {
+    'fewer workers': [set('sender', { workers: 1 })],
+    'a share of the quota for each replica, and more deliveries': [
+      link('sender', 'sms', { rateLimit: { rate: 6 } }),
+      set('outbox', { leaseMs: 1000, maxDeliveries: 40 }),
+    ],
+  },
+  'lose-a-zone': {
+    'everything in three zones': [
+      set('api', { replicas: 3 }),
+      set('reviews', { replicas: 3, zone: undefined }),
+      avoidDeadReviews,
+    ],
+    'two large replicas, and pages without reviews': [
+      set('api', { workers: 10 }),
+      steps('api', 'read', { call: 'reviews', optional: true }),
+      link('api', 'reviews', { breaker: {} }),
+    ],
+  },
+  'late-autoscaling': {
+    'headroom from a low target': [autoscale({ targetPercent: 20 })],
+    'load shedding, while buyers retry': [
+      set('api', { queue: 2 }),
+      link('buyers', 'balancer', { retry: { attempts: 10, backoffMs: 20, maxBackoffMs: 50, idempotencyKey: true } }),
     ],
   },
   'slack-2022': {

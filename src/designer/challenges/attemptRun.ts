@@ -3,7 +3,7 @@ import { situationRun } from '../../pattern-api/initialRuns.ts'
 import { renameNodes } from '../../sim/interventions/renameNodes.ts'
 import type { Run } from '../../sim/run.ts'
 import { compileDesign } from '../compileDesign.ts'
-import type { Component, Design, Objective } from '../design.ts'
+import type { Design, Objective } from '../design.ts'
 import { findComponent } from '../document/wiring.ts'
 import { writeDesign } from '../document/writeDesign.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
@@ -19,7 +19,10 @@ export function attemptRun(challenge: DesignChallenge, design = challenge.start,
   const { id, title, faults, untilMs } = challenge
   const setup = { variant: 'design', parameters: {}, seed, untilMs, interventions: faults }
   const run = situationRun(compileDesign(design), { id, title, summary: title, ...setup })
-  const firstReplicaOf = (target: string) => nodeIdsOf(findComponent(design, target) as Component)[0] as string
+  const firstReplicaOf = (target: string) => {
+    const component = findComponent(design, target)
+    return component ? (nodeIdsOf(component)[0] as string) : target
+  }
   return {
     ...run,
     interventions: run.interventions.map((fault) => renameNodes(fault, firstReplicaOf)),

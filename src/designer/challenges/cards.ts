@@ -19,6 +19,10 @@ export const designChallengeCards = [
   },
   { id: 'cold-start', difficulty: 'medium', title: { en: 'Cold start', fr: 'Démarrage à froid' } },
   { id: 'flash-sale', difficulty: 'medium', title: { en: 'Flash sale', fr: 'Vente flash' } },
+  { id: 'failover', difficulty: 'medium', title: { en: 'Database failover', fr: 'Basculement de la base' } },
+  { id: 'too-many-requests', difficulty: 'medium', title: { en: 'Too many requests', fr: 'Quota dépassé' } },
+  { id: 'lose-a-zone', difficulty: 'hard', title: { en: 'Lose a zone', fr: 'Une zone en moins' } },
+  { id: 'late-autoscaling', difficulty: 'hard', title: { en: 'Late autoscaling', fr: 'Autoscaling tardif' } },
   { id: 'twenty-seven-calls', difficulty: 'hard', title: { en: 'Twenty-seven calls', fr: 'Vingt-sept appels' } },
 ] as const satisfies readonly DesignChallengeCard[]
 

@@ -13,7 +13,7 @@ export interface ChallengeContent {
   readonly debrief: LocalizedText
   /** The starting design, with the objectives. No step is optional, and those of one component run equally often. */
   readonly start: Omit<WrittenDesign, 'faultlineDesign'>
-  /** Interventions in which a component's id stands for its first replica. */
+  /** Interventions in which a component's id stands for its first replica. Zone A is the one with the most replicas. */
   readonly faults: readonly string[]
   /** It leaves time to judge the last window that counts. */
   readonly untilMs: number
@@ -23,7 +23,7 @@ export interface ChallengeContent {
   readonly fixedSize: readonly string[]
   /** The component that a response can do without, once the first fault has begun. */
   readonly dispensable?: string
-  /** Work may be left in a queue only if this is set. A design with a queue must also meet these objectives. */
+  /** More work may be left in a queue only if this is set. A design with a queue must also meet these objectives. */
   readonly queueObjectives?: readonly Objective[]
 }
 

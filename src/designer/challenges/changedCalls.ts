@@ -26,7 +26,7 @@ export function* changedCalls(challenge: DesignChallenge, design: Design): Gener
 }
 
 function* changesTo(challenge: DesignChallenge, original: Call, call: Call, name: string): Generator<LocalizedText> {
-  if (call.isQueued && !challenge.queueObjectives) yield texts.deferred(name)
+  if (call.isQueued && !original.isQueued && !challenge.queueObjectives) yield texts.deferred(name)
   if (call.isOptional && call.to !== challenge.dispensable) yield texts.madeOptional(name)
   if (call.write !== original.write) yield original.write ? texts.mustWrite(name) : texts.mustRead(name)
   if (call.cache !== original.cache) yield texts.cachingChanged(name)

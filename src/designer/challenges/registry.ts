@@ -7,12 +7,16 @@ import { type DesignChallengeCard, designChallengeCards } from './cards.ts'
 import type { DesignChallenge } from './challenge.ts'
 import { chargedTwice } from './content/chargedTwice.ts'
 import { coldStart } from './content/coldStart.ts'
+import { failover } from './content/failover.ts'
 import { flashSale } from './content/flashSale.ts'
+import { lateAutoscaling } from './content/lateAutoscaling.ts'
 import { loseAServer } from './content/loseAServer.ts'
+import { loseAZone } from './content/loseAZone.ts'
 import { noisyNeighbour } from './content/noisyNeighbour.ts'
 import { oneHotKey } from './content/oneHotKey.ts'
 import { OUTAGES } from './content/outages.ts'
 import { slowRecommendations } from './content/slowRecommendations.ts'
+import { tooManyRequests } from './content/tooManyRequests.ts'
 import { twentySevenCalls } from './content/twentySevenCalls.ts'
 
 const CONTENTS = {
@@ -24,6 +28,10 @@ const CONTENTS = {
   'cold-start': coldStart,
   'twenty-seven-calls': twentySevenCalls,
   'flash-sale': flashSale,
+  failover,
+  'too-many-requests': tooManyRequests,
+  'lose-a-zone': loseAZone,
+  'late-autoscaling': lateAutoscaling,
 }
 
 /** The challenges that are listed, and that a teacher can assign. */

@@ -34,13 +34,15 @@ export function followRequest(design: Design, original: Design, client: Client, 
     const component = findComponent(design, call.to) as Component
     const { id } = component
     if (component.kind === 'queue' && call.isQueued) return []
-    if (findComponent(original, id))
-      return [call, ...nextCalls(design, component, { ...call, from: id, cache: undefined }).flatMap(follow)]
-    const branches = nextCalls(design, component, call).map(follow)
-    if (component.kind !== 'queue') return branches.flat()
+    const isOriginal = findComponent(original, id) !== undefined
+    const own = isOriginal ? [call] : []
+    const branches = nextCalls(design, component, isOriginal ? { ...call, from: id, cache: undefined } : call).map(
+      follow,
+    )
+    if (component.kind !== 'queue') return [...own, ...branches.flat()]
     if (new Set(branches.map((calls) => JSON.stringify(calls))).size !== 1)
       unreliableQueues.push({ id, hasWorkers: branches.length > 0 })
-    return branches[0] ?? []
+    return [...own, ...(branches[0] ?? [])]
   }
 
   const write = client.writes.includes(route)

@@ -2,16 +2,20 @@
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Component, Design } from '../design.ts'
 import { findComponent, stepsOf } from '../document/wiring.ts'
+import { nodeIdsOf } from '../nodeIds.ts'
 import type { DesignChallenge } from './challenge.ts'
 import { changedCalls } from './changedCalls.ts'
 import { fixedFieldsOf } from './fixedFields.ts'
 import * as texts from './texts.ts'
 
-/** Counts the workers of every replica of the services, workers and databases. The other kinds only pass requests on. */
+/**
+ * Counts the workers of the services, workers and databases, on every replica that runs or that an autoscaler may start.
+ * The other kinds only pass requests on, or are someone else's.
+ */
 export function countWorkers({ components }: Design): number {
   return components
     .filter((component) => component.kind === 'service' || component.kind === 'worker' || component.kind === 'database')
-    .reduce((sum, { replicas, workers }) => sum + replicas * workers, 0)
+    .reduce((sum, component) => sum + nodeIdsOf(component).length * component.workers, 0)
 }
 
 export function findBrokenRule(challenge: DesignChallenge, design: Design): LocalizedText | null {
@@ -22,11 +26,16 @@ export function findBrokenRule(challenge: DesignChallenge, design: Design): Loca
 /** Each check assumes that the earlier ones have passed. */
 function* brokenRules(challenge: DesignChallenge, design: Design): Generator<LocalizedText> {
   const { start, budget } = challenge
+  if (design.zones !== start.zones) yield texts.zonesChanged
   for (const original of start.components) yield* changedSettings(challenge, original, design)
   for (const component of design.components) {
     const { id, kind, name = id } = component
     const original = findComponent(start, id)
-    if (['client', 'cache', 'database'].includes(kind) && !original) yield texts.added(name)
+    if (['client', 'cache', 'cdn', 'database'].includes(kind) && !original) yield texts.added(name)
+    // Any other value would dodge the one fault that the challenge tries.
+    const isKeptOrCleared = (field: string) => [undefined, valueAt(original, field)].includes(valueAt(component, field))
+    if (!isKeptOrCleared('zone')) yield texts.pinned(name)
+    if (!isKeptOrCleared('lagMs')) yield texts.lagChanged(name)
     const required = (original && stepsOf(original)[0]?.chance) ?? 1
     if (stepsOf(component).some(({ chance }) => chance !== required)) yield texts.shareChanged(name, 100 * required)
   }
@@ -42,8 +51,12 @@ function* changedSettings(challenge: DesignChallenge, original: Component, desig
   const component = findComponent(design, id)
   if (component?.kind !== original.kind) return yield texts.removed(original.name ?? id)
   for (const { fields, describeChange } of fixedFieldsOf(challenge, id))
-    if (fields.some((field) => !isSame(Reflect.get(original, field), Reflect.get(component, field))))
+    if (fields.some((field) => !isSame(valueAt(original, field), valueAt(component, field))))
       yield describeChange(component.name ?? id)
+}
+
+function valueAt(component: Component | undefined, path: string): unknown {
+  return path.split('.').reduce<unknown>((value, field) => value && Reflect.get(value, field), component)
 }
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)

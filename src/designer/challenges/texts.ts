@@ -12,8 +12,8 @@ export function removed(name: string): LocalizedText {
 
 export function added(name: string): LocalizedText {
   return {
-    en: `Remove ${name}. The challenge allows no new client, cache or database.`,
-    fr: `Supprimez ${name}. Le défi interdit d’ajouter un client, un cache ou une base de données.`,
+    en: `Remove ${name}. The challenge allows no new client, cache, CDN or database.`,
+    fr: `Supprimez ${name}. Le défi interdit d’ajouter un client, un cache, un CDN ou une base de données.`,
   }
 }
 
@@ -43,6 +43,53 @@ export function sizeChanged(name: string): LocalizedText {
     en: `The replicas and workers of ${name} are fixed in this challenge.`,
     fr: `Ce défi impose le nombre de réplicas et de workers du composant ${name}.`,
   }
+}
+
+export function thirdPartyChanged(name: string): LocalizedText {
+  return {
+    en: `${name} is a third party, so you cannot change its settings.`,
+    fr: `${name} est un service tiers : vous ne pouvez pas modifier ses réglages.`,
+  }
+}
+
+export function failoverChanged(name: string): LocalizedText {
+  return {
+    en: `The failover settings of ${name} are fixed in this challenge.`,
+    fr: `Ce défi impose les réglages de basculement du composant ${name}.`,
+  }
+}
+
+export function lagChanged(name: string): LocalizedText {
+  return {
+    en: `You cannot choose the replication lag of ${name}. Keep it as it was, or make replication synchronous.`,
+    fr: `Vous ne pouvez pas choisir le retard de réplication du composant ${name}. Gardez sa valeur de départ, ou passez en réplication synchrone.`,
+  }
+}
+
+export function autoscalerAdded(name: string): LocalizedText {
+  return {
+    en: `This challenge does not allow autoscaling for ${name}.`,
+    fr: `Ce défi n’autorise pas l’autoscaling du composant ${name}.`,
+  }
+}
+
+export function autoscalerChanged(name: string): LocalizedText {
+  return {
+    en: `${name} must keep its autoscaler, with the same start-up time and the same time between decisions.`,
+    fr: `Le composant ${name} doit garder son autoscaling, avec le même temps de démarrage et le même intervalle entre deux décisions.`,
+  }
+}
+
+export function pinned(name: string): LocalizedText {
+  return {
+    en: `Any zone could fail, so you cannot move ${name} to another zone or make it regional. Spread its replicas over the zones.`,
+    fr: `N’importe quelle zone peut tomber : vous ne pouvez ni placer ${name} dans une autre zone, ni en faire un composant régional. Répartissez ses réplicas entre les zones.`,
+  }
+}
+
+export const zonesChanged: LocalizedText = {
+  en: 'The number of zones is fixed in this challenge.',
+  fr: 'Ce défi impose le nombre de zones.',
 }
 
 export const networkChanged: LocalizedText = {

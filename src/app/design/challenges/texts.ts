@@ -3,7 +3,8 @@ const en = {
   list: 'Challenges',
   budget: (used: number, budget: number) => `At most ${budget} workers (${used} used)`,
   locked: 'The greyed-out settings cannot be changed in this challenge.',
-  budgetHelp: 'The workers of all services, databases and queue workers, on every replica',
+  budgetHelp:
+    'The workers of all services, databases and queue workers, on every replica, including those that an autoscaler may start',
   nextHint: 'Next hint',
   resume: 'Resume my attempt',
   check: 'Check my design',
@@ -17,7 +18,8 @@ const fr: typeof en = {
   list: 'Défis',
   budget: (used, budget) => `Au plus ${budget} workers (actuellement ${used})`,
   locked: 'Les réglages grisés sont imposés par le défi.',
-  budgetHelp: 'Les workers des services, des bases de données et des consommateurs de files, tous réplicas compris',
+  budgetHelp:
+    'Les workers des services, des bases de données et des consommateurs de files, sur tous les réplicas, y compris ceux que l’autoscaling peut démarrer',
   nextHint: 'Indice suivant',
   resume: 'Reprendre ma tentative',
   check: 'Vérifier mon architecture',
