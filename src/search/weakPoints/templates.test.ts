@@ -4,7 +4,7 @@ import { requireDesign } from '../../designer/document/readDesign.ts'
 import { designWarnings } from '../../designer/document/warnings.ts'
 import { mustSurvive } from '../../designer/objectives/assumptions.ts'
 import { designOfTemplate } from '../../designer/templates/template.ts'
-import { TEMPLATES } from '../../designer/templates/templates.ts'
+import { STARTER_TEMPLATES } from '../../designer/templates/templates.ts'
 import { faultsOf, interventionsOf } from './faults.ts'
 import { judgeCase } from './table.ts'
 import { worstVerdict } from './weakPoints.ts'
@@ -17,7 +17,7 @@ const WEAK_POINTS: Readonly<Record<string, readonly [component: string, remedy: 
   payments: ['billing', 'idempotency-key'],
 }
 
-describe.each(TEMPLATES)('the template $id', (template) => {
+describe.each(STARTER_TEMPLATES)('the template $id', (template) => {
   test.each(['en', 'fr'] as const)('has no warnings in %s', (lang) => {
     expect(designWarnings(requireDesign(designOfTemplate(template, lang)))).toEqual([])
   })

@@ -8,11 +8,13 @@ interface SectionProps {
   readonly title: string
   /** Shown beside the title. */
   readonly aside?: ReactNode
+  /** On a wide screen. */
+  readonly columns?: 3 | 4
   /** The `DesignCard`s. */
   readonly children: ReactNode
 }
 
-export function CardSection({ title, aside, children }: SectionProps) {
+export function CardSection({ title, aside, columns = 4, children }: SectionProps) {
   const titleId = useId()
   return (
     <section aria-labelledby={titleId}>
@@ -20,7 +22,9 @@ export function CardSection({ title, aside, children }: SectionProps) {
         <h2 id={titleId}>{title}</h2>
         {aside}
       </div>
-      <ul className={css.cards}>{children}</ul>
+      <ul className={css.cards} data-columns={columns}>
+        {children}
+      </ul>
     </section>
   )
 }

@@ -4,7 +4,7 @@ import { useEffect, useMemo } from 'react'
 import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { emptyDesign } from '../../../designer/editing/emptyDesign.ts'
 import { designOfTemplate, type Template } from '../../../designer/templates/template.ts'
-import { TEMPLATES } from '../../../designer/templates/templates.ts'
+import { INTERVIEW_TEMPLATES, STARTER_TEMPLATES } from '../../../designer/templates/templates.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
@@ -41,13 +41,18 @@ export function DesignerHome() {
         </div>
       </div>
       <CardSection title={texts.templates}>
-        {TEMPLATES.map((template) => (
+        {STARTER_TEMPLATES.map((template) => (
           <TemplateCard key={template.id} template={template} />
         ))}
       </CardSection>
       <MyDesigns
         onOpen={({ design, challenge }) => (challenge ? resumeAttempt(challenge, design) : openInBuilder(design))}
       />
+      <CardSection title={texts.interviews} columns={3}>
+        {INTERVIEW_TEMPLATES.map((template) => (
+          <TemplateCard key={template.id} template={template} />
+        ))}
+      </CardSection>
       <DesignChallengeList />
       <OutageList />
     </main>

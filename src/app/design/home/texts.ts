@@ -3,6 +3,10 @@ const en = {
   emptyCanvas: 'Empty canvas',
   firstClient: 'Users',
   templates: 'Start from a template',
+  interviews: 'Classic interview questions',
+  aboutTemplate: 'About this template',
+  tryIt: 'Look in Weak points:',
+  limits: 'Limits of the simulation',
 }
 
 const fr: typeof en = {
@@ -10,6 +14,10 @@ const fr: typeof en = {
   emptyCanvas: 'Partir de zéro',
   firstClient: 'Utilisateurs',
   templates: 'Partir d’un modèle',
+  interviews: 'Questions d’entretien classiques',
+  aboutTemplate: 'À propos de ce modèle',
+  tryIt: 'À chercher dans Points faibles\u202f:',
+  limits: 'Limites de la simulation',
 }
 
 export const homeTexts = { en, fr }

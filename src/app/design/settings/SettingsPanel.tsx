@@ -8,6 +8,7 @@ import { removeComponent } from '../../../designer/editing/components.ts'
 import { disconnect } from '../../../designer/editing/connections.ts'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useTexts } from '../../ui/i18n/messages.ts'
+import { TemplateNote } from '../home/TemplateNote.tsx'
 import { applyDesign } from '../state/currentDesign.ts'
 import type { DesignSelection } from '../state/designSelection.ts'
 import { ComponentSettings } from './ComponentSettings.tsx'
@@ -54,6 +55,7 @@ export function SettingsPanel({ design, selection, onSelect }: EditorProps) {
       <Fragment key={JSON.stringify(selection)}>
         {component && <ComponentSettings design={design} component={component} onSelect={select} />}
         {connection && <ConnectionSettings design={design} connection={connection} onSelect={select} />}
+        {!name && <TemplateNote design={design} />}
         {!name && <DesignSettings design={design} />}
       </Fragment>
     </div>

@@ -1,0 +1,67 @@
+import type { InterviewTemplate } from '../template.ts'
+
+/** Zone C holds only a standby of the ledger, yet every write waits for it until it is given up. */
+export const paymentService: InterviewTemplate = {
+  id: 'payment-service',
+  title: { en: 'Payment service', fr: 'Service de paiement' },
+  summary: { en: 'Three zones and a card processor', fr: 'Trois zones et un prestataire de paiement' },
+  note: {
+    choices: {
+      en: 'A payment must be neither lost nor charged twice. The ledger is replicated synchronously over three zones, with failover. Merchants retry with an idempotency key, which the card processor and the ledger both honour.',
+      fr: 'Un paiement ne doit être ni perdu, ni débité deux fois. Le registre est répliqué de façon synchrone sur trois zones, avec basculement. Les marchands réessaient avec une clé d’idempotence, que le prestataire et le registre respectent tous deux.',
+    },
+    question: {
+      en: 'Zone C holds nothing but a standby of the ledger. Do the merchants notice if it fails?',
+      fr: 'La zone C n’héberge qu’un réplica de secours du registre. Les marchands remarquent-ils sa perte ?',
+    },
+    limits: {
+      en: 'The primary waits for all its standbys, whereas many databases can wait for just a quorum. The model has no refunds or reconciliation, so it does not notice a charge that the ledger never recorded. The failover takes 5 s here, and often 30 s or more in production.',
+      fr: 'Le primaire attend tous ses réplicas, alors que bien des bases peuvent se contenter d’un quorum. Sans remboursement ni rapprochement, le modèle ne remarque pas un débit absent du registre. Le basculement prend ici 5 s, contre souvent 30 s ou plus en production.',
+    },
+  },
+  describe: (text) => ({
+    zones: 3,
+    components: [
+      {
+        id: 'merchants',
+        kind: 'client',
+        name: text({ en: 'Merchants', fr: 'Marchands' }),
+        rate: 20,
+        routes: { pay: 100 },
+        writes: ['pay'],
+      },
+      { id: 'balancer', kind: 'load-balancer', name: 'Load balancer', healthCheck: { intervalMs: 500 } },
+      {
+        id: 'api',
+        kind: 'service',
+        name: 'API',
+        replicas: 2,
+        workers: 32,
+        routes: { pay: [{ call: 'processor' }, { call: 'ledger' }] },
+      },
+      {
+        id: 'processor',
+        kind: 'third-party',
+        name: text({ en: 'Card processor', fr: 'Prestataire' }),
+        timeMs: 150,
+        shape: 'fixed',
+        rateLimit: 100,
+      },
+      {
+        id: 'ledger',
+        kind: 'database',
+        name: text({ en: 'Ledger', fr: 'Registre' }),
+        replicas: 3,
+        failover: { detectMs: 4000, promoteMs: 1000 },
+      },
+    ],
+    connections: [
+      { from: 'merchants', to: 'balancer', timeoutMs: 1000, retry: { attempts: 3, idempotencyKey: true } },
+      { from: 'balancer', to: 'api', timeoutMs: 900 },
+      { from: 'api', to: 'processor', timeoutMs: 500 },
+      { from: 'api', to: 'ledger', timeoutMs: 300 },
+    ],
+    objectives: [{ kind: 'success', withinMs: 2500 }, { kind: 'no-lost-write' }, { kind: 'no-duplicate-write' }],
+    mustSurvive: { faults: ['crash', 'zone'], components: ['api'] },
+  }),
+}
