@@ -56,6 +56,17 @@ test('a template is saved once it is edited, and stays one design through a relo
   await expect(box(page, 'Gateway')).toHaveCount(0)
 })
 
+test('an interview template opens with its note, which outlasts an edit and a reload', async ({ page }) => {
+  await page.goto('./#/designer')
+  const templates = page.getByRole('region', { name: 'Classic interview questions' })
+  await templates.getByRole('button', { name: 'Video site' }).click()
+  await add(page, 'Cache')
+  await page.reload()
+  await expect(page.getByRole('group', { name: 'About this template' })).toContainText('stale-if-error')
+  await page.getByRole('button', { name: 'Limits of the simulation' }).click()
+  await expect(page.getByText('The model has no bandwidth')).toBeVisible()
+})
+
 test('an import is saved, and two tabs that edit it keep both versions', async ({ page, context }) => {
   await page.goto('./#/design')
   await page.getByRole('button', { name: 'Import' }).click()
