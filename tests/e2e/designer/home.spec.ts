@@ -64,7 +64,7 @@ test('an interview template opens with its note, which outlasts an edit and a re
   await page.reload()
   await expect(page.getByRole('group', { name: 'About this template' })).toContainText('stale-if-error')
   await page.getByRole('button', { name: 'Limits of the simulation' }).click()
-  await expect(page.getByText('The model has no bandwidth')).toBeVisible()
+  await expect(page.getByText('The simulation has no bandwidth')).toBeVisible()
 })
 
 test('an import is saved, and two tabs that edit it keep both versions', async ({ page, context }) => {

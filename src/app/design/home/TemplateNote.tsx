@@ -3,7 +3,7 @@ import type { Design } from '../../../designer/design.ts'
 import { findInterviewTemplate } from '../../../designer/templates/templates.ts'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { Fold } from '../settings/fields/Fold.tsx'
-import css from '../settings/Settings.module.css'
+import css from './TemplateNote.module.css'
 import { homeTexts } from './texts.ts'
 
 export function TemplateNote({ design }: { readonly design: Design }) {
@@ -12,16 +12,16 @@ export function TemplateNote({ design }: { readonly design: Design }) {
   const note = findInterviewTemplate(design)?.note
   if (!note) return null
   return (
-    <>
+    <div className={css.note}>
       <Fold title={texts.aboutTemplate} startsOpen>
-        <p className={css.note}>{text(note.choices)}</p>
-        <p className={css.note}>
+        <p>{text(note.choices)}</p>
+        <p>
           <strong>{texts.tryIt}</strong> {text(note.question)}
         </p>
       </Fold>
       <Fold title={texts.limits}>
-        <p className={css.note}>{text(note.limits)}</p>
+        <p>{text(note.limits)}</p>
       </Fold>
-    </>
+    </div>
   )
 }

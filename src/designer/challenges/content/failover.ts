@@ -12,11 +12,11 @@ export const failover: ChallengeContent = {
     },
     {
       en: 'The standby is a second behind, so it lacks the last confirmed orders. New orders must wait somewhere until it takes over, and some will be sent twice.',
-      fr: 'Le réplica de secours a une seconde de retard : il lui manque les dernières commandes confirmées. Les nouvelles doivent attendre quelque part qu’il prenne le relais, et certaines seront envoyées deux fois.',
+      fr: 'Le réplica de secours a une seconde de retard : il lui manque les dernières commandes confirmées. Les suivantes doivent attendre quelque part qu’il prenne le relais, et certaines seront envoyées deux fois.',
     },
     {
       en: 'Make the database’s replication synchronous. Then let the clients retry with an idempotency key, for longer than the failover lasts.',
-      fr: 'Passez la base en réplication synchrone. Faites ensuite réessayer les clients, avec une clé d’idempotence, pendant plus longtemps que ne dure le basculement.',
+      fr: 'Passez la base en réplication synchrone. Faites ensuite réessayer les clients, avec une clé d’idempotence, jusqu’après la fin du basculement.',
     },
   ],
   debrief: {

@@ -3,7 +3,7 @@ import type { ChallengeContent } from '../challenge.ts'
 export const lateAutoscaling: ChallengeContent = {
   task: {
     en: 'At 10 s, an advert triples the traffic. The API scales up, but a new replica takes 6 s to start. Keep serving the buyers in the meantime, and at least a quarter of the visitors.',
-    fr: 'À 10 s, une publicité fait tripler le trafic. L’autoscaling agrandit l’API, mais un nouveau réplica met 6 s à démarrer. En attendant, continuez à servir les acheteurs (Buyers), et au moins un quart des visiteurs.',
+    fr: 'À 10 s, une publicité fait tripler le trafic. L’autoscaling ajoute des réplicas à l’API, mais chacun met 6 s à démarrer. En attendant, continuez à servir les acheteurs (Buyers), et au moins un quart des visiteurs.',
   },
   hints: [
     {

@@ -20,8 +20,8 @@ export const loseAZone: ChallengeContent = {
     },
   ],
   debrief: {
-    en: 'Replicas in the same zone fail together, so every essential service must span several zones. The survivors must also carry the whole load with the capacity that they already have, which is known as static stability. With two zones, that takes twice the capacity that the load needs. With three, it takes one and a half times.',
-    fr: 'Les réplicas d’une même zone tombent ensemble : tout service indispensable doit donc couvrir plusieurs zones. Les survivants doivent aussi absorber toute la charge avec la capacité déjà en place. On parle de stabilité statique (static stability). Avec deux zones, il faut prévoir le double de la capacité nécessaire. Avec trois, une fois et demie suffit.',
+    en: 'Replicas in the same zone fail together, so every essential service must span several zones. The survivors must also carry the whole load with the capacity that they already have, which is known as static stability. With two zones, that takes twice the capacity that the load needs. With three, 50% extra is enough.',
+    fr: 'Les réplicas d’une même zone tombent ensemble : tout service indispensable doit donc couvrir plusieurs zones. Les survivants doivent aussi absorber toute la charge avec la capacité déjà en place. On parle de stabilité statique (static stability). Avec deux zones, il faut prévoir le double de la capacité nécessaire. Avec trois, 50 % de plus suffisent.',
   },
   start: {
     zones: 3,

@@ -15,8 +15,8 @@ export const chat: InterviewTemplate = {
       fr: 'La file conserve les notifications tant que le Notificateur est en panne. Que deviennent-elles à son retour ?',
     },
     limits: {
-      en: 'The model has no long-lived connections (WebSockets), presence or message order, so it cannot show clients reconnecting all at once. A restart takes 3 s here, much less than in production.',
-      fr: 'Le modèle ignore les connexions persistantes (WebSocket), la présence et l’ordre des messages : il ne montre donc pas les reconnexions en masse. Un redémarrage prend ici 3 s, bien moins qu’en production.',
+      en: 'The simulation has no long-lived connections (WebSockets), presence or message order, so it cannot show clients reconnecting all at once. A restart takes 3 s here, much less than in production.',
+      fr: 'La simulation ignore les connexions persistantes (WebSocket), la présence et l’ordre des messages : elle ne montre donc pas les reconnexions en masse. Un redémarrage prend ici 3 s, bien moins qu’en production.',
     },
   },
   describe: (text) => ({

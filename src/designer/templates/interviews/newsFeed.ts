@@ -1,6 +1,6 @@
 import type { InterviewTemplate } from '../template.ts'
 
-/** Waiting for the optional ranking holds every worker of the feed, until the autoscaler has added replicas. */
+/** Waiting for the optional ranking holds every worker of the API, and new replicas come too late to help. */
 export const newsFeed: InterviewTemplate = {
   id: 'news-feed',
   title: { en: 'News feed', fr: 'Fil d’actualité' },
@@ -15,8 +15,8 @@ export const newsFeed: InterviewTemplate = {
       fr: 'Le fil peut se passer du service Classement. Est-ce encore vrai quand ce service devient muet, au lieu d’être tué ?',
     },
     limits: {
-      en: 'One slow write stands for all the copies of a post, so the model has no celebrities with millions of followers. A new replica starts in 3 s here, and often in minutes in production.',
-      fr: 'Une seule écriture lente représente toutes les copies d’une publication : le modèle ignore donc les célébrités aux millions d’abonnés. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
+      en: 'One slow write stands for all the copies of a post, so the simulation has no celebrities with millions of followers. A new replica starts in 3 s here, and often in minutes in production.',
+      fr: 'Une seule écriture lente représente toutes les copies d’une publication : la simulation ignore donc les célébrités aux millions d’abonnés. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
     },
   },
   describe: (text) => ({

@@ -15,8 +15,8 @@ export const paymentService: InterviewTemplate = {
       fr: 'La zone C n’héberge qu’un réplica de secours du registre. Les marchands remarquent-ils sa perte ?',
     },
     limits: {
-      en: 'The primary waits for all its standbys, whereas many databases can wait for just a quorum. The model has no refunds or reconciliation, so it does not notice a charge that the ledger never recorded. The failover takes 5 s here, and often 30 s or more in production.',
-      fr: 'Le primaire attend tous ses réplicas, alors que bien des bases peuvent se contenter d’un quorum. Sans remboursement ni rapprochement, le modèle ne remarque pas un débit absent du registre. Le basculement prend ici 5 s, contre souvent 30 s ou plus en production.',
+      en: 'The primary waits for all its standbys, whereas many databases can wait for just a quorum. The simulation has no refunds or reconciliation, so it does not notice a charge that the ledger never recorded. The failover takes 5 s here, and often 30 s or more in production.',
+      fr: 'Le primaire attend tous ses réplicas, alors que bien des bases peuvent se contenter d’un quorum. Sans remboursement ni rapprochement, la simulation ne remarque pas un débit absent du registre. Le basculement prend ici 5 s, contre souvent 30 s ou plus en production.',
     },
   },
   describe: (text) => ({
@@ -30,7 +30,6 @@ export const paymentService: InterviewTemplate = {
         routes: { pay: 100 },
         writes: ['pay'],
       },
-      { id: 'balancer', kind: 'load-balancer', name: 'Load balancer', healthCheck: { intervalMs: 500 } },
       {
         id: 'api',
         kind: 'service',
@@ -56,8 +55,7 @@ export const paymentService: InterviewTemplate = {
       },
     ],
     connections: [
-      { from: 'merchants', to: 'balancer', timeoutMs: 1000, retry: { attempts: 3, idempotencyKey: true } },
-      { from: 'balancer', to: 'api', timeoutMs: 900 },
+      { from: 'merchants', to: 'api', timeoutMs: 1000, retry: { attempts: 3, idempotencyKey: true } },
       { from: 'api', to: 'processor', timeoutMs: 500 },
       { from: 'api', to: 'ledger', timeoutMs: 300 },
     ],

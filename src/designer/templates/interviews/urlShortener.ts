@@ -15,8 +15,8 @@ export const urlShortener: InterviewTemplate = {
       fr: 'Quand le primaire de la base Liens devient muet, le taux de réussite bouge à peine. Tous les liens courts fonctionnent-ils encore ?',
     },
     limits: {
-      en: 'The model does not show how short codes are generated, or how the links are sharded. The failover takes 3 s here, and often 30 s or more in production.',
-      fr: 'Le modèle ne montre ni la génération des codes courts, ni le sharding des liens. Le basculement prend ici 3 s, contre souvent 30 s ou plus en production.',
+      en: 'The simulation does not show how short codes are generated, or how the links are sharded. The failover takes 3 s here, and often 30 s or more in production.',
+      fr: 'La simulation ne montre ni la génération des codes courts, ni le sharding des liens. Le basculement prend ici 3 s, contre souvent 30 s ou plus en production.',
     },
   },
   describe: (text) => ({
