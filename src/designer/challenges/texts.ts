@@ -48,7 +48,7 @@ export function sizeChanged(name: string): LocalizedText {
 export function thirdPartyChanged(name: string): LocalizedText {
   return {
     en: `${name} is a third party, so you cannot change its settings.`,
-    fr: `${name} est un service tiers : vous ne pouvez pas modifier ses réglages.`,
+    fr: `${name} est un service tiers : vous ne pouvez pas modifier ses réglages.`,
   }
 }
 
@@ -83,7 +83,7 @@ export function autoscalerChanged(name: string): LocalizedText {
 export function pinned(name: string): LocalizedText {
   return {
     en: `Any zone could fail, so you cannot move ${name} to another zone or make it regional. Spread its replicas over the zones.`,
-    fr: `N’importe quelle zone peut tomber : vous ne pouvez ni placer ${name} dans une autre zone, ni en faire un composant régional. Répartissez ses réplicas entre les zones.`,
+    fr: `N’importe quelle zone peut tomber : vous ne pouvez ni placer ${name} dans une autre zone, ni en faire un composant régional. Répartissez ses réplicas entre les zones.`,
   }
 }
 

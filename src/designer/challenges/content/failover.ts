@@ -2,17 +2,17 @@ import type { ChallengeContent } from '../challenge.ts'
 
 export const failover: ChallengeContent = {
   task: {
-    en: 'At 3 s, the responses of the primary database stop reaching the API, and half a second later it crashes. Its standby takes about 4 s to take over. Accept every order, and record each one exactly once.',
-    fr: 'À 3 s, les réponses de la base primaire ne parviennent plus à l’API. Une demi-seconde plus tard, la base plante, et son réplica de secours met environ 4 s à prendre le relais. Acceptez toutes les commandes, et enregistrez chacune exactement une fois.',
+    en: 'At 3 s, the responses of the primary database stop reaching the API, and half a second later it crashes. Its standby takes about 4 s to take over. Accept every order, and record each one exactly once.',
+    fr: 'À 3 s, les réponses de la base primaire ne parviennent plus à l’API. Une demi-seconde plus tard, la base plante, et son réplica de secours met environ 4 s à prendre le relais. Acceptez toutes les commandes, et enregistrez chacune exactement une fois.',
   },
   hints: [
     {
       en: 'Look at three groups of orders: those confirmed just before the fault, those whose response was lost, and those placed while there is no primary.',
-      fr: 'Distinguez trois groupes de commandes : celles confirmées juste avant la panne, celles dont la réponse s’est perdue, et celles passées en l’absence de primaire.',
+      fr: 'Distinguez trois groupes de commandes : celles confirmées juste avant la panne, celles dont la réponse s’est perdue, et celles passées en l’absence de primaire.',
     },
     {
       en: 'The standby is a second behind, so it lacks the last confirmed orders. New orders must wait somewhere until it takes over, and some will be sent twice.',
-      fr: 'Le réplica de secours a une seconde de retard : il lui manque les dernières commandes confirmées. Les suivantes doivent attendre quelque part qu’il prenne le relais, et certaines seront envoyées deux fois.',
+      fr: 'Le réplica de secours a une seconde de retard : il lui manque les dernières commandes confirmées. Les suivantes doivent attendre quelque part qu’il prenne le relais, et certaines seront envoyées deux fois.',
     },
     {
       en: 'Make the database’s replication synchronous. Then let the clients retry with an idempotency key, for longer than the failover lasts.',
@@ -20,8 +20,8 @@ export const failover: ChallengeContent = {
     },
   ],
   debrief: {
-    en: 'A failover restores the database, but not the writes that the standby never received. Synchronous replication keeps them, at a price: each write waits for the standby, and stalls if it goes silent. Nothing can be written during the failover, so orders must wait, in retries or in a queue. An idempotency key makes it safe to send them again. Real failovers often take 30 s or more.',
-    fr: 'Un basculement (failover) rétablit la base, mais pas les écritures que le réplica de secours n’a jamais reçues. La réplication synchrone les préserve, mais chaque écriture attend alors ce réplica, et se bloque s’il devient muet. Pendant le basculement, aucune écriture n’aboutit : les commandes doivent patienter, grâce à de nouvelles tentatives ou à une file. Une clé d’idempotence permet de les renvoyer sans risque. En production, un basculement prend souvent 30 s ou plus.',
+    en: 'A failover restores the database, but not the writes that the standby never received. Synchronous replication keeps them, at a price: each write waits for the standby, and stalls if it goes silent. Nothing can be written during the failover, so orders must wait, in retries or in a queue. An idempotency key makes it safe to send them again. Real failovers often take 30 s or more.',
+    fr: 'Un basculement (failover) rétablit la base, mais pas les écritures que le réplica de secours n’a jamais reçues. La réplication synchrone les préserve, mais chaque écriture attend alors ce réplica, et se bloque s’il devient muet. Pendant le basculement, aucune écriture n’aboutit : les commandes doivent patienter, grâce à de nouvelles tentatives ou à une file. Une clé d’idempotence permet de les renvoyer sans risque. En production, un basculement prend souvent 30 s ou plus.',
   },
   start: {
     components: [

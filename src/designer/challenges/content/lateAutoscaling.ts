@@ -2,13 +2,13 @@ import type { ChallengeContent } from '../challenge.ts'
 
 export const lateAutoscaling: ChallengeContent = {
   task: {
-    en: 'At 10 s, an advert triples the traffic. The API scales up, but a new replica takes 6 s to start. Keep serving the buyers in the meantime, and at least a quarter of the visitors.',
-    fr: 'À 10 s, une publicité fait tripler le trafic. L’autoscaling ajoute des réplicas à l’API, mais chacun met 6 s à démarrer. En attendant, continuez à servir les acheteurs (Buyers), et au moins un quart des visiteurs.',
+    en: 'At 10 s, an advert triples the traffic. The API scales up, but a new replica takes 6 s to start. Keep serving the buyers in the meantime, and at least a quarter of the visitors.',
+    fr: 'À 10 s, une publicité fait tripler le trafic. L’autoscaling ajoute des réplicas à l’API, mais chacun met 6 s à démarrer. En attendant, continuez à servir les acheteurs (Buyers), et au moins un quart des visiteurs.',
   },
   hints: [
     {
       en: 'Watch the API’s queue between the surge and the arrival of new replicas. Would a higher maximum change anything?',
-      fr: 'Observez la file d’attente de l’API entre le pic et l’arrivée des nouveaux réplicas. Un maximum plus élevé y changerait-il quelque chose ?',
+      fr: 'Observez la file d’attente de l’API entre le pic et l’arrivée des nouveaux réplicas. Un maximum plus élevé y changerait-il quelque chose ?',
     },
     {
       en: 'Only the replicas that are already running can take the surge. Either have more of them, or turn some requests away before the queue makes them all late.',
@@ -16,12 +16,12 @@ export const lateAutoscaling: ChallengeContent = {
     },
     {
       en: 'Lower the autoscaler’s target to about 20%, so that it starts the replicas before the surge.',
-      fr: 'Abaissez la cible de l’autoscaling à environ 20 %, pour qu’il démarre les réplicas avant le pic.',
+      fr: 'Abaissez la cible de l’autoscaling à environ 20 %, pour qu’il démarre les réplicas avant le pic.',
     },
   ],
   debrief: {
     en: 'An autoscaler reacts to load that has already arrived, and its replicas come later still: here after seconds, in production often after minutes. Until then, you only have the capacity that was running. A low target keeps headroom, which you pay for all day. Load shedding costs nothing on a quiet day, but turns users away during the surge.',
-    fr: 'L’autoscaling réagit à une charge déjà présente, et ses réplicas arrivent plus tard encore : ici en quelques secondes, en production souvent en quelques minutes. D’ici là, seule compte la capacité déjà en service. Une cible basse garde de la marge, que l’on paie toute la journée. Le délestage ne coûte rien en temps normal, mais refuse des utilisateurs pendant le pic.',
+    fr: 'L’autoscaling réagit à une charge déjà présente, et ses réplicas arrivent plus tard encore : ici en quelques secondes, en production souvent en quelques minutes. D’ici là, seule compte la capacité déjà en service. Une cible basse garde de la marge, que l’on paie toute la journée. Le délestage ne coûte rien en temps normal, mais refuse des utilisateurs pendant le pic.',
   },
   start: {
     components: [

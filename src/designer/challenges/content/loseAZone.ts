@@ -2,13 +2,13 @@ import type { ChallengeContent } from '../challenge.ts'
 
 export const loseAZone: ChallengeContent = {
   task: {
-    en: 'The shop has three availability zones. At 4 s, zone A goes down with everything in it. Keep serving pages. They may go without their reviews, but only during the outage.',
-    fr: 'La boutique dispose de trois zones de disponibilité. À 4 s, la zone A tombe, avec tout ce qu’elle héberge. Continuez à servir les pages. Elles peuvent se passer des avis (Reviews), mais seulement pendant la panne.',
+    en: 'The shop has three availability zones. At 4 s, zone A goes down with everything in it. Keep serving pages. They may go without their reviews, but only during the outage.',
+    fr: 'La boutique dispose de trois zones de disponibilité. À 4 s, la zone A tombe, avec tout ce qu’elle héberge. Continuez à servir les pages. Elles peuvent se passer des avis (Reviews), mais seulement pendant la panne.',
   },
   hints: [
     {
       en: 'Every service has two replicas. Which zones are they in, and how many workers are left without zone A?',
-      fr: 'Chaque service a deux réplicas. Dans quelles zones sont-ils, et combien de workers reste-t-il sans la zone A ?',
+      fr: 'Chaque service a deux réplicas. Dans quelles zones sont-ils, et combien de workers reste-t-il sans la zone A ?',
     },
     {
       en: 'Reviews is entirely in zone A, and the API needs more than 8 workers. Over two zones, an outage takes half of the workers. Over three, it takes only a third.',
@@ -21,7 +21,7 @@ export const loseAZone: ChallengeContent = {
   ],
   debrief: {
     en: 'Replicas in the same zone fail together, so every essential service must span several zones. The survivors must also carry the whole load with the capacity that they already have, which is known as static stability. With two zones, that takes twice the capacity that the load needs. With three, 50% extra is enough.',
-    fr: 'Les réplicas d’une même zone tombent ensemble : tout service indispensable doit donc couvrir plusieurs zones. Les survivants doivent aussi absorber toute la charge avec la capacité déjà en place. On parle de stabilité statique (static stability). Avec deux zones, il faut prévoir le double de la capacité nécessaire. Avec trois, 50 % de plus suffisent.',
+    fr: 'Les réplicas d’une même zone tombent ensemble : tout service indispensable doit donc couvrir plusieurs zones. Les survivants doivent aussi absorber toute la charge avec la capacité déjà en place. On parle de stabilité statique (static stability). Avec deux zones, il faut prévoir le double de la capacité nécessaire. Avec trois, 50 % de plus suffisent.',
   },
   start: {
     zones: 3,

@@ -8,15 +8,15 @@ export const chat: InterviewTemplate = {
   note: {
     choices: {
       en: 'A message is stored before it is acknowledged. Its notification goes through a queue, so the sender never waits for the push provider, which accepts 25 calls per second. A notification is tried twice. Servers are drained before a restart, so that a deployment fails no request.',
-      fr: 'Un message est stocké avant d’être acquitté. Sa notification passe par une file : l’expéditeur n’attend donc jamais le service de push, qui accepte 25 appels par seconde. Chaque notification a droit à deux essais. Les serveurs sont drainés avant de redémarrer, pour qu’un déploiement ne fasse échouer aucune requête.',
+      fr: 'Un message est stocké avant d’être acquitté. Sa notification passe par une file : l’expéditeur n’attend donc jamais le service de push, qui accepte 25 appels par seconde. Chaque notification a droit à deux essais. Les serveurs sont drainés avant de redémarrer, pour qu’un déploiement ne fasse échouer aucune requête.',
     },
     question: {
       en: 'The queue keeps the notifications while Notifier is down. What happens to them when it comes back?',
-      fr: 'La file conserve les notifications tant que le Notificateur est en panne. Que deviennent-elles à son retour ?',
+      fr: 'La file conserve les notifications tant que le Notificateur est en panne. Que deviennent-elles à son retour ?',
     },
     limits: {
-      en: 'The simulation has no long-lived connections (WebSockets), presence or message order, so it cannot show clients reconnecting all at once. A restart takes 3 s here, much less than in production.',
-      fr: 'La simulation ignore les connexions persistantes (WebSocket), la présence et l’ordre des messages : elle ne montre donc pas les reconnexions en masse. Un redémarrage prend ici 3 s, bien moins qu’en production.',
+      en: 'The simulation has no long-lived connections (WebSockets), presence or message order, so it cannot show clients reconnecting all at once. A restart takes 3 s here, much less than in production.',
+      fr: 'La simulation ignore les connexions persistantes (WebSocket), la présence et l’ordre des messages : elle ne montre donc pas les reconnexions en masse. Un redémarrage prend ici 3 s, bien moins qu’en production.',
     },
   },
   describe: (text) => ({

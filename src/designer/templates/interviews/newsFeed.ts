@@ -8,15 +8,15 @@ export const newsFeed: InterviewTemplate = {
   note: {
     choices: {
       en: 'Feeds are read far more often than they are written, so a worker copies each post into the followers’ timelines in advance (fan-out on write). Ranking is optional: without it, posts appear in order of date. The API scales with its load.',
-      fr: 'Un fil est bien plus souvent lu qu’écrit : un worker copie donc à l’avance chaque publication dans les fils des abonnés (fan-out on write). Le classement est facultatif : sans lui, l’ordre est chronologique. L’API s’adapte à sa charge par autoscaling.',
+      fr: 'Un fil est bien plus souvent lu qu’écrit : un worker copie donc à l’avance chaque publication dans les fils des abonnés (fan-out on write). Le classement est facultatif : sans lui, l’ordre est chronologique. L’API s’adapte à sa charge par autoscaling.',
     },
     question: {
       en: 'The feed can do without Ranking. Is that still true when Ranking goes silent, instead of being killed?',
-      fr: 'Le fil peut se passer du service Classement. Est-ce encore vrai quand ce service devient muet, au lieu d’être tué ?',
+      fr: 'Le fil peut se passer du service Classement. Est-ce encore vrai quand ce service devient muet, au lieu d’être tué ?',
     },
     limits: {
-      en: 'One slow write stands for all the copies of a post, so the simulation has no celebrities with millions of followers. A new replica starts in 3 s here, and often in minutes in production.',
-      fr: 'Une seule écriture lente représente toutes les copies d’une publication : la simulation ignore donc les célébrités aux millions d’abonnés. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
+      en: 'One slow write stands for all the copies of a post, so the simulation has no celebrities with millions of followers. A new replica starts in 3 s here, and often in minutes in production.',
+      fr: 'Une seule écriture lente représente toutes les copies d’une publication : la simulation ignore donc les célébrités aux millions d’abonnés. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
     },
   },
   describe: (text) => ({

@@ -12,11 +12,11 @@ export const paymentService: InterviewTemplate = {
     },
     question: {
       en: 'Zone C holds nothing but a standby of the ledger. Do the merchants notice if it fails?',
-      fr: 'La zone C n’héberge qu’un réplica de secours du registre. Les marchands remarquent-ils sa perte ?',
+      fr: 'La zone C n’héberge qu’un réplica de secours du registre. Les marchands remarquent-ils sa perte ?',
     },
     limits: {
-      en: 'The primary waits for all its standbys, whereas many databases can wait for just a quorum. The simulation has no refunds or reconciliation, so it does not notice a charge that the ledger never recorded. The failover takes 5 s here, and often 30 s or more in production.',
-      fr: 'Le primaire attend tous ses réplicas, alors que bien des bases peuvent se contenter d’un quorum. Sans remboursement ni rapprochement, la simulation ne remarque pas un débit absent du registre. Le basculement prend ici 5 s, contre souvent 30 s ou plus en production.',
+      en: 'The primary waits for all its standbys, whereas many databases can wait for just a quorum. The simulation has no refunds or reconciliation, so it does not notice a charge that the ledger never recorded. The failover takes 5 s here, and often 30 s or more in production.',
+      fr: 'Le primaire attend tous ses réplicas, alors que bien des bases peuvent se contenter d’un quorum. Sans remboursement ni rapprochement, la simulation ne remarque pas un débit absent du registre. Le basculement prend ici 5 s, contre souvent 30 s ou plus en production.',
     },
   },
   describe: (text) => ({

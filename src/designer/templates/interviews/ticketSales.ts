@@ -8,15 +8,15 @@ export const ticketSales: InterviewTemplate = {
   note: {
     choices: {
       en: 'One database decides who gets each seat. The booking service scales up for the rush. Its queues are short, so a request that it cannot serve soon is rejected immediately.',
-      fr: 'Une seule base décide qui obtient chaque place. L’autoscaling ajoute des réplicas au service de réservation en cas d’affluence. Ses files d’attente sont courtes : une requête qu’il ne peut pas traiter rapidement est rejetée tout de suite.',
+      fr: 'Une seule base décide qui obtient chaque place. L’autoscaling ajoute des réplicas au service de réservation en cas d’affluence. Ses files d’attente sont courtes : une requête qu’il ne peut pas traiter rapidement est rejetée tout de suite.',
     },
     question: {
       en: 'When Seats slows down, the autoscaler adds replicas of Booking. Does that help? Compare with autoscaling off.',
-      fr: 'Quand la base Places ralentit, l’autoscaling ajoute des réplicas au service Réservation. Est-ce utile ? Comparez en le désactivant.',
+      fr: 'Quand la base Places ralentit, l’autoscaling ajoute des réplicas au service Réservation. Est-ce utile ? Comparez en le désactivant.',
     },
     limits: {
-      en: 'The simulation has no locks or transactions, so it cannot show a seat being held, or sold twice. Payment is left out. A new replica starts in 3 s here, and often in minutes in production.',
-      fr: 'La simulation n’a ni verrous ni transactions : elle ne montre donc pas une place bloquée, ou vendue deux fois. Le paiement est omis. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
+      en: 'The simulation has no locks or transactions, so it cannot show a seat being held, or sold twice. Payment is left out. A new replica starts in 3 s here, and often in minutes in production.',
+      fr: 'La simulation n’a ni verrous ni transactions : elle ne montre donc pas une place bloquée, ou vendue deux fois. Le paiement est omis. Un réplica démarre ici en 3 s, contre souvent plusieurs minutes en production.',
     },
   },
   describe: (text) => ({

@@ -8,15 +8,15 @@ export const urlShortener: InterviewTemplate = {
   note: {
     choices: {
       en: 'Most requests are redirects, and a link never changes, so a cache serves them. The database replicates asynchronously to keep writes fast. If the primary fails, a standby takes over while the users retry.',
-      fr: 'La plupart des requêtes sont des redirections, et un lien ne change jamais : un cache suffit à les servir. La base se réplique de façon asynchrone, pour des écritures rapides. Si le primaire tombe, un réplica de secours le remplace pendant que les utilisateurs réessaient.',
+      fr: 'La plupart des requêtes sont des redirections, et un lien ne change jamais : un cache suffit à les servir. La base se réplique de façon asynchrone, pour des écritures rapides. Si le primaire tombe, un réplica de secours le remplace pendant que les utilisateurs réessaient.',
     },
     question: {
       en: 'When the primary of Links goes silent, the success rate barely moves. Does every short link still work?',
-      fr: 'Quand le primaire de la base Liens devient muet, le taux de réussite bouge à peine. Tous les liens courts fonctionnent-ils encore ?',
+      fr: 'Quand le primaire de la base Liens devient muet, le taux de réussite bouge à peine. Tous les liens courts fonctionnent-ils encore ?',
     },
     limits: {
-      en: 'The simulation does not show how short codes are generated, or how the links are sharded. The failover takes 3 s here, and often 30 s or more in production.',
-      fr: 'La simulation ne montre ni la génération des codes courts, ni le sharding des liens. Le basculement prend ici 3 s, contre souvent 30 s ou plus en production.',
+      en: 'The simulation does not show how short codes are generated, or how the links are sharded. The failover takes 3 s here, and often 30 s or more in production.',
+      fr: 'La simulation ne montre ni la génération des codes courts, ni le sharding des liens. Le basculement prend ici 3 s, contre souvent 30 s ou plus en production.',
     },
   },
   describe: (text) => ({

@@ -12,11 +12,11 @@ export const videoSite: InterviewTemplate = {
     },
     question: {
       en: 'The CDN has a copy of every segment, and viewers do not notice if Origin is killed. What if it goes silent?',
-      fr: 'Le CDN a une copie de chaque segment, et les spectateurs ne remarquent rien si le service Origine est tué. Et s’il devient muet ?',
+      fr: 'Le CDN a une copie de chaque segment, et les spectateurs ne remarquent rien si le service Origine est tué. Et s’il devient muet ?',
     },
     limits: {
-      en: 'The simulation has no bandwidth, file sizes or adaptive bitrate, and the CDN has a single location. Copies expire after 10 s and transcoding takes 1 s, where real sites count in days and minutes.',
-      fr: 'La simulation ignore la bande passante, la taille des fichiers et le débit adaptatif, et le CDN n’a qu’un point de présence. Ici, une copie expire en 10 s et un transcodage dure 1 s, là où un vrai site compte en jours et en minutes.',
+      en: 'The simulation has no bandwidth, file sizes or adaptive bitrate, and the CDN has a single location. Copies expire after 10 s and transcoding takes 1 s, where real sites count in days and minutes.',
+      fr: 'La simulation ignore la bande passante, la taille des fichiers et le débit adaptatif, et le CDN n’a qu’un point de présence. Ici, une copie expire en 10 s et un transcodage dure 1 s, là où un vrai site compte en jours et en minutes.',
     },
   },
   describe: (text) => ({
