@@ -38,11 +38,15 @@ test.each<[id: string, fault: Fault, objective: string, cause: string]>([
   ['chat', crash('notifier'), 'backlog', 'the rate limit of Push'],
   ['video-site', crash('origin'), 'success-viewers', 'waiting for Origin'],
   ['payment-service', { kind: 'zone', zone: 'c' }, 'success', 'Ledger'],
-])('%s has the weak point of its note, and misses nothing else', { tags: 'long' }, async (id, fault, objective, cause) => {
-  const { verdicts, violations } = await judge(documentOf(id), fault)
-  expect(Object.keys(verdicts).filter((other) => verdicts[other] === 'violated')).toEqual([objective])
-  expect(violations[0]?.cause.summary.en).toContain(cause)
-})
+])(
+  '%s has the weak point of its note, and misses nothing else',
+  { tags: 'long' },
+  async (id, fault, objective, cause) => {
+    const { verdicts, violations } = await judge(documentOf(id), fault)
+    expect(Object.keys(verdicts).filter((other) => verdicts[other] === 'violated')).toEqual([objective])
+    expect(violations[0]?.cause.summary.en).toContain(cause)
+  },
+)
 
 test.each<[id: string, fault: Fault]>([
   ['news-feed', { component: 'ranking', kind: 'kill' }],
@@ -54,7 +58,10 @@ test.each<[id: string, fault: Fault]>([
 
 test('autoscaling makes a slow database worse for ticket sales', { tags: 'long' }, async () => {
   const document = documentOf('ticket-sales')
-  const fixedSize = { ...document, components: document.components.map((one) => 'autoscale' in one ? { ...one, autoscale: undefined } : one) }
+  const fixedSize = {
+    ...document,
+    components: document.components.map((one) => ('autoscale' in one ? { ...one, autoscale: undefined } : one)),
+  }
   const slowSeats: Fault = { component: 'seats', kind: 'slow' }
   expect((await judge(document, slowSeats)).successPercent).toBeLessThan(10)
   expect((await judge(fixedSize, slowSeats)).successPercent).toBeGreaterThan(50)

@@ -1,5 +1,7 @@
 import type { InterviewTemplate } from '../template.ts'
 
+const allOn = (route: string): Record<string, number> => ({ [route]: 100 })
+
 /** The CDN serves a stale segment only once the origin has failed, and a silent origin fails too late for the player. */
 export const videoSite: InterviewTemplate = {
   id: 'video-site',
@@ -27,7 +29,7 @@ export const videoSite: InterviewTemplate = {
         name: text({ en: 'Viewers', fr: 'Spectateurs' }),
         rate: 40,
         keys: 100,
-        routes: { watch: 100 },
+        routes: allOn('watch'),
       },
       { id: 'cdn', kind: 'cdn', name: 'CDN', ttlMs: 10_000, staleIfErrorMs: 3_600_000, warm: true },
       {
@@ -41,7 +43,7 @@ export const videoSite: InterviewTemplate = {
         kind: 'client',
         name: text({ en: 'Creators', fr: 'Vidéastes' }),
         rate: 1,
-        routes: { upload: 100 },
+        routes: allOn('upload'),
         writes: ['upload'],
       },
       { id: 'uploads', kind: 'queue', name: text({ en: 'Uploads', fr: 'Dépôts' }) },
