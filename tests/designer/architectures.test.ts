@@ -44,6 +44,12 @@ test('the cause of an outage tells the failover', async () => {
   )
 })
 
+test('the cause of stalled writes names the silent standby', async () => {
+  const table = await tableOf(shop({ zone: 'a' }, { replicas: 2, failover: { detectMs: 4000 } }, { zones: 2 }))
+  const { violations } = await judgeCase(table, { kind: 'zone', zone: 'b' })
+  expect(violations[0]?.cause.steps.map(({ says }) => says.en).join()).toContain('The primary gives up on db-2.')
+})
+
 test('a service that is pinned to the lost zone is spread, and the other zone does not matter', async () => {
   const design = shop({ zone: 'a' }, { zone: 'regional' }, { zones: 2 })
   const { successPercent, remedies } = await tryCase(design, { kind: 'zone', zone: 'a' })

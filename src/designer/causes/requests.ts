@@ -63,7 +63,7 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
   return {
     what: account.requestsMissed(objective, window, failed),
     marks,
-    steps: [...steps, ...findReactions(trace, first.invoked.t)],
+    steps: [...steps, ...findReactions(design, trace, first.invoked.t)],
     diagram: diagramOf(window, target),
     severity: { unit: 'success-percent', value: roundShare(window.percent) },
     main: joinSentences([
