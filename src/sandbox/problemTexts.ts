@@ -111,7 +111,12 @@ export const notData = (key: string): LocalizedText => ({
   fr: `La valeur de la clé \`${key}\` ne peut être ni conservée ni envoyée. Utilisez des nombres, des chaînes, des booléens, des tableaux, des objets simples, \`Map\` ou \`Set\`, mais ni fonction ni instance de classe.`,
 })
 
-export const undeclared = (name: string): LocalizedText => ({
+const NODE_OUTSIDE_HANDLER: LocalizedText = {
+  en: '`node` is not defined here. It is the first parameter of each handler, so pass it to your own functions.',
+  fr: '`node` n’est pas défini ici. C’est le premier paramètre de chaque gestionnaire : transmettez-le à vos propres fonctions.',
+}
+
+export const undeclared = (name: string): LocalizedText => (name === 'node' ? NODE_OUTSIDE_HANDLER : {
   en: `\`${name}\` is not defined. Check its spelling. If it belongs to the node’s memory, write \`node.${name}\`.`,
   fr: `\`${name}\` n’est pas défini. Vérifiez son orthographe. S’il fait partie de la mémoire du nœud, écrivez \`node.${name}\`.`,
 })

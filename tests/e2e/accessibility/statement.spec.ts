@@ -77,6 +77,17 @@ test.describe('in a window of 1280 × 1024 zoomed to 400%', () => {
   })
 })
 
+test('at a zoom of 200%, Escape and Tab leave the code without closing the exercise', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 })
+  await page.goto('./#/rate-limiter?exercise=token-bucket')
+  const code = page.getByRole('dialog').getByRole('textbox')
+  await code.focus()
+  await page.keyboard.press('Escape')
+  await page.keyboard.press('Tab')
+  await expect(code).not.toBeFocused()
+  await expect(code).toBeVisible()
+})
+
 function isUncovered(control: Locator): Promise<boolean> {
   return control.evaluate((element) => {
     const { x, y, width, height } = element.getBoundingClientRect()

@@ -32,7 +32,7 @@ function routingCaptions(settings: LoadBalancingSettings, variant: string): Capt
     if (event.type !== 'message.sent' && event.type !== 'message.dropped') return null
     if (event.from !== PRIMARY || event.message.type !== 'request') return null
     if (event.type === 'message.sent')
-      return { node: PRIMARY, once: 'request', says: describeChoice(event.to, variant) }
+      return { node: PRIMARY, once: 'request', says: describeChoice(event.to, variant, settings) }
     return event.reason === 'crashed' && lostRequestCaption(event.to, settings)
   })
 }
@@ -86,7 +86,12 @@ function newlySlowServers(before: Activity, { checks }: Activity): readonly stri
   return Object.keys(checks).filter((id) => isSlow(checks[id]?.results) && !isSlow(before.checks[id]?.results))
 }
 
-function describeChoice(server: string, variant: string): LocalizedText {
+function describeChoice(server: string, variant: string, { servers }: LoadBalancingSettings): LocalizedText {
+  if (servers === 1)
+    return {
+      en: `Every request goes to @${server}, which is the only server.`,
+      fr: `Toutes les requêtes vont à @${server}, qui est le seul serveur.`,
+    }
   switch (variant) {
     case 'leastConnections':
       return {

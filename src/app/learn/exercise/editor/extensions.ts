@@ -67,6 +67,8 @@ export function createExtensions({ contract, language, readOnly, helpId, onRun }
       ...lintKeymap,
       { key: 'Tab', run: acceptCompletion },
       indentWithTab,
+      // Escape frees the Tab key. It must not also close the sheet that holds the editor in a small window.
+      { key: 'Escape', run: () => true },
     ]),
     releaseTabAfterEscape,
     editorTheme,
