@@ -43,6 +43,8 @@ export type NodeKind =
   | 'shipping'
   | 'mail'
   | 'chart'
+  | 'globe'
+  | 'cloud'
 
 export interface StateStyle {
   readonly title: LocalizedText

@@ -30,7 +30,7 @@ interface Kind {
 
 const KINDS: Readonly<Record<Component['kind'], Kind>> = {
   client: { icon: 'client', behaviour: client },
-  cdn: { icon: 'cache', behaviour: cdn },
+  cdn: { icon: 'globe', behaviour: cdn },
   gateway: { icon: 'guard', behaviour: gateway },
   'load-balancer': { icon: 'router', behaviour: loadBalancer },
   service: { icon: 'server', behaviour: service },
@@ -38,7 +38,7 @@ const KINDS: Readonly<Record<Component['kind'], Kind>> = {
   database: { icon: 'database', behaviour: database },
   queue: { icon: 'broker', behaviour: queue },
   worker: { icon: 'worker', behaviour: worker },
-  'third-party': { icon: 'payments', behaviour: thirdParty },
+  'third-party': { icon: 'cloud', behaviour: thirdParty },
 }
 
 /** A sync blocks the whole node, so it is short, as on an SSD. The `disk slow` fault multiplies it. */

@@ -37,6 +37,14 @@ export const FAILURES: Readonly<Record<Cause, Sentence>> = {
     en: `The bulkhead rejects excess calls to ${at}.`,
     fr: `La cloison rejette l’excès d’appels à ${at}.`,
   }),
+  quota: (at) => ({
+    en: `${at} rejects the calls beyond its rate limit.`,
+    fr: `${at} rejette les appels qui dépassent sa limite de débit.`,
+  }),
+  'no-primary': (at) => ({
+    en: `Writes fail, because ${at} has no primary.`,
+    fr: `Les écritures échouent, car ${at} n’a pas de primaire.`,
+  }),
 }
 
 export const CHANGES = {

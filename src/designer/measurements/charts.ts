@@ -68,6 +68,8 @@ const CAUSES: Readonly<Record<Cause, Omit<Series, 'id'>>> = {
   breaker: { title: { en: 'circuit breaker', fr: 'disjoncteur' }, tone: 'leading' },
   'rate-limit': { title: { en: 'rate limit', fr: 'limite de débit' }, tone: 'vote' },
   bulkhead: { title: { en: 'bulkhead', fr: 'cloison' }, tone: 'calm' },
+  quota: { title: { en: 'third party’s quota', fr: 'quota du service tiers' }, tone: 'probe' },
+  'no-primary': { title: { en: 'no primary', fr: 'pas de primaire' }, tone: 'command' },
 }
 
 const FAILURES: Chart = countChart<DesignTrace>({

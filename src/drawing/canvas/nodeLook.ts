@@ -33,6 +33,8 @@ export const NODE_ICONS: Readonly<Record<NodeKind, string>> = {
   shipping: 'M14 16V6H2v10h20v-3l-3-4h-5M4.5 16v1a2 2 0 0 0 4 0v-1M15.5 16v1a2 2 0 0 0 4 0v-1',
   mail: 'M3 5.5h18v13H3zM3 6l9 7 9-7',
   chart: 'M4 4v16h16M9 16v-4M13.5 16V7M18 16v-6',
+  globe: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM3 12h18M12 3c-5.5 5-5.5 13 0 18 5.5-5 5.5-13 0-18z',
+  cloud: 'M7 18.5a4.5 4.5 0 0 1-.7-8.9 6 6 0 0 1 11.6 1 4 4 0 0 1-.4 7.9z',
 }
 
 export const CROWN_ICON = 'M3.5 19 1.5 7l5.8 4.4L12 3.5l4.7 7.9L22.5 7l-2 12z'
