@@ -103,7 +103,8 @@ type ReplyTo = { readonly call: number; readonly job: number; readonly request: 
 type InLog = { readonly key?: number; readonly position?: number }
 
 export type Reply =
-  | (ReplyTo & InLog & { readonly type: 'response'; readonly result: Success })
+  /** `isStale` tells a CDN's expired entry from a degraded response that it only passes on. */
+  | (ReplyTo & InLog & { readonly type: 'response'; readonly result: Success; readonly isStale?: true })
   | (ReplyTo & { readonly type: 'error'; readonly failure: Failure })
   /** `applied` is false if the database had already seen the idempotency key. */
   | (ReplyTo & InLog & { readonly type: 'written'; readonly path: string; readonly applied: boolean })

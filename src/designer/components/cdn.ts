@@ -6,9 +6,10 @@ import { isFailure, type Request, type Result } from '../messages.ts'
 import { startCall } from '../policies/calls.ts'
 import { type CacheData, entryOf, startCache } from './cache.ts'
 import { readEntry, writeEntry } from './cacheEntries.ts'
+import { isCancelled } from './cancellableJobs.ts'
 import { forward } from './gateway.ts'
 import type { Behaviour } from './program.ts'
-import { respond, serverHandlers } from './server.ts'
+import { releaseWorker, respond, sendReply, serverHandlers } from './server.ts'
 import type { Job, Turn } from './turn.ts'
 
 type CdnTurn = Turn<Cdn, CacheData>
@@ -18,7 +19,7 @@ function serve(turn: CdnTurn, job: Job<Request>): void {
   const id = entryOf(turn.state, job.message)
   if (!origin || job.message.write || id === null) return forward(turn, job, origin)
   if (hasEntry(turn, id, 0)) return respond(turn, job, 'hit')
-  startCall(turn, origin, job.message, job, (later, result) => respond(later, job, afterOrigin(later, id, result)))
+  startCall(turn, origin, job.message, job, (later, result) => afterOrigin(later, job, id, result))
 }
 
 /** True if it holds the entry, which may have expired up to `staleMs` ago. */
@@ -29,12 +30,19 @@ function hasEntry({ state, elapsed }: CdnTurn, id: number, staleMs: number): boo
 }
 
 /** Only a full response is stored. */
-function afterOrigin(turn: CdnTurn, id: number, result: Result): Result {
+function afterOrigin(turn: CdnTurn, job: Job<Request>, id: number, result: Result): void {
   const { state, elapsed } = turn
-  if (isFailure(result)) return hasEntry(turn, id, state.component.staleIfErrorMs ?? 0) ? 'degraded' : result
-  if (result === 'degraded') return result
+  if (isFailure(result) && hasEntry(turn, id, state.component.staleIfErrorMs ?? 0)) return serveStale(turn, job)
+  if (isFailure(result) || result === 'degraded') return respond(turn, job, result)
   state.data = { ...state.data, entries: writeEntry(state.data.entries, id, elapsed) }
-  return 'miss'
+  respond(turn, job, 'miss')
+}
+
+function serveStale(turn: CdnTurn, job: Job<Request>): void {
+  if (isCancelled(turn, job)) return
+  const { call, request } = job.message
+  sendReply(turn, job, { type: 'response', call, job: job.id, request, result: 'degraded', isStale: true })
+  releaseWorker(turn)
 }
 
 export const cdn: Behaviour<Cdn, CacheData> = {
