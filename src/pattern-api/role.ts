@@ -107,6 +107,8 @@ export interface Role<Context = unknown> extends NodeRole {
   readonly states: Readonly<Record<string, StateStyle>>
   /** Titles of the fields that `show` returns. A field without a title appears under its key. */
   readonly fields?: Readonly<Record<string, LocalizedText>>
+  /** By field: the display names of its values, or of the values in its record. */
+  readonly values?: Readonly<Record<string, Readonly<Record<string, LocalizedText>>>>
   /** The fields that follow the state in a node's label, when they have a value: "leader · term 3 · votes 2". */
   readonly labels?: readonly Label[]
   /** The messages that the role sends, by type. List a message that several roles send with the first of them. */

@@ -144,6 +144,7 @@ function refresh(state: NodeState, { show }: Behaviour): void {
   if (phase) fields = merge(fields, { phase } satisfies DesignFields)
   state.context = show ? merge(fields, show(state)) : fields
   if (isClient) state.value = 'sending'
+  else if (phase === 'off' || phase === 'starting') state.value = phase
   else state.value = busy < component.workers ? 'available' : 'saturated'
   state.isRefreshDue = false
 }

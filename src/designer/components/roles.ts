@@ -4,9 +4,11 @@ import { REQUEST_STYLES, RESPONSE_STYLES } from '../../pattern-parts/roles/messa
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { CONTROL_PLANE, drains, isReplicated, reportingNodes } from '../control/configuration.ts'
 import { controlPlaneRole } from '../control/controlPlane.ts'
+import { PHASE_NAMES } from '../control/phaseNames.ts'
 import type { Component, Design } from '../design.ts'
 import { KIND_NAMES } from '../kindNames.ts'
 import type { DesignFields, DesignMessage } from '../messages.ts'
+import { autoscaleOf } from '../nodeIds.ts'
 import { designFields } from '../shownFields.ts'
 import { cache } from './cache.ts'
 import { cdn } from './cdn.ts'
@@ -49,6 +51,11 @@ const CLIENT_STATES: Role['states'] = { sending: { title: { en: 'active', fr: 'a
 const SERVER_STATES: Role['states'] = {
   available: { title: { en: 'available', fr: 'disponible' }, tone: 'good' },
   saturated: { title: { en: 'all workers busy', fr: 'workers occupés' }, tone: 'warning' },
+}
+
+const SPARE_STATES: Role['states'] = {
+  off: { title: PHASE_NAMES.off, tone: 'neutral' },
+  starting: { title: PHASE_NAMES.starting, tone: 'trying' },
 }
 
 const FIELDS: Readonly<Record<keyof DesignFields, LocalizedText>> = {
@@ -180,6 +187,7 @@ function roleOf(component: Component, design: Design): Role {
   const { kind } = component
   const { icon, behaviour } = KINDS[kind]
   const isClient = kind === 'client'
+  const hasSpares = design.components.some((other) => other.kind === kind && autoscaleOf(other))
   return {
     title: KIND_NAMES[kind],
     kind: icon,
@@ -192,9 +200,11 @@ function roleOf(component: Component, design: Design): Role {
     usesDisk: kind === 'database' || kind === 'queue' || kind === 'third-party',
     syncMs: SYNC_MS,
     show: designFields.show,
-    states: isClient ? CLIENT_STATES : SERVER_STATES,
+    states: isClient ? CLIENT_STATES : { ...SERVER_STATES, ...(hasSpares && SPARE_STATES) },
     fields: FIELDS,
+    values: { phase: PHASE_NAMES },
     labels: [
+      { field: designFields.name('phase'), title: { en: '', fr: '' }, states: Object.keys(SERVER_STATES) },
       { field: designFields.name('queued'), title: { en: 'queue', fr: 'file' }, states: ['saturated'] },
       { field: designFields.name('messages'), title: { en: 'messages', fr: 'messages' } },
     ],

@@ -13,6 +13,7 @@ import { controlFields } from '../shownFields.ts'
 import { type Autoscaled, type Scaler, scale } from './autoscaler.ts'
 import { CONTROL_PLANE, heartbeatMsOf, initialConfiguration, reportingNodes } from './configuration.ts'
 import { type FailingOver, failOver, leaseEnd, recordStandbys } from './failover.ts'
+import { PHASE_NAMES } from './phaseNames.ts'
 import { type Heard, type Plan, withPhase } from './plan.ts'
 
 const { send, startTimer } = typedEffects<Update, Signal<'wake'>>()
@@ -97,6 +98,7 @@ export function controlPlaneRole(design: Design): Role {
     highVolume: true,
     syncMs: 0.1,
     show: ({ plan }) => controlFields.show(plan),
+    values: { phases: PHASE_NAMES },
     fields: {
       phases: { en: 'Replicas', fr: 'Réplicas' },
       readyAt: { en: 'Ready at (ms)', fr: 'Prêts à (ms)' },

@@ -1,9 +1,8 @@
 // Describes the trace events that a claim gives as the evidence for its violation.
 
-import { formatValue } from '../../../sim/formatValue.ts'
 import type { EventLookup } from '../../../sim/replay/traceBuffer.ts'
 import { startSentence } from '../../../text/grammar.ts'
-import { fieldTitle } from '../../../view/patternStyles.ts'
+import { fieldTitle, formatField } from '../../../view/patternStyles.ts'
 import { describeEvent, type NarrationContext, namerOf, roleOf, stateTitle, wordingOf } from './describeEvent.ts'
 import { describeRecords } from './describeRecords.ts'
 import { narrationTexts } from './texts.ts'
@@ -25,7 +24,7 @@ export function describeEvidence(events: EventLookup, id: number, context: Narra
   if (phrase) return startSentence(`${wordingOf(context).sentenceNameOf(event.node)} ${phrase[language]}`)
   const role = roleOf(context, event.node)
   const values = Object.entries(event.changes).map(
-    ([field, value]) => `${fieldTitle(context.pattern, role, field, language)} ${formatValue(value)}`,
+    ([field, value]) => `${fieldTitle(context.pattern, role, field, language)} ${formatField(context.pattern.roles[role], field, value, language)}`,
   )
   return texts.nodeValues(nameOf(event.node), format.list(values))
 }

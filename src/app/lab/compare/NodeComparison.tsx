@@ -4,9 +4,8 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { patternFor } from '../../../runs/designOfRun.ts'
 import { openSide } from '../../../session/side.ts'
 import { twin } from '../../../session/twin.ts'
-import { formatValue } from '../../../sim/formatValue.ts'
 import type { Topology } from '../../../sim/model.ts'
-import { fieldTitle, stateStyleOf } from '../../../view/patternStyles.ts'
+import { fieldTitle, formatField, stateStyleOf } from '../../../view/patternStyles.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../ui/i18n/useNodeNames.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
@@ -35,7 +34,7 @@ export function NodeComparison({ pattern }: { readonly pattern: Pattern }) {
     const isUp = node.status === 'up'
     const fields = Object.entries(node.context).map(([field, value]) => [
       fieldTitle(sidePattern, role, field, m.language),
-      formatValue(value),
+      formatField(sidePattern.roles[role], field, value, m.language),
     ])
     return { [m.inspector.state]: isUp ? state : m.inspector.status[node.status], ...Object.fromEntries(fields) }
   }

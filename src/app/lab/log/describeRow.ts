@@ -1,11 +1,10 @@
 // Describes a log row in a sentence. Extends the shared event descriptions with broadcasts, timers and context changes.
 
-import { formatValue } from '../../../sim/formatValue.ts'
 import type { Json } from '../../../sim/json.ts'
 import type { EventLookup } from '../../../sim/replay/traceBuffer.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { startSentence } from '../../../text/grammar.ts'
-import { fieldTitle } from '../../../view/patternStyles.ts'
+import { fieldTitle, formatField } from '../../../view/patternStyles.ts'
 import {
   describeEvent,
   describeSending,
@@ -47,10 +46,11 @@ function describeChanges(
 ): string[] {
   const { m, pattern } = narrationContext
   return Object.entries(event.changes).map(([field, value]) => {
-    const title = fieldTitle(pattern, roleOf(narrationContext, event.node), field, m.language)
+    const role = roleOf(narrationContext, event.node)
+    const format = (shown: Json) => formatField(pattern.roles[role], field, shown, m.language)
     const previous = findPreviousValue(events, id, event.node, field)
-    const current = `${title} ${formatValue(value)}`
-    return previous === undefined ? current : `${current} ← ${formatValue(previous)}`
+    const current = `${fieldTitle(pattern, role, field, m.language)} ${format(value)}`
+    return previous === undefined ? current : `${current} ← ${format(previous)}`
   })
 }
 

@@ -1,25 +1,26 @@
 // Shows the context fields that a node's role exposes. A field that has just changed is highlighted and shows its
 // previous value, until the highlight fades.
 import type { CSSProperties } from 'react'
-import { formatValue } from '../../../../sim/formatValue.ts'
+import type { Role } from '../../../../pattern-api/role.ts'
+import type { Json } from '../../../../sim/json.ts'
 import type { NodeSnapshot } from '../../../../sim/replay/nodeSnapshot.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
-import type { LocalizedText } from '../../../../text/localizedText.ts'
 import type { Frame } from '../../../../view/frame.ts'
+import { formatField } from '../../../../view/patternStyles.ts'
 import { useMessages, useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { detailTexts } from '../detailTexts.ts'
 import css from '../Inspector.module.css'
 
 interface Props {
   readonly node: NodeSnapshot
-  readonly titles: Readonly<Record<string, LocalizedText>>
+  readonly role: Role
   readonly frame: Frame
 }
 
 /** How long a highlight lasts, in real seconds. Multiplying by the playback speed gives simulated seconds. */
 const HIGHLIGHT_S = 2
 
-export function Fields({ node, titles, frame }: Props) {
+export function Fields({ node, role, frame }: Props) {
   const m = useMessages()
   const details = useTexts(detailTexts)
   const text = useText()
@@ -39,6 +40,8 @@ export function Fields({ node, titles, frame }: Props) {
         {fields.map(([field, value]) => {
           const highlight = highlightOf(field)
           const previous = node.before[field]
+          const title = role.fields?.[field]
+          const format = (shown: Json) => formatField(role, field, shown, m.language)
           return (
             <div
               key={field}
@@ -46,17 +49,17 @@ export function Fields({ node, titles, frame }: Props) {
               data-changed={highlight > 0}
               style={{ '--highlight': `${Math.round(highlight * 100)}%` } as CSSProperties}
             >
-              <dt title={field}>{titles[field] ? text(titles[field]) : field}</dt>
+              <dt title={field}>{title ? text(title) : field}</dt>
               <dd>
-                {formatValue(value)}
+                {format(value)}
                 {highlight > 0 && previous !== undefined && (
                   <span className={css.previous} aria-hidden="true">
-                    {details.previousValue(formatValue(previous))}
+                    {details.previousValue(format(previous))}
                   </span>
                 )}
                 {highlight > 0 && (
                   <span className="visually-hidden">
-                    {`, ${previous === undefined ? m.inspector.changed : details.changedFrom(formatValue(previous))}`}
+                    {`, ${previous === undefined ? m.inspector.changed : details.changedFrom(format(previous))}`}
                   </span>
                 )}
               </dd>

@@ -67,7 +67,7 @@ export function NodeInspector({ pattern, run, topology, spec, children }: Props)
           eventCount={snapshot.index}
         />
       )}
-      <Fields node={node} titles={role.fields ?? {}} frame={frame} />
+      <Fields node={node} role={role} frame={frame} />
       <Timers node={node} t={t} />
       <Inbox pattern={pattern} role={role} interventions={interventions} node={spec.id} frame={frame} />
       <Disk node={node} />
