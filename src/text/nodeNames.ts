@@ -123,20 +123,25 @@ function frenchFor(word: string): string | undefined {
   return Object.hasOwn(FRENCH_NODE_NAMES, word) ? FRENCH_NODE_NAMES[word] : undefined
 }
 
+/** Returns the letter of an availability zone, whose id is like `zone-a`. */
+const zoneLetterOf = (id: string) => /^zone-([a-c])$/.exec(id)?.[1]?.toUpperCase()
+
 /** Returns the label of an unnamed node. A numeric suffix is preserved: `gateway2` becomes "passerelle2". */
 function translateId(id: string, lang: Language): string {
+  if (zoneLetterOf(id)) return `Zone ${zoneLetterOf(id)}`
   const [, word = id, number = ''] = /^(.*?)(\d*)$/.exec(id) ?? []
   return lang === 'fr' ? withoutArticle(frenchFor(word) ?? word) + number : id
 }
 
 /** An id that is a common noun takes an article ("the client"), but "n1" does not. */
 function idInSentence(id: string, lang: Language): string {
+  if (zoneLetterOf(id) && lang === 'fr') return `la zone ${zoneLetterOf(id)}`
   const french = frenchFor(id)
   if (french === undefined || french === withoutArticle(french)) return translateId(id, lang)
   return lang === 'fr' ? french : `the ${id}`
 }
 
-/** Returns the display name of the node or host with this id. */
+/** Returns the display name of the node, host or zone with this id. */
 export type NameOf = (id: string) => string
 
 /** The part of a topology that names its nodes. */

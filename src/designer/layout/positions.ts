@@ -7,7 +7,7 @@ type Layout = Design['layout']
 type Position = Layout[string]
 
 /** The distance between the centres of neighbouring components. */
-const PITCH = { x: 200, y: 130 }
+export const PITCH = { x: 200, y: 130 }
 
 /** Places every component, whatever the design's own layout says. */
 export function autoLayout({ components, connections }: Design): Layout {

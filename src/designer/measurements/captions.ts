@@ -9,6 +9,7 @@ import {
 } from '../../sim/interventions/disturbance.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { mention } from '../../text/mentions.ts'
 import type { Design } from '../design.ts'
 import type { DesignTrace } from '../messages.ts'
@@ -17,6 +18,7 @@ import { canChangeFaults } from '../objectives/success.ts'
 import { WINDOW_US } from '../objectives/successWindows.ts'
 import { CHANGES, describeHealth, type Health } from './captionTexts.ts'
 import { createNewsReader, type News } from './news.ts'
+import { initialOperations, type Operations, readOperations } from './operations.ts'
 import { mostTelling, type RecentSuccess, recentSuccessOf, roundShare, scopeOf } from './recentSuccess.ts'
 
 /** Times are in µs. */
@@ -31,6 +33,12 @@ interface Story {
   readonly known: readonly string[]
   readonly waiting: readonly (News & { readonly t: number })[]
   readonly quietUntil: number
+  readonly operations: Operations
+  /** The decisions of the control plane interrupt other news, but wait until `heldUntil` for a fault or each other. */
+  readonly decisions: readonly LocalizedText[]
+  readonly heldUntil: number
+  /** When a fault last got a caption from `readOperations`. */
+  readonly answeredAt: number
 }
 
 /** How long a caption is left on screen, and how long that of a fault or a violation is. */
@@ -63,19 +71,39 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       known: [],
       waiting: [],
       quietUntil: 0,
+      operations: initialOperations(design),
+      decisions: [],
+      heldUntil: 0,
+      answeredAt: -1,
     },
     next(before, event, emit, id) {
       const { t } = event
       const success = successFold.next(before.success, event, id)
       let story = success === before.success ? before : { ...before, success }
       if (canChangeFaults(event)) story = withFaults(story, event, id)
-      if (event.type === 'claim.violated') story = { ...story, quietUntil: t + GLANCE_US }
-      if (event.type === 'node.restarted' && components.get(event.node)?.kind === 'cache')
+      if (event.type === 'claim.violated') story = { ...story, quietUntil: t + GLANCE_US, heldUntil: t + GLANCE_US }
+      if (event.type === 'intervention') story = { ...story, heldUntil: t + GLANCE_US }
+      const report = readOperations(design, story.operations, event)
+      if (report) {
+        const { operations, answer, decisions = [] } = report
+        if (answer) emit({ says: answer })
+        story = {
+          ...story,
+          operations,
+          decisions: [...story.decisions, ...decisions],
+          answeredAt: answer ? t : story.answeredAt,
+        }
+      }
+      if (event.type === 'node.restarted' && t !== story.answeredAt && components.get(event.node)?.kind === 'cache')
         emit({ node: event.node, says: CHANGES.coldCache(mention(event.node)) })
       for (const news of newsIn(event))
         if (!story.known.includes(news.key))
           story = { ...story, known: [...story.known, news.key], waiting: [...story.waiting, { ...news, t }] }
 
+      if (story.decisions[0] && t >= story.heldUntil) {
+        emit({ says: story.decisions[0] })
+        return { ...story, decisions: story.decisions.slice(1), heldUntil: t + GLANCE_US, quietUntil: t + READING_US }
+      }
       const periodEnd = before.success[0]?.end ?? 0
       if (t < periodEnd || t < story.quietUntil) return story
       // A violation is announced at the end of a window, and would replace the caption before it is read.

@@ -11,6 +11,7 @@ import type { Design } from '../design.ts'
 import type { DesignTrace } from '../messages.ts'
 import { type Delivery, idIn, type Request, type Result, requestOf, resultOf } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
+import { lookupIn } from './lookups.ts'
 
 /** `refused`: the callee was killed. `cancel`: the job that made the call was cancelled. */
 type WaitEnd = 'reply' | 'timeout' | 'crash' | 'refused' | 'cancel'
@@ -41,6 +42,8 @@ export interface Span {
   /** What the server replied, and when that reached the caller. */
   result: Result | null
   returnedUs: number | null
+  /** True if a CDN replied with an expired entry. */
+  isStale: boolean
 }
 
 /** Each phase is reported just after the span has recorded its time. */
@@ -94,6 +97,7 @@ export class SpanTracker {
     if (!span) return
     if (message.type === 'cancelled') return this.onCancelled(span, event.t)
     span.result = resultOf(message)
+    span.isStale = lookupIn(message) === 'stale'
     this.returning.set(event.id, span)
     this.end(span, event.t)
   }
@@ -126,6 +130,7 @@ export class SpanTracker {
       endedUs: null,
       result: null,
       returnedUs: null,
+      isStale: false,
     }
     this.open.set(id, span)
     if (message.type === 'request') this.waits.get(from)?.set(message.call, span)

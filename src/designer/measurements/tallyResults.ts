@@ -2,6 +2,7 @@
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { DesignTrace } from '../messages.ts'
 import { isFailure, type Result, resultOf } from '../messages.ts'
+import { lookupIn } from './lookups.ts'
 import type { FailureCount } from './measurements.ts'
 
 interface ResultTally {
@@ -9,12 +10,14 @@ interface ResultTally {
   readonly total: number
   /** Null if no lookup was answered. */
   readonly hitPercent: number | null
+  /** The expired entries that a CDN served. */
+  readonly stale: number
   /** Most frequent first. */
   readonly failures: readonly FailureCount[]
 }
 
 export function tallyResults(events: Iterable<TraceEvent<DesignTrace>>, nodes: readonly string[]): ResultTally {
-  const counts = { total: 0, done: 0, degraded: 0, hit: 0, miss: 0 }
+  const counts = { total: 0, done: 0, degraded: 0, hit: 0, miss: 0, stale: 0 }
   const failures = new Map<string, FailureCount>()
   for (const event of events) {
     const result = resultIn(event, nodes)
@@ -23,12 +26,13 @@ export function tallyResults(events: Iterable<TraceEvent<DesignTrace>>, nodes: r
     if (isFailure(result)) {
       const key = `${result.cause} ${result.at} ${result.caller}`
       failures.set(key, { ...result, count: (failures.get(key)?.count ?? 0) + 1 })
-    } else counts[result] += 1
+    } else counts[(event.type === 'message.sent' && lookupIn(event.message)) || result] += 1
   }
-  const { total, hit, miss } = counts
+  const { total, hit, miss, stale } = counts
   return {
     total,
-    hitPercent: hit + miss === 0 ? null : (100 * hit) / (hit + miss),
+    hitPercent: hit + miss + stale === 0 ? null : (100 * hit) / (hit + miss + stale),
+    stale,
     failures: [...failures.values()].sort((a, b) => b.count - a.count),
   }
 }

@@ -20,7 +20,7 @@ export interface WaterfallRow {
   readonly attempt: number
   readonly bars: readonly Bar[]
   /** What its caller saw. */
-  readonly outcome: Success | Cause | 'unanswered' | 'cancelled'
+  readonly outcome: Success | 'stale' | Cause | 'unanswered' | 'cancelled'
   /** How long its caller waited, including a message's time in its queue, or null if the wait has not ended. */
   readonly durationUs: number | null
   /** When its caller timed out, was cancelled or crashed, if it did. */
@@ -78,10 +78,11 @@ function rowOf(span: Span, depth: number, bars: readonly Bar[]): WaterfallRow {
   return { id, from, node, depth, kind: message.type, attempt, bars, outcome: outcomeOf(span), durationUs, gaveUpUs }
 }
 
-function outcomeOf({ wait, result, returnedUs }: Span): WaterfallRow['outcome'] {
+function outcomeOf({ wait, result, returnedUs, isStale }: Span): WaterfallRow['outcome'] {
   if (wait.endedBy === 'timeout' || wait.endedBy === 'refused') return wait.endedBy
   if (wait.endedBy === 'cancel') return 'cancelled'
   if (result === null || returnedUs === null || wait.endedBy === 'crash') return 'unanswered'
+  if (isStale) return 'stale'
   return isFailure(result) ? result.cause : result
 }
 

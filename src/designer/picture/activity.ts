@@ -4,14 +4,21 @@ import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { Connection, Design } from '../design.ts'
+import { lookupIn } from '../measurements/lookups.ts'
 import { type RecentLatency, recentLatencyOf } from '../measurements/recentLatency.ts'
 import { type RecentSuccess, recentSuccessOf } from '../measurements/recentSuccess.ts'
+import { zoneChangeIn } from '../measurements/zoneChanges.ts'
 import type { DesignTrace } from '../messages.ts'
 import { type Cause, type Failure, isFailure } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
+import { zoneId } from '../zones.ts'
+import { smallestCardsOf } from './cards.ts'
 import { type LateMessages, lateMessagesOf } from './lateMessages.ts'
 
-/** The calls on each connection, by its id, a client's requests (`new ID`) and a cache's lookups (`hit ID`, `miss ID`). */
+/**
+ * By the ids of the smallest cards: the calls (`FROM>TO`), a client's requests (`new ID`), the lookups (`hit ID`,
+ * `miss ID`, `stale ID`) and a third party's rejections (`quota ID`).
+ */
 type Counts = Readonly<Record<string, number>>
 
 export interface Activity {
@@ -23,9 +30,13 @@ export interface Activity {
   readonly second: number
   readonly counts: Counts
   readonly lastSecond: Counts
-  /** The latest request on each connection that a policy ended or a killed replica refused, and when (µs). */
+  /** The latest request on each connection that a policy ended or a replica refused, and when (µs). */
   readonly failures: Readonly<Record<string, { readonly cause: Cause; readonly t: number }>>
+  /** The zones that were struck as a whole, and in which nothing has restarted since. */
+  readonly downZones: readonly string[]
 }
+
+const REFUSALS: readonly Cause[] = ['refused', 'quota', 'no-primary']
 
 /** A story highlights a connection by this id. */
 export const connectionId = ({ from, to }: Pick<Connection, 'from' | 'to'>): string => `${from}>${to}`
@@ -36,6 +47,12 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
   const lateFold = lateMessagesOf(design)
   const components = componentsByNode(design)
   const idOf = (node: string) => components.get(node)?.id ?? node
+  const cards = new Map(
+    design.components
+      .flatMap((one) => smallestCardsOf(design, one))
+      .flatMap((card) => card.nodes.map((node) => [node, card])),
+  )
+  const cardOf = (node: string) => cards.get(node)?.id ?? node
 
   function counterOf(event: TraceEvent<DesignTrace>): string | null {
     if (event.type === 'operation.invoked') return `new ${idOf(event.client)}`
@@ -45,9 +62,16 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
     if (event.type !== 'message.sent') return null
     const message = event.message
     if (message.type === 'request' || message.type === 'delivery')
-      return connectionId({ from: idOf(event.from), to: idOf(event.to) })
-    const isLookup = message.type === 'response' && (message.result === 'hit' || message.result === 'miss')
-    return isLookup ? `${message.result} ${idOf(event.from)}` : null
+      return connectionId({ from: cardOf(event.from), to: cardOf(event.to) })
+    const answer = message.type === 'error' && message.failure.cause === 'quota' ? 'quota' : lookupIn(message)
+    return answer && `${answer} ${cardOf(event.from)}`
+  }
+
+  function downZonesAfter(before: readonly string[], event: TraceEvent<DesignTrace>): readonly string[] {
+    const change = zoneChangeIn(design, event)
+    if (change?.isDown) return [...before, zoneId(change.zone)]
+    const zone = event.type === 'node.restarted' && cards.get(event.node)?.zone
+    return zone ? before.filter((id) => id !== zoneId(zone)) : before
   }
 
   return {
@@ -59,6 +83,7 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
       counts: {},
       lastSecond: {},
       failures: {},
+      downZones: [],
     },
     next(before, event, id) {
       let { counts, lastSecond, failures } = before
@@ -70,7 +95,8 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
       const counter = counterOf(event)
       if (counter !== null) counts = { ...counts, [counter]: (counts[counter] ?? 0) + 1 }
       const failure = failureIn(event)
-      const isRefusal = failure?.cause === 'refused' && event.type === 'message.sent' && idOf(event.from) === failure.at
+      const isRefusal =
+        failure && REFUSALS.includes(failure.cause) && event.type === 'message.sent' && idOf(event.from) === failure.at
       const caller = isRefusal ? idOf(event.to) : failure?.caller
       if (failure && caller) {
         const connection = connectionId({ from: caller, to: failure.at })
@@ -79,7 +105,16 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
       const late = lateFold.next(before.late, event, id)
       const success = successFold.next(before.success, event, id)
       const latency = latencyFolds.map(({ start, next }, index) => next(before.latency[index] ?? start, event, id))
-      return { success, latency, late, second, counts, lastSecond, failures }
+      return {
+        success,
+        latency,
+        late,
+        second,
+        counts,
+        lastSecond,
+        failures,
+        downZones: downZonesAfter(before.downZones, event),
+      }
     },
   }
 }

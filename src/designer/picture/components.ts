@@ -1,93 +1,126 @@
-// Draws a component: a node or a stack of replicas, with its queue in front and at most one note.
-import { node, type Part, type Remark, type SceneProps, stretch, textWidthOf, truncateText } from '../../drawing/kit.ts'
-import { formatNumber } from '../../text/numbers.ts'
-import type { Component } from '../design.ts'
-import { nodeIdsOf } from '../nodeIds.ts'
-import type { Activity } from './activity.ts'
+// Draws a card: a node or a stack of replicas, with its queue in front and at most one note.
+import {
+  CROWN_ICON,
+  drawIcon,
+  FADED,
+  NODE_SIZE,
+  node,
+  type Part,
+  stretch,
+  textWidthOf,
+  timeLeftOf,
+  truncateText,
+} from '../../drawing/kit.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import { isReplicated } from '../control/configuration.ts'
+import { PHASE_NAMES } from '../control/phaseNames.ts'
+import { autoscaleOf, nodeIdsOf } from '../nodeIds.ts'
 import { backlog } from './backlog.ts'
+import type { Card } from './cards.ts'
 import { hasOverdueMessage } from './lateMessages.ts'
-import { type Load, loadOf } from './load.ts'
+import { loadOf } from './load.ts'
+import { remarksOn } from './notes.ts'
+import type { Props } from './props.ts'
 import { stack } from './stack.ts'
 import { TEXTS } from './texts.ts'
 
-type Props = SceneProps<Activity>
-
 /** The room for a name and for a note, in px. A compact picture gives them the first of its spare room. */
-const NAME_WIDTH = { min: 108, max: 170 }
-const NOTE_WIDTH = { min: 66, max: 108 }
-/** A queue always holds the few messages that its workers are processing. */
-const NOTABLE_BACKLOG = 20
-const NOTABLE_DEGRADED_PERCENT = 5
-const LOW_HIT_PERCENT = 50
+const NAME_WIDTH = { besideOtherZones: 84, min: 108, max: 170 }
+const NOTE_WIDTH = { min: 66, max: 108, forChanges: 126 }
+const CROWN_SIZE = 20
 
-export function componentPart(component: Component, props: Props): Part {
-  return (context) => {
-    const { id, name = id } = component
-    const ids = nodeIdsOf(component)
-    const load = loadOf(component, props)
-    const room = context.isCompact ? Math.min(1, 4 * context.spread.x) : 1
-    const times = ids.length > 1 && !context.isCompact ? ` × ${ids.length}` : ''
-    const isHidden = !load.hasWaitedLately && component.kind !== 'queue'
-    const isOverdue = hasOverdueMessage(props.folded.late, id, props.t)
-    const options = {
-      name:
-        truncateText(name, 'label', stretch(NAME_WIDTH.min, NAME_WIDTH.max, room) - textWidthOf(times, 'label')) +
-        times,
-      note: noteOf(component, load, props),
-      noteWidth: stretch(NOTE_WIDTH.min, NOTE_WIDTH.max, room),
-      faultNote: load.down > 0 && load.down < ids.length ? TEXTS[props.lang].down(load.down, ids.length) : undefined,
-      tone: toneOf(isOverdue || load.saturated.length > 0),
-      detail: describeComponent(component, props),
-      inlet: load.capacity > 0 && backlog(id, { count: load.waiting, capacity: load.capacity, isHidden }),
-    }
-    const replicas = ids.map((replica) => ({
+export function cardPart(card: Card, props: Props): Part {
+  const { id, component, nodes } = card
+  const { name = component.id } = component
+  const autoscale = autoscaleOf(component)
+  const isStack = nodes.length > 1 || id !== nodes[0]
+  const load = loadOf(card, props)
+  const isOverdue = hasOverdueMessage(props.folded.late, component.id, props.t)
+  const isPromoting = !isStack && props.phases[id] === 'promoting'
+  const isHidden = !load.hasWaitedLately && component.kind !== 'queue'
+  const options = {
+    note: remarksOn(card, load, props)[0],
+    faultNote:
+      load.down > 0 && load.down < load.replicas ? TEXTS[props.lang].down(load.down, load.replicas) : undefined,
+    tone: isPromoting ? ('trying' as const) : toneOf(isOverdue || load.saturated.length > 0),
+    detail: describeCard(card, props),
+    inlet: load.room > 0 && backlog(id, { count: load.waiting, capacity: load.capacity, room: load.room, isHidden }),
+  }
+  const replicas = nodes.map((replica) => {
+    const due = (props.readyAt[replica] ?? 0) * US_PER_MS
+    return {
       id: replica,
       tone: toneOf(isOverdue || load.saturated.includes(replica)),
-    }))
-    return (ids.length > 1 ? stack(id, replicas, options) : node(id, options))(context)
+      phase: props.phases[replica],
+      timeLeft: timeLeftOf({ set: due - (autoscale?.startMs ?? 0) * US_PER_MS, due }, props.t),
+    }
+  })
+  return (context) => {
+    const room = context.isCompact ? Math.min(1, 4 * context.spread.x) : 1
+    const nameRoom = stretch(
+      card.zone && context.isTall ? NAME_WIDTH.besideOtherZones : NAME_WIDTH.min,
+      NAME_WIDTH.max,
+      room,
+    )
+    const suffixFor = (count: number) =>
+      isStack ? (count > 0 && !context.isCompact ? ` × ${count}` : '') : numberOf(card)
+    const shortName = truncateText(name, 'label', nameRoom - textWidthOf(suffixFor(nodes.length), 'label'))
+    const noteRoom = stretch(
+      NOTE_WIDTH.min,
+      autoscale || isReplicated(component) ? NOTE_WIDTH.forChanges : NOTE_WIDTH.max,
+      room,
+    )
+    const labels = {
+      name: shortName + suffixFor(load.replicas),
+      // The number of replicas may change, but the room for it must not.
+      noteWidth: Math.max(noteRoom, textWidthOf(shortName + suffixFor(nodes.length), 'label')),
+    }
+    const { extent, draw } = (
+      isStack ? stack(id, replicas, { ...options, ...labels }) : node(id, { ...options, ...labels })
+    )(context)
+    return {
+      extent,
+      draw(at, canvas) {
+        draw(at, id === component.id ? canvas : canvas.within(component.id))
+        if (isStack || !(isPromoting || props.phases[id] === 'primary')) return
+        // The crown is on a corner, since a queue may be above the node.
+        const half = NODE_SIZE[context.isCompact ? 'compact' : 'normal'] / 2
+        const paint = { size: CROWN_SIZE, colour: 'var(--crown)', isFilled: true, opacity: isPromoting ? FADED : 1 }
+        drawIcon(
+          canvas.within(id).identified(`primary ${component.id}`),
+          'crown',
+          { x: at.x - half + 2, y: at.y - half - 2 },
+          CROWN_ICON,
+          paint,
+        )
+      },
+    }
   }
 }
 
 const toneOf = (isBehind: boolean) => (isBehind ? ('warning' as const) : ('neutral' as const))
 
-function noteOf(component: Component, { waiting, saturated }: Load, props: Props): Remark | undefined {
-  const { lang, folded } = props
-  const texts = TEXTS[lang]
-  const isBehind = saturated.length > 0 || hasOverdueMessage(folded.late, component.id, props.t)
-  if (waiting >= (isBehind ? 1 : NOTABLE_BACKLOG)) {
-    const count = formatNumber(waiting, lang)
-    return { text: texts.waiting(count), short: count, tone: 'warning' }
-  }
-  if (saturated.length > 0) return { text: texts.saturated, tone: 'warning' }
-  if (component.kind === 'client') return clientNote(component.id, props)
-  const { [`hit ${component.id}`]: hits = 0, [`miss ${component.id}`]: misses = 0 } = folded.lastSecond
-  if (component.kind !== 'cache' || hits + misses === 0) return undefined
-  const percent = Math.round((100 * hits) / (hits + misses))
-  const share = texts.percent(String(percent))
-  return { text: texts.hits(share), short: share, tone: percent < LOW_HIT_PERCENT ? 'warning' : undefined }
-}
-
-function clientNote(id: string, { lang, folded }: Props): Remark | undefined {
-  const texts = TEXTS[lang]
-  const { [`degraded ${id}`]: degraded = 0, [`other ${id}`]: others = 0 } = folded.lastSecond
-  const percent = Math.round((100 * degraded) / (degraded + others))
-  if (percent >= NOTABLE_DEGRADED_PERCENT)
-    return { text: `${texts.percent(String(percent))} ${texts.degraded}`, short: texts.degraded, tone: 'warning' }
-  // This follows traffic spikes but leaves out retries, so it is the same in both runs of a comparison.
-  const arrivals = folded.lastSecond[`new ${id}`]
-  return arrivals === undefined ? undefined : { text: `${formatNumber(arrivals, lang)}/s` }
+/** What follows the component's name on the card of one of its replicas, as in the replica's own name. */
+function numberOf({ id, component }: Card): string {
+  if (id === component.id) return ''
+  return `${component.name === undefined ? '-' : ' '}${nodeIdsOf(component).indexOf(id) + 1}`
 }
 
 /** Its full name and its exact load, for the pointer and for screen readers. */
-export function describeComponent(component: Component, props: Props): string {
-  const { id, name = id } = component
+export function describeCard(card: Card, props: Props): string {
+  const { id, component, nodes } = card
+  const name = nodes.includes(id) ? props.nameOf(id) : (component.name ?? component.id)
   const texts = TEXTS[props.lang]
-  const load = loadOf(component, props)
+  const load = loadOf(card, props)
   const up = load.replicas - load.down
+  const phaseOf = (replica: string) =>
+    `${props.nameOf(replica)} (${PHASE_NAMES[props.phases[replica] ?? 'lost'][props.lang]})`
   const facts = [
+    autoscaleOf(component) && up > 0 && texts.running(up),
     load.down > 0 && texts.down(load.down, load.replicas),
     component.kind !== 'client' && up > 0 && texts.busy(load.busy, up * component.workers),
-    up > 0 && noteOf(component, load, props)?.text,
+    ...(load.down > 0 && up + load.starting === 0 ? [] : remarksOn(card, load, props).map(({ text }) => text)),
+    ...(isReplicated(component) && nodes.length > 1 ? nodes.map(phaseOf) : []),
   ].filter(Boolean)
   return facts.length > 0 ? texts.about(name, facts.join(', ')) : name
 }

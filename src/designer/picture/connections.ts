@@ -1,13 +1,18 @@
-// Draws a connection: a band as wide as its traffic, with a sign while a policy or a killed replica makes calls fail.
-import { type Link, NODE_ICONS, type SceneProps, toneColour } from '../../drawing/kit.ts'
+// Draws a connection: a band as wide as its traffic, with a sign while a policy or a refusal makes calls fail.
+import { cross, sum } from 'd3-array'
+import { type Link, NODE_ICONS, toneColour } from '../../drawing/kit.ts'
+import { findBarrier } from '../../sim/interventions/activeFaults.ts'
+import { isAlive } from '../../sim/replay/nodeSnapshot.ts'
 import { US_PER_S } from '../../sim/time.ts'
+import { isSpare } from '../control/shownPlan.ts'
 import type { Connection, Design } from '../design.ts'
 import { nodeIdsOf } from '../nodeIds.ts'
 import { designFields } from '../shownFields.ts'
-import { type Activity, connectionId } from './activity.ts'
+import { connectionId } from './activity.ts'
+import type { Card } from './cards.ts'
+import { loadOf } from './load.ts'
+import type { Props } from './props.ts'
 import { TEXTS } from './texts.ts'
-
-type Props = SceneProps<Activity>
 
 const HOURGLASS = 'M6 3.5h12M6 20.5h12M8 3.5V7l8 10v3.5M16 3.5V7L8 17v3.5'
 const FUNNEL = 'M3.5 5h17L14 13v7l-4-2v-5z'
@@ -20,6 +25,8 @@ const SIGNS = {
   deadline: HOURGLASS,
   'rate-limit': FUNNEL,
   bulkhead: FUNNEL,
+  quota: FUNNEL,
+  'no-primary': NO_ENTRY,
 }
 
 type Trouble = keyof typeof SIGNS
@@ -28,20 +35,72 @@ type Trouble = keyof typeof SIGNS
 const USUAL_SHARE = 0.2
 const SIGN_US = US_PER_S
 
-/** `usualRate` is the requests per second of all clients. */
-export function linkOf(design: Design, connection: Connection, usualRate: number, props: Props): Link {
-  const id = connectionId(connection)
-  const rate = props.folded.lastSecond[id] ?? 0
-  const share = Math.min(3 * USUAL_SHARE, USUAL_SHARE * Math.sqrt(rate / Math.max(1, usualRate)))
-  const link = { id, a: connection.from, b: connection.to, share }
+/** Two cards that a link may join. */
+export interface Pair {
+  readonly from: Card
+  readonly to: Card
+}
+
+export function pairsOf({ from, to }: Pick<Connection, 'from' | 'to'>, cards: readonly Card[]): Pair[] {
+  const cardsOf = (id: string) => cards.filter(({ component }) => component.id === id)
+  return cross(cardsOf(from), cardsOf(to), (from, to) => ({ from, to }))
+}
+
+/** Returns a link for each pair of the connection's cards. `usualRate` is the requests per second of all clients. */
+export function linksOf(
+  design: Design,
+  connection: Connection,
+  pairs: readonly Pair[],
+  usualRate: number,
+  props: Props,
+): Link[] {
+  const rateOf = ({ from, to }: Pair) =>
+    sum(cross(from.covers, to.covers), ([from, to]) => props.folded.lastSecond[connectionId({ from, to })])
+  const isIdle = (pair: Pair) =>
+    pairs.length > 1 && !(isRunning(pair.from, props) && (isRunning(pair.to, props) || rateOf(pair) > 0))
   const trouble = troubleOf(design, connection, props)
-  if (!trouble) return link
-  return {
-    ...link,
-    colour: toneColour('bad'),
-    look: trouble === 'breaker' ? 'unused' : undefined,
-    sign: { icon: SIGNS[trouble], tone: 'bad', detail: TEXTS[props.lang].troubles[trouble] },
-  }
+  // An open breaker is the reason why its link is idle.
+  const used = pairs.filter((pair) => (trouble?.endsWith('breaker') ? isRunning(pair.from, props) : !isIdle(pair)))
+  const suspects = trouble && trouble !== 'breaker' ? used.filter((pair) => isAiling(pair, props)) : []
+  const troubled = [suspects, used].find(({ length }) => length > 0) ?? pairs
+  return pairs.map((pair) => {
+    const share = Math.min(3 * USUAL_SHARE, USUAL_SHARE * Math.sqrt(rateOf(pair) / Math.max(1, usualRate)))
+    const link = { id: connectionId(connection), a: pair.from.id, b: pair.to.id, share }
+    if (!trouble || !troubled.includes(pair)) return isIdle(pair) ? { ...link, share: 0, look: 'unused' } : link
+    const sign = { icon: SIGNS[trouble], tone: 'bad', detail: TEXTS[props.lang].troubles[trouble] } as const
+    return {
+      ...link,
+      colour: toneColour('bad'),
+      look: trouble === 'breaker' ? 'unused' : undefined,
+      ...(pair === troubled[0] && { sign }),
+    }
+  })
+}
+
+/** Joins a database's primary to each of its other cards. */
+export function replicationLinks(pairs: readonly Pair[], props: Props): Link[] {
+  const hasPrimary = ({ nodes }: Card) => nodes.some((node) => props.phases[node] === 'primary')
+  return pairs
+    .filter(({ from, to }) => hasPrimary(from) || hasPrimary(to))
+    .map(({ from, to }) => ({
+      a: from.id,
+      b: to.id,
+      look: isRunning(from, props) && isRunning(to, props) ? undefined : 'unused',
+    }))
+}
+
+function isRunning({ nodes }: Card, { snapshot, phases }: Props): boolean {
+  return nodes.some((node) => isAlive(snapshot.nodes[node]?.status) && !isSpare(phases[node]))
+}
+
+/** A failure names only its component, so its sign goes on a link to the replicas that are visibly unwell, if any are. */
+function isAiling({ from, to }: Pair, props: Props): boolean {
+  const { faults, faultTags, phases } = props
+  const isUnwell = (node: string) =>
+    phases[node] === 'promoting' ||
+    faultTags.ofNode(node).length > 0 ||
+    from.nodes.some((caller) => findBarrier(faults, caller, node) ?? faultTags.ofLink(caller, node)[0])
+  return to.nodes.some((node) => phases[node] !== 'off' && isUnwell(node)) || loadOf(to, props).saturated.length > 0
 }
 
 export function troubleOf(

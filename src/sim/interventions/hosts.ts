@@ -15,6 +15,8 @@ export function hostsOf(nodes: readonly NodeSpec[]): ReadonlyMap<string, readonl
   return hosts
 }
 
+export const isZone = (id: string, nodes: readonly NodeSpec[]): boolean => nodes.some(({ zone }) => zone === id)
+
 /** Rewrites an intervention as equivalent interventions that name only nodes. */
 export function expandHosts(intervention: Intervention, nodes: readonly NodeSpec[]): readonly Intervention[] {
   const hosts = hostsOf(nodes)

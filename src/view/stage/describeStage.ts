@@ -1,6 +1,6 @@
 // Describes recent events and the current state of the stage in sentences, for StageAnnouncer.tsx.
 
-import { hostsOf } from '../../sim/interventions/hosts.ts'
+import { hostsOf, isZone } from '../../sim/interventions/hosts.ts'
 import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import { describeInterventionLine } from '../../sim/interventions/wording/describe.ts'
 import { createWording } from '../../sim/interventions/wording/wording.ts'
@@ -127,7 +127,7 @@ export function describeStage(
     .filter(({ name, nameWithoutFaults }) => name !== nameWithoutFaults)
     .map(({ name }) => `${name}.`)
   const hosts = [...hostsOf(topology.nodes)].map(
-    ([host, nodeIds]) => `${texts.host(nameOf(host), nodeIds.map(nameOf))}.`,
+    ([host, nodeIds]) => `${texts[isZone(host, topology.nodes) ? 'zone' : 'host'](nameOf(host), nodeIds.map(nameOf))}.`,
   )
   const partition = faults.partition ? [describePartition(faults.partition, texts, nameOf)] : []
   const globalFaults = globalFaultTags(faults, texts).map(({ text }) => `${text}.`)

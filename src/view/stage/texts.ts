@@ -7,6 +7,7 @@ export interface StageTexts {
   readonly stage: string
   readonly link: (a: string, b: string) => string
   readonly host: (name: string, nodes: readonly string[]) => string
+  readonly zone: (name: string, nodes: readonly string[]) => string
 
   readonly crashed: string
   readonly killed: string
@@ -58,6 +59,7 @@ export interface StageTexts {
 const en: StageTexts = {
   stage: 'Network',
   link: (a, b) => `link ${a} – ${b}`,
+  zone: (name, nodes) => `${name}, availability zone with ${nodes.join(', ')}`,
   host: (name, nodes) => `${name}, host running ${nodes.join(', ')}`,
 
   crashed: 'crashed',
@@ -116,6 +118,7 @@ const en: StageTexts = {
 const fr: StageTexts = {
   stage: 'Réseau',
   link: (a, b) => `lien ${a} – ${b}`,
+  zone: (name, nodes) => `${name}, zone de disponibilité qui contient ${nodes.join(', ')}`,
   host: (name, nodes) => `${name}, hôte qui exécute ${nodes.join(', ')}`,
 
   crashed: 'en panne',

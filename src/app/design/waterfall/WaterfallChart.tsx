@@ -10,7 +10,7 @@ interface Props {
   readonly nameOf: NameOf
 }
 
-const SUCCESSES: readonly WaterfallRow['outcome'][] = ['done', 'degraded', 'hit', 'miss']
+const SUCCESSES: readonly WaterfallRow['outcome'][] = ['done', 'degraded', 'hit', 'miss', 'stale']
 const INDENT_EM = 0.6
 
 export function WaterfallChart({ waterfall, nameOf }: Props) {

@@ -34,6 +34,7 @@ const en = {
     degraded: 'degraded',
     hit: 'hit',
     miss: 'miss',
+    stale: 'stale',
     error: 'error',
     'queue-full': 'queue full',
     'waited-too-long': 'waited too long',
@@ -50,10 +51,16 @@ const en = {
   },
 
   load: (replicas: number) => (replicas > 1 ? `Load on all ${replicas} replicas` : 'Load'),
-  gauges: { busy: 'Busy workers', queued: 'Queued requests' },
+  gauges: {
+    running: 'Running replicas',
+    starting: 'Starting replicas',
+    busy: 'Busy workers',
+    queued: 'Queued requests',
+  },
   outOf: (count: number, total: number) => `${enFormat.number(count)} of ${enFormat.number(total)}`,
   recent: (us: number) => `Last ${enFormat.seconds(us)}`,
   hitRate: 'Hit rate',
+  stale: 'Stale answers',
   failures: 'Failures',
 }
 
@@ -92,6 +99,7 @@ const fr: typeof en = {
     degraded: 'dégradée',
     hit: 'hit',
     miss: 'miss',
+    stale: 'périmée',
     error: 'erreur',
     'queue-full': 'file pleine',
     'waited-too-long': 'attente trop longue',
@@ -108,10 +116,16 @@ const fr: typeof en = {
   },
 
   load: (replicas) => (replicas > 1 ? `Charge des ${replicas} réplicas` : 'Charge'),
-  gauges: { busy: 'Workers occupés', queued: 'Requêtes en file' },
+  gauges: {
+    running: 'Réplicas en marche',
+    starting: 'Réplicas en démarrage',
+    busy: 'Workers occupés',
+    queued: 'Requêtes en file',
+  },
   outOf: (count, total) => `${frFormat.number(count)} sur ${frFormat.number(total)}`,
   recent: (us) => `Depuis ${frFormat.seconds(us)}`,
   hitRate: 'Taux de succès du cache',
+  stale: 'Réponses périmées',
   failures: 'Échecs',
 }
 

@@ -1,9 +1,10 @@
-// Shows the traffic at the playhead, and changes it from there on.
+// Shows the traffic at the playhead, and changes it from there on. The menu of the whole system shares its place.
 import { bisectCenter } from 'd3-array'
 import { useState } from 'react'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { numberFormatOf } from '../../../text/numbers.ts'
+import { OperationsMenu } from '../../design/run/OperationsMenu.tsx'
 import { useFrame } from '../../display/playback/useFrame.ts'
 import { Slider } from '../../ui/components/Slider.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
@@ -46,6 +47,7 @@ export function TrafficSlider({ run }: { readonly run: Run }) {
         onCommit={commit}
       />
       <b aria-hidden>×{shown}</b>
+      {run.design && <OperationsMenu document={run.design} />}
     </div>
   )
 }

@@ -48,7 +48,7 @@ export function placeInColumns<T extends Item>(items: readonly T[], gaps: Gaps, 
   })
 }
 
-export function groupInLine<T extends Item>(items: readonly T[], axis: keyof Point): [T, ...T[]][] {
+export function groupInLine<T extends Pick<Item, 'at'>>(items: readonly T[], axis: keyof Point): [T, ...T[]][] {
   const groups: [T, ...T[]][] = []
   for (const item of sort(items, ({ at }) => at[axis])) {
     const group = groups.at(-1)

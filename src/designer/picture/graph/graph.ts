@@ -4,9 +4,11 @@ import {
   addPoints,
   type Box,
   boxAround,
+  type Canvas,
   enclose,
   LINK_LENGTH,
   MESSAGE_SIZE,
+  moveBox,
   NODE_SIZE,
   ORIGIN,
   type Part,
@@ -17,23 +19,26 @@ import {
 import { arrange } from '../../../drawing/layout/arrange.ts'
 import { centred } from '../../../drawing/layout/wrappers.ts'
 import { placeInColumns } from './columns.ts'
-import { findWays } from './ways.ts'
+import { findWays, type GraphLink } from './ways.ts'
 
-interface GraphOptions {
+export interface GraphOptions {
   /** `at` is where the user put it, in a flow from left to right whose neighbours are about 200 × 130 px apart. */
   readonly nodes: readonly { readonly id: string; readonly at: Point; readonly part: Part }[]
   /** These links are led around the nodes and labels that lie between their ends. */
-  readonly links: readonly { readonly a: string; readonly b: string }[]
+  readonly links: readonly GraphLink[]
   /** A part beside the start of the flow, such as a figure. */
   readonly heading?: Part
+  readonly rowGap?: { readonly min: number; readonly max: number }
+  /** Draws behind the nodes, given the room that each one takes. */
+  backdrop?(canvas: Canvas, boxOf: (id: string) => Box): void
 }
 
 /** The free band between two columns, in which links bend. */
 const GUTTER = { compact: 20, normal: 36, max: 170 }
-const MAX_ROW_GAP = 90
+const ROW_GAP = { min: SPACE.box, max: 90 }
 const ROOM_FOR_MESSAGES = { width: 2 * MESSAGE_SIZE.normal, height: 2 * MESSAGE_SIZE.normal }
 
-export function graph({ nodes, links, heading }: GraphOptions): Part {
+export function graph({ nodes, links, heading, rowGap = ROW_GAP, backdrop }: GraphOptions): Part {
   return (context) => {
     const { isTall, isCompact } = context
     // A tall graph is laid out as a wide one, with the axes swapped.
@@ -48,19 +53,24 @@ export function graph({ nodes, links, heading }: GraphOptions): Part {
     const gaps = {
       gutter: stretch(isCompact ? GUTTER.compact : GUTTER.normal, GUTTER.max, spread.x),
       // Rows that spread much further than columns would make the links steep.
-      row: stretch(SPACE.box, MAX_ROW_GAP, Math.min(spread.y, spread.x + 0.3)),
+      row: stretch(rowGap.min, rowGap.max, Math.min(spread.y, spread.x + 0.3)),
       pitch: isCompact ? LINK_LENGTH.compact + NODE_SIZE.compact : LINK_LENGTH.min + NODE_SIZE.normal,
     }
     const items = nodes.map(({ id, at, part }) => ({ id, at, ...measure(part) }))
     const columns = placeInColumns(items, gaps, heading && { id: '', at: ORIGIN, ...measure(centred(heading)) })
     const ways = findWays(columns, links, gaps.gutter).map((way) => ({ ...way, points: way.points.map(turn) }))
-    const placed = arrange(
-      columns.flatMap(({ items }) => items.map(({ at, measured }) => ({ at: turn(at), measured }))),
+    const children = columns.flatMap(({ items }) =>
+      items.map(({ id, at, measured }) => ({ id, at: turn(at), measured })),
     )
+    const placed = arrange(children)
     const lanes = ways.flatMap(({ points }) => points.map((point) => boxAround(point, ROOM_FOR_MESSAGES)))
     return {
       extent: enclose([placed.extent, ...lanes]),
       draw(at, canvas) {
+        backdrop?.(canvas, (id) => {
+          const child = children.find((other) => other.id === id) as (typeof children)[number]
+          return moveBox(child.measured.extent, addPoints(at, child.at))
+        })
         placed.draw(at, canvas)
         for (const { a, b, points } of ways) canvas.guide({ a, b, points: points.map((point) => addPoints(at, point)) })
       },

@@ -1,10 +1,15 @@
 // Leads links through a graph's columns. A link crosses a column in a straight line, where nothing is drawn, and bends
 // only in the gutters. It therefore never touches a node or a label.
-import { least } from 'd3-array'
+import { least, mean } from 'd3-array'
 import { curveBetween, halfEllipse, type Point, type Way } from '../../../drawing/kit.ts'
 import type { Column } from './columns.ts'
 
 type Ends = Pick<Way, 'a' | 'b'>
+
+export interface GraphLink extends Ends {
+  /** Links with the same trunk merge while they cross other columns. */
+  readonly trunk?: Ends | undefined
+}
 
 /** The height at which a link crosses a column. */
 interface Lane extends Ends {
@@ -15,12 +20,12 @@ interface Lane extends Ends {
 /** How far a link stays from what it passes, in px, so that its messages have room too. */
 const CLEARANCE = 14
 
-export function findWays(columns: readonly Column[], links: readonly Ends[], gutter: number): Way[] {
+export function findWays(columns: readonly Column[], links: readonly GraphLink[], gutter: number): Way[] {
   const ends = new Map(
     columns.flatMap((column, index) => column.items.map(({ id, at }) => [id, { column, index, y: at.y }])),
   )
   const lanes: Lane[] = []
-  return links.flatMap(({ a, b }) => {
+  return links.flatMap(({ a, b, trunk }) => {
     const from = ends.get(a)
     const to = ends.get(b)
     if (!from || !to) return []
@@ -33,8 +38,9 @@ export function findWays(columns: readonly Column[], links: readonly Ends[], gut
     const points: Point[] = []
     let exit = { x: first.column.right, y: first.y }
     for (const column of between) {
-      const y = findLane(column, lanes, { a, b }, [exit.y, last.y])
-      lanes.push({ a, b, column, y })
+      const middle = mean(column.items, ({ at }) => at.y) ?? 0
+      const y = findLane(column, lanes, trunk ?? { a, b }, trunk ? [middle, middle] : [exit.y, last.y])
+      lanes.push({ ...(trunk ?? { a, b }), column, y })
       points.push(...curveBetween(exit, { x: column.left, y }, false))
       exit = { x: column.right, y }
     }

@@ -87,10 +87,10 @@ export function inspectItem(target: Selection, title: string, { m, inspect }: Me
   return { icon: 'search', title, shortcut: m.help.keys.enter, onSelect: () => inspect(target) }
 }
 
-/** The item that partitions `nodes` from all other nodes. */
-export function isolateItem(nodes: readonly string[], context: MenuContext): MenuItem | null {
+/** The item that partitions `nodes` from all other nodes. `name` stands for them all. */
+export function isolateItem(nodes: readonly string[], context: MenuContext, name?: string): MenuItem | null {
   const allNodes = context.topology.nodes.map(({ id }) => id)
-  const title = actionTexts[context.m.language].isolate(nodes.map(context.wording.sentenceNameOf))
+  const title = actionTexts[context.m.language].isolate(name ? [name] : nodes.map(context.wording.sentenceNameOf))
   return actionItem(
     createIsolateAction(nodes, allNodes, context.side.frames.current()),
     { icon: 'isolate', key: 'I', title },

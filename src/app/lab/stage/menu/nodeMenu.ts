@@ -1,9 +1,10 @@
-// Builds the context menus for a node (lifecycle, operator actions, clock and disk faults) and for a host. An action on
-// a host affects every node that runs on it. They list only the faults that can have an effect.
+// Builds the context menus for a node (lifecycle, operator actions, clock and disk faults) and for a host or a zone, whose
+// actions affect all its nodes. They list only the faults that can have an effect.
 
 import type { Role } from '../../../../pattern-api/role.ts'
 import type { Intervention } from '../../../../sim/intervention.ts'
 import { faultsAt } from '../../../../sim/interventions/activeFaults.ts'
+import { isZone } from '../../../../sim/interventions/hosts.ts'
 import { availableActions, offeredOperations, worksWhileCrashed } from '../../../../sim/operatorActions.ts'
 import { isAlive } from '../../../../sim/replay/nodeSnapshot.ts'
 import { startSentence } from '../../../../text/grammar.ts'
@@ -81,18 +82,24 @@ export function hostGroups(id: string, nodes: readonly string[], menuContext: Me
     return isOffered(action, rolesOf(nodes, menuContext)) ? actionItem(action, { icon }, menuContext) : null
   }
   const isDown = nodes.every((node) => frame.snapshot.nodes[node]?.status === 'crashed')
-  const restart: Intervention = { kind: 'restart', node: id, at: interventionTimeOf(frame) }
+  const kind = isDown ? 'restart' : 'crash'
+  const intervention: Intervention = { kind, node: id, at: interventionTimeOf(frame) }
+  const zone = isZone(id, menuContext.topology.nodes) ? menuContext.wording.sentenceNameOf(id) : undefined
+  const title = zone && stageActionTexts(menuContext.m).zone[kind](zone)
   const isPaused = hostFrame.faults.paused.includes(id)
   return [
     [
-      isDown
-        ? actionItem({ type: 'intervene', interventions: [restart] }, { icon: 'restart' }, menuContext)
-        : toolItem({ kind: 'crash' }, 'crash'),
+      actionItem(
+        { type: 'intervene', interventions: [intervention] },
+        { icon: kind, ...(title && { title }) },
+        menuContext,
+      ),
       toolItem({ kind: 'pause' }, isPaused ? 'play' : 'pause'),
       toolItem({ kind: 'slow' }, 'slow'),
-      isolateItem(nodes, menuContext),
+      isolateItem(nodes, menuContext, zone),
     ],
-    CLOCK_AND_DISK_TOOLS.map(([tool, icon]) => toolItem(tool, icon)),
+    // The nodes of a zone share no clock and no disk.
+    zone ? [] : CLOCK_AND_DISK_TOOLS.map(([tool, icon]) => toolItem(tool, icon)),
   ]
 }
 

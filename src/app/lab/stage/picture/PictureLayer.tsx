@@ -17,6 +17,7 @@ import {
 } from '../../../display/picture/pictureMarks.ts'
 import type { DrawnPicture } from '../../../display/picture/SidePicture.tsx'
 import { findTargets } from './pictureTargets.ts'
+import { ZoneButtons } from './ZoneButtons.tsx'
 
 interface Props {
   /** The accessible name. */
@@ -95,6 +96,7 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
           })}
         </svg>
       )}
+      {controls.onTool && <ZoneButtons boxes={marks.boxes} context={context} onMenu={controls.onMenu} />}
       {input.feedback}
     </div>
   )
