@@ -9,12 +9,13 @@ import { designOfTemplate } from '../../src/designer/templates/template.ts'
 import { TEMPLATES } from '../../src/designer/templates/templates.ts'
 import { designOf } from '../../src/designer/testing.ts'
 import type { TestDesign } from '../../src/designer/testRuns.ts'
-import { centreOf, ORIGIN } from '../../src/drawing/canvas/geometry.ts'
+import { type Box, centreOf, ORIGIN } from '../../src/drawing/canvas/geometry.ts'
 import { createComposer, type Drawing } from '../../src/drawing/compose.ts'
 import type { Area } from '../../src/drawing/layout/fit.ts'
 import type { Picture } from '../../src/drawing/picture.ts'
 import { createMomentFactory, findDrawingProblems } from '../patterns/drawings.ts'
 import { findGeometryProblems, STAGES } from '../patterns/geometry.ts'
+import { covers } from '../patterns/outline.ts'
 import { finalSample } from '../patterns/pictures.ts'
 
 const [DESKTOP, , PHONE] = STAGES as [Area, Area, Area]
@@ -251,4 +252,119 @@ test.each([
     connections: [{ from: 'users', to: 'api', breaker }],
   }
   expect(play(design, ['kill api-1 at 100ms'], 2000).description).toContain(expected)
+})
+
+describe('a real architecture', () => {
+  const architecture = (zones?: number, more: Partial<TestDesign> = {}): TestDesign => ({
+    ...(zones && { zones }),
+    rollout: { drainMs: 1000 },
+    components: [
+      { id: 'users', kind: 'client', rate: 30, routes: { read: 3, write: 1 } },
+      { id: 'cdn', name: 'CDN', kind: 'cdn', ttlMs: 500, staleIfErrorMs: 60_000 },
+      { id: 'lb', name: 'Load balancer', kind: 'load-balancer' },
+      {
+        id: 'api',
+        name: 'API',
+        kind: 'service',
+        replicas: 2,
+        workers: 20,
+        autoscale: { max: 6, startMs: 2000, periodMs: 2000, targetPercent: 60 },
+        routes: { read: [{ call: 'db' }], write: [{ call: 'pay' }, { call: 'db' }] },
+      },
+      { id: 'db', name: 'Database', kind: 'database', replicas: zones ?? 2, failover: { detectMs: 1000, promoteMs: 3000 } },
+      { id: 'pay', name: 'Payments', kind: 'third-party', rateLimit: 20 },
+      ...(more.components ?? []),
+    ],
+    connections: [
+      { from: 'users', to: 'cdn' },
+      { from: 'cdn', to: 'lb', timeoutMs: 500 },
+      { from: 'lb', to: 'api', timeoutMs: 400 },
+      { from: 'api', to: 'db', timeoutMs: 100 },
+      { from: 'api', to: 'pay' },
+      ...(more.connections ?? []),
+    ],
+  })
+  const textsAt = (...run: Parameters<typeof play>) => textsOf(play(...run).draw({ ...DESKTOP, width: 1440 }))
+  const OUTAGE = ['crash zone-a at 1s', 'restart zone-a at 6s']
+
+  test('puts each replica in its zone, and the other components outside', () => {
+    const { shapes, places } = play(architecture(3), [], 100).draw()
+    const regions = shapes.filter(({ key }) => /^zone-.*outline$/.test(key))
+    const zonesAround = (id: string) =>
+      regions.filter((region) => covers(region, centreOf(places.get(id)?.box as Box))).flatMap(({ parts }) => parts)
+    expect(['api-1', 'api-5', 'db-2', 'db-3'].map(zonesAround)).toEqual([['zone-a'], ['zone-b'], ['zone-b'], ['zone-c']])
+    expect(['users', 'cdn', 'lb', 'pay'].flatMap(zonesAround)).toEqual([])
+  })
+
+  test('a zone is down only while it is struck as a whole', () => {
+    expect(textsAt(architecture(2), OUTAGE, 1100)).toEqual(expect.arrayContaining(['Zone A is down', 'Zone B']))
+    expect(textsAt(architecture(2), OUTAGE, 6100)).toContain('Zone A')
+    expect(textsAt({ ...shop(), zones: 3 }, ['crash api-2 at 0s'], 100)).toContain('Zone B')
+  })
+
+  test.each([undefined, 2])('a standby counts down and takes the crown, with %s zones', (zones) => {
+    const notesAt = (untilMs: number) => {
+      const drawing = play(architecture(zones), ['crash db-1 at 1s'], untilMs).draw({ ...DESKTOP, width: 1440 })
+      const notes = shapesOf(drawing, /^node db-.\/note/).map(({ text }) => text?.content)
+      return [...notes, shapesOf(drawing, /crown$/).map(({ parts }) => parts.at(-1))]
+    }
+    expect(notesAt(900)).toEqual(['primary', 'standby', ['db-1']])
+    expect(notesAt(3000)).toEqual(['crashed', 'takes over in 2 s', ['db-2']])
+    expect(notesAt(5500)).toEqual(['crashed', 'primary', ['db-2']])
+  })
+
+  test('counts only the replicas that have been started', () => {
+    const { description, draw } = play(architecture(), ['crash api-1 at 0s', 'crash api-6 at 0s'], 100)
+    expect(description).toMatch(/API: 1 running, 1 of 2 down, \d+\/20 workers busy\./)
+    expect(textsOf(draw({ ...DESKTOP, width: 1440 }))).toContain('API × 2')
+    expect(textsAt(architecture(3), [], 100)).toContain('not running')
+  })
+
+  test('shows the replicas that start and those that drain', () => {
+    const slow = ['slow api-1 x300 from 0s', 'slow api-2 x300 from 0s']
+    expect(play(architecture(), slow, 4500).description).toMatch(/API: 2 running, .*\d more starting/)
+    expect(textsAt(architecture(), ['do api-1 drain at 0s'], 500)).toContain('1 draining')
+  })
+
+  test('shows a third party and its rejections, and the hits and stale answers of a CDN', () => {
+    expect(textsAt(architecture(), [], 1100).join()).toMatch(/CDN,\d+% hits.*Payments,third party/)
+    expect(textsAt(architecture(), ['traffic x8 from 0s'], 2100).join()).toMatch(/Payments,rejects \d+\/s/)
+    expect(textsAt(architecture(), ['kill lb at 1s'], 3100)).toContain('100% stale')
+  })
+
+  test('the control plane appears only with a fault, and its plan outlives it', () => {
+    expect(textsAt(architecture(2), [], 100)).not.toContain('Control plane')
+    expect(textsAt(architecture(2), ['cut control-plane--* from 0s'], 100)).toContain('Control plane')
+    const { description } = play(architecture(2), ['crash db-1 at 0s', 'crash control-plane at 5s'], 5100)
+    expect(description).toMatch(/Control plane: crashed.*Database 2 \(primary\)/)
+  })
+
+  const workers = (count: number): Partial<TestDesign> => ({
+    components: [
+      { id: 'orders', kind: 'queue', zone: 'regional' },
+      ...range(count).map((index) => ({ id: `w${index}`, kind: 'worker' as const, replicas: 2 })),
+    ],
+    connections: [{ from: 'api', to: 'orders' }, ...range(count).map((index) => ({ from: 'orders', to: `w${index}` }))],
+  })
+
+  test('a design that is too large for regions keeps its stacks, and lists its zones', () => {
+    const drawing = play(architecture(3, workers(5)), OUTAGE, 1100).draw()
+    expect(drawing.places.get('w0-2')?.stack).toBe('w0')
+    expect(textsOf(drawing)).toEqual(expect.arrayContaining(['Zone A is down', 'Zone B', 'Zone C']))
+  })
+
+  test.for([
+    [undefined, 0],
+    [2, 0],
+    [3, 0],
+    [3, 1],
+    [2, 3],
+    [3, 5],
+  ] as const)('with %s zones and %s workers, it is tidy and nothing moves', { tags: ['long'] }, ([zones, count]) => {
+    const faults = [zones ? 'crash zone-a at 1s' : 'crash db-1 at 1s', 'traffic x8 from 0s']
+    const { picture, sample, draw } = play(architecture(zones, count > 0 ? workers(count) : {}), faults, 6000)
+    const samples = [0, 1.5, 3, 6].map((seconds) => ({ ...sample, t: seconds * 1e6 }))
+    expect(findDrawingProblems(picture, samples).filter((problem) => !isAboutSize(problem))).toEqual([])
+    if (count === 0) for (const area of STAGES) expect(draw(area).fit.scale).toBeGreaterThan(0.75)
+  })
 })

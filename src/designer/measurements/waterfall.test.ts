@@ -87,7 +87,7 @@ test('tallies the failures of a server and of a client by cause', () => {
   const { trace } = runDesign(shop({ bulkhead: 1 }), { interventions: asksAt([0, 1, 2]), untilMs: 1000 })
   const failures = [{ cause: 'bulkhead', at: 'db', caller: 'api', count: 2 }]
   for (const node of ['users', 'api'])
-    expect(tallyResults(trace, [node])).toEqual({ total: 3, hitPercent: null, failures })
+    expect(tallyResults(trace, [node])).toEqual({ total: 3, hitPercent: null, stale: 0, failures })
   expect(tallyResults(trace, ['db'])).toMatchObject({ total: 1, failures: [] })
 })
 
@@ -110,4 +110,27 @@ test('ends the work of a cancelled call', () => {
     'api #1 timeout: work 10, waiting 40',
     ' db #1 cancelled: work 40',
   ])
+})
+
+test('tells the hit, the miss and the stale answer of a CDN from a degraded response of its origin', () => {
+  const site: TestDesign = {
+    components: [
+      { id: 'users', kind: 'client', rate: 0, keys: 1 },
+      { id: 'cdn', kind: 'cdn', ttlMs: 300, warm: false, staleIfErrorMs: 5000 },
+      { id: 'api', kind: 'service', routes: { read: [{ call: 'db', optional: true }] } },
+      { id: 'db', kind: 'database' },
+    ],
+    connections: [
+      { from: 'users', to: 'cdn' },
+      { from: 'cdn', to: 'api' },
+      { from: 'api', to: 'db' },
+    ],
+  }
+  const runs = [
+    asksAt([0]),
+    asksAt([0, 250]),
+    [...asksAt([0, 700]), 'kill api at 600ms'],
+    [...asksAt([0, 700]), 'kill db at 600ms'],
+  ]
+  expect(runs.map((lines) => rowsOf(site, lines)[0]?.outcome)).toEqual(['miss', 'hit', 'stale', 'degraded'])
 })

@@ -51,15 +51,17 @@ const split =
 function gridOf(design: Design, cards: Columns<Card>): PlacedCard[][] {
   const columns = cards.map((column) => column.map(({ component }) => component))
   const isInside = (component: Component) => isInZones(design, component)
+  const first = columns.findIndex((column) => column.some(isInside))
   const last = columns
-    .slice(columns.findIndex((column) => column.some(isInside)))
+    .slice(first)
     .flat()
     .filter((component) => !isInside(component) && !design.connections.some(({ from }) => from === component.id))
   const grid = columns
-    .flatMap((column) => [
-      column.filter((component) => !isInside(component) && !last.includes(component)),
-      ...column.filter(isInside).map((component) => [component]),
-    ])
+    .flatMap((column, index) => {
+      const outside = column.filter((component) => !isInside(component) && !last.includes(component))
+      const inside = column.filter(isInside).map((component) => [component])
+      return index === first ? [outside, ...inside] : [...inside, outside]
+    })
     .concat([last])
     .filter((column) => column.length > 0)
     .map((column) => column.flatMap((component) => smallestCardsOf(design, component)))

@@ -25,11 +25,12 @@ import { stack } from './stack.ts'
 import { TEXTS } from './texts.ts'
 
 /** The room for a name and for a note, in px. A compact picture gives them the first of its spare room. */
-const NAME_WIDTH = { besideOtherZones: 84, min: 108, max: 170 }
+const NAME_WIDTH = { tight: 84, min: 108, max: 170 }
 const NOTE_WIDTH = { min: 66, max: 108, forChanges: 126 }
 const CROWN_SIZE = 20
 
-export function cardPart(card: Card, props: Props): Part {
+/** In a tight picture, names are shorter and only a message queue has a tube. */
+export function cardPart(card: Card, props: Props, isTight: boolean): Part {
   const { id, component, nodes } = card
   const { name = component.id } = component
   const autoscale = autoscaleOf(component)
@@ -44,7 +45,7 @@ export function cardPart(card: Card, props: Props): Part {
       load.down > 0 && load.down < load.replicas ? TEXTS[props.lang].down(load.down, load.replicas) : undefined,
     tone: isPromoting ? ('trying' as const) : toneOf(isOverdue || load.saturated.length > 0),
     detail: describeCard(card, props),
-    inlet: load.room > 0 && backlog(id, { count: load.waiting, capacity: load.capacity, room: load.room, isHidden }),
+    inlet: load.room > 0 && (!isTight || component.kind === 'queue') && backlog(id, { count: load.waiting, capacity: load.capacity, room: load.room, isHidden }),
   }
   const replicas = nodes.map((replica) => {
     const due = (props.readyAt[replica] ?? 0) * US_PER_MS
@@ -58,7 +59,7 @@ export function cardPart(card: Card, props: Props): Part {
   return (context) => {
     const room = context.isCompact ? Math.min(1, 4 * context.spread.x) : 1
     const nameRoom = stretch(
-      card.zone && context.isTall ? NAME_WIDTH.besideOtherZones : NAME_WIDTH.min,
+      isTight ? NAME_WIDTH.tight : NAME_WIDTH.min,
       NAME_WIDTH.max,
       room,
     )

@@ -2,7 +2,7 @@
 // A story can highlight or hide a component, a replica or a zone by its id, a connection as `from>to`, the `success figure`
 // and the `latency figure`.
 
-import { column, type MessageLook, type Picture } from '../../drawing/kit.ts'
+import { column, type MessageLook, type Picture, row } from '../../drawing/kit.ts'
 import type { Flight } from '../../sim/replay/runSnapshot.ts'
 import type { DesignDocument } from '../../sim/run.ts'
 import { linkedConnections } from '../components/topology.ts'
@@ -11,6 +11,7 @@ import { planAt } from '../control/shownPlan.ts'
 import type { Design } from '../design.ts'
 import { requireDesign } from '../document/readDesign.ts'
 import type { DesignTrace } from '../messages.ts'
+import { zoneOf } from '../zones.ts'
 import { type Activity, activityOf } from './activity.ts'
 import { arrangeCards, type PlacedCard } from './arrangement.ts'
 import { wholeCardOf } from './cards.ts'
@@ -30,6 +31,7 @@ export function pictureOf(written: DesignDocument): Picture<Activity> {
   const cards = arrangeCards(design)
   const forms = { wide: withPairs(design, cards.wide), tall: withPairs(design, cards.tall) }
   const usualRate = design.components.reduce((sum, one) => sum + (one.kind === 'client' ? one.rate : 0), 0)
+  const hasZones = design.components.some((component) => zoneOf(design, component, 0))
   const hasControlPlane = reportingNodes(design).length > 0
   return {
     fold: () => activityOf(design),
@@ -40,14 +42,15 @@ export function pictureOf(written: DesignDocument): Picture<Activity> {
         ...connections.flatMap(({ connection, pairs }) => linksOf(design, connection, pairs, usualRate, props)),
         ...replicationLinks(replications, props),
       ]
-      const nodes = cards.map((card) => ({ ...card, part: cardPart(card, props) }))
-      const heading = column(
-        [successFigure(design, props), latencyFigure(props), hasControlPlane && controlPlaneNotice(props)],
-        { align: 'start' },
-      )
-      const options = { nodes, links: ends, heading }
-      const plain = design.zones ? column([graph(options), zoneList(props)], { align: 'start' }) : graph(options)
-      const content = cards.some(({ zone }) => zone) ? graphInRegions(options, props) : plain
+      // Zones and standbys need room, which a phone can only find by drawing less.
+      const isTight = moment.isTall && moment.isCompact && (hasZones || hasControlPlane)
+      const nodes = cards.map((card) => ({ ...card, part: cardPart(card, props, isTight) }))
+      const figures = [successFigure(design, props), latencyFigure(props), hasControlPlane && controlPlaneNotice(props)]
+      const options = { nodes, links: ends, isTight, heading: isTight ? undefined : column(figures, { align: 'start' }) }
+      const hasRegions = cards.some(({ zone }) => zone)
+      const components = hasRegions ? graphInRegions(options, props) : graph(options)
+      const around = { above: isTight && row(figures, { gap: 'group' }), below: hasZones && !hasRegions && zoneList(props) }
+      const content = around.above || around.below ? column([around.above, components, around.below], { align: 'start' }) : components
       return { content, links, usualRate, message, prefersWide: true, omits: [CONTROL_PLANE] }
     },
     describe: (moment) => describe(design, { ...moment, ...planAt(design, moment.snapshot) }),

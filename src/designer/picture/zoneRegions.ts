@@ -17,6 +17,7 @@ import {
   row,
   SPACE,
   sizeOf,
+  stretch,
   TEXT_STYLES,
   textBoxOf,
   textWidthOf,
@@ -31,66 +32,60 @@ import { TEXTS } from './texts.ts'
 
 type Node = PlacedCard & { readonly part: Part }
 
-/** A link has room to pass between two regions. */
-const ROW_GAP = { min: 28, max: 44 }
-const LINE = TEXT_STYLES.note.height
-/** In a tall picture, a zone's name takes two lines beside the queue, which end this far above the middle of the card. */
-const NAME_CLEARANCE = 36
+/** Between the cards of two zones. A link has room to pass there. */
+const ROW_GAP = { min: 28, max: 100 }
+/** A region is this much larger than its cards, across the flow. Along it, the margin is always the smallest. */
+const MARGIN = { min: SPACE.box, max: 24 }
+/** The room for a zone's name, above its first card. */
+const NAME_HEIGHT = TEXT_STYLES.note.height + SPACE.box
+/** In a tall picture, the name stays this far to the right of the link that enters the card. */
+const NAME_CLEARANCE = 16
 const DOWN_OPACITY = 0.1
 
 /** A zone has one region for each run of columns that no other component interrupts. */
 export function graphInRegions(options: Omit<GraphOptions, 'nodes'> & { nodes: readonly Node[] }, props: Props): Part {
   const inside = options.nodes.filter(({ zone }) => zone)
   const outside = options.nodes.filter(({ zone }) => !zone)
-  const zones = sort(new Map(inside.flatMap(({ zone, at }) => (zone ? [[zoneId(zone), at.y]] : []))), ([, y]) => y)
-  const columns = sort(
-    groups(inside, ({ at }) => at.x),
-    ([x]) => x,
-  )
+  const rows = new Map(inside.flatMap(({ zone, at }) => (zone ? [[zoneId(zone), at.y]] : [])))
+  const columns = sort(groups(inside, ({ at }) => at.x), ([x]) => x)
+  const runs = columns.map(([x]) => outside.filter(({ at }) => at.x < x).length)
+  const nameWidth = Math.max(...[...rows.keys()].map((id) => textWidthOf(titleOf(id, true, props), 'note')))
   return (context) => {
-    const { isTall } = context
+    const { isTall, spread } = context
     const measured = new Map(inside.map((node) => [node, node.part(context)]))
     const extentOf = (nodes: readonly Node[]) => enclose(nodes.map((node) => (measured.get(node) as Measured).extent))
     const all = extentOf(inside)
-    const nameWidth = Math.max(...zones.map(([id]) => textWidthOf(titleOf(id, true, props), 'note')))
     // Empty cells take their room too, so that every region is a rectangle.
-    const cells = columns.flatMap(([x, nodes]) => {
-      const own = extentOf(nodes)
-      const room = isTall
-        ? { ...all, top: Math.min(own.top, -NAME_CLEARANCE - 2 * LINE), bottom: own.bottom }
-        : {
-            ...all,
-            top: all.top - LINE - SPACE.text,
-            left: Math.min(own.left, own.right - nameWidth),
-            right: own.right,
-          }
-      const run = outside.filter(({ at }) => at.x < x).length
-      return zones.map(([zone, y]) => {
+    const cells = columns.flatMap(([x, nodes], index) => {
+      const { left, top, right, bottom } = extentOf(nodes)
+      const hasName = runs[index] !== runs[index - 1]
+      const extent = isTall
+        ? padBox({ ...all, right: Math.max(all.right, NAME_CLEARANCE + nameWidth), top: hasName ? top - NAME_HEIGHT : top, bottom }, 0, SPACE.box)
+        : padBox({ ...all, top: all.top - NAME_HEIGHT, left: Math.min(left, right - nameWidth), right }, SPACE.box, 0)
+      return [...rows].map(([zone, y]) => {
         const node = nodes.find(({ at }) => at.y === y)
-        const cell = { extent: padBox(room, SPACE.box), draw: (node && measured.get(node)?.draw) ?? (() => {}) }
-        return { id: node?.id ?? `${x} ${y}`, at: { x, y }, part: () => cell, zone, run }
+        const cell = { extent, draw: (node && measured.get(node)?.draw) ?? (() => {}) }
+        return { id: node?.id ?? `${x} ${y}`, at: { x, y }, part: () => cell, zone, run: runs[index] }
       })
     })
+    const margin = stretch(MARGIN.min, MARGIN.max, isTall ? 0 : Math.min(spread.y, spread.x + 0.3))
+    const withMargin = (box: Box) => (isTall ? padBox(box, margin, 0) : padBox(box, 0, margin))
     const backdrop: GraphOptions['backdrop'] = (canvas, boxOf) => {
-      // The last one to be drawn is the zone's place.
-      for (const [zone, own] of groups(cells, (cell) => cell.zone))
-        for (const [run, members] of groups(own, (cell) => cell.run).reverse())
-          drawRegion(
-            canvas.identified(`${zone} ${run}`),
-            zone,
-            enclose(members.map(({ id }) => boxOf(id))),
-            isTall,
-            props,
-          )
+      // The first region of a zone is drawn last, so that it gives the zone's place.
+      for (const [key, members] of groups(cells, ({ zone, run }) => `${zone} ${run}`).reverse()) {
+        const box = withMargin(enclose(members.map(({ id }) => boxOf(id))))
+        drawRegion(canvas.identified(key), members[0]?.zone ?? '', box, isTall ? 'end' : 'start', props)
+      }
     }
-    return graph({ ...options, nodes: [...outside, ...cells], rowGap: ROW_GAP, backdrop })(context)
+    const { extent, draw } = graph({ ...options, nodes: [...outside, ...cells], rowGap: ROW_GAP, backdrop })(context)
+    return { extent: withMargin(extent), draw }
   }
 }
 
 export function zoneList(props: Props): Part {
   const names = [...hostsOf(props.topology.nodes).keys()].sort().map((id): Part => {
     const extent = padBox(textBoxOf(titleOf(id, true, props), 'note'), SPACE.box)
-    return () => ({ extent, draw: (at, canvas) => drawRegion(canvas, id, moveBox(extent, at), false, props) })
+    return () => ({ extent, draw: (at, canvas) => drawRegion(canvas, id, moveBox(extent, at), 'start', props) })
   })
   return row(names)
 }
@@ -108,20 +103,14 @@ function titleOf(id: string, isDown: boolean, { nameOf, lang }: Pick<Props, 'nam
 }
 
 /** Its place is its name, which opens its menu. */
-function drawRegion(parent: Canvas, id: string, box: Box, isTall: boolean, props: Props): void {
+function drawRegion(parent: Canvas, id: string, box: Box, anchor: 'start' | 'end', props: Props): void {
   const canvas = parent.within(id)
   const isDown = props.folded.downZones.includes(id)
   const shape = { layer: 'link', ...centreOf(box), path: roundedPath(sizeOf(box), RADIUS.node) } as const
   canvas.add('wash', { ...shape, fill: toneColour('bad'), opacity: isDown ? DOWN_OPACITY : 0 })
   const stroke = isDown ? toneColour('bad') : 'var(--link)'
   canvas.add('outline', { ...shape, stroke, strokeWidth: OUTLINE.normal, dashes: DASHES })
-  const lines = isTall
-    ? [props.nameOf(id), ...(isDown ? [TEXTS[props.lang].isDown] : [])]
-    : [titleOf(id, isDown, props)]
-  const style = { style: 'note', hue: isDown ? 'bad' : 'soft', anchor: isTall ? 'end' : 'start' } as const
-  const x = isTall ? box.right - SPACE.box : box.left + SPACE.box
-  const boxes = lines.map((line, index) =>
-    drawText(canvas, `name ${index}`, { x, y: box.top + SPACE.box + (index + 0.5) * LINE }, line, style),
-  )
-  canvas.place(id, { box: enclose(boxes) })
+  const at = { x: anchor === 'end' ? box.right - SPACE.box : box.left + SPACE.box, y: box.top + SPACE.box + TEXT_STYLES.note.height / 2 }
+  const style = { style: 'note', hue: isDown ? 'bad' : 'soft', anchor } as const
+  canvas.place(id, { box: drawText(canvas, 'name', at, titleOf(id, isDown, props), style) })
 }

@@ -5,7 +5,7 @@ import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
-const SHOP = JSON.stringify({
+const SHOP = {
   faultlineDesign: 1,
   name: 'Shop',
   components: [
@@ -13,12 +13,12 @@ const SHOP = JSON.stringify({
     { id: 'api', name: 'Store', kind: 'service', replicas: 3 },
   ],
   connections: [{ from: 'users', to: 'api', timeoutMs: 200 }],
-})
+}
 
-async function openShop(page: Page) {
+async function openShop(page: Page, design: object = SHOP) {
   const lab = labOf(page)
   await lab.open('#/retry', 'overview')
-  await dropFile(page, 'shop.json', SHOP)
+  await dropFile(page, 'shop.json', JSON.stringify(design))
   const part = (name: RegExp) => lab.pictureParts.getByRole('button', { name })
   await expect(part(/^Store 1,/)).toBeVisible()
   await lab.waitForSimulation()
@@ -96,4 +96,24 @@ test('the keyboard reaches each replica, its menu, its link and the traffic', as
   await lab.seek(15)
   await part(/^Store 3,/).press('i')
   await expect(lab.marker(/partition.*Store 3/i)).toBeVisible()
+})
+
+test('a zone goes down and comes back, and a rolling restart begins, without a typed fault', async ({ page }) => {
+  const { lab, picture } = await openShop(page, { ...SHOP, zones: 2, rollout: { drainMs: 2000 } })
+  const zone = page.getByRole('button', { name: 'Zone A, availability zone with Store 1, Store 3' })
+  await zone.click()
+  await page.getByRole('menuitem', { name: 'Take Zone A down' }).click()
+  await expect(picture).toContainText('Zone A is down')
+  await expect(lab.marker(/crash.*Zone A/i)).toBeVisible()
+
+  await lab.seek(5)
+  await zone.press('Enter')
+  await page.getByRole('menuitem', { name: 'Bring Zone A back' }).press('Enter')
+  await expect(picture).not.toContainText('Zone A is down')
+
+  await lab.seek(7)
+  await page.getByRole('button', { name: 'Whole system' }).press('Enter')
+  await page.getByRole('menuitem', { name: 'Start a rolling restart' }).press('Enter')
+  await lab.seek(8)
+  await expect(picture).toContainText('1 draining')
 })

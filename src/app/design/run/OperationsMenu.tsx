@@ -65,7 +65,7 @@ export function OperationsMenu({ document }: { readonly document: DesignDocument
       menuTitle={texts.title}
       items={steps.length > 0 ? [...zoneItems, restartItem] : zoneItems}
     >
-      <Icon name="restart" size={18} />
+      <Icon name="crash" size={18} />
     </MenuButton>
   )
 }

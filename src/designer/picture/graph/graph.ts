@@ -27,7 +27,9 @@ export interface GraphOptions {
   /** These links are led around the nodes and labels that lie between their ends. */
   readonly links: readonly GraphLink[]
   /** A part beside the start of the flow, such as a figure. */
-  readonly heading?: Part
+  readonly heading?: Part | undefined
+  /** Lets the columns come closer, at the cost of very short links. */
+  readonly isTight?: boolean
   readonly rowGap?: { readonly min: number; readonly max: number }
   /** Draws behind the nodes, given the room that each one takes. */
   backdrop?(canvas: Canvas, boxOf: (id: string) => Box): void
@@ -35,10 +37,11 @@ export interface GraphOptions {
 
 /** The free band between two columns, in which links bend. */
 const GUTTER = { compact: 20, normal: 36, max: 170 }
+const TIGHT_PITCH = NODE_SIZE.compact + 30
 const ROW_GAP = { min: SPACE.box, max: 90 }
 const ROOM_FOR_MESSAGES = { width: 2 * MESSAGE_SIZE.normal, height: 2 * MESSAGE_SIZE.normal }
 
-export function graph({ nodes, links, heading, rowGap = ROW_GAP, backdrop }: GraphOptions): Part {
+export function graph({ nodes, links, heading, isTight, rowGap = ROW_GAP, backdrop }: GraphOptions): Part {
   return (context) => {
     const { isTall, isCompact } = context
     // A tall graph is laid out as a wide one, with the axes swapped.
@@ -54,7 +57,7 @@ export function graph({ nodes, links, heading, rowGap = ROW_GAP, backdrop }: Gra
       gutter: stretch(isCompact ? GUTTER.compact : GUTTER.normal, GUTTER.max, spread.x),
       // Rows that spread much further than columns would make the links steep.
       row: stretch(rowGap.min, rowGap.max, Math.min(spread.y, spread.x + 0.3)),
-      pitch: isCompact ? LINK_LENGTH.compact + NODE_SIZE.compact : LINK_LENGTH.min + NODE_SIZE.normal,
+      pitch: isTight ? TIGHT_PITCH : isCompact ? LINK_LENGTH.compact + NODE_SIZE.compact : LINK_LENGTH.min + NODE_SIZE.normal,
     }
     const items = nodes.map(({ id, at, part }) => ({ id, at, ...measure(part) }))
     const columns = placeInColumns(items, gaps, heading && { id: '', at: ORIGIN, ...measure(centred(heading)) })
