@@ -12,7 +12,10 @@ import { pluralize } from '../text/pluralize.ts'
 
 export interface PatternStyles {
   readonly roles: Readonly<
-    Record<string, Pick<Role, 'title' | 'kind' | 'client' | 'states' | 'fields' | 'values' | 'labels' | 'isRemoved' | 'actions'>>
+    Record<
+      string,
+      Pick<Role, 'title' | 'kind' | 'client' | 'states' | 'fields' | 'values' | 'labels' | 'isRemoved' | 'actions'>
+    >
   >
   readonly messages: Pattern['messages']
   readonly operations?: Pattern['operations']
@@ -49,12 +52,19 @@ export function fieldTitle(patternStyles: PatternStyles, role: string, field: st
 }
 
 /** Formats the value of a role's context field, with the display names that the role gives to its values. */
-export function formatField(role: Pick<Role, 'values'> | undefined, field: string, value: Json, lang: Language): string {
+export function formatField(
+  role: Pick<Role, 'values'> | undefined,
+  field: string,
+  value: Json,
+  lang: Language,
+): string {
   const names = role?.values?.[field]
   if (!names || value === null) return formatValue(value)
   const nameOf = (one: Json) => names[String(one)]?.[lang] ?? formatValue(one)
   if (typeof value !== 'object') return nameOf(value)
-  return Object.entries(value).map(([key, one]) => `${key}: ${nameOf(one)}`).join(', ')
+  return Object.entries(value)
+    .map(([key, one]) => `${key}: ${nameOf(one)}`)
+    .join(', ')
 }
 
 export function messageTone(patternStyles: PatternStyles, type: string): MessageTone {
@@ -85,7 +95,8 @@ export function formatLabelSuffix(
     const value = states?.includes(node.state) === false ? null : node.context[field]
     if (Array.isArray(value)) return formatList(value, label, lang)
     if (value === undefined || value === null || typeof value === 'object') return []
-    const text = typeof value === 'number' ? formatNumber(value, lang) : formatField(patternStyles.roles[role], field, value, lang)
+    const text =
+      typeof value === 'number' ? formatNumber(value, lang) : formatField(patternStyles.roles[role], field, value, lang)
     return `${title[lang]} ${text}${unit === '%' ? percent : ''}`.trimStart()
   })
   return [...parts, ...Object.entries(node.context.shown ?? {}).map(formatShownField)].join(' · ')

@@ -271,7 +271,13 @@ describe('a real architecture', () => {
         autoscale: { max: 6, startMs: 2000, periodMs: 2000, targetPercent: 60 },
         routes: { read: [{ call: 'db' }], write: [{ call: 'pay' }, { call: 'db' }] },
       },
-      { id: 'db', name: 'Database', kind: 'database', replicas: zones ?? 2, failover: { detectMs: 1000, promoteMs: 3000 } },
+      {
+        id: 'db',
+        name: 'Database',
+        kind: 'database',
+        replicas: zones ?? 2,
+        failover: { detectMs: 1000, promoteMs: 3000 },
+      },
       { id: 'pay', name: 'Payments', kind: 'third-party', rateLimit: 20 },
       ...(more.components ?? []),
     ],
@@ -292,7 +298,12 @@ describe('a real architecture', () => {
     const regions = shapes.filter(({ key }) => /^zone-.*outline$/.test(key))
     const zonesAround = (id: string) =>
       regions.filter((region) => covers(region, centreOf(places.get(id)?.box as Box))).flatMap(({ parts }) => parts)
-    expect(['api-1', 'api-5', 'db-2', 'db-3'].map(zonesAround)).toEqual([['zone-a'], ['zone-b'], ['zone-b'], ['zone-c']])
+    expect(['api-1', 'api-5', 'db-2', 'db-3'].map(zonesAround)).toEqual([
+      ['zone-a'],
+      ['zone-b'],
+      ['zone-b'],
+      ['zone-c'],
+    ])
     expect(['users', 'cdn', 'lb', 'pay'].flatMap(zonesAround)).toEqual([])
   })
 

@@ -5,7 +5,10 @@ import type { DesignTrace } from '../messages.ts'
 import { zoneId, zonesOf } from '../zones.ts'
 
 /** Returns the zone that the event takes down or brings back as a whole, if any. */
-export function zoneChangeIn(design: Design, event: TraceEvent<DesignTrace>): { zone: Zone; isDown: boolean } | undefined {
+export function zoneChangeIn(
+  design: Design,
+  event: TraceEvent<DesignTrace>,
+): { zone: Zone; isDown: boolean } | undefined {
   const parsed = event.type === 'intervention' ? parseLine(event.text) : null
   if (!parsed?.ok) return undefined
   const { intervention } = parsed

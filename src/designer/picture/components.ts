@@ -45,7 +45,10 @@ export function cardPart(card: Card, props: Props, isTight: boolean): Part {
       load.down > 0 && load.down < load.replicas ? TEXTS[props.lang].down(load.down, load.replicas) : undefined,
     tone: isPromoting ? ('trying' as const) : toneOf(isOverdue || load.saturated.length > 0),
     detail: describeCard(card, props),
-    inlet: load.room > 0 && (!isTight || component.kind === 'queue') && backlog(id, { count: load.waiting, capacity: load.capacity, room: load.room, isHidden }),
+    inlet:
+      load.room > 0 &&
+      (!isTight || component.kind === 'queue') &&
+      backlog(id, { count: load.waiting, capacity: load.capacity, room: load.room, isHidden }),
   }
   const replicas = nodes.map((replica) => {
     const due = (props.readyAt[replica] ?? 0) * US_PER_MS
@@ -58,11 +61,7 @@ export function cardPart(card: Card, props: Props, isTight: boolean): Part {
   })
   return (context) => {
     const room = context.isCompact ? Math.min(1, 4 * context.spread.x) : 1
-    const nameRoom = stretch(
-      isTight ? NAME_WIDTH.tight : NAME_WIDTH.min,
-      NAME_WIDTH.max,
-      room,
-    )
+    const nameRoom = stretch(isTight ? NAME_WIDTH.tight : NAME_WIDTH.min, NAME_WIDTH.max, room)
     const suffixFor = (count: number) =>
       isStack ? (count > 0 && !context.isCompact ? ` × ${count}` : '') : numberOf(card)
     const shortName = truncateText(name, 'label', nameRoom - textWidthOf(suffixFor(nodes.length), 'label'))

@@ -46,11 +46,20 @@ export function pictureOf(written: DesignDocument): Picture<Activity> {
       const isTight = moment.isTall && moment.isCompact && (hasZones || hasControlPlane)
       const nodes = cards.map((card) => ({ ...card, part: cardPart(card, props, isTight) }))
       const figures = [successFigure(design, props), latencyFigure(props), hasControlPlane && controlPlaneNotice(props)]
-      const options = { nodes, links: ends, isTight, heading: isTight ? undefined : column(figures, { align: 'start' }) }
+      const options = {
+        nodes,
+        links: ends,
+        isTight,
+        heading: isTight ? undefined : column(figures, { align: 'start' }),
+      }
       const hasRegions = cards.some(({ zone }) => zone)
       const components = hasRegions ? graphInRegions(options, props) : graph(options)
-      const around = { above: isTight && row(figures, { gap: 'group' }), below: hasZones && !hasRegions && zoneList(props) }
-      const content = around.above || around.below ? column([around.above, components, around.below], { align: 'start' }) : components
+      const around = {
+        above: isTight && row(figures, { gap: 'group' }),
+        below: hasZones && !hasRegions && zoneList(props),
+      }
+      const content =
+        around.above || around.below ? column([around.above, components, around.below], { align: 'start' }) : components
       return { content, links, usualRate, message, prefersWide: true, omits: [CONTROL_PLANE] }
     },
     describe: (moment) => describe(design, { ...moment, ...planAt(design, moment.snapshot) }),

@@ -47,7 +47,10 @@ export function graphInRegions(options: Omit<GraphOptions, 'nodes'> & { nodes: r
   const inside = options.nodes.filter(({ zone }) => zone)
   const outside = options.nodes.filter(({ zone }) => !zone)
   const rows = new Map(inside.flatMap(({ zone, at }) => (zone ? [[zoneId(zone), at.y]] : [])))
-  const columns = sort(groups(inside, ({ at }) => at.x), ([x]) => x)
+  const columns = sort(
+    groups(inside, ({ at }) => at.x),
+    ([x]) => x,
+  )
   const runs = columns.map(([x]) => outside.filter(({ at }) => at.x < x).length)
   const nameWidth = Math.max(...[...rows.keys()].map((id) => textWidthOf(titleOf(id, true, props), 'note')))
   return (context) => {
@@ -60,7 +63,16 @@ export function graphInRegions(options: Omit<GraphOptions, 'nodes'> & { nodes: r
       const { left, top, right, bottom } = extentOf(nodes)
       const hasName = runs[index] !== runs[index - 1]
       const extent = isTall
-        ? padBox({ ...all, right: Math.max(all.right, NAME_CLEARANCE + nameWidth), top: hasName ? top - NAME_HEIGHT : top, bottom }, 0, SPACE.box)
+        ? padBox(
+            {
+              ...all,
+              right: Math.max(all.right, NAME_CLEARANCE + nameWidth),
+              top: hasName ? top - NAME_HEIGHT : top,
+              bottom,
+            },
+            0,
+            SPACE.box,
+          )
         : padBox({ ...all, top: all.top - NAME_HEIGHT, left: Math.min(left, right - nameWidth), right }, SPACE.box, 0)
       return [...rows].map(([zone, y]) => {
         const node = nodes.find(({ at }) => at.y === y)
@@ -110,7 +122,10 @@ function drawRegion(parent: Canvas, id: string, box: Box, anchor: 'start' | 'end
   canvas.add('wash', { ...shape, fill: toneColour('bad'), opacity: isDown ? DOWN_OPACITY : 0 })
   const stroke = isDown ? toneColour('bad') : 'var(--link)'
   canvas.add('outline', { ...shape, stroke, strokeWidth: OUTLINE.normal, dashes: DASHES })
-  const at = { x: anchor === 'end' ? box.right - SPACE.box : box.left + SPACE.box, y: box.top + SPACE.box + TEXT_STYLES.note.height / 2 }
+  const at = {
+    x: anchor === 'end' ? box.right - SPACE.box : box.left + SPACE.box,
+    y: box.top + SPACE.box + TEXT_STYLES.note.height / 2,
+  }
   const style = { style: 'note', hue: isDown ? 'bad' : 'soft', anchor } as const
   canvas.place(id, { box: drawText(canvas, 'name', at, titleOf(id, isDown, props), style) })
 }

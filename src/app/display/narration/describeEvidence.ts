@@ -24,7 +24,8 @@ export function describeEvidence(events: EventLookup, id: number, context: Narra
   if (phrase) return startSentence(`${wordingOf(context).sentenceNameOf(event.node)} ${phrase[language]}`)
   const role = roleOf(context, event.node)
   const values = Object.entries(event.changes).map(
-    ([field, value]) => `${fieldTitle(context.pattern, role, field, language)} ${formatField(context.pattern.roles[role], field, value, language)}`,
+    ([field, value]) =>
+      `${fieldTitle(context.pattern, role, field, language)} ${formatField(context.pattern.roles[role], field, value, language)}`,
   )
   return texts.nodeValues(nameOf(event.node), format.list(values))
 }

@@ -57,7 +57,11 @@ export function graph({ nodes, links, heading, isTight, rowGap = ROW_GAP, backdr
       gutter: stretch(isCompact ? GUTTER.compact : GUTTER.normal, GUTTER.max, spread.x),
       // Rows that spread much further than columns would make the links steep.
       row: stretch(rowGap.min, rowGap.max, Math.min(spread.y, spread.x + 0.3)),
-      pitch: isTight ? TIGHT_PITCH : isCompact ? LINK_LENGTH.compact + NODE_SIZE.compact : LINK_LENGTH.min + NODE_SIZE.normal,
+      pitch: isTight
+        ? TIGHT_PITCH
+        : isCompact
+          ? LINK_LENGTH.compact + NODE_SIZE.compact
+          : LINK_LENGTH.min + NODE_SIZE.normal,
     }
     const items = nodes.map(({ id, at, part }) => ({ id, at, ...measure(part) }))
     const columns = placeInColumns(items, gaps, heading && { id: '', at: ORIGIN, ...measure(centred(heading)) })
