@@ -1,6 +1,6 @@
 // The picture of a running design. Only the page loads it.
-// A story can highlight or hide a component, a replica or a zone by its id, a connection as `from>to`, the `success figure`
-// and the `latency figure`.
+// A story can highlight or hide a component, a replica or a zone by its id, a connection as `from>to`, the
+// `success figure` and the `latency figure`.
 
 import { column, type MessageLook, type Picture, row } from '../../drawing/kit.ts'
 import type { Flight } from '../../sim/replay/runSnapshot.ts'
@@ -81,7 +81,7 @@ function withPairs(design: Design, cards: readonly PlacedCard[]) {
   return { cards, connections, replications, ends }
 }
 
-/** Work and replicated writes flow forwards, and only errors flow back. Everything else appears when playback is slow enough to follow it. */
+/** Work and writes flow forwards, and only errors flow back. The rest appears when playback is slow enough to follow it. */
 function message(flight: Flight<DesignTrace>): MessageLook {
   const { type } = flight.message
   if (type === 'request' || type === 'delivery') return { shape: 'request' }
