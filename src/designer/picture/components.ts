@@ -25,17 +25,18 @@ import { stack } from './stack.ts'
 import { TEXTS } from './texts.ts'
 
 /** The room for a name and for a note, in px. A compact picture gives them the first of its spare room. */
-const NAME_WIDTH = { tight: 84, min: 108, max: 170 }
+const NAME_WIDTH = { tight: 89, min: 108, max: 170 }
 const NOTE_WIDTH = { min: 66, max: 108, forChanges: 126 }
 const CROWN_SIZE = 20
 
-/** In a tight picture, names are shorter and only a message queue has a tube. */
+/** In a tight picture, the names in a zone are shorter, and only a message queue has a tube. */
 export function cardPart(card: Card, props: Props, isTight: boolean): Part {
   const { id, component, nodes } = card
   const { name = component.id } = component
   const autoscale = autoscaleOf(component)
   const isStack = nodes.length > 1 || id !== nodes[0]
   const load = loadOf(card, props)
+  const isNarrow = isTight && card.zone !== null
   const isOverdue = hasOverdueMessage(props.folded.late, component.id, props.t)
   const isPromoting = !isStack && props.phases[id] === 'promoting'
   const isHidden = !load.hasWaitedLately && component.kind !== 'queue'
@@ -61,12 +62,12 @@ export function cardPart(card: Card, props: Props, isTight: boolean): Part {
   })
   return (context) => {
     const room = context.isCompact ? Math.min(1, 4 * context.spread.x) : 1
-    const nameRoom = stretch(isTight ? NAME_WIDTH.tight : NAME_WIDTH.min, NAME_WIDTH.max, room)
+    const nameRoom = stretch(isNarrow ? NAME_WIDTH.tight : NAME_WIDTH.min, NAME_WIDTH.max, room)
     const suffixFor = (count: number) =>
       isStack ? (count > 0 && !context.isCompact ? ` × ${count}` : '') : numberOf(card)
     const shortName = truncateText(name, 'label', nameRoom - textWidthOf(suffixFor(nodes.length), 'label'))
     const noteRoom = stretch(
-      NOTE_WIDTH.min,
+      isNarrow ? NAME_WIDTH.tight : NOTE_WIDTH.min,
       autoscale || isReplicated(component) ? NOTE_WIDTH.forChanges : NOTE_WIDTH.max,
       room,
     )
