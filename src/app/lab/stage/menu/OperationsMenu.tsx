@@ -1,22 +1,23 @@
 // The menu of what strikes a design as a whole: the loss of a zone, and a rolling restart.
-import { rollingRestart } from '../../../designer/control/rollout.ts'
-import { addInterventions } from '../../../session/edits.ts'
-import { extendRunAfter } from '../../../session/extendRun.ts'
-import { useSession } from '../../../session/store.ts'
-import { hostsOf } from '../../../sim/interventions/hosts.ts'
-import type { DesignDocument } from '../../../sim/run.ts'
-import { sentenceNamer } from '../../../text/nodeNames.ts'
-import { Icon } from '../../../view/icons.tsx'
-import { useFrame } from '../../display/playback/useFrame.ts'
-import { addAtPlayhead, interventionTime } from '../../lab/faults/activeFaults.ts'
-import { findRestriction } from '../../lab/faults/restrictions.ts'
-import { stageActionTexts } from '../../lab/stage/menu/texts.ts'
-import controls from '../../ui/components/controls.module.css'
-import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
-import type { MenuItem } from '../../ui/menu/Menu.tsx'
-import { MenuButton } from '../../ui/menu/MenuButton.tsx'
-import { reportProblems } from '../../ui/notices/reportProblems.ts'
-import { useDesign } from '../state/currentDesign.ts'
+import { useMemo } from 'react'
+import { requireDesign } from '../../../../designer/document/readDesign.ts'
+import { rollingRestart } from '../../../../designer/control/rollout.ts'
+import { addInterventions } from '../../../../session/edits.ts'
+import { extendRunAfter } from '../../../../session/extendRun.ts'
+import { useSession } from '../../../../session/store.ts'
+import { hostsOf } from '../../../../sim/interventions/hosts.ts'
+import type { DesignDocument } from '../../../../sim/run.ts'
+import { sentenceNamer } from '../../../../text/nodeNames.ts'
+import { Icon } from '../../../../view/icons.tsx'
+import { useFrame } from '../../../display/playback/useFrame.ts'
+import { addAtPlayhead, interventionTime } from '../../faults/activeFaults.ts'
+import { findRestriction } from '../../faults/restrictions.ts'
+import { stageActionTexts } from './texts.ts'
+import controls from '../../../ui/components/controls.module.css'
+import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
+import type { MenuItem } from '../../../ui/menu/Menu.tsx'
+import { MenuButton } from '../../../ui/menu/MenuButton.tsx'
+import { reportProblems } from '../../../ui/notices/reportProblems.ts'
 
 const menuTexts = {
   en: { title: 'Whole system', rollingRestart: 'Start a rolling restart' },
@@ -26,7 +27,7 @@ const menuTexts = {
 export function OperationsMenu({ document }: { readonly document: DesignDocument }) {
   const m = useMessages()
   const texts = useTexts(menuTexts)
-  const design = useDesign(document)
+  const design = useMemo(() => requireDesign(document), [document])
   const nodes = useSession(({ topology }) => topology?.nodes) ?? []
   const { snapshot } = useFrame()
   const isDown = (node: string) => snapshot.nodes[node]?.status === 'crashed'
