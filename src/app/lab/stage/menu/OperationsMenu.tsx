@@ -1,7 +1,7 @@
 // The menu of what strikes a design as a whole: the loss of a zone, and a rolling restart.
 import { useMemo } from 'react'
-import { requireDesign } from '../../../../designer/document/readDesign.ts'
 import { rollingRestart } from '../../../../designer/control/rollout.ts'
+import { requireDesign } from '../../../../designer/document/readDesign.ts'
 import { addInterventions } from '../../../../session/edits.ts'
 import { extendRunAfter } from '../../../../session/extendRun.ts'
 import { useSession } from '../../../../session/store.ts'
@@ -10,14 +10,14 @@ import type { DesignDocument } from '../../../../sim/run.ts'
 import { sentenceNamer } from '../../../../text/nodeNames.ts'
 import { Icon } from '../../../../view/icons.tsx'
 import { useFrame } from '../../../display/playback/useFrame.ts'
-import { addAtPlayhead, interventionTime } from '../../faults/activeFaults.ts'
-import { findRestriction } from '../../faults/restrictions.ts'
-import { stageActionTexts } from './texts.ts'
 import controls from '../../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import type { MenuItem } from '../../../ui/menu/Menu.tsx'
 import { MenuButton } from '../../../ui/menu/MenuButton.tsx'
 import { reportProblems } from '../../../ui/notices/reportProblems.ts'
+import { addAtPlayhead, interventionTime } from '../../faults/activeFaults.ts'
+import { findRestriction } from '../../faults/restrictions.ts'
+import { stageActionTexts } from './texts.ts'
 
 const menuTexts = {
   en: { title: 'Whole system', rollingRestart: 'Start a rolling restart' },
