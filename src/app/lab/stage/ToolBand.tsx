@@ -23,7 +23,9 @@ interface Props {
   readonly views: readonly StageView[]
 }
 
-const TrafficSlider = lazyComponent(async () => (await import('./TrafficSlider.tsx')).TrafficSlider)
+const TrafficSlider = lazyComponent(async () => (await import('./TrafficSlider.tsx')).TrafficSlider, undefined, {
+  preload: 'withDesigner',
+})
 
 export function ToolBand({ view, views }: Props) {
   const controls = useStageControls(openSide, false)
