@@ -116,10 +116,13 @@ const NODE_OUTSIDE_HANDLER: LocalizedText = {
   fr: '`node` n’est pas défini ici. C’est le premier paramètre de chaque gestionnaire : transmettez-le à vos propres fonctions.',
 }
 
-export const undeclared = (name: string): LocalizedText => (name === 'node' ? NODE_OUTSIDE_HANDLER : {
-  en: `\`${name}\` is not defined. Check its spelling. If it belongs to the node’s memory, write \`node.${name}\`.`,
-  fr: `\`${name}\` n’est pas défini. Vérifiez son orthographe. S’il fait partie de la mémoire du nœud, écrivez \`node.${name}\`.`,
-})
+export const undeclared = (name: string): LocalizedText =>
+  name === 'node'
+    ? NODE_OUTSIDE_HANDLER
+    : {
+        en: `\`${name}\` is not defined. Check its spelling. If it belongs to the node’s memory, write \`node.${name}\`.`,
+        fr: `\`${name}\` n’est pas défini. Vérifiez son orthographe. S’il fait partie de la mémoire du nœud, écrivez \`node.${name}\`.`,
+      }
 
 export const propertyOfNothing = (property: string, value: string): LocalizedText => ({
   en: `This line uses \`.${property}\` on a value that is \`${value}\`. Check the spelling of the name before the dot. If it is right, initialize it in \`memory\` or test it first.`,

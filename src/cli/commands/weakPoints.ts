@@ -29,7 +29,10 @@ export async function weakPoints(args: readonly string[], io: Io): Promise<numbe
   if (options.flag('markdown')) io.out(writeMarkdownReport(requireDesign(run.design), result, io.language, site))
   else io.out(options.flag('json') ? `${JSON.stringify(result, null, 2)}\n` : formatWeakPoints(result, io.language))
   if (result.verdict === 'violated') return 1
-  const required = [result.withoutFaults, ...[...result.faults, ...result.system].filter(({ mustSurvive }) => mustSurvive)]
+  const required = [
+    result.withoutFaults,
+    ...[...result.faults, ...result.system].filter(({ mustSurvive }) => mustSurvive),
+  ]
   return required.some(({ limit }) => limit !== null) ? 2 : 0
 }
 

@@ -40,7 +40,12 @@ export function formatWeakPoints(result: WeakPoints, language: Language): string
 function formatFaultTable(result: WeakPoints, language: Language): string[] {
   const { caption, columns, rows, system, notes } = faultTableOf(result, language)
   const lines = rows.map(({ id, cells }) => [id, ...cells.map((cell) => cell?.text ?? '')])
-  return [caption, ...formatTable([['', ...columns], ...lines]), ...formatTable(system.map(({ title, text }) => [title, text])), ...notes]
+  return [
+    caption,
+    ...formatTable([['', ...columns], ...lines]),
+    ...formatTable(system.map(({ title, text }) => [title, text])),
+    ...notes,
+  ]
 }
 
 function formatDetails(heading: string, tried: Case, language: Language): string[] {

@@ -82,7 +82,8 @@ function scaleFields(fields: unknown, divisor: number): unknown {
   return mapValues(fields, (value, name) => {
     if (name === 'rateLimit' && isFields(value)) return scaleFields(value, divisor)
     if (name === 'breaker') return scaleBreaker(value, divisor)
-    if (name === 'rate' || name === 'rateLimit') return typeof value === 'number' && value > 0 ? divideRate(value, divisor) : value
+    if (name === 'rate' || name === 'rateLimit')
+      return typeof value === 'number' && value > 0 ? divideRate(value, divisor) : value
     return SCALED_FIELDS.includes(name) && isCount(value) ? divideCount(value, divisor) : value
   })
 }

@@ -66,7 +66,9 @@ export function writeMarkdownReport(design: Design, result: WeakPoints, language
       const name = `${displayName(design, fault.component)} · ${FAULT_NAMES[fault.fault][language]}`
       return details(texts.heading(name, fault.mustSurvive), fault, fault.interventions)
     }),
-    ...result.system.flatMap((fault) => details(texts.heading(fault.title[language], fault.mustSurvive), fault, fault.interventions)),
+    ...result.system.flatMap((fault) =>
+      details(texts.heading(fault.title[language], fault.mustSurvive), fault, fault.interventions),
+    ),
   ]
   const blocks = [
     `# ${escapeMarkdown(texts.title(design.name))}`,

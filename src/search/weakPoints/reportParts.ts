@@ -23,7 +23,8 @@ export function faultTableOf({ faults, system, faultsEndAt }: WeakPoints, langua
   const texts = weakPointsTexts[language]
   const { rows, columns } = layOut(faults)
   function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
-    const outage = tried.outageMs === null ? '' : ` ${texts.outage(formatDuration(tried.outageMs * US_PER_MS)[language])}`
+    const outage =
+      tried.outageMs === null ? '' : ` ${texts.outage(formatDuration(tried.outageMs * US_PER_MS)[language])}`
     const cell = formatCell(tried, language) + outage + (tried.collapse ? ' ∞' : '')
     return { text: tried.mustSurvive ? cell : `(${cell})`, link: tried.link }
   }
@@ -36,7 +37,10 @@ export function faultTableOf({ faults, system, faultsEndAt }: WeakPoints, langua
     columns: columns.map((kind) => FAULT_NAMES[kind][language]),
     rows: rows.map((id) => ({ id, cells: columns.map((kind) => cellAt(id, kind)) })),
     system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
-    notes: [texts.legend, ...([...faults, ...system].every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses])],
+    notes: [
+      texts.legend,
+      ...([...faults, ...system].every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses]),
+    ],
   }
 }
 
