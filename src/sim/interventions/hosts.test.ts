@@ -57,8 +57,8 @@ test('nodes on an isolated host can still reach each other', () => {
 test.each([
   ['crash pdo at 1s', 'There is no node “pdo” in this run. Choose from: n1, n2, client, pod. Did you mean “pod”?'],
   ['partition pod | n1 at 1s', '“n1” appears twice'],
-  ['do pod greetNow at 1s', '“pod” is a host, not a node. Choose one of its nodes: n1, n2.'],
-  ['ask pod echo at 1s', '“pod” is a host, not a node'],
+  ['do pod greetNow at 1s', '“pod” is a group of nodes. Choose one of its nodes: n1, n2.'],
+  ['ask pod echo at 1s', '“pod” is a group of nodes'],
   ['restart pod at 1s', '“n1” is running at 1s'],
 ])('rejects %s', (line, why) => {
   expect(errorsFor(line)).toEqual([expect.stringContaining(why)])

@@ -169,7 +169,8 @@ function checkAction(node: string, action: string, context: Context): LocalizedT
 }
 
 function checkCanBeKilled(node: string, context: Context): LocalizedText | undefined {
-  return roleOf(node, context)?.whenKilled ? undefined : errorTexts.cannotKillError
+  const nodes = context.hosts.get(node) ?? [node]
+  return nodes.every((id) => roleOf(id, context)?.whenKilled) ? undefined : errorTexts.cannotKillError
 }
 
 function checkCanReturnErrors(node: string, context: Context): LocalizedText | undefined {

@@ -50,8 +50,8 @@ export function unknownNodeError(input: string, nodes: readonly NamedNode[], sug
 export function hostInsteadOfNodeError(host: NamedNode, nodes: readonly NamedNode[]): LocalizedText {
   const name = quoteNode(host)
   return {
-    en: `${name.en} is a host, not a node. Choose one of its nodes: ${listNodes(nodes, 'en')}.`,
-    fr: `${name.fr} est un hôte et non un nœud. Choisissez l’un de ses nœuds : ${listNodes(nodes, 'fr')}.`,
+    en: `${name.en} is a group of nodes. Choose one of its nodes: ${listNodes(nodes, 'en')}.`,
+    fr: `${name.fr} est un groupe de nœuds. Choisissez l’un de ses nœuds : ${listNodes(nodes, 'fr')}.`,
   }
 }
 
