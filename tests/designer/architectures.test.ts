@@ -35,6 +35,17 @@ test('a dead database gets a failover, which is tested under a fault that outlas
   expect(obstacle?.en).toContain('even a failover interrupts them')
 })
 
+test('a failover that would lose writes says so, even if no objective asks', async () => {
+  const { mitigations } = await tryCase(shop({}, { replicas: 2, lagMs: 500 }), crash('db'))
+  expect(mitigations.find(({ id }) => id === 'failover')?.effect.en).toContain('a failover loses the writes')
+})
+
+test('a managed component gets no replica', async () => {
+  const { tried, obstacle } = await tryCase(shop({ replicas: 1, zone: 'regional' }, {}, { zones: 2 }), crash('api'))
+  expect(tried).not.toContain('replica')
+  expect(obstacle?.en).toContain('If api is a managed service')
+})
+
 test('the cause of an outage tells the failover', async () => {
   const table = await tableOf(shop({}, { replicas: 2, failover: { detectMs: 4000, promoteMs: 3000 } }))
   const { violations, outageMs } = await judgeCase(table, crash('db'))

@@ -15,7 +15,7 @@ test.each([
   [['--zip', 'site.zip', '--host'], ZIP_USAGE],
   [
     ['8080'],
-    'There is no command “8080”. Choose from: list, run, why, check, explore, weak-points, import, verify, exercises, grade.',
+    'There is no command “8080”. Choose from: list, run, why, check, explore, weak-points, draw, import, verify, exercises, grade.',
   ],
 ])('rejects the arguments %j and explains why', async (args, message) => {
   const { code, err } = await runCommand(args, {}, 'en', (rest, io) => servePage(rest, io, '/nowhere'))

@@ -53,8 +53,8 @@ test('gives no mark to a truncated link, or for a challenge that was not assigne
   expect(students).toMatchObject([{ links: [{ status: 'foreign' }] }, { links: [{ status: 'cut' }] }])
 })
 
-test('“--challenge design” assigns all eight', async () => {
-  expect((await verify([`Student A ${CHALLENGE_LINK}`], 'design')).challenges).toHaveLength(8)
+test('“--challenge design” assigns all twelve', async () => {
+  expect((await verify([`Student A ${CHALLENGE_LINK}`], 'design')).challenges).toHaveLength(12)
 })
 
 test('words a design that breaks a rule as the challenge does', async () => {

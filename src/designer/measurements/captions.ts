@@ -11,6 +11,7 @@ import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mention } from '../../text/mentions.ts'
+import { joinSentences } from '../../text/sentences.ts'
 import type { Design } from '../design.ts'
 import type { DesignTrace } from '../messages.ts'
 import { componentsByNode } from '../nodeIds.ts'
@@ -34,7 +35,7 @@ interface Story {
   readonly waiting: readonly (News & { readonly t: number })[]
   readonly quietUntil: number
   readonly operations: Operations
-  /** The decisions of the control plane interrupt other news, but wait until `heldUntil` for a fault or each other. */
+  /** The decisions of the control plane interrupt other news, since their time matters. Only those that follow a restart wait, until `heldUntil`. */
   readonly decisions: readonly LocalizedText[]
   readonly heldUntil: number
   /** When a fault last got a caption from `readOperations`. */
@@ -81,8 +82,8 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       const success = successFold.next(before.success, event, id)
       let story = success === before.success ? before : { ...before, success }
       if (canChangeFaults(event)) story = withFaults(story, event, id)
-      if (event.type === 'claim.violated') story = { ...story, quietUntil: t + GLANCE_US, heldUntil: t + GLANCE_US }
-      if (event.type === 'intervention') story = { ...story, heldUntil: t + GLANCE_US }
+      if (event.type === 'claim.violated') story = { ...story, quietUntil: t + GLANCE_US }
+      if (event.type === 'node.restarted') story = { ...story, heldUntil: t + GLANCE_US }
       const report = readOperations(design, story.operations, event)
       if (report) {
         const { operations, answer, decisions = [] } = report
@@ -101,8 +102,8 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
           story = { ...story, known: [...story.known, news.key], waiting: [...story.waiting, { ...news, t }] }
 
       if (story.decisions[0] && t >= story.heldUntil) {
-        emit({ says: story.decisions[0] })
-        return { ...story, decisions: story.decisions.slice(1), heldUntil: t + GLANCE_US, quietUntil: t + READING_US }
+        emit({ says: joinSentences(story.decisions) })
+        return { ...story, decisions: [], quietUntil: t + READING_US }
       }
       const periodEnd = before.success[0]?.end ?? 0
       if (t < periodEnd || t < story.quietUntil) return story

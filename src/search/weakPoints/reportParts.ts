@@ -24,7 +24,9 @@ export function faultTableOf({ faults, system, faultsEndAt }: WeakPoints, langua
   const { rows, columns } = layOut(faults)
   function cellOf(tried: FaultCase | SystemCase): Record<'text' | 'link', string> {
     const outage =
-      tried.outageMs === null ? '' : ` ${texts.outage(formatDuration(tried.outageMs * US_PER_MS)[language])}`
+      tried.outageMs === null || worstViolation(tried)?.severity.unit !== 'success-percent'
+        ? ''
+        : ` ${texts.outage(formatDuration(tried.outageMs * US_PER_MS)[language])}`
     const cell = formatCell(tried, language) + outage + (tried.collapse ? ' ∞' : '')
     return { text: tried.mustSurvive ? cell : `(${cell})`, link: tried.link }
   }
@@ -39,6 +41,7 @@ export function faultTableOf({ faults, system, faultsEndAt }: WeakPoints, langua
     system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
     notes: [
       texts.legend,
+      ...(faults.some((tried) => idsWith('untested', tried).length > 0) ? [texts.needsTraffic] : []),
       ...([...faults, ...system].every(({ mustSurvive }) => mustSurvive) ? [] : [texts.parentheses]),
     ],
   }

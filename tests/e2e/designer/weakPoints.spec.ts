@@ -136,6 +136,14 @@ test('a fault without a remedy is explained and accepted, and an overload gets a
   await showTab(page, 'Weak points')
   await panel.getByRole('button', { name: 'Store goes silent, objective missed' }).click()
   await expect(panel).toContainText('Writes to Store go to one primary')
+  // The failover is compared under a longer fault, and the cell's own fault then comes back.
+  const faultEnd = async () => JSON.stringify(await readLink(page.url())).match(/"restart".*?"at":(\d+)/)?.[1]
+  const failover = panel.getByRole('listitem').filter({ hasText: 'Automatic failover' })
+  await failover.getByRole('button', { name: 'Compare' }).click()
+  await expect.poll(faultEnd).toBe('25000000')
+  await page.getByRole('button', { name: 'Stop comparing' }).click()
+  await expect.poll(faultEnd).toBe('10000000')
+  await expect(failover.getByRole('button', { name: 'Apply' })).toBeVisible()
   await panel.getByRole('button', { name: 'Accept faults of Store' }).click()
   await expect(panel.getByRole('heading', { name: 'This design meets its objectives' })).toBeFocused()
 

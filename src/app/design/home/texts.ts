@@ -4,9 +4,6 @@ const en = {
   firstClient: 'Users',
   templates: 'Start from a template',
   interviews: 'Classic interview questions',
-  aboutTemplate: 'About this template',
-  tryIt: 'Look in Weak points:',
-  limits: 'Limits of the simulation',
 }
 
 const fr: typeof en = {
@@ -15,9 +12,6 @@ const fr: typeof en = {
   firstClient: 'Utilisateurs',
   templates: 'Partir d’un modèle',
   interviews: 'Questions d’entretien classiques',
-  aboutTemplate: 'À propos de ce modèle',
-  tryIt: 'À chercher dans Points faibles\u202f:',
-  limits: 'Limites de la simulation',
 }
 
 export const homeTexts = { en, fr }

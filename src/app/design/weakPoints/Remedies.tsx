@@ -10,7 +10,7 @@ import { useSession } from '../../../session/store.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
-import { compareRemedy, isCompared, stopComparing } from './cellActions.ts'
+import { compareRemedy, isCompared } from './cellActions.ts'
 import { type Cell, remediesOf } from './cells.ts'
 import { weakPointsTexts } from './texts.ts'
 import css from './WeakPoints.module.css'
@@ -28,7 +28,8 @@ export function Remedies(props: Props) {
   const { language } = useMessages()
   const { advice, fault, isRequired } = props.cell
   const remedies = advice?.remedies ?? []
-  const excuse = advice ? t.noRemedy(nameRemedies(advice.tried, language)) : t.searching
+  let excuse = t.searching
+  if (advice) excuse = advice.mitigations.length > 0 ? t.onlyPartial : t.noRemedy(nameRemedies(advice.tried, language))
   const isStuck = advice && (remedies.length === 0 || advice.obstacle)
   return (
     <section className={css.section} aria-label={t.remedies}>
@@ -61,7 +62,9 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
   )
   const fixed = pattern.claims.filter(({ id }) => remedy.fixes.includes(id)).map(({ title }) => title[language])
   const toggleComparison = () =>
-    isShown ? stopComparing(cell) : compareRemedy(remedy, t.withRemedy(nameRemedies([remedy.id], language)))
+    isShown
+      ? useSession.getState().compare(null)
+      : compareRemedy(remedy, t.withRemedy(nameRemedies([remedy.id], language)))
   return (
     <li>
       <div id={textId}>

@@ -14,7 +14,7 @@ import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useDesign } from '../state/currentDesign.ts'
 import { showDesignTab } from '../state/designTab.ts'
 import { CellReport } from './CellReport.tsx'
-import { acceptFaults, applyRemedy, isCompared, playFaults } from './cellActions.ts'
+import { acceptFaults, applyRemedy, comparedCell, playFaults } from './cellActions.ts'
 import {
   type Cell,
   casesOf,
@@ -22,8 +22,8 @@ import {
   changeOf,
   conclude,
   hasAllVerdicts,
+  hasOtherLength,
   isViolated,
-  remediesOf,
   statusOf,
   systemCasesOf,
 } from './cells.ts'
@@ -83,7 +83,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
   const isChallenge = run.challenge !== undefined
   const comparison = useSession((session) => session.comparison)
   // A remedy may be compared under a longer fault than its cell's.
-  const compared = cells.find((cell) => remediesOf(cell).some((remedy) => isCompared(remedy, comparison)))
+  const compared = comparedCell(cells, run, comparison)
   const open = isChallenge ? cells.find(({ id }) => id === clickedId) : (cellOfRun(cells, run) ?? compared)
   // Every design starts without faults, which is only worth a report if something went wrong.
   const chosen = open && (open.fault || clickedId || !['held', 'pending'].includes(statusOf(open))) ? open : undefined
@@ -203,6 +203,7 @@ function Hint({ cells, previous, isChallenge }: HintProps) {
   const { columns } = layOut(casesOf(cells))
   const shown = cells.filter(({ fault }) => !fault || isSystemFault(fault) || columns.includes(fault.kind))
   const count = (change: 'better' | 'worse') => shown.filter((cell) => changeOf(cell, previous) === change).length
+  if (cells.some((cell) => hasOtherLength(cell, previous))) return t.otherLength
   if (previous.length > 0 && hasAllVerdicts(cells)) return t.sinceChange(count('better'), count('worse'))
   return isChallenge ? t.chooseToRead : t.chooseToWatch
 }

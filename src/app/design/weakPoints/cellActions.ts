@@ -7,6 +7,7 @@ import { FAULT_FROM_US, lastEndUs } from '../../../search/weakPoints/faults.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
+import { printIntervention } from '../../../sim/interventions/syntax/print.ts'
 import type { DesignDocument, Run } from '../../../sim/run.ts'
 import { compareWith } from '../../display/comparison/comparisonActions.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
@@ -39,12 +40,20 @@ export function compareRemedy(remedy: TestedRemedy, name: string): void {
   compareWith({ parameters: {}, design: { ...designOf(remedy, run), name } })
 }
 
-/** Puts the cell's own fault back, if the comparison needed a longer one. */
-export function stopComparing({ interventions, result }: Cell): void {
-  const { run, compare } = useSession.getState()
-  if (run && result && lastEndUs(run.interventions) > lastEndUs(interventions))
+// However a remedy's comparison ends, its cell's own fault comes back if the comparison needed a longer one.
+useSession.subscribe(({ run, comparison }, before) => {
+  if (comparison || !before.comparison || !run || run !== before.run) return
+  const { interventions, result } = comparedCell(useWeakPoints.getState().current.cells, run, before.comparison) ?? {}
+  if (interventions && result && lastEndUs(run.interventions) > lastEndUs(interventions))
     playFaults({ interventions, until: result.until })
-  else compare(null)
+})
+
+/** Several cells can share a remedy, so the run's first fault tells them apart. */
+export function comparedCell(cells: readonly Cell[], run: Run, comparison: Comparison | null): Cell | undefined {
+  const startOf = ({ interventions: [first] }: Cell | Run) => first && printIntervention(first).split(' ', 2).join()
+  return cells.find(
+    (cell) => startOf(cell) === startOf(run) && remediesOf(cell).some((remedy) => isCompared(remedy, comparison)),
+  )
 }
 
 export function isCompared({ run }: TestedRemedy, comparison: Comparison | null): boolean {

@@ -1,6 +1,6 @@
 // The cells of the table of weak points, and what they add up to.
 import { mustSurvive } from '../../../designer/objectives/assumptions.ts'
-import { type Fault, faultsOf, isSystemFault, systemFaultsOf } from '../../../search/weakPoints/faults.ts'
+import { type Fault, faultsOf, isSystemFault, lastEndUs, systemFaultsOf } from '../../../search/weakPoints/faults.ts'
 import { harmOf, type RankedCase, type RankedSystemCase } from '../../../search/weakPoints/ranking.ts'
 import type { Advice } from '../../../search/weakPoints/remedies/findRemedies.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
@@ -73,10 +73,17 @@ export function cellOfRun(cells: readonly Cell[], run: Run): Cell | undefined {
   return cells.find((cell) => print(cell) === print(run))
 }
 
+/** A failover or an autoscaler lengthens the faults, whose figures then cannot be compared with the earlier ones. */
+export function hasOtherLength({ id, fault, interventions }: Cell, previous: readonly Cell[]): boolean {
+  const before = previous.find((other) => other.id === id)?.interventions ?? interventions
+  return fault?.kind !== 'rolling-restart' && lastEndUs(before) !== lastEndUs(interventions)
+}
+
 /** A cell is `worse` if it misses an objective that it did not, even if it now meets another. Then its figure decides. */
-export function changeOf({ id, result }: Cell, previous: readonly Cell[]): 'better' | 'worse' | null {
-  const before = previous.find((cell) => cell.id === id)?.result
-  if (!before || !result) return null
+export function changeOf(cell: Cell, previous: readonly Cell[]): 'better' | 'worse' | null {
+  const { id, result } = cell
+  const before = previous.find((other) => other.id === id)?.result
+  if (!before || !result || hasOtherLength(cell, previous)) return null
   if (idsWith('violated', result).some((objective) => before.verdicts[objective] !== 'violated')) return 'worse'
   if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated')) return 'better'
   const gain = harmOf(before) - harmOf(result)

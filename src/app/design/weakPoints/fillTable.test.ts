@@ -43,9 +43,9 @@ test('fills in the verdicts, then the remedies from the chosen cell on, and agre
   expect(conclude(steps[0] ?? []).kind).toBe('pending')
   expect(conclude(latest())).toEqual({ kind: 'violated', total: 2 })
 
-  const { withoutFaults, faults } = await findWeakPoints(run, pattern, { simulate: judgeDesign })
+  const { withoutFaults, faults, system } = await findWeakPoints(run, pattern, { simulate: judgeDesign })
   expect(latest().map(({ result, advice }) => [result?.verdicts, advice?.remedies[0]?.run.design])).toEqual(
-    [withoutFaults, ...faults].map(({ verdicts, remedies }) => [verdicts, remedies[0]?.design]),
+    [withoutFaults, ...faults, ...system].map(({ verdicts, remedies }) => [verdicts, remedies[0]?.design]),
   )
   expect(faults[0]?.violations[0]?.cause.summary.en).toMatch(
     /^Of \d+ requests .* failed\. .* waiting for Inventory, which did not reply\.$/,
@@ -59,11 +59,19 @@ test('keeps what it knew before a worker failed, and can leave out the remedies'
     vi.fn(judgeDesign).mockImplementationOnce(judgeDesign).mockRejectedValueOnce(new Error('Out of memory')),
   )
   await expect(failed.done).rejects.toThrow('Out of memory')
-  await vi.waitUntil(() => failed.steps.length === 5, 60_000)
+  await vi.waitUntil(() => failed.steps.length === 6, 60_000)
   const simulate = vi.fn(judgeDesign)
   const resumed = start(failed.latest(), false, simulate)
   await resumed.done
-  expect(resumed.latest().map(statusOf)).toEqual(['held', 'violated', 'held', 'violated', 'violated', 'held'])
+  expect(resumed.latest().map(statusOf)).toEqual([
+    'held',
+    'violated',
+    'held',
+    'violated',
+    'violated',
+    'held',
+    'violated',
+  ])
   expect(
     simulate.mock.calls.filter(([job]) => job.run.interventions.some(({ kind }) => kind !== 'traffic')),
   ).toHaveLength(1)
@@ -78,6 +86,12 @@ test('gives no tick to a run that was cut short or not fully tested', () => {
   expect(cells.map(statusOf)).toEqual(['stopped', 'untested', 'untested'])
   expect(conclude(cells).kind).toBe('untested')
   expect(conclude([cellWith({ a: 'violated' }), ...empty.slice(1)]).kind).toBe('failsWithoutFaults')
+})
+
+test('cells are not compared once their faults have become longer', () => {
+  const before = cellWith({ a: 'violated' })
+  const interventions = [{ kind: 'restart', node: 'api-1', at: 25_000_000 }] as const
+  expect(changeOf({ ...cellWith({ a: 'held' }), interventions }, [before])).toBeNull()
 })
 
 test('a cell is only better if it meets an objective that it missed, and misses no new one', () => {

@@ -21,6 +21,8 @@ const en = {
   chooseToWatch: 'Choose a cell to watch that run.',
   chooseToRead: 'These faults do not count towards the challenge. Choose a cell to read its result.',
   sinceChange: (better: number, worse: number) => `Since your change: ${better} better, ${worse} worse.`,
+  otherLength:
+    'The faults last as long as the design needs to react. That has changed, so the cells are not compared with the earlier ones.',
   changes: { better: 'better than before', worse: 'worse than before' },
 
   table: 'Objectives under each fault',
@@ -69,6 +71,7 @@ const en = {
   searching: 'Trying remedies…',
   found: (count: number) => `${count} ${enFormat.plural(count, 'remedy', 'remedies')} found.`,
   noRemedy: (tried: string) => (tried ? `No remedy worked. Tried: ${tried}.` : 'No standard remedy applies.'),
+  onlyPartial: 'No remedy is enough, but these changes help.',
   noRemedyInChallenge: 'In a challenge, finding the remedy is up to you.',
   fixesOnly: (objectives: string) => `Only fixes: ${objectives}`,
   notEnough: 'This helps, but does not reliably meet the objective.',
@@ -99,6 +102,8 @@ const fr: typeof en = {
   chooseToRead: 'Ces pannes ne comptent pas pour le défi. Choisissez une case pour lire son résultat.',
   sinceChange: (better, worse) =>
     `Depuis votre modification : ${better} ${frFormat.plural(better, 'amélioration', 'améliorations')}, ${worse} ${frFormat.plural(worse, 'régression', 'régressions')}.`,
+  otherLength:
+    'La durée des pannes dépend du temps de réaction de l’architecture. Elle a changé, donc les cases ne sont pas comparées aux précédentes.',
   changes: { better: 'mieux qu’avant', worse: 'moins bien qu’avant' },
 
   table: 'Objectifs pour chaque panne',
@@ -148,6 +153,7 @@ const fr: typeof en = {
   found: (count) => `${count} ${frFormat.plural(count, 'remède trouvé', 'remèdes trouvés')}.`,
   noRemedy: (tried) =>
     tried ? `Aucun remède n’a fonctionné. Remèdes essayés : ${tried}.` : 'Aucun remède classique ne s’applique.',
+  onlyPartial: 'Aucun remède ne suffit, mais ces modifications sont utiles.',
   noRemedyInChallenge: 'Dans un défi, c’est à vous de trouver le remède.',
   fixesOnly: (objectives) => `Corrige seulement : ${objectives}`,
   notEnough: 'C’est utile, mais insuffisant pour tenir l’objectif.',

@@ -4,6 +4,7 @@ import { findComponent } from '../../../designer/document/wiring.ts'
 import { editComponent } from '../../../designer/editing/changes.ts'
 import { successTargetsOf } from '../../../designer/measurements/recentSuccess.ts'
 import { autoscaleOf } from '../../../designer/nodeIds.ts'
+import { zoneOf } from '../../../designer/zones.ts'
 import type { RemedyId } from './remedyNames.ts'
 
 /** A round is only tried if the earlier ones leave an objective unmet. */
@@ -43,4 +44,12 @@ export function withReplicas(design: Design, server: Server, replicas: number): 
   const autoscale = autoscaleOf(server)
   const room = autoscale && { autoscale: { ...autoscale, max: Math.max(autoscale.max, replicas + 1) } }
   return editComponent(design, server.id, { replicas, ...room })
+}
+
+/** A CDN, or a balancer or a regional component that is outside the design's zones, is run by a provider. */
+export function isProvided(design: Design, component: Component): boolean {
+  return (
+    component.kind === 'cdn' ||
+    (component.kind !== 'client' && design.zones !== undefined && zoneOf(design, component, 0) === null)
+  )
 }

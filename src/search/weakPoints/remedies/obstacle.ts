@@ -8,6 +8,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { Fault } from '../faults.ts'
 import type { ObjectiveViolation } from '../weakPoints.ts'
 import { arrivalsAwaitedBy } from './arrivals.ts'
+import { isProvided } from './change.ts'
 import * as texts from './remedyTexts.ts'
 
 export function findObstacle(
@@ -35,6 +36,7 @@ function obstacleTo(design: Design, fault: Fault | null, violation: ObjectiveVio
   if (objective?.kind !== 'success') return null
   const culprit = faulty ?? findComponent(design, violation.cause.failures[0]?.at)
   if (culprit?.kind === 'third-party') return texts.outOfReach(culprit.id)
+  if (faulty && isProvided(design, faulty)) return texts.mayBeManaged(faulty.id)
   if (faulty?.kind !== 'database' || fault?.kind.endsWith('slow')) return null
   const writes = arrivalsAwaitedBy(design, objective).some(({ at, write }) => at === faulty.id && write)
   return writes ? texts.onePrimary(faulty.id) : null

@@ -1,15 +1,15 @@
 // The standard remedies, and which of them are worth trying for a failure. Only a simulation says whether one works.
 // Sources: Nygard, "Release It!" (2018), chapter 5; Beyer et al., "Site Reliability Engineering" (2016), chapter 22.
-import type { Design, Objective } from '../../../designer/design.ts'
+import type { Component, Design, Objective } from '../../../designer/design.ts'
 import { readDesign } from '../../../designer/document/readDesign.ts'
-import { targetsOf } from '../../../designer/document/wiring.ts'
+import { findComponent, targetsOf } from '../../../designer/document/wiring.ts'
 import { writeDesign } from '../../../designer/document/writeDesign.ts'
 import { objectivesById } from '../../../designer/objectives/claimsOf.ts'
 import { type Fault, isSystemFault } from '../faults.ts'
 import type { Case, ViolationCause } from '../weakPoints.ts'
 import { type Arrival, arrivalsAwaitedBy, arrivalsOfMessages } from './arrivals.ts'
 import { avoidFailure } from './avoidFailure.ts'
-import { type Change, kindOf, ROUNDS, serverOf } from './change.ts'
+import { type Change, isProvided, kindOf, ROUNDS, serverOf } from './change.ts'
 import { fitInnerCalls } from './fitInnerCalls.ts'
 import { loosenLimits } from './loosenLimits.ts'
 import { idempotencyKeys, lengthenLease, outlastFailure, redeliverSooner, replicateWorker } from './protectMessages.ts'
@@ -96,6 +96,7 @@ function canTakeOver(design: Design, fault: Fault | null, objective: Objective):
   if (isSystemFault(fault)) return true
   const id = fault.component
   const kind = kindOf(design, id)
+  if (isProvided(design, findComponent(design, id) as Component)) return false
   // Only the first replica of a database takes writes, and no replica of a queue has the messages of another.
   const isServed = ({ at, write }: Arrival) => at === id && !(kind === 'database' && write)
   if (objective.kind === 'backlog')

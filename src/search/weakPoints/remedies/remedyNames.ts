@@ -34,7 +34,7 @@ const NAMES = {
   drain: { en: 'draining', fr: 'le drainage des connexions' },
   'drain-pair': { en: 'draining and a second replica', fr: 'le drainage et un second réplica' },
   failover: { en: 'automatic failover', fr: 'le basculement automatique' },
-  spread: { en: 'replicas in several zones', fr: 'des réplicas dans plusieurs zones' },
+  spread: { en: 'redundancy across zones', fr: 'la redondance entre zones' },
   'higher-minimum': { en: 'more replicas in advance', fr: 'plus de réplicas prêts à l’avance' },
   replica: { en: 'one more replica', fr: 'un réplica de plus' },
   workers: { en: 'more workers', fr: 'plus de workers' },

@@ -1,5 +1,6 @@
 // What a remedy gains and costs, and why there may be none. Components are mentioned as `@id`.
 import { formatMs } from '../../../designer/objectives/wording.ts'
+import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import { formatFactor, formatPercent } from '../tableTexts.ts'
@@ -72,8 +73,35 @@ export function leaseTooShort(worker: string, queue: string, leaseMs: number): L
 }
 
 export const STALLS_WITHOUT_STANDBY: LocalizedText = {
-  en: 'Writes then wait for a standby that goes silent, until it is given up.',
-  fr: 'Si un réplica de secours ne répond plus, les écritures l’attendent alors jusqu’à ce qu’il soit écarté.',
+  en: 'If a standby goes silent, writes wait until it is given up.',
+  fr: 'Si un réplica de secours ne répond plus, les écritures l’attendent jusqu’à ce qu’il soit écarté.',
+}
+
+export function losesLag(id: string, lagMs: number): LocalizedText {
+  const { en, fr } = formatMs(lagMs)
+  return {
+    en: `Since the standbys of @${id} lag, a failover loses the writes that were acknowledged in the last ${en}.`,
+    fr: `Les réplicas de secours de @${id} étant en retard, un basculement perd les écritures acquittées depuis moins de ${fr}.`,
+  }
+}
+
+export function longerFault(endUs: number): LocalizedText {
+  const { en, fr } = formatDuration(endUs)
+  return { en: `It was tested with a fault that lasts until ${en}.`, fr: `Pour ce test, la panne dure jusqu’à ${fr}.` }
+}
+
+export function retriesMultiply(attempts: number): LocalizedText {
+  return {
+    en: `Its retries multiply: one request can make up to ${attempts} attempts, within the budgets.`,
+    fr: `Ses tentatives se multiplient : une requête peut en faire jusqu’à ${attempts}, dans la limite des budgets.`,
+  }
+}
+
+export function mayBeManaged(id: string): LocalizedText {
+  return {
+    en: `If @${id} is a managed service, its provider already replicates it, and you can accept its faults.`,
+    fr: `Si @${id} est un service managé, son fournisseur le réplique déjà, et vous pouvez accepter ses pannes.`,
+  }
 }
 
 export function onePrimary(id: string): LocalizedText {

@@ -3,7 +3,7 @@ import { nameComponents } from '../../../designer/causes/componentNames.ts'
 import { reactionUs } from '../../../designer/control/reactionTime.ts'
 import type { Run } from '../../../sim/run.ts'
 import { joinSentences } from '../../../text/sentences.ts'
-import type { Fault } from '../faults.ts'
+import { type Fault, faultEndUs } from '../faults.ts'
 import { hasRecovered } from '../figures.ts'
 import { growingBacklogs } from '../growingBacklogs.ts'
 import type { DesignJobResult } from '../judgeDesign.ts'
@@ -12,6 +12,7 @@ import { describeOutage } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
 import { idsWith, type Remedy } from '../weakPoints.ts'
 import { describeChanges } from './describeChanges.ts'
+import { describeRisks } from './describeRisks.ts'
 import type { Candidate } from './remedies.ts'
 import * as texts from './remedyTexts.ts'
 import { findNewSlowFailures } from './underSlowness.ts'
@@ -74,14 +75,16 @@ export async function testSideEffects(
   const fragile = await findNewSlowFailures(table, design)
   const { successPercent, degraded, succeeded, until } = result
   const isSameLength = table.runOf(design, null).until === table.runOf(table.design, null).until
+  const isLonger = fault !== null && faultEndUs(design) > faultEndUs(table.design)
   const effect = joinSentences([
     successPercent !== before.successPercent && texts.successChanges(before.successPercent, successPercent),
+    isLonger && texts.longerFault(faultEndUs(design)),
     result.outageMs !== null && describeOutage(result.outageMs),
     fixes.length === 0 && idsWith('violated', result).length === 0 && texts.UNCONFIRMED,
     before.collapse && (hasRecovered(result, normal) ? texts.RECOVERS : texts.STAYS_DOWN),
     degraded - before.degraded > (succeeded * CLEAR_POINTS) / 100 && texts.degrades(degraded, succeeded),
     fragile.length > 0 && nameComponents(texts.failsWhenSlow(fragile), design),
-    id === 'synchronous' && texts.STALLS_WITHOUT_STANDBY,
+    ...describeRisks(table.design, design),
     ...costs,
     isSameLength &&
       calm.succeeded < SAME_SHARE * normal.succeeded &&

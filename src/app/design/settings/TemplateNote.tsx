@@ -2,12 +2,23 @@
 import type { Design } from '../../../designer/design.ts'
 import { findInterviewTemplate } from '../../../designer/templates/templates.ts'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
-import { Fold } from '../settings/fields/Fold.tsx'
+import { Fold } from './fields/Fold.tsx'
 import css from './TemplateNote.module.css'
-import { homeTexts } from './texts.ts'
+
+const en = {
+  aboutTemplate: 'About this template',
+  tryIt: 'Look in Weak points:',
+  limits: 'Limits of the simulation',
+}
+
+const fr: typeof en = {
+  aboutTemplate: 'À propos de ce modèle',
+  tryIt: 'À chercher dans Points faibles\u202f:',
+  limits: 'Limites de la simulation',
+}
 
 export function TemplateNote({ design }: { readonly design: Design }) {
-  const texts = useTexts(homeTexts)
+  const texts = useTexts({ en, fr })
   const text = useText()
   const note = findInterviewTemplate(design)?.note
   if (!note) return null
