@@ -112,7 +112,7 @@ const fr: typeof en = {
   unitsHelp: 'Une durée est la plus longue attente d’un message, et « dup. » compte les écritures dupliquées.',
   collapseHelp: 'Avec ∞, le système ne se rétablit pas après la panne.',
   staysDown: 'aucun rétablissement après la panne',
-  outage: (us) => `durant ${frFormat.seconds(us)}`,
+  outage: (us) => `sur ${frFormat.seconds(us)}`,
   traffic: 'Hausse du trafic',
   tryingTraffic: 'Recherche de la limite…',
   watchSpike: 'Voir le pic',
