@@ -2,8 +2,8 @@
 import { isDeployed } from '../../../designer/control/configuration.ts'
 import { ABRUPT_ROLLOUT } from '../../../designer/control/rollout.ts'
 import type { Design, Zone } from '../../../designer/design.ts'
-import * as schema from '../../../designer/document/schema.ts'
 import { editComponent } from '../../../designer/editing/changes.ts'
+import { addFailover } from '../../../designer/editing/operations.ts'
 import { reaches } from '../../../designer/editing/reach.ts'
 import { initialNodesOf } from '../../../designer/nodeIds.ts'
 import { zoneOf } from '../../../designer/zones.ts'
@@ -18,10 +18,7 @@ const DRAIN_MS = 2000
 export function withFailover(design: Design, server: Server): Design {
   const takesWrites = allArrivals(design).some(({ at, write }) => at === server.id && write)
   if (server.kind !== 'database' || server.failover || !takesWrites) return design
-  return editComponent(design, server.id, {
-    replicas: Math.max(2, server.replicas),
-    failover: schema.failover.parse({}),
-  })
+  return addFailover(design, server)
 }
 
 export function replicateSynchronously(design: Design): Change {
