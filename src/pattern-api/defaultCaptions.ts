@@ -2,13 +2,12 @@
 // from the pattern at the same instant takes precedence.
 import type { Claim } from '../sim/claim.ts'
 import type { Intervention } from '../sim/intervention.ts'
-import { renameNodes } from '../sim/interventions/renameNodes.ts'
 import { parseLine } from '../sim/interventions/syntax/parse.ts'
-import { describeFaultEnd, describeFaultStart } from '../sim/interventions/wording/faultCaptions.ts'
+import { describeFaultEnd, describeFaultStart, withMentions } from '../sim/interventions/wording/describeFault.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { mention, mentionLabel } from '../text/mentions.ts'
+import { mention } from '../text/mentions.ts'
 import type { Caption, Captions } from './caption.ts'
 import { describeViolation } from './describeViolation.ts'
 
@@ -134,10 +133,10 @@ function defaultCaptionFor(event: TraceEvent, state: CaptionState, claims: reado
       // Nothing is back to normal while another fault on it lasts.
       const ending = endingOf(intervention)
       if (!isStart && endings.filter((other) => other === ending).length > 1) return null
-      const withMentions = renameNodes(intervention, intervention.kind === 'partition' ? mentionLabel : mention)
+      const fault = withMentions(intervention)
       const says = isStart
-        ? describeFaultStart(withMentions, elapsedSince('partition'))
-        : describeFaultEnd(withMentions, elapsedSince(event.text))
+        ? describeFaultStart(fault, elapsedSince('partition'))
+        : describeFaultEnd(fault, elapsedSince(event.text))
       return says && { says: isStart ? says : withNodeStillDown(says, down.at(-1)) }
     }
     case 'claim.violated': {

@@ -3,7 +3,7 @@ import type { Pattern, Variant } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
 import type { Claim } from '../../sim/claim.ts'
 import type { Intervention, InterventionKind } from '../../sim/intervention.ts'
-import { interventionKindNames } from '../../sim/interventions/wording/kindNames.ts'
+import { KIND_WORDING } from '../../sim/interventions/wording/kinds.ts'
 import { actionTitle, createWording } from '../../sim/interventions/wording/wording.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { ParameterValue } from '../../sim/run.ts'
@@ -163,7 +163,7 @@ export function describeNoRemedy(
     en: `The claim is guaranteed only under these assumptions. ${assumes.en}`,
     fr: `La propriété n’est garantie que sous les hypothèses suivantes. ${assumes.fr}`,
   }
-  const kind = untolerated && interventionKindNames[untolerated]
+  const kind = untolerated && KIND_WORDING[untolerated].name
   const outside = kind && {
     en: `The claim is not guaranteed under this kind of fault: ${kind.en}.`,
     fr: `La propriété n’est pas garantie avec ce type de panne${NNBSP}: ${kind.fr}.`,

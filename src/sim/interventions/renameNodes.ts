@@ -1,7 +1,7 @@
 import type { Intervention } from '../intervention.ts'
 
 /** Returns the intervention with `rename` applied to every node that it names. The wildcard `*` is left as it is. */
-export function renameNodes(intervention: Intervention, rename: (node: string) => string): Intervention {
+export function renameNodes<Named extends Intervention>(intervention: Named, rename: (node: string) => string): Named {
   if ('node' in intervention) return { ...intervention, node: rename(intervention.node) }
   if ('client' in intervention) return { ...intervention, client: rename(intervention.client) }
   if ('groups' in intervention)

@@ -1,5 +1,4 @@
 // The user-facing strings of the timeline.
-import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LimitName, Outcome } from '../../sim/trace.ts'
 import { pluralize } from '../../text/pluralize.ts'
 
@@ -10,8 +9,6 @@ export interface TimelineTexts {
   readonly zoomIn: string
   readonly zoomOut: string
   readonly wholeRun: string
-  /** A marker's label when there is no room for its description. */
-  readonly shortLabels: Readonly<Record<InterventionKind, string>>
   /** `count` is already worded, as in "3 notes". `lines` holds the descriptions of the markers. */
   readonly cluster: (count: string, lines: string) => string
   readonly notes: (count: number) => string
@@ -41,33 +38,6 @@ const en: TimelineTexts = {
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   wholeRun: 'Show the whole run',
-  shortLabels: {
-    crash: 'crash',
-    kill: 'kill',
-    restart: 'restart',
-    pause: 'pause',
-    slow: 'slowdown',
-    slowCall: 'slow call',
-    partition: 'partition',
-    heal: 'heal',
-    cut: 'cut',
-    drop: 'loss',
-    duplicate: 'duplicates',
-    delay: 'delay',
-    reorder: 'reordering',
-    dropMessage: 'loss',
-    delayMessage: 'delay',
-    skew: 'skew',
-    drift: 'drift',
-    diskLose: 'disk wiped',
-    diskCorrupt: 'corruption',
-    diskFull: 'disk full',
-    diskSlow: 'slow disk',
-    fail: 'errors',
-    traffic: 'traffic',
-    ask: 'request',
-    do: 'action',
-  },
   cluster: (count, lines) => `${count}: ${lines}`,
   notes: (count) => `${count} notes`,
   noteAt: (text, time) => `Note at ${time}: ${text}`,
@@ -102,33 +72,6 @@ const fr: TimelineTexts = {
   zoomIn: 'Zoom avant',
   zoomOut: 'Zoom arrière',
   wholeRun: 'Afficher toute l’exécution',
-  shortLabels: {
-    crash: 'crash',
-    kill: 'processus tué',
-    restart: 'redémarrage',
-    pause: 'pause',
-    slow: 'lenteur',
-    slowCall: 'appel lent',
-    partition: 'partition',
-    heal: 'rétabli',
-    cut: 'coupure',
-    drop: 'pertes',
-    duplicate: 'doublons',
-    delay: 'retard',
-    reorder: 'réordonné',
-    dropMessage: 'perte',
-    delayMessage: 'retard',
-    skew: 'décalage',
-    drift: 'dérive',
-    diskLose: 'disque effacé',
-    diskCorrupt: 'corruption',
-    diskFull: 'disque plein',
-    diskSlow: 'disque lent',
-    fail: 'erreurs',
-    traffic: 'trafic',
-    ask: 'requête',
-    do: 'action',
-  },
   cluster: (count, lines) => `${count}\u202f: ${lines}`,
   notes: (count) => `${count} notes`,
   noteAt: (text, time) => `Note à ${time}\u202f: ${text}`,

@@ -9,7 +9,7 @@ import { appliesToVariant, resolveSettings } from '../../../pattern-api/settings
 import type { Violation } from '../../../search/attempt.ts'
 import { claimAppliesTo, tolerates } from '../../../sim/assumptions.ts'
 import type { Claim } from '../../../sim/claim.ts'
-import { interventionKindNames } from '../../../sim/interventions/wording/kindNames.ts'
+import { KIND_WORDING } from '../../../sim/interventions/wording/kinds.ts'
 import type { Recording } from '../../../sim/replay/recording.ts'
 import type { ParameterValue, Run, Settings } from '../../../sim/run.ts'
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
@@ -53,7 +53,7 @@ export function describeMissingGuarantee(
 export function describeUnmetAssumption(run: Run, pattern: Pattern, claim: Claim, lang: Language): string {
   const { causes } = statusTexts[lang]
   const untolerated = run.interventions.find(({ kind }) => !tolerates(claim, kind))
-  const kindName = untolerated && interventionKindNames[untolerated.kind][lang]
+  const kindName = untolerated && KIND_WORDING[untolerated.kind].name[lang]
   const withoutFaults = { ...run, interventions: run.interventions.filter((line) => !isFaultIn(pattern, line)) }
   const areFaultsToBlame = assumptionsHoldIn(withoutFaults, pattern, claim)
   if (areFaultsToBlame && kindName) return causes.fault(kindName)

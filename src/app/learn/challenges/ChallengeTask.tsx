@@ -7,7 +7,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { addedInterventions } from '../../../runs/judging/challengeRules.ts'
 import { useSession } from '../../../session/store.ts'
 import { categoryOf } from '../../../sim/interventionCategory.ts'
-import { interventionKindNames } from '../../../sim/interventions/wording/kindNames.ts'
+import { KIND_WORDING } from '../../../sim/interventions/wording/kinds.ts'
 import type { Run } from '../../../sim/run.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import notesCss from '../../lab/notes/Notes.module.css'
@@ -108,7 +108,7 @@ function Limits({ challenge: { limits, setup } }: Pick<Props, 'challenge'>) {
   const { most, kinds, spared } = limits
   const areFaults = kinds.every((kind) => categoryOf({ kind }) === 'fault')
   const rows = [
-    [texts.allowed(most, areFaults), kinds.map((kind) => text(interventionKindNames[kind])).join(', ')],
+    [texts.allowed(most, areFaults), kinds.map((kind) => text(KIND_WORDING[kind].name)).join(', ')],
     [texts.simulatedTime, format.seconds(setup.untilMs * US_PER_MS)],
     ...(spared ? [[texts.protectedNodes, spared.map(nameOf).join(', ')] as const] : []),
   ] as const

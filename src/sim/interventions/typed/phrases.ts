@@ -1,5 +1,5 @@
 // The phrases that users can type besides the standard syntax: the descriptions that the page shows
-// (wording/describe.ts), and French commands.
+// (wording/kinds.ts), and French commands.
 //
 // A phrase is a list of parts separated by spaces. `{slot}` reads a value (see slots.ts), `a|b` is a choice of words,
 // `[part]` is optional, and `_` joins words within one choice. A time clause follows every phrase.

@@ -4,9 +4,9 @@ import { type Intervention, startTime } from '../../../sim/intervention.ts'
 import { categoryOf, isRequestOrAction } from '../../../sim/interventionCategory.ts'
 import { endTime } from '../../../sim/interventions/activeFaults.ts'
 import { describeIntervention, describeInterventionWithTime } from '../../../sim/interventions/wording/describe.ts'
+import { KIND_WORDING } from '../../../sim/interventions/wording/kinds.ts'
 import { interventionTitle, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import { timelineTexts } from '../texts.ts'
 import type { MarkerKind } from './markerShapes.ts'
 
 export interface Marker {
@@ -38,8 +38,7 @@ export function interventionMarkers(
       kind: categoryOf(intervention),
       text: describeInterventionWithTime(intervention, wording),
       label: describeIntervention(intervention, wording),
-      shortLabel:
-        interventionTitle(intervention, wording) ?? timelineTexts[wording.lang].shortLabels[intervention.kind],
+      shortLabel: interventionTitle(intervention, wording) ?? KIND_WORDING[intervention.kind].shortName[wording.lang],
       from: Math.min(startTime(intervention), untilUs),
       to: to === null ? null : Math.min(to, untilUs),
     }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseLine } from '../syntax/parse.ts'
-import { describeFaultStart } from './faultCaptions.ts'
+import { PHRASES } from '../typed/phrases.ts'
+import { describeFault, describeFaultStart } from './describeFault.ts'
 
 test.each([
   ['slow n1 x2.5 from 1s', '2.5', '2,5'],
@@ -31,3 +32,14 @@ test.each([
   if (!parsed.ok) throw new Error(parsed.problem.why.en)
   expect(describeFaultStart(parsed.intervention, { en: '', fr: '' })).toEqual({ en, fr })
 })
+
+test.each(PHRASES.map(({ example }) => example).filter((line) => !line.startsWith('ask')))(
+  '“%s” has a sentence in each language',
+  (line) => {
+    const parsed = parseLine(line)
+    if (!parsed.ok) throw new Error(parsed.problem.why.en)
+    const { en, fr } = describeFault(parsed.intervention)
+    for (const sentence of [en, fr]) expect(sentence).toMatch(/^[A-Z@].* .*\.$/)
+    expect(fr).not.toBe(en)
+  },
+)
