@@ -1,6 +1,6 @@
 // Proves that each lint and compiler rule works: a file that breaks the rule is reported for that rule alone, and a
 // similar valid file is not reported. The files are written to a temporary folder with a copy of the project's
-// configuration, so they cannot affect other tools.
+// configuration, so they cannot affect other tools. The layers have their own test, in build/layers/.
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -8,7 +8,6 @@ import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '..')
-const RESTRICTED_IMPORT = 'lint/style/noRestrictedImports'
 const RESTRICTED_GLOBAL = 'lint/style/noRestrictedGlobals'
 const NODE_MODULE = 'lint/correctness/noNodejsModules'
 const JSX_LITERAL = 'lint/style/noJsxLiterals'
@@ -28,23 +27,10 @@ interface RuleCase {
 
 const importValue = (source: string) => `import { x } from '${source}'\nexport const y = x\n`
 const importType = (source: string) => `import type { X } from '${source}'\nexport type Y = X\n`
-const importLazily = (source: string) => `export const y = () => import('${source}')\n`
 const functionReturning = (code: string) => `export const y = (x: number): unknown => ${code}\n`
 const componentRendering = (code: string) => `export const Y = ({ x }: { x: string }) => ${code}\n`
 
 const cases: Record<string, RuleCase> = {
-  'text imports no other layer': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/text/a.ts',
-    invalid: importType('../sim/planted.ts'),
-    valid: importValue('./planted.ts'),
-  },
-  'text imports no package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/text/b.ts',
-    invalid: importValue('xstate'),
-    valid: importValue('./planted.ts'),
-  },
   'text does not depend on the machine’s locale': {
     rule: NONDETERMINISTIC,
     file: 'src/text/c.ts',
@@ -57,241 +43,17 @@ const cases: Record<string, RuleCase> = {
     invalid: functionReturning('Date.now() + x'),
     valid: functionReturning('x + 1'),
   },
-  'a pattern may import text': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/saga/usesText.ts',
-    invalid: importValue('../../view/planted.ts'),
-    valid: importValue('../../text/planted.ts'),
-  },
-  'the designer cannot import a higher layer': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/designer/a.ts',
-    invalid: importValue('../runs/planted.ts'),
-    valid: importValue('zod'),
-  },
   'the designer is deterministic': {
     rule: NONDETERMINISTIC,
     file: 'src/designer/b.ts',
     invalid: functionReturning('Math.log(x)'),
     valid: functionReturning('Math.abs(x)'),
   },
-  'a pattern cannot import the designer': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/saga/usesDesigner.ts',
-    invalid: importValue('../../designer/planted.ts'),
-    valid: importValue('../../text/planted.ts'),
-  },
-  'sim cannot import another layer': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/sim/a.ts',
-    invalid: importValue('../patterns/registry.ts'),
-    valid: importValue('./stub.ts'),
-  },
-  'sim cannot import an unlisted package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/sim/b.ts',
-    invalid: importValue('d3-shape'),
-    valid: importValue('xstate'),
-  },
-  'a subfolder of sim can import from sim only': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/sim/network/a.ts',
-    invalid: importValue('../../view/stub.ts'),
-    valid: importValue('../stub.ts') + importValue('pure-rand/generator/stub').replaceAll(/\b[xy]\b/g, '$&2'),
-  },
-  // The rules on imports between patterns, and within one, are in tests/patterns/shape/layout.ts.
-  'a pattern cannot import an unlisted package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/circuit-breaker/protocol/e.ts',
-    invalid: importValue('react'),
-    valid: importValue('xstate'),
-  },
-  'a pattern’s drawing can import react but not zustand': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/circuit-breaker/picture/overlay.tsx',
-    invalid: importValue('zustand'),
-    valid: importValue('react'),
-  },
-  'the drawing types cannot import the view': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/pattern-api/drawing.ts',
-    invalid: importValue('../view/layout.ts'),
-    valid: importValue('../sim/replay/runSnapshot.ts'),
-  },
-  'the pattern API cannot import the shared parts': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/pattern-api/a.ts',
-    invalid: importValue('../pattern-parts/stub.ts'),
-    valid: importValue('../sim/stub.ts'),
-  },
-  'the shared parts cannot import a pattern': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/pattern-parts/roles/a.ts',
-    invalid: importValue('../../patterns/saga/stub.ts'),
-    valid: importValue('../../pattern-api/role.ts'),
-  },
-  'shared shapes cannot import a pattern': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/drawing/Stub.tsx',
-    invalid: importValue('../patterns/saga/stub.ts'),
-    valid: importValue('../pattern-api/role.ts'),
-  },
-  'the registry can import only patterns': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/registry.ts',
-    invalid: importValue('../worker/client.ts'),
-    valid: importLazily('./circuit-breaker/pattern.ts'),
-  },
-  'a pattern cannot import from runs': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/patterns/circuit-breaker/j.ts',
-    invalid: importValue('../../runs/links/link.ts'),
-    valid: importValue('../../pattern-parts/stub.ts'),
-  },
-  'runs can import patterns only through the registry': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/runs/a.ts',
-    invalid: importValue('../patterns/circuit-breaker/pattern.ts'),
-    valid:
-      importValue('../patterns/registry.ts') + importValue('../pattern-parts/stub.ts').replaceAll(/\b[xy]\b/g, '$&2'),
-  },
-  'worker can import patterns only through the registry': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/worker/a.ts',
-    invalid: importValue('../patterns/circuit-breaker/pattern.ts'),
-    valid: importValue('../patterns/registry.ts'),
-  },
-  'worker cannot import a package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/worker/b.ts',
-    invalid: importValue('react'),
-    valid: importValue('../sim/stub.ts'),
-  },
-  'session can reach the worker only through its client': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/session/a.ts',
-    invalid: importValue('../worker/worker.ts'),
-    valid: importValue('../worker/client.ts'),
-  },
-  'session cannot import a package other than zustand': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/session/b.ts',
-    invalid: importValue('react'),
-    valid: importValue('zustand'),
-  },
-  'session cannot import a specific pattern': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/session/c.ts',
-    invalid: importValue('../patterns/circuit-breaker/pattern.ts'),
-    valid: importValue('../runs/links/link.ts'),
-  },
-  'session cannot import drawing code': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/session/e.ts',
-    invalid: importValue('../view/stub.ts'),
-    valid: importType('../view/frame.ts'),
-  },
-  'view cannot import a store': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/view/a.tsx',
-    invalid: importValue('../session/playback/playback.ts'),
-    valid: importValue('../sim/stub.ts'),
-  },
-  'view cannot import an unlisted package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/view/b.ts',
-    invalid: importValue('zustand'),
-    valid: importValue('d3-shape'),
-  },
   'view can import only types from pattern-api': {
     rule: TYPES_ONLY,
     file: 'src/view/c.ts',
     invalid: importValue('../pattern-api/definePattern.ts'),
     valid: importType('../pattern-api/definePattern.ts'),
-  },
-  'other layers cannot import app': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/view/d.ts',
-    invalid: importValue('../app/stub.ts'),
-    valid: importValue('./stub.ts'),
-  },
-  'a file outside any layer cannot import app': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/stub.ts',
-    invalid: importValue('./app/stub.ts'),
-    valid: importValue('./sim/stub.ts'),
-  },
-  'cli can import patterns only through the registry': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/cli/a.ts',
-    invalid: importValue('../patterns/circuit-breaker/pattern.ts'),
-    valid: importValue('../patterns/registry.ts'),
-  },
-  'cli can import Node modules but not an unlisted package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/cli/b.ts',
-    invalid: importValue('zustand'),
-    valid: importValue('node:fs/promises'),
-  },
-  'marking runs in the browser too, so it cannot import the command line': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/marking/a.ts',
-    invalid: importValue('../cli/io.ts'),
-    valid: importValue('../patterns/registry.ts'),
-  },
-  'the library can import patterns only through the registry': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/api/a.ts',
-    invalid: importValue('../patterns/circuit-breaker/pattern.ts'),
-    valid: importValue('../patterns/registry.ts'),
-  },
-  'the library cannot import a package': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/api/b.ts',
-    invalid: importValue('xstate'),
-    valid: importValue('../runs/links/link.ts'),
-  },
-  'the app’s ui layer cannot import display': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/ui/dialog/a.ts',
-    invalid: importValue('../../display/picture/stub.ts'),
-    valid: importValue('../components/stub.ts'),
-  },
-  'the app’s display layer cannot import lab, even for a type': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/display/picture/a.ts',
-    invalid: importType('../../lab/stage/stub.ts'),
-    valid: importType('../../ui/state/stub.ts'),
-  },
-  'the app’s lab layer cannot import learn, even on demand': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/lab/stage/menu/a.ts',
-    invalid: importLazily('../../../learn/lesson/stub.ts'),
-    valid: importLazily('../../../display/picture/stub.ts'),
-  },
-  'the app’s learn layer cannot import teach': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/learn/course/a.ts',
-    invalid: importValue('../../teach/plans/stub.ts'),
-    valid: importValue('../../lab/share/stub.ts'),
-  },
-  'the app’s learn layer cannot import design': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/learn/course/b.ts',
-    invalid: importValue('../../design/state/stub.ts'),
-    valid: importValue('../../../designer/design.ts'),
-  },
-  'the app’s design layer cannot import teach': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/design/build/a.ts',
-    invalid: importValue('../../teach/plans/stub.ts'),
-    valid: importValue('../../learn/course/stub.ts'),
-  },
-  'the app’s teach layer cannot import shell': {
-    rule: RESTRICTED_IMPORT,
-    file: 'src/app/teach/plans/a.ts',
-    invalid: importValue('../../shell/App.tsx'),
-    valid: importValue('../../learn/course/stub.ts'),
   },
   'the page cannot import Node modules': {
     rule: NODE_MODULE,

@@ -5,7 +5,6 @@ import { errorCodeOf, UsageError } from './io.ts'
 import { LOOK_FILES } from './lookFiles.ts'
 
 export async function toPng({ svg, width, height }: SvgImage): Promise<Uint8Array> {
-  // biome-ignore lint/style/noRestrictedImports: an optional package, whose absence is explained
   const { createCanvas, GlobalFonts, loadImage } = await import('@napi-rs/canvas').catch(explainMissingPackage)
   // Skia ignores the font that the SVG embeds.
   GlobalFonts.registerFromPath(LOOK_FILES.font, FONT_FAMILY)

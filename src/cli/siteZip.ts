@@ -1,5 +1,4 @@
 // Packs the built page for a host such as Moodle. `npm run build` and `faultline --zip` both use it.
-// biome-ignore lint/style/noRestrictedImports: Node has no writer of ZIP archives
 import { zipSync } from 'fflate'
 import { readFolderFiles } from './readFolderFiles.ts'
 

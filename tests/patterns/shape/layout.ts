@@ -1,5 +1,5 @@
-// Checks that a pattern has the same four folders as every other, and that its imports respect them. The linter sees
-// only the text of an import, whereas these rules depend on the file that it leads to.
+// Checks that a pattern has the same four folders as every other, and that its imports respect them. The imports
+// between layers are checked in build/layers/.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix, relative, sep } from 'node:path'
 import { PATTERNS_DIR } from './folder.ts'

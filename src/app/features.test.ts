@@ -1,33 +1,25 @@
-// Checks the rules about the app's folders that Biome cannot express. The order of the layers is enforced in biome.json.
-import { readdirSync, readFileSync } from 'node:fs'
-import { join, posix } from 'node:path'
+// The features of the app form no cycle. The order of its layers is checked in build/layers/.
 import { expect, test } from 'vitest'
-
-const LAYERS = ['ui', 'display', 'lab', 'learn', 'design', 'teach', 'shell']
-
-/** Matches the path of a relative import, whether static, dynamic or for types. */
-const RELATIVE_IMPORT = /(?<=\b(?:from |import |import\(\s*)')\.[^']+/g
-
-/** The paths of the app's modules, relative to this folder and without the tests. */
-const modules = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
-  .filter((path) => /(?<!\.test)\.tsx?$/.test(path))
-  .map((path) => path.replaceAll('\\', '/'))
+import { readModules, resolveImport } from '../../build/layers/checkImports.ts'
+import { readImports } from '../../build/layers/readImports.ts'
 
 /** For each feature, the other features that it imports. */
 type FeatureGraph = ReadonlyMap<string, ReadonlySet<string>>
 
 /** A feature is a folder directly inside a layer, with its subfolders. A file outside any feature stands for itself. */
 function featureOf(path: string): string {
-  return path.split('/').slice(0, 2).join('/')
+  return path.split('/').slice(1, 3).join('/')
 }
 
 function readFeatureGraph(): FeatureGraph {
   const graph = new Map<string, Set<string>>()
-  for (const path of modules) {
+  for (const [path, source] of readModules('app')) {
     const feature = featureOf(path)
     const imported = graph.get(feature) ?? new Set()
-    for (const [specifier] of readFileSync(join(import.meta.dirname, path), 'utf8').matchAll(RELATIVE_IMPORT))
-      imported.add(featureOf(posix.join(posix.dirname(path), specifier)))
+    for (const specifier of readImports(path, source)) {
+      const target = resolveImport(path, specifier)
+      if (target?.startsWith('app/')) imported.add(featureOf(target))
+    }
     imported.delete(feature)
     graph.set(feature, imported)
   }
@@ -50,16 +42,14 @@ function findCycle(graph: FeatureGraph): readonly string[] | null {
   return search(graph.keys(), [])
 }
 
-test('every module but the entry point belongs to a layer', () => {
-  expect(modules.filter((path) => !LAYERS.some((layer) => path.startsWith(`${layer}/`)))).toEqual(['main.tsx'])
-})
+const features = readFeatureGraph()
 
 test('features do not import each other in a cycle', () => {
-  expect(findCycle(readFeatureGraph())).toBeNull()
+  expect(findCycle(features)).toBeNull()
 })
 
 test('a cycle would be found, even through a lazy import', () => {
   // The shell imports the help dialog only on demand.
-  const graph = new Map(readFeatureGraph()).set('shell/help', new Set(['shell/dialogs']))
+  const graph = new Map(features).set('shell/help', new Set(['shell/dialogs']))
   expect(findCycle(graph)).toEqual(expect.arrayContaining(['shell/dialogs', 'shell/help']))
 })
