@@ -19,6 +19,10 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
+export function uncapitalize(text: string): string {
+  return text.charAt(0).toLowerCase() + text.slice(1)
+}
+
 /** Puts the French "de" before a name: « du client », « de la banque A », « d’Ann », « de n1 ». */
 export function withDe(name: string): string {
   if (name.startsWith('le ')) return `du ${withoutArticle(name)}`

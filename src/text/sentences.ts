@@ -1,6 +1,7 @@
 // Builds a text in both languages at once.
-import { joinWithAnd } from './grammar.ts'
+import { capitalize, joinWithAnd } from './grammar.ts'
 import type { Language, LocalizedText } from './localizedText.ts'
+import { pluralize } from './pluralize.ts'
 
 /** A part that does not apply is left out. */
 type Part = LocalizedText | false | null | undefined
@@ -14,3 +15,13 @@ export const joinSentences = (parts: readonly Part[]): LocalizedText => inBoth((
 /** "a, b and c". */
 export const joinPhrases = (parts: readonly Part[]): LocalizedText =>
   inBoth((lang) => joinWithAnd(wordsOf(parts, lang), lang))
+
+type Forms = readonly [singular: string, plural: string]
+
+/** Chooses the form that agrees with `count` in each language, and writes the number in place of `#`. */
+export function counted(count: number, en: Forms, fr: Forms): LocalizedText {
+  return inBoth((lang) => pluralize(lang, count, ...{ en, fr }[lang]).replace('#', String(count)))
+}
+
+/** Gives a clause its capital and its full stop. A mention at its start is capitalized when it is resolved. */
+export const toSentence = (clause: LocalizedText): LocalizedText => inBoth((lang) => `${capitalize(clause[lang])}.`)

@@ -10,17 +10,17 @@ import type { ParameterValue } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { EventOf } from '../../sim/violation.ts'
 import { formatDuration } from '../../text/durations.ts'
-import { joinWithAnd } from '../../text/grammar.ts'
+import { joinWithAnd, uncapitalize } from '../../text/grammar.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { messageInSentence } from '../../text/messageNames.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { NNBSP } from '../../text/punctuation.ts'
 import { inBoth, joinSentences } from '../../text/sentences.ts'
 
-const quote = ({ en, fr }: LocalizedText): LocalizedText => ({ en: `“${en}”`, fr: `«${NNBSP}${fr}${NNBSP}»` })
+export const quote = ({ en, fr }: LocalizedText): LocalizedText => ({ en: `“${en}”`, fr: `«${NNBSP}${fr}${NNBSP}»` })
 
 export const joinTitles = (first: LocalizedText, second: LocalizedText) =>
-  inBoth((lang) => joinWithAnd([first[lang], second[lang].replace(/^./, (letter) => letter.toLowerCase())], lang))
+  inBoth((lang) => joinWithAnd([first[lang], uncapitalize(second[lang])], lang))
 
 export function describeSetting(parameter: Parameter, value: ParameterValue): LocalizedText {
   const { en, fr } = quote(parameter.title)

@@ -1,6 +1,6 @@
 // The phrases that several rows of kinds.ts share, and the sentences that are too long for a row.
 import { formatExactDuration } from '../../../text/durations.ts'
-import { joinWithAnd } from '../../../text/grammar.ts'
+import { joinWithAnd, uncapitalize } from '../../../text/grammar.ts'
 import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP, withDecimalComma } from '../../../text/punctuation.ts'
 import type { Intervention, LinkSelector } from '../../intervention.ts'
@@ -97,4 +97,35 @@ export function trafficSentence({ first, factor }: Extract<Intervention, { kind:
     en: `Traffic ${en} steadily from ${first} to ${factor} times its normal rate.`,
     fr: `Le trafic ${fr} progressivement de ${withDecimalComma(first)} à ${withDecimalComma(factor)} fois son niveau normal.`,
   }
+}
+
+/** Chooses the present while a fault lasts, and the past once it is over. */
+export type Tense = (present: string, past: string) => string
+
+export function clauseAbout({ en, fr }: LocalizedText, predicate: LocalizedText): LocalizedText {
+  return sentenceAbout({ en: uncapitalize(en), fr: uncapitalize(fr) }, predicate)
+}
+
+export function isDown(node: string, tense: Tense): LocalizedText {
+  return { en: `${node} ${tense('is', 'was')} down`, fr: `${node} ${tense('est', 'était')} en panne` }
+}
+
+export function smallestSide(groups: readonly (readonly string[])[]): readonly string[] {
+  return groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)[0] ?? []
+}
+
+export function trafficClause(peak: number, isRamp: boolean, tense: Tense): LocalizedText {
+  return {
+    en: `traffic ${tense('is', 'was')} ${isRamp ? 'up to ' : ''}${peak} times its normal rate`,
+    fr: `le trafic ${tense('est', 'était')} multiplié par ${withDecimalComma(peak)}${isRamp ? ' au plus' : ''}`,
+  }
+}
+
+export function restoreLink({ link }: { readonly link: LinkSelector }): LocalizedText {
+  const { en, fr } = linkSubject(link)
+  return { en: `restore ${uncapitalize(en)}`, fr: `rétablir ${uncapitalize(fr)}` }
+}
+
+export function repairDisk({ node }: { readonly node: string }): LocalizedText {
+  return { en: `repair the disk on ${node}`, fr: `réparer le disque de ${node}` }
 }

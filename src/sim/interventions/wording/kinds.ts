@@ -1,24 +1,31 @@
 // The wording of each kind of intervention, one row per kind. Nodes arrive as names, or as mentions (`@n1`). French
 // avoids agreeing with a node's name, whose gender is unknown.
 import { formatDuration, formatExactDuration } from '../../../text/durations.ts'
-import { withDe } from '../../../text/grammar.ts'
+import { joinWithAnd, withDe } from '../../../text/grammar.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { NNBSP, withDecimalComma } from '../../../text/punctuation.ts'
 import type { Intervention, InterventionKind } from '../../intervention.ts'
 import {
+  clauseAbout,
   diskRecovers,
   diskSubject,
   formatLink,
   formatOffset,
   frenchPercent,
+  isDown,
   isEveryLink,
   linkRecovers,
   linkSubject,
   NORMAL_TRAFFIC,
   nodeRecovers,
   partitionSentence,
+  repairDisk,
+  restoreLink,
   sentenceAbout,
+  smallestSide,
+  type Tense,
+  trafficClause,
   trafficSentence,
 } from './kindPhrases.ts'
 
@@ -41,6 +48,10 @@ interface FaultWording<Fault> extends KindNames {
   readonly hasCaption: boolean
   /** The caption for the end of the fault. Faults on the same node, disk or link must have the same one. */
   readonly end?: (fault: Fault, duration: LocalizedText) => LocalizedText
+  /** A clause that names the fault as a cause, such as "n1 is down". A repair has none. */
+  readonly cause?: (fault: Fault, tense: Tense) => LocalizedText
+  /** How to end a fault that lasts, as an infinitive: "resume n1". */
+  readonly repair?: (fault: Fault) => LocalizedText
 }
 
 /** A request or an operator action is worded by its pattern, so it has only names here. */
@@ -59,6 +70,7 @@ export const KIND_WORDING: KindWording = {
     label: ({ node }) => ({ en: `crash of ${node}`, fr: `crash ${withDe(node)}` }),
     start: ({ node }) => ({ en: `${node} crashes.`, fr: `${node} plante.` }),
     hasCaption: false,
+    cause: ({ node }, tense) => isDown(node, tense),
   },
   kill: {
     name: { en: 'killed process', fr: 'processus tué' },
@@ -69,6 +81,7 @@ export const KIND_WORDING: KindWording = {
       fr: `Le processus de ${node} est tué\u00a0: ses appelants reçoivent aussitôt une erreur.`,
     }),
     hasCaption: true,
+    cause: ({ node }, tense) => isDown(node, tense),
   },
   restart: {
     name: { en: 'restart', fr: 'redémarrage' },
@@ -83,6 +96,11 @@ export const KIND_WORDING: KindWording = {
     label: ({ node }) => ({ en: `pause of ${node}`, fr: `pause ${withDe(node)}` }),
     start: ({ node }) => ({ en: `${node} is paused.`, fr: `${node} est en pause.` }),
     hasCaption: false,
+    cause: ({ node }, tense) => ({
+      en: `${node} ${tense('is', 'was')} paused`,
+      fr: `${node} ${tense('est', 'était')} en pause`,
+    }),
+    repair: ({ node }) => ({ en: `resume ${node}`, fr: `relancer ${node}` }),
   },
   slow: {
     name: { en: 'slow node', fr: 'nœud lent' },
@@ -97,6 +115,11 @@ export const KIND_WORDING: KindWording = {
     }),
     hasCaption: true,
     end: nodeRecovers,
+    cause: ({ node, factor }, tense) => ({
+      en: `${node} ${tense('runs', 'ran')} ${factor} times slower`,
+      fr: `${node} ${tense('tourne', 'tournait')} ${withDecimalComma(factor)} fois plus lentement`,
+    }),
+    repair: ({ node }) => ({ en: `end the slowdown of ${node}`, fr: `mettre fin au ralentissement de ${node}` }),
   },
   slowCall: {
     name: { en: 'slow call', fr: 'appel lent' },
@@ -110,6 +133,10 @@ export const KIND_WORDING: KindWording = {
       fr: `${node} mettra ${formatDuration(byUs).fr} de plus à traiter ${pluralize('fr', calls, 'le prochain appel', `chacun des ${calls} prochains appels`)}.`,
     }),
     hasCaption: true,
+    cause: ({ node, byUs }) => ({
+      en: `${node} took ${formatDuration(byUs).en} longer than usual`,
+      fr: `${node} a mis ${formatDuration(byUs).fr} de plus que d’habitude`,
+    }),
   },
   partition: {
     name: { en: 'network partition', fr: 'partition réseau' },
@@ -120,6 +147,11 @@ export const KIND_WORDING: KindWording = {
     },
     start: partitionSentence,
     hasCaption: true,
+    cause: ({ groups }, tense) => ({
+      en: `a partition ${tense('isolates', 'isolated')} ${joinWithAnd(smallestSide(groups), 'en')}`,
+      fr: `une partition ${tense('isole', 'isolait')} ${joinWithAnd(smallestSide(groups), 'fr')}`,
+    }),
+    repair: () => ({ en: 'heal the network', fr: 'rétablir le réseau' }),
   },
   heal: {
     name: { en: 'healing the network', fr: 'rétablissement du réseau' },
@@ -142,6 +174,9 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
+    cause: ({ link }, tense) =>
+      clauseAbout(linkSubject(link), { en: `${tense('is', 'was')} cut`, fr: `${tense('est', 'était')} coupé` }),
+    repair: restoreLink,
   },
   drop: {
     name: { en: 'message loss', fr: 'perte de messages' },
@@ -157,6 +192,12 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
+    cause: ({ link, percent }, tense) =>
+      clauseAbout(linkSubject(link), {
+        en: `${tense('drops', 'dropped')} ${percent}% of messages`,
+        fr: `${tense('perd', 'perdait')} ${frenchPercent(percent)} des messages`,
+      }),
+    repair: restoreLink,
   },
   duplicate: {
     name: { en: 'message duplication', fr: 'duplication de messages' },
@@ -171,6 +212,12 @@ export const KIND_WORDING: KindWording = {
         fr: `duplique maintenant ${frenchPercent(percent)} des messages.`,
       }),
     hasCaption: false,
+    cause: ({ link, percent }, tense) =>
+      clauseAbout(linkSubject(link), {
+        en: `${tense('duplicates', 'duplicated')} ${percent}% of messages`,
+        fr: `${tense('duplique', 'dupliquait')} ${frenchPercent(percent)} des messages`,
+      }),
+    repair: restoreLink,
   },
   delay: {
     name: { en: 'link delay', fr: 'retard sur un lien' },
@@ -186,6 +233,12 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
+    cause: ({ link, byUs }, tense) =>
+      clauseAbout(linkSubject(link), {
+        en: `${tense('delays', 'delayed')} messages by ${formatDuration(byUs).en}`,
+        fr: `${tense('retarde', 'retardait')} les messages de ${formatDuration(byUs).fr}`,
+      }),
+    repair: restoreLink,
   },
   reorder: {
     name: { en: 'message reordering', fr: 'réordonnancement de messages' },
@@ -200,6 +253,12 @@ export const KIND_WORDING: KindWording = {
         fr: 'livre maintenant les messages dans le désordre.',
       }),
     hasCaption: false,
+    cause: ({ link }, tense) =>
+      clauseAbout(linkSubject(link), {
+        en: `${tense('reorders', 'reordered')} messages`,
+        fr: `${tense('livre', 'livrait')} les messages dans le désordre`,
+      }),
+    repair: restoreLink,
   },
   dropMessage: {
     name: { en: 'dropped message', fr: 'message perdu' },
@@ -207,6 +266,10 @@ export const KIND_WORDING: KindWording = {
     label: ({ message }) => ({ en: `message ${message} dropped`, fr: `message ${message} perdu` }),
     start: ({ message }) => ({ en: `Message #${message} is lost.`, fr: `Le message n°${NNBSP}${message} est perdu.` }),
     hasCaption: false,
+    cause: ({ message }) => ({
+      en: `message #${message} was dropped`,
+      fr: `le message n°${NNBSP}${message} a été perdu`,
+    }),
   },
   delayMessage: {
     name: { en: 'delayed message', fr: 'message retardé' },
@@ -220,6 +283,10 @@ export const KIND_WORDING: KindWording = {
       fr: `Le message n°${NNBSP}${message} est retardé de ${formatDuration(byUs).fr}.`,
     }),
     hasCaption: false,
+    cause: ({ message, byUs }) => ({
+      en: `message #${message} was delayed by ${formatDuration(byUs).en}`,
+      fr: `le message n°${NNBSP}${message} a été retardé de ${formatDuration(byUs).fr}`,
+    }),
   },
   skew: {
     name: { en: 'clock skew', fr: 'décalage d’horloge' },
@@ -233,6 +300,10 @@ export const KIND_WORDING: KindWording = {
       fr: `L’horloge de ${node} ${byUs > 0 ? 'avance' : 'recule'} d’un coup de ${formatDuration(Math.abs(byUs)).fr}.`,
     }),
     hasCaption: false,
+    cause: ({ node, byUs }) => ({
+      en: `the clock of ${node} jumped ${byUs > 0 ? 'forward' : 'back'} by ${formatDuration(Math.abs(byUs)).en}`,
+      fr: `l’horloge de ${node} a ${byUs > 0 ? 'avancé' : 'reculé'} d’un coup de ${formatDuration(Math.abs(byUs)).fr}`,
+    }),
   },
   drift: {
     name: { en: 'clock drift', fr: 'dérive d’horloge' },
@@ -246,6 +317,11 @@ export const KIND_WORDING: KindWording = {
       fr: `L’horloge de ${node} tourne maintenant à ${withDecimalComma(rate)} fois sa vitesse normale.`,
     }),
     hasCaption: false,
+    cause: ({ node, rate }, tense) => ({
+      en: `the clock of ${node} ${tense('runs', 'ran')} at ${rate} times its normal speed`,
+      fr: `l’horloge de ${node} ${tense('tourne', 'tournait')} à ${withDecimalComma(rate)} fois sa vitesse normale`,
+    }),
+    repair: ({ node }) => ({ en: `end the clock drift of ${node}`, fr: `mettre fin à la dérive d’horloge de ${node}` }),
   },
   diskLose: {
     name: { en: 'wiped disk', fr: 'disque effacé' },
@@ -257,6 +333,7 @@ export const KIND_WORDING: KindWording = {
         fr: `est effacé${NNBSP}: toutes ses données sont perdues.`,
       }),
     hasCaption: true,
+    cause: ({ node }) => clauseAbout(diskSubject(node), { en: 'was wiped', fr: 'a été effacé' }),
   },
   diskCorrupt: {
     name: { en: 'corrupted disk', fr: 'disque corrompu' },
@@ -268,6 +345,7 @@ export const KIND_WORDING: KindWording = {
         fr: 'contient maintenant des données corrompues.',
       }),
     hasCaption: true,
+    cause: ({ node }) => clauseAbout(diskSubject(node), { en: 'was corrupted', fr: 'a été corrompu' }),
   },
   diskFull: {
     name: { en: 'full disk', fr: 'disque plein' },
@@ -280,6 +358,9 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: diskRecovers,
+    cause: ({ node }, tense) =>
+      clauseAbout(diskSubject(node), { en: `${tense('is', 'was')} full`, fr: `${tense('est', 'était')} plein` }),
+    repair: repairDisk,
   },
   diskSlow: {
     name: { en: 'slow disk', fr: 'disque lent' },
@@ -295,6 +376,12 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: diskRecovers,
+    cause: ({ node, factor }, tense) =>
+      clauseAbout(diskSubject(node), {
+        en: `${tense('is', 'was')} ${factor} times slower`,
+        fr: `${tense('est', 'était')} ${withDecimalComma(factor)} fois plus lent`,
+      }),
+    repair: repairDisk,
   },
   fail: {
     name: { en: 'error responses', fr: 'réponses en erreur' },
@@ -309,6 +396,11 @@ export const KIND_WORDING: KindWording = {
     }),
     hasCaption: true,
     end: nodeRecovers,
+    cause: ({ node, percent }, tense) => ({
+      en: `${node} ${tense('returns', 'returned')} an error for ${percent}% of requests`,
+      fr: `${node} ${tense('répond', 'répondait')} par une erreur à ${frenchPercent(percent)} des requêtes`,
+    }),
+    repair: ({ node }) => ({ en: `end the errors of ${node}`, fr: `mettre fin aux erreurs de ${node}` }),
   },
   traffic: {
     name: { en: 'traffic change', fr: 'variation du trafic' },
@@ -320,6 +412,8 @@ export const KIND_WORDING: KindWording = {
     start: trafficSentence,
     hasCaption: true,
     end: () => NORMAL_TRAFFIC,
+    cause: ({ first, factor }, tense) => trafficClause(Math.max(factor, first ?? 0), first !== undefined, tense),
+    repair: () => ({ en: 'bring traffic back to normal', fr: 'ramener le trafic à la normale' }),
   },
   ask: { name: { en: 'request', fr: 'requête' }, shortName: { en: 'request', fr: 'requête' } },
   do: { name: { en: 'operator action', fr: 'action d’exploitation' }, shortName: { en: 'action', fr: 'action' } },
