@@ -13,6 +13,7 @@ export const STARTER_TEST_FILES = [
   `tests/crosscheck/patterns/${STARTER.id}.ts`,
   `tests/patterns/solutions/${STARTER.id}.json`,
   `tests/patterns/explanations/${STARTER.id}.md`,
+  `tests/patterns/impacts/${STARTER.id}.md`,
   `tests/compat/pins/engine-${ENGINE}/${STARTER.id}.txt`,
 ]
 

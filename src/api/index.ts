@@ -2,10 +2,11 @@
 // and find the weak points of a design. Times are in milliseconds in descriptions and reports, and in microseconds in the trace.
 // biome-ignore-all lint/performance/noBarrelFile: this file is the package's single entry point.
 
+export type { ImpactReport, Why } from '../impact/whyReport.ts'
 export type { Card, Pattern } from '../pattern-api/definePattern.ts'
 export { loadPattern } from '../patterns/loadPattern.ts'
 export type { ClaimReport, Report } from '../runs/report.ts'
-export type { ViolationReport, Why } from '../runs/why/whyReport.ts'
+export type { ViolationReport } from '../runs/why/violationReport.ts'
 export type { WeakPoints } from '../search/weakPoints/weakPoints.ts'
 export type { TraceEvent } from '../sim/trace.ts'
 export type { LocalizedText as Text } from '../text/localizedText.ts'

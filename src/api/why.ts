@@ -1,5 +1,5 @@
-// The library's `why` function: reads a run and explains each of its violations.
-import { createWhyReport, type Why } from '../runs/why/whyReport.ts'
+// The library's `why` function: reads a run, gives the impact of its faults and explains each of its violations.
+import { createWhyReport, type Why } from '../impact/whyReport.ts'
 import { type DesignRunDescription, type RunDescription, readInput } from './simulate.ts'
 
 /** Returns what `why --json` prints. It takes a run in any form that `simulate` takes, and rejects the same input. */

@@ -12,6 +12,7 @@ import type { Chart } from './chart.ts'
 import { withDefaultCaptions } from './defaultCaptions.ts'
 import { defaultCharts } from './defaultCharts.ts'
 import type { ChangeDescriber, RecordDescriber } from './evidence.ts'
+import type { ImpactRules } from './impact.ts'
 import { type Metrics, withOperationMetrics } from './metrics.ts'
 import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
@@ -138,6 +139,8 @@ export interface Pattern extends Model {
   readonly describeRecord?: RecordDescriber
   /** Says what the changes to a node's fields mean, in the evidence for a violation. */
   readonly describeChange?: ChangeDescriber
+  /** Says what faults did to the pattern's work, and why. A design has none, and a learner's program does not use it. */
+  impact?(settings: Settings, variant: string): ImpactRules
   /** The changes that can prevent a violation, with their costs. The best come first. */
   readonly remedies?: readonly Remedy[]
   /** Guided stories, in the order in which a newcomer should take them. */
@@ -182,6 +185,7 @@ interface SettingsDependentParts<S extends Settings> {
   readonly warnings?: (settings: S, variant: string) => readonly SettingsWarning<S>[]
   readonly charts?: (settings: S, variant: string) => readonly Chart[]
   readonly captions?: (settings: S, variant: string) => Captions
+  readonly impact?: (settings: S, variant: string) => ImpactRules
   metrics?(trace: Iterable<TraceEvent<TraceTypes>>, untilUs: number, settings: S, variant: string): Metrics
 }
 

@@ -26,6 +26,8 @@ export interface SearchOptions {
   readonly budget: number
   /** Searches with different shard numbers try different schedules for the same target. */
   readonly shard?: number
+  /** Returns the first counterexample as it was found. */
+  readonly skipsShrinking?: boolean
   simulate(attempt: Attempt): Promise<AttemptResult>
   onProgress?(progress: SearchProgress): void
 }
@@ -59,13 +61,12 @@ export const INITIAL_PROGRESS: SearchProgress = {
  * however many workers there are.
  */
 export const CONCURRENT_ATTEMPTS = 8
+/** The most runs that shrinking a counterexample may simulate. */
+const REPLAYS_MAX = 400
 /**
  * How many variations of a successful tactic to try, per intervention in its schedule, when looking for a shorter
  * schedule.
  */
-/** The most runs that shrinking a counterexample may simulate. */
-const REPLAYS_MAX = 400
-
 const VARIATIONS_PER_INTERVENTION = 30
 const VARIATIONS_MAX = 600
 
@@ -122,6 +123,7 @@ export async function search(target: SearchTarget, options: SearchOptions): Prom
       report({ counterexample: { ...smallest, shrunkFrom: run.interventions.length } })
     const replay = async (smaller: Run) => (await simulate({ ...target, run: smaller, rules: [] })).violation
     reportCounterexample({ run, ...violation })
+    if (options.skipsShrinking) break
     // If the violation occurred within the claim's assumptions, it is a bug in the pattern, so shrinking must stay
     // within them too.
     const satisfiesAssumptions = (interventions: Run['interventions']) =>

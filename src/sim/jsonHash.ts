@@ -109,6 +109,11 @@ export class JsonHash {
     for (; decimals > 0; decimals = (decimals % 100) * 10) this.addCharacter(ZERO + ((decimals / 100) | 0))
   }
 
+  /** Returns a 32-bit integer, which is much cheaper than `digest`. */
+  checksum(): number {
+    return this.a ^ this.b
+  }
+
   /** Returns the hash of everything added so far, as 16 hexadecimal digits. */
   digest(): string {
     const { a, b } = this

@@ -36,6 +36,7 @@ import { testExplanations } from './explanations.ts'
 import { extremeRunsOf, samplesOfRun } from './extremes.ts'
 import { testFigures } from './figures.ts'
 import { findGrammarFaults } from './grammar.ts'
+import { testImpacts } from './impacts.ts'
 import { loadPicture, toRecordedRun } from './pictures.ts'
 import { type PictureSample, samplesAt } from './sample.ts'
 import { findUnstyledMessages } from './shape/roles.ts'
@@ -108,6 +109,7 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
   test('every transition is taken or listed in `unreached`', () => expectTransitionsCovered(pattern))
   testPins(pattern)
   testExplanations(pattern)
+  testImpacts(pattern)
   testCrossCheck(pattern)
   testWalkthroughs(pattern)
   testFigures(pattern)

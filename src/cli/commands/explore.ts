@@ -8,7 +8,7 @@ import { type RunFile, toRunFile } from '../../runs/files/runFile.ts'
 import { writeLink } from '../../runs/links/link.ts'
 import { parseTime } from '../../runs/parseTime.ts'
 import { stopAtFirstTimeLimit, TimeLimitError } from '../../runs/timeLimit.ts'
-import { reportViolation, type ViolationReport } from '../../runs/why/whyReport.ts'
+import { reportViolation, type ViolationReport } from '../../runs/why/violationReport.ts'
 import type { Attempt } from '../../search/attempt.ts'
 import {
   blockingSafeguards,

@@ -1,4 +1,5 @@
 // The `run` command: simulates one run to its end and prints a text report, a JSON report or the trace.
+import { reportImpact } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { primer } from '../../patterns/registry.ts'
@@ -63,7 +64,12 @@ export async function run(args: readonly string[], io: Io): Promise<number> {
   if (traceFile === '-') for (const chunk of traceChunks(trace)) io.out(chunk)
   else if (traceFile !== undefined) writeFile(traceFile, traceChunks(trace), io)
   if (json) io.out(`${JSON.stringify(report)}\n`)
-  else if (traceFile !== '-') io.out(formatReport(report, requestedRun, pattern, io.language))
+  else if (traceFile !== '-') {
+    const impact = await (requestedRun.program === undefined
+      ? reportImpact(requestedRun, pattern)
+      : runWithinTimeLimit('impact', requestedRun))
+    io.out(formatReport(report, impact, requestedRun, pattern, io.language))
+  }
   for (const { text } of report.warnings ?? []) printToStderr(io, text)
   if (link.tooLong && traceFile !== '-') printToStderr(io, linkTooLongWarning)
 

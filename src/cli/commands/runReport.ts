@@ -1,4 +1,6 @@
 // Formats the report of a run for the terminal.
+
+import type { ImpactReport } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { printParameter } from '../../runs/checkRun.ts'
@@ -15,13 +17,21 @@ import { formatDoOption } from '../formatRunCommand.ts'
 import { formatTable } from '../formatTable.ts'
 import { toSafeLine } from '../io.ts'
 import { reportTexts } from './runReportTexts.ts'
+import { formatImpact } from './whyReport.ts'
 
 const VERDICT_SYMBOLS: Readonly<Record<ClaimReport['verdict'], string>> = { held: '✓', violated: '✗', pending: '…' }
 
-export function formatReport(report: Report, run: Run, pattern: Pattern, language: Language): string {
+export function formatReport(
+  report: Report,
+  impact: ImpactReport | null,
+  run: Run,
+  pattern: Pattern,
+  language: Language,
+): string {
   const texts = reportTexts[language]
   const counts = countInterventions(run.interventions, language)
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
+  const [impactHeading = '', ...impactLines] = impact ? formatImpact(impact, language) : []
   const sections: readonly (readonly [heading: string, lines: readonly string[]])[] = [
     [
       texts.parameters,
@@ -42,6 +52,7 @@ export function formatReport(report: Report, run: Run, pattern: Pattern, languag
       ]),
     ],
     [texts.requests, [`    ${formatRequests(report, pattern, topology, language)}`]],
+    [impactHeading, impactLines.map((line) => `    ${line}`)],
     [texts.claims, formatClaims(report, pattern, language)],
     [
       texts.metrics,

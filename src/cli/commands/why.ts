@@ -1,10 +1,11 @@
-// The `why` command: explains each violation in a run, with the faults that it needs and the changes that prevent it.
-import { createWhyReport, type Why } from '../../runs/why/whyReport.ts'
+// The `why` command: gives the impact of a run's faults, then explains each violation, with the faults that it needs and
+// the changes that prevent it.
+import { createWhyReport, type Why } from '../../impact/whyReport.ts'
 import { type Io, printToStderr } from '../io.ts'
 import { parseOptions } from '../options.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
 import { describeLimitOf, runWithinTimeLimit } from './run.ts'
-import { formatViolation } from './whyReport.ts'
+import { formatImpact, formatViolation } from './whyReport.ts'
 
 const NO_VIOLATION = {
   en: 'No claim is violated in this run. “run” shows which ones were tested.',
@@ -19,7 +20,9 @@ export async function why(args: readonly string[], io: Io): Promise<number> {
     const title = pattern.claims.find(({ id }) => id === violation.claim)?.title[io.language]
     return [`✗ ${violation.claim} · ${title}`, ...formatViolation(violation, pattern, io.language)].join('\n    ')
   })
-  io.out(`${options.flag('json') ? JSON.stringify(report) : sections.join('\n\n') || NO_VIOLATION[io.language]}\n`)
+  const impact = report.impact ? [formatImpact(report.impact, io.language).join('\n    ')] : []
+  const text = [...impact, sections.join('\n\n') || NO_VIOLATION[io.language]].join('\n\n')
+  io.out(`${options.flag('json') ? JSON.stringify(report) : text}\n`)
   if (!report.limit) return 0
   printToStderr(io, describeLimitOf(report.limit, run, pattern))
   return 2

@@ -1,8 +1,10 @@
-// Formats the explanation of a violation for the terminal, for `why` and `explore`.
+// Formats the impact of faults and the explanation of a violation for the terminal.
+import { IMPACT_NAMES } from '../../impact/kindNames.ts'
+import type { ImpactReport } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { printComparison } from '../../runs/comparison.ts'
 import { describeCaveats } from '../../runs/why/texts.ts'
-import type { ViolationReport } from '../../runs/why/whyReport.ts'
+import type { ViolationReport } from '../../runs/why/violationReport.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatInstant } from '../../text/axisTime.ts'
 import type { Language } from '../../text/localizedText.ts'
@@ -11,6 +13,14 @@ import { toSafeLine } from '../io.ts'
 const HEADINGS = {
   en: { steps: 'How it happened', faults: 'Faults that were needed', remedies: 'What prevents it, tested on this run' },
   fr: { steps: 'Déroulement', faults: 'Pannes nécessaires', remedies: 'Remèdes testés sur cette exécution' },
+}
+
+const IMPACT_HEADING = { en: 'Impact of the faults', fr: 'Impact des pannes' }
+
+/** Returns a heading and the lines under it. */
+export function formatImpact({ kind, says, next }: ImpactReport, lang: Language): [string, ...string[]] {
+  const lines = next?.link ? [says[lang], next.link] : [says[lang]]
+  return [`${IMPACT_HEADING[lang]} · ${IMPACT_NAMES[kind][lang]}`, ...lines.map(toSafeLine)]
 }
 
 export function formatViolation(violation: ViolationReport, pattern: Pattern, lang: Language): string[] {

@@ -6,7 +6,7 @@ import { grade } from '../../runs/grading/grade.ts'
 import { loadAndRunTrial } from '../../runs/judging/subject.ts'
 import { runAttempt } from '../../search/attempt.ts'
 import type { DesignJob } from '../../search/weakPoints/judgeDesign.ts'
-import { explainRun, reportRun } from './reportRun.ts'
+import { explainRun, findImpact, reportRun } from './reportRun.ts'
 
 /** Loads the designer on demand, so that the other commands do not wait for it. */
 const judgeDesign = async (job: DesignJob) => (await import('../../search/weakPoints/judgeDesign.ts')).judgeDesign(job)
@@ -18,6 +18,7 @@ const JOBS = {
   grade,
   reportRun,
   why: explainRun,
+  impact: findImpact,
   judgeDesign,
 }
 

@@ -1,10 +1,10 @@
 // The jobs that simulate a run with a learner's program, for the `run` and `why` commands.
 
+import { createWhyReport, type ImpactReport, reportImpact, type Why } from '../../impact/whyReport.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { fullTrace } from '../../runs/fullTrace.ts'
 import { createReport, type ReportAndLimit } from '../../runs/report.ts'
 import { loadRunnablePattern } from '../../runs/runnablePattern.ts'
-import { createWhyReport, type Why } from '../../runs/why/whyReport.ts'
 import type { Run } from '../../sim/run.ts'
 
 export interface ReportJob {
@@ -20,6 +20,10 @@ export async function reportRun({ run, link, sourceEngine }: ReportJob): Promise
 
 export async function explainRun(run: Run): Promise<Why> {
   return createWhyReport(run, await load(run))
+}
+
+export async function findImpact(run: Run): Promise<ImpactReport | null> {
+  return reportImpact(run, await load(run))
 }
 
 async function load(run: Run): Promise<Pattern> {

@@ -1,6 +1,7 @@
 // Consensus: a key-value store whose servers agree on a replicated log, using Raft.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { raftImpact } from '../../pattern-parts/raft/impact.ts'
 import { CLIENT_NAME, ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -48,6 +49,7 @@ export default definePattern({
   remedies,
   describeChange,
   captions,
+  impact: () => raftImpact({ en: 'servers', fr: 'serveurs' }),
   charts: () => [entriesChart],
   metrics,
   untilMs: 10_000,

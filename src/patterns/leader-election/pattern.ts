@@ -1,6 +1,7 @@
 // Leader election: a cluster elects a leader with Raft, the bully algorithm or a ring, and a client sends it writes.
 
 import { definePattern, type Variant } from '../../pattern-api/definePattern.ts'
+import { raftImpact } from '../../pattern-parts/raft/impact.ts'
 import { ids, linkFactory } from '../../pattern-parts/topologies.ts'
 import type { Topology } from '../../sim/model.ts'
 import { randomStream, shuffle } from '../../sim/random.ts'
@@ -91,4 +92,5 @@ export default definePattern({
   metrics,
   charts,
   captions,
+  impact: (_, variant) => (variant === 'raft' ? raftImpact({ en: 'nodes', fr: 'nœuds' }) : {}),
 })

@@ -4,7 +4,7 @@ import { testSafeguardsOff } from '../../../../tests/patterns/safeguards.ts'
 import { testSituations } from '../../../../tests/patterns/situations.ts'
 import { captionsOf, type RunSpec, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import { subjectOf } from '../../../runs/judging/subject.ts'
-import { createWhyReport } from '../../../runs/why/whyReport.ts'
+import { reportViolations } from '../../../runs/why/violationReport.ts'
 import { withoutFaults } from '../../../search/target.ts'
 import { planTrials } from '../../../sim/check/trials.ts'
 import type { Claim } from '../../../sim/claim.ts'
@@ -45,7 +45,7 @@ test.each([
   ]),
 ])('the explanation of %s with %j says “%s”', async (variant, interventions, sentence) => {
   const { run } = simulateSpec(pattern, { variant, interventions, untilMs: 3050 })
-  const { violations } = await createWhyReport(run, pattern)
+  const { violations } = await reportViolations(run, pattern)
   const texts = violations.flatMap(({ what, steps }) => [what.en, ...steps.map(({ says }) => says.en)])
   expect(texts.join(' ')).toContain(sentence)
 })
@@ -71,7 +71,7 @@ describe('treason is a fault', () => {
     [['do g3 equivocate at 0s', 'cut *->g2 from 0s'], [1]],
   ])('the explanation of %j needs the lines %j', async (interventions, needed) => {
     const { run } = simulateSpec(pattern, { interventions, untilMs: 1000 })
-    const { violations } = await createWhyReport(run, pattern)
+    const { violations } = await reportViolations(run, pattern)
     const validity = violations.find(({ claim }) => claim === 'validity')
     expect(validity?.neededFaults).toEqual(needed.map((index) => interventions[index]))
   })

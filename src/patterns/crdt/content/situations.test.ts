@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { testSituations } from '../../../../tests/patterns/situations.ts'
 import { captionsOf, type RunSpec, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
-import { createWhyReport } from '../../../runs/why/whyReport.ts'
+import { reportViolations } from '../../../runs/why/violationReport.ts'
 import pattern from '../pattern.ts'
 import { insert, QUIET } from './situations.ts'
 
@@ -69,7 +69,7 @@ test.each<[string, Partial<RunSpec>, string[]]>([
   ],
 ])('an explanation says: %s', async (sentence, spec, interventions) => {
   const { run } = simulateSpec(pattern, { parameters: QUIET, untilMs: 5000, interventions, ...spec })
-  const { violations } = await createWhyReport(run, pattern)
+  const { violations } = await reportViolations(run, pattern)
   const texts = violations.flatMap(({ what, steps }) => [what.en, ...steps.map(({ says }) => says.en)])
   expect(texts.join(' ')).toContain(sentence)
 })

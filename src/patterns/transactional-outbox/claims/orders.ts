@@ -61,7 +61,7 @@ export interface Orders {
 const MAX_RECENT = 6
 
 /** The records that the event makes durable. */
-const recordsOf = (event: TraceEvent<OutboxTrace>) =>
+export const recordsOf = (event: TraceEvent<OutboxTrace>) =>
   event.type === 'disk.synced' ? event.keys.flatMap((key) => parseKey(key) ?? []) : []
 
 /** The order for which the event makes a record of `table` durable, as it is in `orders`. */

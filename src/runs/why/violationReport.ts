@@ -15,16 +15,14 @@ import { writeLink } from '../links/link.ts'
 import { accountIn } from './account.ts'
 import { explain, testViolation } from './explanation.ts'
 
-/** Times are in ms of virtual time. */
-export interface Why {
-  /** The version of this format. */
-  readonly faultlineWhy: 1
+export interface Violations {
   /** In order of time. */
   readonly violations: readonly ViolationReport[]
   /** The limit that stopped the run early, or null. */
   readonly limit: LimitReached | null
 }
 
+/** Times are in ms of virtual time. */
 export interface ViolationReport {
   readonly claim: string
   readonly at: number
@@ -50,7 +48,7 @@ export interface ViolationReport {
   readonly remediesNote: LocalizedText | null
 }
 
-export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
+export async function reportViolations(run: Run, pattern: Pattern): Promise<Violations> {
   const simulation = createSimulation(run, pattern, resolveSettings(pattern, run.variant, run.parameters))
   while (!simulation.advance(run.until, BUFFERED_EVENTS_MAX).done) simulation.discardTrace()
   const last = simulation.trace.at(-1)
@@ -59,7 +57,7 @@ export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> 
     return at === undefined ? [] : [{ claim, at }]
   })
   const reports = violated.sort((a, b) => a.at - b.at).map(({ claim, at }) => reportViolation(run, pattern, claim, at))
-  return { faultlineWhy: 1, violations: await Promise.all(reports), limit: last?.type === 'limit' ? last : null }
+  return { violations: await Promise.all(reports), limit: last?.type === 'limit' ? last : null }
 }
 
 /** `at` is the time of the violation (µs). */

@@ -1,0 +1,99 @@
+// Finds the outages of a set of requests: the spans without a success, in which the control run had some. Times are in µs.
+import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
+import { US_PER_S } from '../../sim/time.ts'
+import { endOfRequest, isSuccess, type Request } from './requests.ts'
+
+export interface Outage {
+  /** The last success before it, or the start of the run. */
+  readonly from: number
+  /** The first success after it, or null if it goes on. */
+  readonly to: number | null
+  /** When the first of its requests went bad. */
+  readonly noticedAt: number
+  /** The requests that failed, became overdue or were not sent during it. */
+  readonly requests: readonly Request[]
+}
+
+export interface OutageEvidence {
+  /** The requests of the whole run, and of the control run. */
+  readonly requests: readonly Request[]
+  readonly control: readonly Request[]
+  readonly unsent: readonly Request[]
+  readonly since: number
+  readonly t: number
+  readonly patience: number
+  /** True if a fault strikes requests at random, so that several failures in a row prove less. */
+  readonly isRandom: boolean
+}
+
+const DURATION_MIN = US_PER_S
+/** A series of bad requests is an outage if chance alone would produce it in fewer than this share of runs. */
+const CHANCE_MAX = 0.05
+/** So many bad requests in a row are an outage, however often requests fail. */
+const SERIES_MAX = 12
+
+/** `seriesMin` is the fewest bad requests that make an outage. */
+export function findOutages(evidence: OutageEvidence, seriesMin: number): Outage[] {
+  const { requests, control, since, t, isRandom } = evidence
+  const successes = successTimes(requests)
+  const controlSuccesses = successTimes(control)
+  const gaps = findGaps(evidence, successes)
+  const successCount = successes.length - countUntil(successes, since)
+  // The chance that a success is followed by a bad request. An earlier outage counts once, however long it was.
+  const chance = Math.max(isRandom ? 0.5 : 0, (gaps.length - 1) / Math.max(1, successCount))
+  let needed = 0
+  for (let odds = Math.max(1, successCount); odds >= CHANCE_MAX && needed < SERIES_MAX; odds *= chance) needed += 1
+  needed = Math.max(needed, seriesMin)
+  return gaps.filter(({ from, to, requests: bad }) => {
+    const expected = countUntil(controlSuccesses, to ?? t) - countUntil(controlSuccesses, Math.max(from, since))
+    return (to ?? t) - from >= DURATION_MIN && bad.length >= needed && expected >= needed
+  })
+}
+
+/** Returns each span between two successes in which a request went bad, oldest first. */
+function findGaps({ requests, unsent, since, t, patience }: OutageEvidence, successes: readonly number[]): Outage[] {
+  const wentBadAt = (request: Request) => {
+    const overdueAt = request.invoked + patience
+    if (endOfRequest(request) > overdueAt) return overdueAt
+    return isSuccess(request) ? Number.POSITIVE_INFINITY : endOfRequest(request)
+  }
+  const bad = [
+    ...requests.map((request) => ({ request, at: wentBadAt(request) })),
+    ...unsent.map((request) => ({ request, at: request.invoked })),
+  ]
+    .filter(({ at }) => at >= since && at <= t)
+    .sort((a, b) => a.at - b.at)
+  const gaps = new Map<number, Outage & { readonly requests: Request[] }>()
+  for (const { request, at } of bad) {
+    const next = countUntil(successes, at)
+    const gap = gaps.get(next) ?? {
+      from: successes[next - 1] ?? 0,
+      to: successes[next] ?? null,
+      noticedAt: at,
+      requests: [],
+    }
+    gap.requests.push(request)
+    gaps.set(next, gap)
+  }
+  return [...gaps.values()]
+}
+
+const successTimes = (requests: readonly Request[]) =>
+  requests
+    .filter(isSuccess)
+    .map(endOfRequest)
+    .sort((a, b) => a - b)
+
+const countUntil = (times: readonly number[], t: number) =>
+  partitionPoint(times.length, (index) => (times[index] as number) > t)
+
+/** How many of the latest requests must have succeeded for the service to count as back. */
+const RECOVERY_SERIES = 3
+
+/** A single success can be luck. Requests from before the outage's end do not count, since they may time out later. */
+export function isBackAfter({ to }: Outage, { requests, unsent, patience }: OutageEvidence): boolean {
+  if (to === null) return false
+  const latest = requests.filter(({ invoked, completed }) => completed && invoked >= to - patience)
+  const lastUnsent = unsent.at(-1)?.invoked ?? 0
+  return latest.slice(-RECOVERY_SERIES).every(isSuccess) && lastUnsent <= (latest.at(-1)?.invoked ?? to)
+}

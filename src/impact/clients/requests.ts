@@ -1,0 +1,52 @@
+// Sorts the requests of a run by what became of them. Times are in µs.
+import type { OperationSnapshot } from '../../sim/replay/runSnapshot.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+
+export type Request = OperationSnapshot
+
+export interface SortedRequests {
+  readonly succeeded: readonly Request[]
+  /** They ended with an error, or their client gave up or crashed. */
+  readonly failed: readonly Request[]
+  /** They are still open, after more than `patience`. */
+  readonly waiting: readonly Request[]
+  /** The control run has them, but their client was down in this one. */
+  readonly unsent: readonly Request[]
+}
+
+export const isSuccess = ({ completed }: Request): boolean => completed?.outcome === 'ok'
+
+/** Infinity for a request that is still open. */
+export const endOfRequest = ({ completed }: Request): number => completed?.t ?? Number.POSITIVE_INFINITY
+
+export const latencyOf = (request: Request): number => endOfRequest(request) - request.invoked
+
+/** Any fault shifts the network's random delays, so a request may be this much slower than another by chance. */
+export const withMargin = (latency: number): number => latency * 1.25 + 10 * US_PER_MS
+
+export const longest = (durations: readonly number[]): number => durations.reduce((a, b) => Math.max(a, b), 0)
+
+/** How long a request can take before it is overdue: a little more than any request of the control run has taken. */
+export function patienceOf(control: readonly Request[], t: number): number {
+  return withMargin(longest(control.map((request) => Math.min(t, endOfRequest(request)) - request.invoked)))
+}
+
+export function sortRequests(
+  requests: readonly Request[],
+  unsent: readonly Request[],
+  t: number,
+  patience: number,
+): SortedRequests {
+  return {
+    succeeded: requests.filter(isSuccess),
+    failed: requests.filter((request) => request.completed && !isSuccess(request)),
+    waiting: requests.filter(({ completed, invoked }) => !completed && t - invoked > patience),
+    unsent,
+  }
+}
+
+export const badRequestsOf = ({ failed, waiting, unsent }: SortedRequests): Request[] => [
+  ...failed,
+  ...waiting,
+  ...unsent,
+]

@@ -1,0 +1,163 @@
+// What happened to the clients, as clauses without a capital or a full stop. Durations are in µs.
+import { formatDuration } from '../../text/durations.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { NNBSP } from '../../text/punctuation.ts'
+import { counted, joinPhrases } from '../../text/sentences.ts'
+import type { SortedRequests } from './requests.ts'
+
+const endedCount = ({ succeeded, failed }: SortedRequests) => succeeded.length + failed.length
+
+const stillWaiting = (count: number) =>
+  counted(count, ['# is still waiting', '# are still waiting'], ['# attend toujours', '# attendent toujours'])
+
+const neverSent = (count: number) =>
+  counted(count, ['# was never sent', '# were never sent'], ['# n’a pas été envoyée', '# n’ont pas été envoyées'])
+
+/** The requests are counted from the first fault, not from the start of the run. */
+const sinceFault = (faultCount: number): LocalizedText =>
+  faultCount > 1
+    ? { en: 'since the first fault', fr: 'depuis la première panne' }
+    : { en: 'since the fault', fr: 'depuis la panne' }
+
+/** "7 of 33 requests have failed since the fault". */
+function failedOf(requests: SortedRequests, faultCount: number): LocalizedText {
+  const total = endedCount(requests)
+  const { en, fr } = sinceFault(faultCount)
+  const ofTotal = total > 1 ? { en: `of ${total} requests`, fr: ` sur ${total}` } : { en: 'request', fr: '' }
+  return counted(
+    requests.failed.length,
+    [`# ${ofTotal.en} has failed ${en}`, `# ${ofTotal.en} have failed ${en}`],
+    [`# requête${ofTotal.fr} a échoué ${fr}`, `# requêtes${ofTotal.fr} ont échoué ${fr}`],
+  )
+}
+
+/** Adds the control run's failures, if it has any. */
+function against({ en, fr }: LocalizedText, control: SortedRequests): LocalizedText {
+  const count = control.failed.length
+  if (count === 0) return { en, fr }
+  const total = endedCount(control)
+  return { en: `${en} (${count} of ${total} without faults)`, fr: `${fr} (${count} sur ${total} sans panne)` }
+}
+
+export function unnoticed(requests: SortedRequests, control: SortedRequests, faultCount: number): LocalizedText {
+  if (requests.failed.length > 0) {
+    const { en, fr } = against(failedOf(requests, faultCount), control)
+    return { en: `${en}, which is no worse than usual`, fr: `${fr}, ce qui n’est pas pire que d’habitude` }
+  }
+  const { en, fr } = sinceFault(faultCount)
+  return counted(
+    requests.succeeded.length,
+    [`the only request ${en} has succeeded`, `all # requests ${en} have succeeded`],
+    [`la seule requête traitée ${fr} a abouti`, `les # requêtes traitées ${fr} ont abouti`],
+  )
+}
+
+export function someFailed(requests: SortedRequests, control: SortedRequests, faultCount: number): LocalizedText {
+  const { failed, waiting, unsent } = requests
+  if (failed.length > 0)
+    return joinPhrases([
+      against(failedOf(requests, faultCount), control),
+      waiting.length > 0 && stillWaiting(waiting.length),
+      unsent.length > 0 && neverSent(unsent.length),
+    ])
+  if (waiting.length === 0)
+    return counted(
+      unsent.length,
+      ['# request was never sent', '# requests were never sent'],
+      ['# requête n’a pas été envoyée', '# requêtes n’ont pas été envoyées'],
+    )
+  const unanswered = counted(
+    waiting.length,
+    ['# request is still without a response', '# requests are still without a response'],
+    ['# requête est toujours sans réponse', '# requêtes sont toujours sans réponse'],
+  )
+  return joinPhrases([unanswered, unsent.length > 0 && neverSent(unsent.length)])
+}
+
+/** `duration` is null if there has been no success at all. */
+export function down(noun: LocalizedText, duration: number | null): LocalizedText {
+  if (duration === null) return { en: `no ${noun.en} has succeeded yet`, fr: `aucune ${noun.fr} n’a encore abouti` }
+  const { en, fr } = formatDuration(duration)
+  return { en: `no ${noun.en} has succeeded for ${en}`, fr: `aucune ${noun.fr} n’a abouti depuis ${fr}` }
+}
+
+export function withCounts(what: LocalizedText, { failed, waiting, unsent }: SortedRequests): LocalizedText {
+  const { en, fr } = joinPhrases([
+    failed.length > 0 && counted(failed.length, ['# has failed', '# have failed'], ['# a échoué', '# ont échoué']),
+    waiting.length > 0 && stillWaiting(waiting.length),
+    unsent.length > 0 && neverSent(unsent.length),
+  ])
+  return { en: `${what.en}: ${en}`, fr: `${what.fr}${NNBSP}: ${fr}` }
+}
+
+export function withOthersServed({ en, fr }: LocalizedText): LocalizedText {
+  return { en: `${en}, but other requests still succeed`, fr: `${fr}, mais d’autres requêtes aboutissent encore` }
+}
+
+export function interrupted(noun: LocalizedText, duration: number): LocalizedText {
+  const { en, fr } = formatDuration(duration)
+  return { en: `no ${noun.en} succeeded for ${en}`, fr: `aucune ${noun.fr} n’a abouti pendant ${fr}` }
+}
+
+export function withRecovery(what: LocalizedText, { failed }: SortedRequests, isFaultActive: boolean): LocalizedText {
+  const { en, fr } = joinPhrases([
+    what,
+    failed.length > 0 &&
+      counted(
+        failed.length,
+        ['# request failed', '# requests failed'],
+        ['# requête a échoué', '# requêtes ont échoué'],
+      ),
+  ])
+  return isFaultActive
+    ? {
+        en: `${en}, but service is back although a fault goes on`,
+        fr: `${fr}, mais le service a repris alors qu’une panne dure encore`,
+      }
+    : { en: `${en}, but service is back`, fr: `${fr}, mais le service a repris` }
+}
+
+export function medianSlower(latency: number, usual: number): LocalizedText {
+  const [now, before] = [formatDuration(latency), formatDuration(usual)]
+  return {
+    en: `median latency is ${now.en} instead of ${before.en}`,
+    fr: `la latence médiane est de ${now.fr} au lieu de ${before.fr}`,
+  }
+}
+
+export function tailSlower(latency: number, usual: number): LocalizedText {
+  const [now, before] = [formatDuration(latency), formatDuration(usual)]
+  return {
+    en: `p90 latency is ${now.en} instead of ${before.en}`,
+    fr: `la latence p90 est de ${now.fr} au lieu de ${before.fr}`,
+  }
+}
+
+export function someSlower(count: number, slowest: number, usual: number): LocalizedText {
+  const [now, before] = [formatDuration(slowest), formatDuration(usual)]
+  const { en, fr } = counted(
+    count,
+    [`1 request took ${now.en}`, `# requests were slow and took up to ${now.en}`],
+    [`1 requête a pris ${now.fr}`, `# requêtes ont été lentes, jusqu’à ${now.fr}`],
+  )
+  return { en: `${en}, instead of at most ${before.en}`, fr: `${fr}, contre ${before.fr} au plus sans panne` }
+}
+
+export function onlyWaiting(count: number, oldest: number): LocalizedText {
+  const { en, fr } = formatDuration(oldest)
+  return counted(
+    count,
+    [`1 request has been waiting for ${en}`, `# requests have been waiting for up to ${en}`],
+    [`1 requête attend depuis ${fr}`, `# requêtes attendent, la plus ancienne depuis ${fr}`],
+  )
+}
+
+export function withWaiting(what: LocalizedText, count: number): LocalizedText {
+  if (count === 0) return what
+  const { en, fr } = counted(
+    count,
+    ['# request is still waiting', '# requests are still waiting'],
+    ['# requête attend toujours', '# requêtes attendent toujours'],
+  )
+  return { en: `${what.en}, and ${en}`, fr: `${what.fr}, et ${fr}` }
+}

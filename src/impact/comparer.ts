@@ -1,0 +1,124 @@
+// Compares a run with its control at an instant, and finds what differs. Times are in µs.
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import { type Finding, type ImpactRules, isWorse, type Moment, type RunPair } from '../pattern-api/impact.ts'
+import { resolveSettings } from '../pattern-api/settings.ts'
+import { type Intervention, startTime } from '../sim/intervention.ts'
+import { faultsAt, findBarrier } from '../sim/interventions/activeFaults.ts'
+import { expandAllHosts } from '../sim/interventions/hosts.ts'
+import type { Topology } from '../sim/model.ts'
+import type { Run } from '../sim/run.ts'
+import { BY_CLIENT, byKind } from './clients/groups.ts'
+import { type ClientImpact, judgeClients } from './clients/judgeClients.ts'
+import { endOfRequest, patienceOf, type Request } from './clients/requests.ts'
+import { type Damage, statusAt } from './damage.ts'
+import { controlOf, endOf, faultsUntil } from './faults.ts'
+import { createObserver, type Observation, type Observer } from './observer.ts'
+
+export interface Difference {
+  readonly runs: RunPair
+  /** The faults so far, oldest first. */
+  readonly faults: readonly Intervention[]
+  readonly clients: ClientImpact
+  readonly work: Finding | undefined
+  /** The worse of the two findings, if there is one. */
+  readonly worst: Finding | undefined
+  readonly damage: Damage
+  /** True if the two runs have had the same messages and the same responses, at the same times. */
+  readonly isIdentical: boolean
+  /** The ids of the claims that are violated so far, and of those that the control run does not violate too. */
+  readonly violated: readonly string[]
+  readonly newlyViolated: readonly string[]
+  readonly eventCount: number
+}
+
+/** Serves one run and its edited versions, which may differ in their interventions and their end. */
+export interface Comparer {
+  readonly pattern: Pattern
+  readonly topology: Topology
+  readonly rules: ImpactRules
+  /**
+   * Returns null before the first fault. Each `slot` has a simulation of its own, so variations of a run that are compared
+   * again and again should each use one.
+   */
+  compare(run: Run, t: number, slot?: number): Difference | null
+}
+
+/** The faults that strike some requests and spare others. */
+const RANDOM_KINDS: readonly Intervention['kind'][] = ['drop', 'fail', 'slow', 'traffic']
+
+export function createComparer(first: Run, pattern: Pattern): Comparer {
+  const settings = resolveSettings(pattern, first.variant, first.parameters)
+  const topology = pattern.topology(settings, first.variant, first.seed)
+  // A learner's program need not follow the rules that the pattern explains.
+  const rules = (first.program === undefined && pattern.impact?.(settings, first.variant)) || {}
+  const groupings = [rules.groups ?? [], byKind(pattern), BY_CLIENT].flat()
+  const observeControl = createObserver(controlOf(first, pattern), pattern, rules.fold)
+  const observers: Observer[] = []
+
+  function observeBoth(run: Run, t: number, slot: number): readonly [Observation, Observation, number] {
+    observers[slot] ??= createObserver(run, pattern, rules.fold)
+    const both = [observers[slot](run, t), observeControl(controlOf(run, pattern), t)] as const
+    // If a limit has stopped either run, they can only be compared up to there.
+    const stoppedAt = Math.min(...both.map((observation) => observation.stoppedAt ?? t))
+    return stoppedAt < t ? observeBoth(run, stoppedAt, slot) : [...both, t]
+  }
+
+  function compare(run: Run, requestedTime: number, slot = 0): Difference | null {
+    const [observed, control, t] = observeBoth(run, Math.min(requestedTime, run.until), slot)
+    const faults = faultsUntil(run, pattern, t)
+    if (!faults[0]) return null
+    const since = startTime(faults[0])
+    const { damage, snapshot } = observed
+    const requestsOf = (observation: Observation) => observation.requests().filter(rules.countsRequest ?? (() => true))
+    const [requests, controlRequests] = [requestsOf(observed), requestsOf(control)]
+    const sinceFault = (all: readonly Request[]) => all.filter((request) => endOfRequest(request) >= since)
+    const runs: RunPair = {
+      t,
+      since,
+      topology,
+      run: { nodes: snapshot.nodes, state: observed.state, requests: sinceFault(requests) },
+      control: { nodes: control.snapshot.nodes, state: control.state, requests: sinceFault(controlRequests) },
+      momentAt: (at) => momentOf(run, topology, damage, at),
+    }
+    const clients = judgeClients({
+      requests,
+      control: controlRequests,
+      unsent: runs.control.requests.filter(({ client, invoked }) => statusAt(damage, client, invoked) === 'crashed'),
+      since,
+      t,
+      patience: patienceOf(controlRequests, t),
+      groupings,
+      isRandom: faults.some(({ kind }) => RANDOM_KINDS.includes(kind)),
+      faultCount: faults.length,
+      isFaultActive: faults.some((fault) => endOf(fault, run, topology.nodes) > t),
+    })
+    const work = rules.work?.(runs)
+    const isAboutClients = clients.finding && (!work || isWorse(clients.finding.kind, work.kind))
+    return {
+      runs,
+      faults,
+      clients,
+      work,
+      worst: (isAboutClients && clients.finding) || work,
+      damage,
+      isIdentical: observed.checksum === control.checksum,
+      violated: violatedIn(observed),
+      newlyViolated: violatedIn(observed).filter((claim) => !violatedIn(control).includes(claim)),
+      eventCount: snapshot.index,
+    }
+  }
+
+  return { pattern, topology, rules, compare }
+}
+
+function violatedIn({ snapshot: { claims } }: Observation): string[] {
+  return Object.keys(claims).filter((id) => claims[id]?.verdict === 'violated')
+}
+
+function momentOf({ interventions }: Run, { nodes }: Topology, damage: Damage, t: number): Moment {
+  const faults = faultsAt(expandAllHosts(interventions, nodes), t)
+  const statusOf = (node: string) => statusAt(damage, node, t)
+  const canSend = (from: string, to: string) =>
+    statusOf(from) === 'up' && (from === to || !findBarrier(faults, from, to))
+  return { t, faults, statusOf, canTalk: (a, b) => canSend(a, b) && canSend(b, a) }
+}

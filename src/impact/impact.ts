@@ -1,0 +1,130 @@
+// The impact of a run's faults up to an instant: its kind, what happened, and why. Times are in µs.
+import { type Effect, type ImpactKind, isWorse } from '../pattern-api/impact.ts'
+import { quote } from '../runs/why/texts.ts'
+import { type Intervention, startTime } from '../sim/intervention.ts'
+import type { Run } from '../sim/run.ts'
+import { US_PER_MS } from '../sim/time.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { resolveMentions } from '../text/mentions.ts'
+import { NNBSP } from '../text/punctuation.ts'
+import { toSentence } from '../text/sentences.ts'
+import { describeCauses, describeDamage, findCauses } from './causes.ts'
+import { badRequestsOf } from './clients/requests.ts'
+import type { Comparer, Difference } from './comparer.ts'
+import { endOf } from './faults.ts'
+
+/** It is plain data, so a worker can send it to the page. */
+export interface Impact {
+  readonly kind: ImpactKind
+  /** One sentence each. `why` is null if the reason is unknown. */
+  readonly what: LocalizedText
+  readonly why: LocalizedText | null
+  /** True if the latest fault is so recent that a mild impact proves nothing yet. */
+  readonly isTooEarly: boolean
+}
+
+/** Returns null if no fault has begun by `t`. */
+export function impactAt(comparer: Comparer, run: Run, t: number): Impact | null {
+  const difference = comparer.compare(run, t)
+  if (!difference) return null
+  const kind = kindOf(difference)
+  const why = explain(comparer, run, difference, kind)
+  return {
+    kind,
+    what: resolveMentions(toSentence(describe(comparer, difference, kind)), comparer.topology),
+    why: why && resolveMentions(why, comparer.topology),
+    isTooEarly: isTooEarly(comparer, difference, kind),
+  }
+}
+
+function kindOf({ worst, isIdentical, newlyViolated }: Difference): ImpactKind {
+  if (worst && worst.kind !== 'unnoticed') return worst.kind
+  return isIdentical && newlyViolated.length === 0 ? 'untouched' : 'unnoticed'
+}
+
+const join = (first: LocalizedText, link: LocalizedText, second: LocalizedText): LocalizedText => ({
+  en: first.en + link.en + second.en,
+  fr: first.fr + link.fr + second.fr,
+})
+const AND = { en: ', and ', fr: ', et ' }
+const BUT = { en: ', but ', fr: ', mais ' }
+const SO = { en: ', so ', fr: `${NNBSP}: ` }
+const COLON = { en: ': ', fr: `${NNBSP}: ` }
+
+const NOTHING_NOTICED = { en: 'clients noticed nothing', fr: 'les clients n’ont rien remarqué' }
+const NO_REQUEST = {
+  en: 'no request has ended since the first fault',
+  fr: 'aucune requête ne s’est terminée depuis la première panne',
+}
+const NOTHING_TOUCHED = {
+  en: 'no message or request has been affected, so nothing has been tested',
+  fr: `aucun message ni aucune requête n’a été touché${NNBSP}: rien n’a donc été mis à l’épreuve`,
+}
+
+/** What happened, as a clause. */
+function describe(
+  { pattern }: Comparer,
+  { clients, work, newlyViolated }: Difference,
+  kind: ImpactKind,
+): LocalizedText {
+  if (kind === 'untouched') return work?.kind === 'untouched' ? work.what : NOTHING_TOUCHED
+  const { finding } = clients
+  const isBad = (found: { kind: ImpactKind } | null | undefined) => found && isWorse(found.kind, 'unnoticed')
+  if (work && isBad(work)) return finding ? join(finding.what, isBad(finding) ? AND : BUT, work.what) : work.what
+  if (finding && isBad(finding)) return finding.detail ?? finding.what
+  // Beside a violation, nothing may suggest that all is well.
+  const claim = pattern.claims.find(({ id }) => newlyViolated.includes(id))
+  if (claim) {
+    const { en, fr } = quote(claim.title)
+    const violation = { en: `the claim ${en} is violated`, fr: `la propriété ${fr} est violée` }
+    const facts = finding ?? work
+    return facts ? join(facts.what, BUT, violation) : violation
+  }
+  if (work) return finding ? join(finding.what, AND, work.what) : work.what
+  if (!finding) return NO_REQUEST
+  return clients.requests.failed.length > 0 ? finding.what : join(NOTHING_NOTICED, COLON, finding.what)
+}
+
+function explain(comparer: Comparer, run: Run, difference: Difference, kind: ImpactKind): LocalizedText | null {
+  const { runs, clients, work, worst, damage, newlyViolated } = difference
+  // The violation has an explanation of its own, and the pattern's reason would be why the system survived.
+  if (!isWorse(kind, 'unnoticed') && newlyViolated.length > 0) return null
+  const causes = findCauses(comparer, run, difference)
+  const cause = describeCauses(causes, comparer)
+  const at = isWorse(kind, 'unnoticed') ? (worst?.at ?? runs.t) : duringLatestFault(comparer, run, difference)
+  const effect: Effect = {
+    ...runs,
+    kind,
+    isAboutWork: work !== undefined && worst === work,
+    moment: runs.momentAt(Math.min(runs.t, Math.max(at, runs.since))),
+    isNow: at >= runs.t,
+    badRequests: badRequestsOf(clients.requests),
+    causes,
+    cause,
+  }
+  const reason = comparer.rules.why?.(effect)
+  if (reason || kind === 'untouched' || !cause) return reason ?? null
+  const facts = describeDamage(causes, damage)
+  if (facts) return toSentence(join(cause, SO, facts))
+  return kind === 'unnoticed' ? null : toSentence(cause)
+}
+
+/** The present if a fault is active, and otherwise the last instant of the fault that ended last. */
+function duringLatestFault({ topology }: Comparer, run: Run, { faults, runs }: Difference): number {
+  return Math.min(runs.t, Math.max(...faults.map((fault) => endOf(fault, run, topology.nodes) - 1)))
+}
+
+/** How long to watch a new fault, as a share of the pattern's default run, which reflects its pace. */
+const WATCH_SHARE = 0.1
+const WATCH_MAX_MS = 1500
+/** If no new request has succeeded either, an outage may be starting, so the watch is this many times longer. */
+const SILENCE_FACTOR = 3
+
+function isTooEarly({ pattern }: Comparer, { faults, runs, clients }: Difference, kind: ImpactKind): boolean {
+  const latest = startTime(faults.at(-1) as Intervention)
+  const watchUs = Math.min(pattern.untilMs * WATCH_SHARE, WATCH_MAX_MS) * US_PER_MS
+  if (runs.t - latest < watchUs && !isWorse(kind, 'unnoticed')) return true
+  const isNew = ({ invoked }: { readonly invoked: number }) => invoked >= latest
+  const isSilent = runs.control.requests.some(isNew) && !clients.requests.succeeded.some(isNew)
+  return runs.t - latest < SILENCE_FACTOR * watchUs && isSilent && !isWorse(kind, 'some-failed')
+}

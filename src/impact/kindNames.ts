@@ -1,0 +1,14 @@
+// The name of each kind of impact, for a heading or a status. The page loads this file, so it imports only types.
+import type { ImpactKind } from '../pattern-api/impact.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+
+export const IMPACT_NAMES: Readonly<Record<ImpactKind, LocalizedText>> = {
+  untouched: { en: 'Not affected', fr: 'Aucun effet' },
+  unnoticed: { en: 'No outage', fr: 'Sans interruption' },
+  slower: { en: 'Slower', fr: 'Plus lent' },
+  behind: { en: 'Behind', fr: 'En retard' },
+  'some-failed': { en: 'Some failures', fr: 'Des échecs' },
+  interrupted: { en: 'Interrupted', fr: 'Interruption' },
+  'partly-down': { en: 'Partly down', fr: 'Panne partielle' },
+  down: { en: 'Down', fr: 'Hors service' },
+}

@@ -1,0 +1,106 @@
+// The one thing to try next. It is offered only after a simulation has shown that it does what it says.
+import { describeSetting, quote } from '../runs/why/texts.ts'
+import type { Intervention } from '../sim/intervention.ts'
+import { renameNodes } from '../sim/interventions/renameNodes.ts'
+import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
+import type { Run } from '../sim/run.ts'
+import { US_PER_MS } from '../sim/time.ts'
+import { capitalize, uncapitalize, withDe } from '../text/grammar.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { mention, mentionAll, resolveMentions } from '../text/mentions.ts'
+import { inBoth, joinPhrases } from '../text/sentences.ts'
+import type { Comparer, Difference } from './comparer.ts'
+import { findRepair, type Repair } from './repair.ts'
+import { findLuck, findSafeguard, type Safeguard } from './safeguard.ts'
+
+interface StepTexts {
+  /** The words on its button. */
+  readonly label: LocalizedText
+  /** One sentence on what the test showed. */
+  readonly says: LocalizedText
+}
+
+/** It is plain data, so a worker can send it to the page. `run` is the run that was tested. */
+export type NextStep = StepTexts &
+  (
+    | { readonly kind: 'repair'; readonly run: Run }
+    /** With the safeguard off, `claim` is violated at `at` (µs). */
+    | { readonly kind: 'safeguard'; readonly run: Run; readonly claim: string; readonly at: number }
+    | { readonly kind: 'search'; readonly claim: string }
+  )
+
+/** The step for the impact at `t` (µs). A repair takes place in the next millisecond. It can take a few seconds. */
+export async function findNextStep(comparer: Comparer, run: Run, t: number): Promise<NextStep | null> {
+  const { pattern, topology } = comparer
+  const difference = comparer.compare(run, t)
+  if (!difference) return null
+  const withNames = <Step extends NextStep>(step: Step): Step => ({
+    ...step,
+    label: resolveMentions(step.label, topology),
+    says: resolveMentions(step.says, topology),
+  })
+  const repair = findRepair(comparer, run, difference)
+  if (repair) return withNames({ kind: 'repair', run: repair.run, ...describeRepair(repair) })
+  // After a violation, the next step is its explanation. Designs and learners' programs have no safeguard to switch.
+  if (difference.violated.length > 0 || run.program !== undefined || run.design) return null
+  const safeguard = findSafeguard(run, pattern)
+  if (safeguard) {
+    const { claim, at } = safeguard
+    return { kind: 'safeguard', run: safeguard.run, claim: claim.id, at, ...describeSafeguard(safeguard, difference) }
+  }
+  const eventsPerMs = difference.eventCount / Math.max(1, difference.runs.t / US_PER_MS)
+  const claim = await findLuck(run, pattern, Math.max(1, eventsPerMs * pattern.untilMs))
+  return claim ? { kind: 'search', claim: claim.id, ...describeLuck(claim.title) } : null
+}
+
+function describeRepair({ faults, wasDown }: Repair): StepTexts {
+  const crashed = faults.flatMap((fault) => (fault.kind === 'crash' || fault.kind === 'kill' ? [fault.node] : []))
+  const nodes = mentionAll(crashed)
+  const others = faults.filter(({ kind }) => kind !== 'crash' && kind !== 'kill')
+  const action = joinPhrases([
+    crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` },
+    ...others.map(describeEnding),
+  ])
+  const result = wasDown
+    ? { en: 'the system recovers', fr: 'le service reprenne' }
+    : { en: 'the system catches up', fr: 'le retard se résorbe' }
+  return {
+    label: inBoth((lang) => capitalize(action[lang])),
+    says: {
+      en: `If you ${action.en}, ${result.en}.`,
+      fr: `Il suffit ${withDe(action.fr)} pour que ${result.fr}.`,
+    },
+  }
+}
+
+function describeEnding(fault: Intervention): LocalizedText {
+  const named = renameNodes(fault, mention) as FaultOrRepair
+  return wordingOfKind(named).repair?.(named) as LocalizedText
+}
+
+function describeSafeguard({ parameter, value, claim }: Safeguard, { faults }: Difference): StepTexts {
+  const label = describeSetting(parameter, value)
+  const title = quote(claim.title)
+  const [en, fr] =
+    faults.length > 1
+      ? ['the same faults violate', 'les mêmes pannes violent']
+      : ['the same fault violates', 'la même panne viole']
+  return {
+    label,
+    says: {
+      en: `If you ${uncapitalize(label.en)}, ${en} the claim ${title.en}.`,
+      fr: `Il suffit ${withDe(uncapitalize(label.fr))} pour que ${fr} la propriété ${title.fr}.`,
+    },
+  }
+}
+
+function describeLuck(claimTitle: LocalizedText): StepTexts {
+  const { en, fr } = quote(claimTitle)
+  return {
+    label: { en: 'Search for a violation', fr: 'Chercher une violation' },
+    says: {
+      en: `These settings do not guarantee the claim ${en}, and the search finds a run that violates it.`,
+      fr: `Ces réglages ne garantissent pas la propriété ${fr}, et la recherche trouve une exécution qui la viole.`,
+    },
+  }
+}

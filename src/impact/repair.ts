@@ -1,0 +1,83 @@
+// Finds the smallest repair that brings a system back, by simulating each one. Times are in µs.
+import type { ImpactKind } from '../pattern-api/impact.ts'
+import { UNTIL_MAX_US } from '../runs/checkRun.ts'
+import { withValidInterventions } from '../runs/validInterventions.ts'
+import type { Intervention } from '../sim/intervention.ts'
+import { endingAt } from '../sim/interventions/activeFaults.ts'
+import type { Run } from '../sim/run.ts'
+import { US_PER_MS, US_PER_S } from '../sim/time.ts'
+import type { Comparer, Difference } from './comparer.ts'
+import { endOf } from './faults.ts'
+
+export interface Repair {
+  /** The faults that it ends. */
+  readonly faults: readonly Intervention[]
+  /** False if the system was only behind. */
+  readonly wasDown: boolean
+  /** The run that was tested, which lasts long enough to show the recovery. */
+  readonly run: Run
+}
+
+/** The kinds that describe the present, and so can be repaired. */
+const ONGOING: readonly ImpactKind[] = ['behind', 'partly-down', 'down']
+/** How long a repair may take to work, as a share of the pattern's default run. */
+const HORIZON_SHARE = 0.5
+/** The instants at which the repaired run is looked at, evenly spaced up to that horizon. */
+const CHECKS = 8
+const TRIALS_MAX = 12
+
+/** The repair takes place just after the instant of `difference`. */
+export function findRepair(comparer: Comparer, run: Run, difference: Difference): Repair | undefined {
+  const { pattern, topology, compare } = comparer
+  const { t } = difference.runs
+  const troubles = troublesOf(difference)
+  const active = difference.faults.filter((fault) => isRepairable(fault) && endOf(fault, run, topology.nodes) > t + 1)
+  const at = (Math.floor(t / US_PER_MS) + 1) * US_PER_MS
+  const horizon = pattern.untilMs * US_PER_MS * HORIZON_SHARE
+  const extended = { ...run, until: Math.max(run.until, Math.ceil((at + horizon) / US_PER_S) * US_PER_S) }
+  if (troubles.length === 0 || active.length === 0 || extended.until > UNTIL_MAX_US) return undefined
+  const times = Array.from({ length: CHECKS }, (_, index) => at + Math.round((horizon * (index + 1)) / CHECKS))
+  const future = (version: Run) => times.map((time) => compare(version, time) as Difference)
+  const unrepaired = future(extended)
+  // After an outage, the system counts as back even if it is still catching up.
+  const wasDown = troubles.some((kind) => kind !== 'behind')
+  const isBack = (step: Difference) => troublesOf(step).every((kind) => wasDown && kind === 'behind')
+  const hasLaterFault = ({ faults }: Difference) => faults.length > difference.faults.length
+
+  function works(repaired: Run): boolean {
+    const steps = future(repaired)
+    const last = steps.at(-1) as Difference
+    // The system may come back without help, or through a later line of the script.
+    const isSooner = steps.some((step, index) => isBack(step) && !isBack(unrepaired[index] as Difference))
+    const violatesMore = last.violated.some((claim) => !unrepaired.at(-1)?.violated.includes(claim))
+    return last.runs.t === times.at(-1) && isSooner && !violatesMore && (isBack(last) || hasLaterFault(last))
+  }
+
+  for (const faults of listCandidates(active)) {
+    const repaired = withValidInterventions(withRepairs(extended, faults, at), pattern)
+    if (works(repaired)) return { faults, wasDown, run: repaired }
+  }
+  return undefined
+}
+
+function troublesOf({ clients, work }: Difference): ImpactKind[] {
+  return [clients.finding, work].flatMap((finding) => (finding && ONGOING.includes(finding.kind) ? [finding.kind] : []))
+}
+
+const isRepairable = (fault: Intervention) => 'from' in fault || ['crash', 'kill', 'partition'].includes(fault.kind)
+
+/** Each fault alone, then each pair, and finally all of them. */
+function listCandidates(faults: readonly Intervention[]): (readonly Intervention[])[] {
+  const pairs = faults.flatMap((first, index) => faults.slice(index + 1).map((second) => [first, second]))
+  const smaller = [...faults.map((fault) => [fault]), ...pairs].filter(({ length }) => length < faults.length)
+  return [...smaller.slice(0, TRIALS_MAX - 1), faults]
+}
+
+function withRepairs(run: Run, faults: readonly Intervention[], at: number): Run {
+  const ended = run.interventions.map((line) => (faults.includes(line) && 'from' in line ? endingAt(line, at) : line))
+  const added = faults.flatMap((fault): Intervention[] => {
+    if (fault.kind === 'partition') return [{ kind: 'heal', at }]
+    return fault.kind === 'crash' || fault.kind === 'kill' ? [{ kind: 'restart', node: fault.node, at }] : []
+  })
+  return { ...run, interventions: [...ended, ...added] }
+}

@@ -1,0 +1,87 @@
+// Finds the safeguard that saved a run, or shows that the run was only lucky.
+import { assumptionsHoldIn } from '../pattern-api/claimLookups.ts'
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import type { Parameter } from '../pattern-api/parameter.ts'
+import { appliesToVariant, resolveSettings } from '../pattern-api/settings.ts'
+import { checkRun } from '../runs/checkRun.ts'
+import { twinOf } from '../runs/comparison.ts'
+import { createReplayer } from '../runs/why/replay.ts'
+import { runAttempt } from '../search/attempt.ts'
+import { search } from '../search/search.ts'
+import { withoutFaults } from '../search/target.ts'
+import { claimAppliesTo } from '../sim/assumptions.ts'
+import type { Claim } from '../sim/claim.ts'
+import type { ParameterValue, Run } from '../sim/run.ts'
+import { controlOf } from './faults.ts'
+
+/** The events that the safeguards may take to test, and again the search. */
+const EVENTS_MAX = 400_000
+const SEARCH_RUNS_MAX = 120
+
+export interface Safeguard {
+  readonly parameter: Parameter
+  /** The value that turns it off. */
+  readonly value: ParameterValue
+  /** The run with that value, and the claim that it violates at `at` (µs). */
+  readonly run: Run
+  readonly claim: Claim
+  readonly at: number
+}
+
+/**
+ * A safeguard gets the credit for a guaranteed claim if the run violates that claim with the safeguard off, and no longer
+ * does once its faults are removed too.
+ */
+export function findSafeguard(run: Run, pattern: Pattern): Safeguard | undefined {
+  const { replay } = createReplayer(pattern, pattern.claims[0]?.id ?? '', EVENTS_MAX)
+  const violationsOf = (version: Run) =>
+    replay(version, { goesOn: true })?.verdicts.filter(({ verdict }) => verdict === 'violated')
+  const guaranteed = claimsOf(run, pattern).filter((claim) => assumptionsHoldIn(run, pattern, claim))
+  if (guaranteed.length === 0) return undefined
+  for (const [parameter, value] of listOffValues(run, pattern)) {
+    const exposed = twinOf(run, { parameters: { [parameter.id]: value } }, pattern)
+    if (checkRun(exposed, pattern).length > 0) continue
+    const atRisk = guaranteed.filter((claim) => !assumptionsHoldIn(exposed, pattern, claim))
+    const violations = (atRisk.length > 0 && violationsOf(exposed)) || []
+    const withoutAnyFault = violations.length > 0 && violationsOf(controlOf(exposed, pattern))
+    if (!withoutAnyFault) continue
+    for (const { id, at = 0 } of violations) {
+      const claim = atRisk.find((candidate) => candidate.id === id)
+      if (claim && !withoutAnyFault.some((other) => other.id === id))
+        return { parameter, value, run: exposed, claim, at }
+    }
+  }
+  return undefined
+}
+
+const claimsOf = ({ variant }: Run, { claims }: Pattern) => claims.filter((claim) => claimAppliesTo(claim, variant))
+
+/** The other values of each safeguard. Only those that give up a guarantee are simulated. */
+function listOffValues(run: Run, pattern: Pattern): (readonly [Parameter, ParameterValue])[] {
+  const settings = resolveSettings(pattern, run.variant, run.parameters)
+  const valuesOf = (parameter: Parameter): readonly ParameterValue[] => {
+    if (parameter.kind === 'switch') return [false, true]
+    return parameter.kind === 'choice' ? parameter.choices.map(({ value }) => value) : [parameter.min]
+  }
+  return pattern.parameters
+    .filter((parameter) => parameter.safeguard && appliesToVariant(parameter, run.variant))
+    .flatMap((parameter) => valuesOf(parameter).map((value) => [parameter, value] as const))
+    .filter(([{ id }, value]) => value !== settings[id])
+}
+
+/**
+ * Returns a claim that the settings do not guarantee, and that the search violates. The page's search tries the same runs
+ * in the same order, so it finds that violation too. `eventsPerRun` is an estimate, which sets the budget.
+ */
+export async function findLuck(run: Run, pattern: Pattern, eventsPerRun: number): Promise<Claim | undefined> {
+  const isGuaranteed = (version: Run, claim: Claim) =>
+    assumptionsHoldIn({ ...version, interventions: [] }, pattern, claim)
+  const exposed = claimsOf(run, pattern).filter((claim) => !isGuaranteed(run, claim))
+  // A claim that the user's own settings have exposed is more interesting than one that the variant never guarantees.
+  const claim = exposed.find((candidate) => isGuaranteed({ ...run, parameters: {} }, candidate)) ?? exposed[0]
+  const budget = Math.min(SEARCH_RUNS_MAX, Math.floor(EVENTS_MAX / eventsPerRun))
+  if (!claim || budget === 0) return undefined
+  const target = { run: withoutFaults(run, pattern, claim), claim: claim.id, allFaults: false }
+  const { counterexample } = await search(target, { budget, simulate: runAttempt, skipsShrinking: true })
+  return counterexample ? claim : undefined
+}

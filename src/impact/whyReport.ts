@@ -1,0 +1,58 @@
+// What `why --json` prints and the library's `why` returns: the impact of a run's faults, then each of its violations.
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import type { ImpactKind } from '../pattern-api/impact.ts'
+import { writeLink } from '../runs/links/link.ts'
+import { reportViolations, type Violations } from '../runs/why/violationReport.ts'
+import type { Run } from '../sim/run.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { joinSentences } from '../text/sentences.ts'
+import { type Comparer, createComparer } from './comparer.ts'
+import { faultsUntil } from './faults.ts'
+import { impactAt } from './impact.ts'
+import { findNextStep, type NextStep } from './nextStep.ts'
+
+export interface Why extends Violations {
+  /** The version of this format. */
+  readonly faultlineWhy: 1
+  /** Null for a run without faults. */
+  readonly impact: ImpactReport | null
+}
+
+/** The difference between the run, at its end, and the same run without its faults. */
+export interface ImpactReport {
+  readonly kind: ImpactKind
+  /** Up to three sentences: what happened, why, and what to try next. */
+  readonly says: LocalizedText
+  /** The step that the last sentence suggests, if one has been shown to work. */
+  readonly next?: {
+    readonly kind: NextStep['kind']
+    /** The claim that is violated without the safeguard, or that the search violates. */
+    readonly claim?: string
+    /** Opens the repaired run, or the run without the safeguard. */
+    readonly link?: string
+  }
+}
+
+export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
+  const impact = await reportImpact(run, pattern, findNextStep)
+  return { faultlineWhy: 1, impact, ...(await reportViolations(run, pattern)) }
+}
+
+/** Without `findStep`, it gives only what happened and why, which is much quicker. */
+export async function reportImpact(
+  run: Run,
+  pattern: Pattern,
+  findStep?: (comparer: Comparer, run: Run, t: number) => Promise<NextStep | null>,
+): Promise<ImpactReport | null> {
+  if (faultsUntil(run, pattern, run.until).length === 0) return null
+  const comparer = createComparer(run, pattern)
+  const impact = impactAt(comparer, run, run.until)
+  if (!impact) return null
+  const step = await findStep?.(comparer, run, run.until)
+  const next = step && {
+    kind: step.kind,
+    ...('claim' in step && { claim: step.claim }),
+    ...('run' in step && { link: (await writeLink(step.run, pattern)).hash }),
+  }
+  return { kind: impact.kind, says: joinSentences([impact.what, impact.why, step?.says]), ...(next && { next }) }
+}

@@ -1,0 +1,71 @@
+// Explains an impact by whether enough nodes remain for a majority, or any other quorum.
+import type { Effect, Moment } from '../../pattern-api/impact.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+
+export interface Quorum {
+  readonly nodes: readonly string[]
+  readonly needed: number
+  /** What the nodes are called, in the plural: "servers", « serveurs ». The French noun must be masculine. */
+  readonly noun: LocalizedText
+  /** What needs them: "a commit", « un commit ». */
+  readonly purpose: LocalizedText
+}
+
+export const majorityOf = (count: number): number => Math.floor(count / 2) + 1
+
+/** The most nodes that any one of them can talk to, itself included. */
+export function largestGroup({ canTalk }: Moment, nodes: readonly string[]): string[] {
+  const groups = nodes.map((node) => nodes.filter((other) => canTalk(node, other)))
+  return groups.sort((a, b) => b.length - a.length)[0] ?? []
+}
+
+type Situation = Pick<Effect, 'moment' | 'isNow'>
+
+/** "Only 2 of 5 servers are up, and a commit needs 3." Pass `remaining` to count from one node's point of view. */
+export function explainLostQuorum(
+  { moment, isNow }: Situation,
+  quorum: Quorum,
+  remaining = largestGroup(moment, quorum.nodes),
+): LocalizedText | undefined {
+  const { needed, purpose } = quorum
+  if (remaining.length >= needed) return undefined
+  const { en, fr } = describeRemaining({ moment, isNow }, quorum, remaining.length)
+  const [onlyEn, onlyFr] = remaining.length === 0 ? ['', ''] : ['Only ', remaining.length > 1 ? 'Seuls ' : 'Seul ']
+  return {
+    en: `${onlyEn}${en}, and ${purpose.en} needs ${needed}.`,
+    fr: `${onlyFr}${fr}, et il en faut ${needed} pour ${purpose.fr}.`,
+  }
+}
+
+/** "4 of 5 servers are up, and a commit needs only 3." Returns nothing if no node is missing, or too many are. */
+export function explainKeptQuorum(
+  { moment, isNow }: Situation,
+  quorum: Quorum,
+  remaining = largestGroup(moment, quorum.nodes),
+): LocalizedText | undefined {
+  const { nodes, needed, purpose } = quorum
+  if (remaining.length < needed || remaining.length === nodes.length) return undefined
+  const { en, fr } = describeRemaining({ moment, isNow }, quorum, remaining.length)
+  return {
+    en: `${en}, and ${purpose.en} needs only ${needed}.`,
+    fr: `${fr}, et il n’en faut que ${needed} pour ${purpose.fr}.`,
+  }
+}
+
+function describeRemaining({ moment, isNow }: Situation, { nodes, noun }: Quorum, count: number): LocalizedText {
+  const isCutOff = count < nodes.filter((node) => moment.statusOf(node) === 'up').length
+  const state = isCutOff
+    ? { en: 'reachable', fr: count > 1 ? 'joignables' : 'joignable' }
+    : { en: 'running', fr: 'en marche' }
+  const [are, sont] =
+    count > 1 ? [isNow ? 'are' : 'were', isNow ? 'sont' : 'étaient'] : [isNow ? 'is' : 'was', isNow ? 'est' : 'était']
+  if (count === 0)
+    return {
+      en: `None of the ${nodes.length} ${noun.en} ${are} ${state.en}`,
+      fr: `Aucun des ${nodes.length} ${noun.fr} n’${sont} ${state.fr}`,
+    }
+  return {
+    en: `${count} of ${nodes.length} ${noun.en} ${are} ${state.en}`,
+    fr: `${count} des ${nodes.length} ${noun.fr} ${sont} ${state.fr}`,
+  }
+}
