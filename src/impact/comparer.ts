@@ -90,7 +90,7 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
       groupings,
       isRandom: faults.some(({ kind }) => RANDOM_KINDS.includes(kind)),
       faultCount: faults.length,
-      isFaultActive: faults.some((fault) => endOf(fault, run, topology.nodes) > t),
+      faultsEndAt: Math.max(...faults.map((fault) => endOf(fault, run, topology.nodes))),
     })
     const work = rules.work?.(runs)
     const isAboutClients = clients.finding && (!work || isWorse(clients.finding.kind, work.kind))

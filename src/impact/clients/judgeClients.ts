@@ -26,7 +26,8 @@ export interface ClientFinding extends Finding {
 export interface ClientEvidence extends OutageEvidence {
   readonly groupings: readonly RequestGroups[]
   readonly faultCount: number
-  readonly isFaultActive: boolean
+  /** When the last fault ends, which may be Infinity. */
+  readonly faultsEndAt: number
 }
 
 export interface ClientImpact {
@@ -86,43 +87,57 @@ function groupOutages(evidence: ClientEvidence): Grouping[] {
 }
 
 /** If several groupings have groups that are down, the one that accounts for the most requests is reported. */
-function findDown(groupings: readonly Grouping[], { requests, unsent, t }: ClientEvidence): ClientFinding | undefined {
+function findDown(groupings: readonly Grouping[], evidence: ClientEvidence): ClientFinding | undefined {
+  const { requests, unsent, t } = evidence
+  const recoveredAt = groupings[0]?.groups[0]?.outages.at(-1)?.to ?? 0
   const candidates = groupings.map(({ name, groups }) => {
     const down = groups.flatMap(({ key, outages }) =>
-      outages.filter(({ to }) => to === null).map((o) => ({ key, ...o })),
+      outages.filter((outage) => goesOn(outage, recoveredAt, evidence)).map((outage) => ({ key, ...outage })),
     )
     const lastSuccess = longest(down.map(({ from }) => from))
-    const duration = lastSuccess > 0 ? t - lastSuccess : null
-    const noticedAt = longest(down.map((outage) => outage.noticedAt))
-    const bad = down.flatMap((outage) => outage.requests)
-    return { noun: name(down.map(({ key }) => key)), duration, noticedAt, bad }
+    return {
+      what: texts.down(name(down.map(({ key }) => key)), lastSuccess > 0 ? t - lastSuccess : null),
+      noticedAt: longest(down.map(({ noticedAt }) => noticedAt)),
+      bad: down.flatMap((outage) => outage.requests),
+    }
   })
   const [whole] = candidates
   if (whole && whole.bad.length > 0) {
+    const { what, bad } = whole
     const notSent = new Set(unsent)
-    const sent = whole.bad.filter((request) => !notSent.has(request))
+    const sent = bad.filter((request) => !notSent.has(request))
     const counts = sortRequests(
       sent,
-      whole.bad.filter((request) => notSent.has(request)),
+      bad.filter((request) => notSent.has(request)),
       t,
       0,
     )
-    const what = texts.down(whole.noun, whole.duration)
-    return { kind: 'down', what, detail: texts.withCounts(what, counts), size: whole.bad.length }
+    return { kind: 'down', what, detail: texts.withCounts(what, counts), size: bad.length }
   }
-  const part = candidates
-    .filter(({ bad, noticedAt }) => bad.length > 0 && requests.some((r) => isSuccess(r) && r.invoked >= noticedAt))
-    .sort((a, b) => b.bad.length - a.bad.length)[0]
-  if (!part) return undefined
-  const what = texts.down(part.noun, part.duration)
-  return { kind: 'partly-down', what, detail: texts.withOthersServed(what), size: part.bad.length }
+  const isServedSince = (time: number) => requests.some((request) => isSuccess(request) && request.invoked >= time)
+  const [part] = candidates
+    .filter(({ bad, noticedAt }) => bad.length > 0 && isServedSince(noticedAt))
+    .sort((a, b) => b.bad.length - a.bad.length)
+  return (
+    part && { kind: 'partly-down', what: part.what, detail: texts.withOthersServed(part.what), size: part.bad.length }
+  )
+}
+
+/**
+ * A group that has simply made no request lately is not down. So an outage needs a bad request after the whole service
+ * last recovered, and before long it also needs one after the faults have ended.
+ */
+function goesOn({ to, requests }: Outage, recoveredAt: number, { faultsEndAt, t }: ClientEvidence): boolean {
+  const isRecent = ({ invoked, completed }: Request) =>
+    invoked >= recoveredAt && (t < faultsEndAt + LOST_AFTER || invoked >= faultsEndAt || !completed)
+  return to === null && requests.some(isRecent)
 }
 
 /** Reports the outage that struck the most requests, if the service and that outage's group are both back. */
 function findInterruption(
   groupings: readonly Grouping[],
   requests: SortedRequests,
-  { isFaultActive }: ClientEvidence,
+  { faultsEndAt, t }: ClientEvidence,
 ): ClientFinding | undefined {
   const [found] = groupings
     .flatMap(({ name, groups }) => groups.flatMap((group) => group.outages.map((outage) => ({ name, group, outage }))))
@@ -132,7 +147,7 @@ function findInterruption(
   const { name, group, outage } = found
   const duration = (outage.to ?? 0) - outage.from
   const what = texts.interrupted(name([group.key]), duration)
-  const detail = texts.withRecovery(what, requests, isFaultActive)
+  const detail = texts.withRecovery(what, requests, faultsEndAt > t)
   return { kind: 'interrupted', what, detail, size: duration, at: middleOf(outage.requests) }
 }
 
