@@ -10,6 +10,7 @@ import { reactionUs } from './control/reactionTime.ts'
 import type { Design } from './design.ts'
 import { captionsOf } from './measurements/captions.ts'
 import { chartsOf } from './measurements/charts.ts'
+import { IMPACT_BY_ROUTE } from './measurements/impact.ts'
 import { metricsOf } from './measurements/metrics.ts'
 import { asDesignEvents } from './messages.ts'
 import { claimsOf } from './objectives/claimsOf.ts'
@@ -36,6 +37,7 @@ export function compileDesign(design: Design): Pattern {
     situations: [],
     charts: () => chartsOf(design),
     captions: () => captionsOf(design),
+    impact: () => IMPACT_BY_ROUTE,
     metrics: (trace) => metricsOf(design, asDesignEvents(trace)),
     untilMs: UNTIL_MS + reactionUs(design) / US_PER_MS,
     speed: 1,

@@ -139,7 +139,7 @@ export interface Pattern extends Model {
   readonly describeRecord?: RecordDescriber
   /** Says what the changes to a node's fields mean, in the evidence for a violation. */
   readonly describeChange?: ChangeDescriber
-  /** Says what faults did to the pattern's work, and why. A design has none, and a learner's program does not use it. */
+  /** Says what faults did to the pattern's work, and why. A run with a learner's program does not use it. */
   impact?(settings: Settings, variant: string): ImpactRules
   /** The changes that can prevent a violation, with their costs. The best come first. */
   readonly remedies?: readonly Remedy[]
