@@ -50,3 +50,26 @@ test('`why` says so if nothing is violated, and rejects bad input', async () => 
   expect(await runCommand(['why', ...OPTIONS])).toMatchObject({ code: 0, out: expect.stringMatching(/^No claim is/) })
   expect(await runCommand('why')).toMatchObject({ code: 2, err: expect.stringContaining('why leader-election') })
 })
+
+const DEAD_CLUSTER = ['s1', 's2', 's3'].map((node) => `crash ${node} at 2s`)
+const DEAD_OPTIONS = ['consensus', '--until', '6s', ...DEAD_CLUSTER.flatMap((line) => ['--do', line])]
+
+test('the impact is null without faults, and otherwise links to a run that shows its next step', async () => {
+  expect((await why({ pattern: 'consensus', until: '1s' })).impact).toBeNull()
+  const { impact, violations } = await why({ pattern: 'consensus', until: '6s', interventions: DEAD_CLUSTER })
+  expect(violations).toEqual([])
+  expect(impact).toMatchObject({ kind: 'down', next: { kind: 'repair' } })
+  expect(impact?.says.en).toMatch(/^No request has succeeded for .+ Only 2 of 5 servers .+ If you restart s1, /)
+  expect((await why(impact?.next?.link ?? '')).impact?.kind).toBe('interrupted')
+})
+
+test.each([
+  ['en', 'Impact of the faults · Down\n    No request has succeeded'],
+  ['fr', 'Impact des pannes · Hors service\n    Aucune requête n’a abouti'],
+] as const)('`run` and `why` say in %s that a system is down, and still exit with 0', async (language, text) => {
+  for (const command of ['run', 'why'])
+    expect(await runCommand([command, ...DEAD_OPTIONS], {}, language)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining(text),
+    })
+})

@@ -1,0 +1,108 @@
+// The shared part of the impact, on real patterns without their own rules.
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import { simulateSpec } from '../pattern-parts/testing/simulate.ts'
+import { loadPattern } from '../patterns/loadPattern.ts'
+import { readRunFile } from '../runs/files/runFile.ts'
+import { loadRunnablePattern } from '../runs/runnablePattern.ts'
+import { parseScript } from '../sim/interventions/syntax/parse.ts'
+import type { Run, Settings } from '../sim/run.ts'
+import { US_PER_MS } from '../sim/time.ts'
+import { createComparer } from './comparer.ts'
+import { impactAt } from './impact.ts'
+
+async function watch(id: string, lines: readonly string[], parameters: Settings = {}) {
+  const { impact: _, ...pattern } = (await loadPattern(id)) as Pattern
+  const { run } = simulateSpec(pattern, { interventions: lines, parameters, untilMs: 0 })
+  return watchRun({ ...run, until: 10_000 * US_PER_MS }, pattern)
+}
+
+/** Returns the impact at a time in ms, in English. */
+function watchRun(run: Run, pattern: Pattern) {
+  const comparer = createComparer(run, pattern)
+  return (ms = run.until / US_PER_MS) => {
+    const impact = impactAt(comparer, run, ms * US_PER_MS)
+    return impact && { ...impact, what: impact.what.en, why: impact.why?.en }
+  }
+}
+
+const THREE_CRASHES = ['crash s1 at 2s', 'crash s2 at 2s', 'crash s3 at 2s']
+
+describe('kinds', () => {
+  test('there is no impact before the first fault', async () => {
+    const at = await watch('consensus', THREE_CRASHES)
+    expect(at(1999)).toBeNull()
+  })
+
+  test('a fault that affects no message has tested nothing', async () => {
+    const at = await watch('paxos', ['pause a3 from 1s to 3s'])
+    expect(at()).toMatchObject({ kind: 'untouched', what: expect.stringContaining('nothing has been tested') })
+  })
+
+  test('a clock skew that changes only the contents of messages is not called untouched', async () => {
+    const at = await watch('multi-leader', ['skew lyon +5s at 1s'])
+    expect(at()?.kind).not.toBe('untouched')
+  })
+
+  test('a new fault is watched, is then down, and is interrupted once service is back', async () => {
+    const at = await watch('consensus', [...THREE_CRASHES, 'restart s1 at 6s'])
+    const kinds = Array.from({ length: 80 }, (_, index) => at(2000 + 100 * index)).map((impact) =>
+      impact?.isTooEarly ? 'watching' : impact?.kind,
+    )
+    expect(kinds.filter((kind, index) => kind !== kinds[index - 1])).toEqual(['watching', 'down', 'interrupted'])
+    expect(at(5900)?.why).toMatch(/^s1, s2 and s3 are down, so \d+ messages were lost\.$/)
+    expect(at()?.what).toMatch(/but service is back although a fault goes on\.$/)
+  })
+
+  test('one side of a partition can be served while the other is not', async () => {
+    const at = await watch('consensus', ['partition s2,client2 | s1,s3,s4,s5,client at 3s'])
+    expect(at()).toMatchObject({ kind: 'partly-down', what: expect.stringMatching(/^No request from Client 2 has/) })
+  })
+
+  test('a crashed client fails no request, but the service is down all the same', async () => {
+    const at = await watch('retry', ['crash client at 2s'])
+    expect(at()).toMatchObject({ kind: 'down', what: expect.stringMatching(/\d+ were never sent\.$/) })
+  })
+
+  test('requests that the control run refuses too are not blamed on the fault', async () => {
+    const at = await watch('api-gateway', ['slow users x2 from 2s to 3s'])
+    expect(at()?.kind).toMatch(/unnoticed|slower/)
+  })
+
+  test('scattered failures are not an outage', async () => {
+    const at = await watch('load-balancing', ['crash s2 at 2s'], { healthChecks: false })
+    for (let ms = 5000; ms <= 10_000; ms += 500) expect(at(ms)?.kind).toBe('some-failed')
+  })
+})
+
+test('of several faults, only the one that matters is named', async () => {
+  const at = await watch('transactional-outbox', ['crash consumer at 1s', 'crash db at 3s', 'slow relay x2 from 2s'])
+  expect(at()?.why).toMatch(/^The database is down, so/)
+})
+
+test('nothing suggests that all is well beside a violation', async () => {
+  const at = await watch('physical-clocks', ['crash server at 1s'])
+  expect(at()).toMatchObject({ what: 'The claim “Clock accuracy” is violated.', why: undefined })
+})
+
+async function watchFile(file: object, lines: readonly string[]) {
+  const result = await readRunFile(JSON.stringify({ faultline: 1, until: '8s', ...file }))
+  if (!result.ok) throw new Error(result.why.en)
+  const run = { ...result.run, interventions: parseScript(lines.join('\n')).interventions }
+  return watchRun(run, (await loadRunnablePattern(run)) as Pattern)
+}
+
+test('a design names the route that is down', async () => {
+  const design = JSON.parse(readFileSync('examples/designs/two-zones.json', 'utf8'))
+  const at = await watchFile({ pattern: 'design', design }, ['fail 100% at payments from 2s'])
+  expect(at()).toMatchObject({ kind: 'partly-down', what: expect.stringMatching(/^No “write” request has succeeded/) })
+})
+
+test('a learner’s program gets the facts, without the reasons of the built-in protocol', async () => {
+  const program = readFileSync('tests/exercises/answers/circuit-breaker/solution.js', 'utf8')
+  const at = await watchFile({ pattern: 'circuit-breaker', exercise: 'circuit-breaker', program }, [
+    'crash service at 2s',
+  ])
+  expect(at()).toMatchObject({ kind: 'down', why: expect.stringMatching(/is down, so \d+ messages were lost\.$/) })
+})

@@ -1,0 +1,69 @@
+// Each next step is tried again in a fresh simulation.
+import { expect, test } from 'vitest'
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import { simulateSpec } from '../pattern-parts/testing/simulate.ts'
+import { loadPattern } from '../patterns/loadPattern.ts'
+import { fullTrace } from '../runs/fullTrace.ts'
+import { printIntervention } from '../sim/interventions/syntax/print.ts'
+import type { Run, Settings } from '../sim/run.ts'
+import { US_PER_MS } from '../sim/time.ts'
+import { createComparer } from './comparer.ts'
+import { findNextStep } from './nextStep.ts'
+
+async function stepAfter(id: string, lines: readonly string[], atMs: number, parameters: Settings = {}) {
+  const pattern = (await loadPattern(id)) as Pattern
+  const { run } = simulateSpec(pattern, { interventions: lines, parameters, untilMs: 10_000 })
+  const step = await findNextStep(createComparer(run, pattern), run, atMs * US_PER_MS)
+  const tested = step && 'run' in step ? step.run : run
+  return {
+    step,
+    lines: tested.interventions.map(printIntervention),
+    trace: (version: Run = tested) => [...fullTrace(version, pattern)],
+  }
+}
+
+const crashes = (...nodes: string[]) => nodes.map((node) => `crash ${node} at 1s`)
+
+test('a cluster without a majority needs one restart, after which requests succeed', async () => {
+  const { step, lines, trace } = await stepAfter('consensus', crashes('s1', 's2', 's3'), 4000)
+  expect(step).toMatchObject({ kind: 'repair', label: { en: 'Restart s1', fr: 'Redémarrer s1' } })
+  expect(lines.at(-1)).toBe('restart s1 at 4.001s')
+  const last = trace().findLast((event) => event.type === 'operation.completed')
+  expect(last).toMatchObject({ outcome: 'ok' })
+  expect(last?.t).toBeGreaterThan(9000 * US_PER_MS)
+})
+
+test('a repair ends two faults if one is not enough, and leaves alone a fault that does not matter', async () => {
+  const two = await stepAfter('consensus', crashes('s1', 's2', 's3', 's4'), 4000)
+  expect(two.step?.label.en).toBe('Restart s1 and s2')
+  const one = await stepAfter('transactional-outbox', ['slow service x2 from 1s', 'pause broker from 2s'], 6000)
+  expect(one.step).toMatchObject({
+    label: { en: 'Resume the broker' },
+    says: { en: expect.stringContaining('catches up') },
+  })
+  expect(one.lines).toEqual(['slow service x2 from 1s', 'pause broker from 2s to 6.001s'])
+})
+
+test('no repair is offered if the script is about to make the same one', async () => {
+  const { step } = await stepAfter('consensus', [...crashes('s1', 's2', 's3'), 'restart s1 at 4002ms'], 4000)
+  expect(step?.kind).not.toBe('repair')
+})
+
+test('a safeguard gets the credit only if the fault violates a claim without it', async () => {
+  const { step, trace } = await stepAfter(
+    'transactional-outbox',
+    ['crash broker at 2s', 'restart broker at 3s'],
+    10_000,
+  )
+  if (step?.kind !== 'safeguard') throw new Error(`Expected a safeguard, not ${step?.kind}.`)
+  expect(step.run.parameters).toEqual({ awaitAck: false })
+  expect(trace()).toContainEqual(expect.objectContaining({ type: 'claim.violated', claim: step.claim, t: step.at }))
+  expect(trace({ ...step.run, interventions: [] }).filter(({ type }) => type === 'claim.violated')).toEqual([])
+})
+
+test('a run that was only lucky leads to the search', { tags: 'long' }, async () => {
+  const { step } = await stepAfter('transactional-outbox', ['pause relay from 2s to 3s'], 10_000, {
+    deduplicate: false,
+  })
+  expect(step).toMatchObject({ kind: 'search', says: { en: expect.stringContaining('“At-most-once effect”') } })
+})
