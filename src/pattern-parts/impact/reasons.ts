@@ -1,5 +1,6 @@
 // Builds a pattern's reason on the faults that were shown to cause an impact.
 import type { Effect } from '../../pattern-api/impact.ts'
+import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { NNBSP } from '../../text/punctuation.ts'
 import { toSentence } from '../../text/sentences.ts'
@@ -14,6 +15,16 @@ export function causeSo({ cause }: Causes, { en, fr }: LocalizedText): Localized
 /** "@s2 is down, but the balancer sends its requests to the others." Returns nothing if no cause can be named. */
 export function causeBut({ cause }: Causes, { en, fr }: LocalizedText): LocalizedText | undefined {
   return cause ? toSentence({ en: `${cause.en}, but ${en}`, fr: `${cause.fr}, mais ${fr}` }) : undefined
+}
+
+/** "@db is down, and every order must be written to it." Returns nothing if no cause can be named. */
+export function causeAnd({ cause }: Causes, { en, fr }: LocalizedText): LocalizedText | undefined {
+  return cause ? toSentence({ en: `${cause.en}, and ${en}`, fr: `${cause.fr}, et ${fr}` }) : undefined
+}
+
+/** True if there is a cause, and all of them are faults of these kinds. */
+export function isOnly({ causes }: Causes, ...kinds: readonly InterventionKind[]): boolean {
+  return causes.length > 0 && causes.every(({ fault }) => kinds.includes(fault.kind))
 }
 
 /** True if one of the causes strikes one of these nodes. */
