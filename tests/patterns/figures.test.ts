@@ -1,6 +1,6 @@
 // The checks of a figure tell its author what is wrong.
 import { expect, test } from 'vitest'
-import type { FigureCheck } from '../../src/pattern-api/figureCheck.ts'
+import type { FigureCheck } from '../../src/pattern-api/lessonChecks.ts'
 import pattern from '../../src/patterns/circuit-breaker/pattern.ts'
 import { findClaimProblems, forEachFigure, readFigureLines } from './figures.ts'
 

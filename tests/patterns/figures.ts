@@ -8,7 +8,7 @@ import { createComposer } from '../../src/drawing/compose.ts'
 import { MAX_SCALE } from '../../src/drawing/layout/fit.ts'
 import type { Picture } from '../../src/drawing/picture.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
-import type { FigureCheck, FigureChecks } from '../../src/pattern-api/figureCheck.ts'
+import type { FigureCheck, FigureChecks } from '../../src/pattern-api/lessonChecks.ts'
 import { checkRun } from '../../src/runs/checkRun.ts'
 import { playedRunOf } from '../../src/runs/figures/clip.ts'
 import {
@@ -30,7 +30,7 @@ import { loadPicture } from './pictures.ts'
 import { PATTERNS_DIR } from './shape/folder.ts'
 import { readLessons } from './shape/lesson.ts'
 
-const checkFiles = import.meta.glob<FigureChecks>('../../src/patterns/*/content/figureChecks.ts', {
+const checkFiles = import.meta.glob<FigureChecks>('../../src/patterns/*/content/lessonChecks.ts', {
   import: 'figureChecks',
 })
 
@@ -50,7 +50,7 @@ export interface FigureLine {
 
 export function testFigures(pattern: Pattern): void {
   const { id } = pattern.card
-  const loadChecks = checkFiles[`../../src/patterns/${id}/content/figureChecks.ts`]
+  const loadChecks = checkFiles[`../../src/patterns/${id}/content/lessonChecks.ts`]
   // The starter is tested where it is kept, outside `src/patterns/`. The `starter` stage checks its figure, in a copy.
   if (!existsSync(join(PATTERNS_DIR, id))) return
   const lessons = readLessons(id)
@@ -64,7 +64,7 @@ export function testFigures(pattern: Pattern): void {
   test('each figure shows what the lesson says', async () => {
     const lines = readFigureLines(lessons.en)
     const checks = (await loadChecks?.()) ?? []
-    expect(checks.length, `content/figureChecks.ts needs one list of checks for each figure`).toBe(lines.length)
+    expect(checks.length, `content/lessonChecks.ts needs one list of checks for each figure`).toBe(lines.length)
     expect(
       forEachFigure(pattern, lines, (figure, line, index) => findClaimProblems(figure, line, checks[index] ?? [])),
     ).toEqual([])

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { AnswerChecks } from '../../src/pattern-api/figureCheck.ts'
+import type { AnswerChecks } from '../../src/pattern-api/lessonChecks.ts'
 import { primer, registry } from '../../src/patterns/registry.ts'
 import retry from '../../src/patterns/retry/pattern.ts'
 import { findAnswerProblems, findOutlineProblems } from './revision.ts'
 import { readLessons } from './shape/lesson.ts'
 
-const checkFiles = import.meta.glob<AnswerChecks>('../../src/patterns/*/content/answerChecks.ts', {
+const checkFiles = import.meta.glob<AnswerChecks>('../../src/patterns/*/content/lessonChecks.ts', {
   import: 'answerChecks',
 })
 
@@ -13,7 +13,7 @@ test.each([primer, ...registry])(
   '$id opens on a figure, and its answers agree with their runs',
   async ({ id, load }) => {
     const { en, fr } = readLessons(id)
-    const checks = (await checkFiles[`../../src/patterns/${id}/content/answerChecks.ts`]?.()) ?? []
+    const checks = (await checkFiles[`../../src/patterns/${id}/content/lessonChecks.ts`]?.()) ?? []
 
     expect([...findOutlineProblems(en, 'en'), ...findOutlineProblems(fr, 'fr')]).toEqual([])
     expect(await findAnswerProblems((await load()).default, en, checks)).toEqual([])

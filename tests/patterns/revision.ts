@@ -1,7 +1,7 @@
 // Checks what a student revises from: a lesson's early figure, its pseudocode, and its questions, whose answers must
 // agree with the runs that they link to.
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
-import type { AnswerChecks } from '../../src/pattern-api/figureCheck.ts'
+import type { AnswerChecks } from '../../src/pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../src/pattern-api/walkthrough.ts'
 import { resolveLessonTarget } from '../../src/runs/links/lessonLink.ts'
 import { readLink } from '../../src/runs/links/link.ts'
@@ -48,7 +48,7 @@ export async function findAnswerProblems(pattern: Pattern, english: string, chec
     const report = (problem: string) => problems.push(`Answer ${index + 1}: ${problem}`)
     const ends = await playLinkedRuns(pattern, answer)
     const ownChecks = checks[index] ?? []
-    if (ends.length > 0 && ownChecks.length === 0) report('Check its run in content/answerChecks.ts.')
+    if (ends.length > 0 && ownChecks.length === 0) report('Check its run in content/lessonChecks.ts.')
     for (const { says, holds } of ownChecks) {
       if (!plainText(answer).includes(says)) report(`It does not say “${says}”.`)
       if (ends.length === 0 || !holds(...ends))

@@ -1,0 +1,81 @@
+// What the lesson says about its figures, and about the runs that its answers link to.
+import type { AnswerChecks, FigureChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+
+const THREADS = 10
+
+const busyThreads = ({ metrics }: RunInstant) =>
+  Number(metrics.operations) - Number(metrics.ok) - Number(metrics.failed) - Number(metrics.unknown)
+const errors = ({ metrics }: RunInstant) => Number(metrics.failedByError)
+const rejected = ({ metrics }: RunInstant) => Number(metrics.rejected)
+
+export const figureChecks: FigureChecks = [
+  [
+    {
+      says: 'the client always has threads to spare',
+      holds: ({ metrics }) => Number(metrics.threadsInUseMax) < THREADS,
+    },
+    {
+      says: 'The threads run out',
+      press: 'slow service x40',
+      holds: ({ metrics }) => Number(metrics.refusedByPool) > 5,
+    },
+  ],
+  [
+    {
+      says: 'waits, sends two probes and closes again',
+      holds: ({ metrics, nodes }) =>
+        metrics.opens === 1 && metrics.probesToService === 2 && nodes.breaker?.state === 'closed',
+    },
+    {
+      says: 'fewer calls reach the failing service',
+      set: { failureRateThreshold: 25 },
+      holds: (end, untouched) => errors(end) < errors(untouched),
+    },
+  ],
+  [
+    {
+      says: 'the threads become free again',
+      holds: (end) =>
+        end.metrics.threadsInUseMax === THREADS && end.nodes.breaker?.state === 'open' && busyThreads(end) <= 1,
+    },
+    { says: 'the pool stays full', set: { breaker: false }, holds: (end) => busyThreads(end) >= THREADS - 1 },
+  ],
+  [
+    {
+      says: 'keeps rejecting calls after the service has recovered',
+      holds: (end) => end.nodes.breaker?.state === 'open' && rejected(end) > 15,
+    },
+    { says: 'fewer calls are rejected', set: { waitDurationInOpenState: 1000 }, holds: (end) => rejected(end) < 10 },
+  ],
+  [
+    {
+      says: 'closes anyway, and reopens',
+      holds: ({ metrics }) => Number(metrics.opens) >= 2 && metrics.probesToService === 0,
+    },
+    {
+      says: 'far fewer calls reach the service',
+      set: { variant: 'consecutive' },
+      holds: (end, untouched) => errors(end) <= errors(untouched) / 2,
+    },
+  ],
+]
+
+const CRASH_MS = 3000
+
+export const answerChecks: AnswerChecks = [
+  [
+    { says: 'opens after 1.7 s', holds: ({ metrics }) => Math.abs(Number(metrics.closedMs) - CRASH_MS - 1700) < 5 },
+    { says: 'has forwarded 9 calls', holds: ({ metrics }) => metrics.failedByTimeout === 9 },
+  ],
+  [
+    {
+      says: 'the cycle repeats',
+      holds: ({ trace }) =>
+        [...trace].filter(
+          (event) => event.type === 'node.state' && event.previous === 'closed' && event.state === 'open',
+        ).length >= 3,
+    },
+  ],
+  [],
+]

@@ -1,0 +1,54 @@
+// What the lesson says about its figures, and about the runs that its answers link to.
+import type { AnswerChecks, FigureChecks } from '../../../pattern-api/lessonChecks.ts'
+import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { type IdempotenceTrace, isReplayed, isRequest } from '../protocol/trace.ts'
+import { balance, hasNewAddress, hasSucceeded, isDepositedOnce, isDepositedTwice } from './walkthroughs/measurements.ts'
+
+type End = RunInstant<IdempotenceTrace>
+
+const sentMessages = ({ trace }: End) =>
+  [...trace].flatMap((event) => (event.type === 'message.sent' ? event.message : []))
+
+const hasRetried = (end: End) => sentMessages(end).some(({ attempt }) => attempt === 2)
+const hasReplayed = (end: End) => sentMessages(end).some((message) => !isRequest(message) && isReplayed(message))
+const hasConflict = (end: End) => sentMessages(end).some(({ type }) => type === 'conflict')
+
+export const figureChecks: FigureChecks<IdempotenceTrace> = [
+  [{ says: 'Watch the balance', holds: (end) => isDepositedTwice(end) && hasSucceeded(end) }],
+  [
+    {
+      says: 'The retry writes the same address',
+      holds: (end) => hasRetried(end) && hasNewAddress(end),
+    },
+  ],
+  [
+    {
+      says: 'recognizes the retry’s key and adds nothing',
+      holds: (end) => hasReplayed(end) && isDepositedOnce(end),
+    },
+    { says: 'the deposit is made twice', set: { oneKey: false }, holds: isDepositedTwice },
+  ],
+  [
+    { says: 'both copies arrive before the key is stored', holds: isDepositedTwice },
+    {
+      says: 'the second is turned away',
+      set: { variant: 'together' },
+      holds: (end) => hasConflict(end) && isDepositedOnce(end),
+    },
+  ],
+]
+
+export const answerChecks: AnswerChecks = [
+  [
+    {
+      says: 'The response says €150',
+      holds: ({ trace }) => [...trace].findLast((event) => event.type === 'operation.completed')?.value === 150,
+    },
+    { says: 'the account holds €180', holds: (end) => balance(end) === 180 },
+  ],
+  [
+    { says: 'it applies the retry too', holds: isDepositedTwice },
+    { says: 'the deposit is made once', holds: (_, atomic) => isDepositedOnce(atomic) },
+  ],
+  [{ says: 'confirms both and adds only €50', holds: (end) => end.metrics.ok === 2 && isDepositedOnce(end) }],
+]
