@@ -1,10 +1,9 @@
 // The simplest things that can be put on a canvas: boxes, lines, icons and texts.
 import { line, pointRadial } from 'd3-shape'
-import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import type { Canvas, Paint, Shape, TextContent } from './canvas.ts'
 import { type Box, centreOf, moveBox, type Point, type Size, sizeOf } from './geometry.ts'
 import { type Hue, TEXT_STYLES, type TextStyle, textColour } from './style.ts'
-import { estimateTextWidth } from './textWidth.ts'
+import { estimateTextWidth, shortenToFit } from './textWidth.ts'
 
 /** Returns the outline of a rounded rectangle around the origin. A large radius gives a pill or a circle. */
 export function roundedPath({ width, height }: Size, radius: number): string {
@@ -82,10 +81,7 @@ export function textWidthOf(content: string, style: TextStyle): number {
 
 /** Shortens a user's text, with an ellipsis, until it is at most `width` px wide. */
 export function truncateText(content: string, style: TextStyle, width: number): string {
-  if (textWidthOf(content, style) <= width) return content
-  const letters = [...content]
-  const cutAfter = (count: number) => `${letters.slice(0, count).join('')}…`
-  return cutAfter(partitionPoint(letters.length - 1, (count) => textWidthOf(cutAfter(count + 1), style) > width))
+  return shortenToFit(content, (text) => textWidthOf(text, style) <= width)
 }
 
 /** Returns the box of a text whose anchor is at the origin. */

@@ -1,6 +1,8 @@
-// Estimates how wide a text is. Pictures are pure functions, so they cannot measure text in the DOM.
+// Estimates how wide a text is. Layouts are pure functions, the same in every browser and in tests, so they cannot
+// measure text in the DOM.
+import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 
-/** Approximate letter widths in em. The first match applies. */
+/** The widths of Inter's letters in em, on the generous side. The first match applies. */
 const LETTER_WIDTHS: readonly (readonly [RegExp, number])[] = [
   // Combining accents, joiners and skin tones.
   [/\p{Emoji_Modifier}|[\u0300-\u036f]|\u200d|\u2060/u, 0],
@@ -12,7 +14,7 @@ const LETTER_WIDTHS: readonly (readonly [RegExp, number])[] = [
   [/[\u202f]/, 0.13],
   [/[ijlI.,:;’'\s]/, 0.29],
   [/[frt()/-]/, 0.38],
-  [/[mwMW]/, 0.9],
+  [/[mwœMWŒ%@→…]/, 0.9],
   [/[A-Z0-9+=×]/, 0.68],
 ]
 
@@ -32,4 +34,12 @@ export function estimateTextWidth(text: string, size: number, bold = false): num
   let ems = 0
   for (const letter of text.replace(JOINED_PART, '')) ems += knownWidths.get(letter) ?? measureLetter(letter)
   return (bold ? 1.05 : 1) * (ems * size)
+}
+
+/** Shortens a text, with an ellipsis, until it fits. At worst, only the ellipsis is left. */
+export function shortenToFit(text: string, fits: (text: string) => boolean): string {
+  if (fits(text)) return text
+  const letters = [...text]
+  const cutAfter = (count: number) => `${letters.slice(0, count).join('').trimEnd()}…`
+  return cutAfter(partitionPoint(letters.length - 1, (count) => !fits(cutAfter(count + 1))))
 }

@@ -5,7 +5,8 @@ import type { ChartTransition, Statechart } from '../../sim/machine/statechart.t
 import type { Point } from '../geometry/boxes.ts'
 import { ICON_WIDTH, type LabelLine, type Labeller, labelSizeOf, type TransitionLabel } from './boxContent.ts'
 import { type ChartLayout, type PlacedEdge, type Rect, sourceBoxId } from './chartLayout.ts'
-import { textWidth, truncateText } from './measureText.ts'
+import { shortenToFit } from '../../drawing/canvas/textWidth.ts'
+import { textWidth } from './measureText.ts'
 
 export interface FloatingLabel extends Rect {
   readonly edge: PlacedEdge
@@ -102,10 +103,10 @@ function fitOnOneLine(labels: readonly TransitionLabel[], width: number) {
   const [label] = labels as [TransitionLabel]
   const omitted = labels.length - 1
   const maxWidth = width - ICON_WIDTH - 8 - (omitted > 0 ? textWidth('+99') + OVERFLOW_GAP : 0)
-  const trigger = truncateText(label.trigger, maxWidth)
+  const trigger = shortenToFit(label.trigger, (text) => textWidth(text) <= maxWidth)
   const remainingWidth = maxWidth - textWidth(`${trigger} `)
   const guard =
-    trigger === label.trigger && remainingWidth > MIN_GUARD_WIDTH ? truncateText(label.guard, remainingWidth) : ''
+    trigger === label.trigger && remainingWidth > MIN_GUARD_WIDTH ? shortenToFit(label.guard, (text) => textWidth(text) <= remainingWidth) : ''
   return { lines: [{ label, trigger, guard }], omitted }
 }
 

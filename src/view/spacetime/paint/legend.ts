@@ -11,7 +11,10 @@ import type { TraceIndex } from '../data/traceIndex.ts'
 import type { DiagramConfig } from '../diagramModel.ts'
 import type { SpaceTimeTexts } from '../texts.ts'
 import type { Palette } from './palette.ts'
-import { truncateText } from './truncateText.ts'
+import { shortenToFit } from '../../../drawing/canvas/textWidth.ts'
+
+/** An entry that would be cut to fewer characters than this, its ellipsis included, is left out. */
+const MIN_SHORTENED_LENGTH = 5
 
 export interface LegendEntry {
   /** An index in MESSAGE_TONES (a tone is a kind of message with its own colour and shape), or a causal relation. */
@@ -102,8 +105,9 @@ export function paintLegend(
   let left = x
   for (const { symbol, text: fullText } of entries) {
     const indent = symbol === 'concurrent' ? 0 : 14
-    const text = truncateText(context, fullText, x + maxWidth - left - indent)
-    if (text === '') return
+    const room = x + maxWidth - left - indent
+    const text = shortenToFit(fullText, (candidate) => context.measureText(candidate).width <= room)
+    if (text !== fullText && text.length < MIN_SHORTENED_LENGTH) return
     if (typeof symbol === 'string') CAUSALITY_SYMBOLS[symbol](context, palette, left + 2, y)
     else {
       context.fillStyle = palette.messages[symbol] as string

@@ -1,29 +1,12 @@
 // Estimates the size of text without the DOM, so that the layout is a pure function. All lengths are in px.
 import { least } from 'd3-array'
 import { TEXT_STYLES } from '../../../drawing/canvas/style.ts'
+import { estimateTextWidth } from '../../../drawing/canvas/textWidth.ts'
 import type { Size } from '../../geometry/boxes.ts'
 
-/** Upper bounds on the width of characters in semi-bold Inter, in em. */
-const CHAR_WIDTHS: readonly (readonly [chars: string, width: number])[] = [
-  [" \u00a0\u202fiîïjlI'’", 0.28],
-  ['.,:;·|!frt()', 0.4],
-  ['aàâcçeéèêksvxyz', 0.59],
-  ['bdghnoôpquùû', 0.63],
-  ['0123456789-×+−', 0.68],
-  ['mwœMW%→…', 1],
-]
-const WIDTH_BY_CHAR = new Map(CHAR_WIDTHS.flatMap(([chars, width]) => [...chars].map((char) => [char, width])))
-const OTHER_CHAR_WIDTH = 0.76
-
-/** Returns the width of the longest line. */
+/** Returns the width of the longest line, in semibold. */
 export function textWidth(lines: readonly string[], fontSize: number): number {
-  let longest = 0
-  for (const line of lines) {
-    let width = 0
-    for (const char of line) width += WIDTH_BY_CHAR.get(char) ?? OTHER_CHAR_WIDTH
-    longest = Math.max(longest, width)
-  }
-  return Math.ceil(longest * fontSize)
+  return Math.ceil(Math.max(0, ...lines.map((line) => estimateTextWidth(line, fontSize, true))))
 }
 
 /** Breaks a text at the separator that gives the narrowest two lines. A text without one stays on one line. */
