@@ -1,9 +1,10 @@
 // Records the README's pictures: an animation of three patterns as they play and of an explanation, and a page of a lesson.
 // The page's clock is stepped from frame to frame, so the animation does not depend on the machine's speed.
 import type { Browser, Page } from '@playwright/test'
+import { PNG } from 'pngjs'
+import { createGifWriter } from '../src/app/lab/exports/clip/gifWriter.ts'
 import { whyTexts } from '../src/app/lab/why/texts.ts'
 import { en } from '../src/app/ui/i18n/allTexts.ts'
-import { encodeGif, type GifFrame } from './gif.ts'
 
 /** Five of the browser's frames. */
 const FRAME_MS = 80
@@ -21,6 +22,11 @@ interface Shot {
   readonly durationMs: number
   /** Ends as soon as a claim is violated, on its sentence and then on its explanation. */
   readonly asksWhy?: true
+}
+
+interface GifFrame {
+  readonly png: Buffer
+  readonly durationMs: number
 }
 
 const SHOTS: readonly Shot[] = [
@@ -56,7 +62,9 @@ export async function recordDemo(browser: Browser, baseUrl: string, shots = SHOT
     if (asksWhy) frames.push(...(await askWhy(page)))
     await page.close()
   }
-  return encodeGif(frames)
+  const gif = createGifWriter()
+  for (const { png, durationMs } of frames) gif.add(PNG.sync.read(png), durationMs)
+  return gif.finish()
 }
 
 const whyButton = (page: Page) => page.getByRole('main').getByRole('button', { name: 'Why?' })

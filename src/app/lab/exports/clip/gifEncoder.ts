@@ -1,72 +1,11 @@
-// Encodes frames as a GIF that loops forever. A frame holds only the pixels that have changed, in a palette of its own.
-// That palette has their most frequent colours exactly, so that whatever moves leaves no trace on the background.
-import { GIFEncoder, nearestColorIndex } from 'gifenc'
 import { type Encoder, FRAME_FORMATS } from './encoder.ts'
-
-const TRANSPARENT_INDEX = 0
-const MAX_COLOURS = 255
-/** The disposal method that leaves a frame in place under the next one. */
-const KEEP_FRAME = 1
-
-interface IndexedFrame {
-  readonly indices: Uint8Array
-  readonly palette: number[][]
-  /** In ms. */
-  delay: number
-}
+import { createGifWriter } from './gifWriter.ts'
 
 export function createGifEncoder(): Encoder {
   const { width, height, framerate } = FRAME_FORMATS.gif
-  const gif = GIFEncoder()
-  let previous: Uint32Array | undefined
-  /** A frame is written once it is known how long it lasts. */
-  let pending: IndexedFrame | undefined
-
-  function writePending(): void {
-    if (!pending) return
-    const { indices, ...options } = pending
-    const overlay = { transparent: true, transparentIndex: TRANSPARENT_INDEX, dispose: KEEP_FRAME }
-    gif.writeFrame(indices, width, height, { ...options, ...overlay })
-  }
-
+  const gif = createGifWriter()
   return {
-    add(context) {
-      const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer)
-      const changes = indexChanges(pixels, previous)
-      previous = pixels
-      if (changes) {
-        writePending()
-        pending = { ...changes, delay: 0 }
-      }
-      if (pending) pending.delay += 1000 / framerate
-    },
-    finish() {
-      writePending()
-      gif.finish()
-      return new Blob([gif.bytes()], { type: 'image/gif' })
-    },
+    add: (context) => gif.add(context.getImageData(0, 0, width, height), 1000 / framerate),
+    finish: () => new Blob([gif.finish()], { type: 'image/gif' }),
   }
-}
-
-/** Returns null if no pixel has changed. A pixel's lowest byte is its red. */
-function indexChanges(pixels: Uint32Array, previous: Uint32Array | undefined): Omit<IndexedFrame, 'delay'> | null {
-  const positionsByColour = new Map<number, number[]>()
-  for (let position = 0; position < pixels.length; position++) {
-    const colour = pixels[position] as number
-    if (colour === previous?.[position]) continue
-    const positions = positionsByColour.get(colour)
-    if (positions) positions.push(position)
-    else positionsByColour.set(colour, [position])
-  }
-  if (positionsByColour.size === 0) return null
-  const ranked = [...positionsByColour]
-    .map(([colour, positions]) => ({ rgb: [colour & 255, (colour >> 8) & 255, (colour >> 16) & 255], positions }))
-    .sort((a, b) => b.positions.length - a.positions.length)
-  const colours = ranked.slice(0, MAX_COLOURS).map(({ rgb }) => rgb)
-  const indices = new Uint8Array(pixels.length)
-  for (const { rgb, positions } of ranked) {
-    const index = 1 + nearestColorIndex(colours, rgb)
-    for (const position of positions) indices[position] = index
-  }
-  return { indices, palette: [[0, 0, 0], ...colours] }
 }

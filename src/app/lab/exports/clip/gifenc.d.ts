@@ -1,4 +1,4 @@
-// gifenc ships without types. This declares the exports of its ES module that gifEncoder.ts uses.
+// gifenc ships without types. This declares the exports that gifWriter.ts uses.
 declare module 'gifenc' {
   export function nearestColorIndex(palette: number[][], colour: number[]): number
   export function GIFEncoder(): {
