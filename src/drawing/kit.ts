@@ -1,5 +1,6 @@
 // Everything that a picture is made of. A fold that also runs in the worker imports only types from here.
 // biome-ignore-all lint/performance/noBarrelFile: a picture imports the kit in one line.
+export { clamp } from '../sim/clamp.ts'
 export * from './canvas/canvas.ts'
 export * from './canvas/geometry.ts'
 export * from './canvas/hull.ts'

@@ -21,10 +21,6 @@ export type Side = 'above' | 'below' | 'left' | 'right'
 
 export const ORIGIN: Point = { x: 0, y: 0 }
 
-export function clamp(value: number, low: number, high: number): number {
-  return Math.max(low, Math.min(value, high))
-}
-
 export function boxAround({ x, y }: Point, { width, height }: Size): Box {
   return { left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2 }
 }

@@ -1,4 +1,6 @@
 // Rings that count: a timer is a ring that shrinks until it fires, and a tally is a ring of beads that fill up.
+
+import { clamp } from '../../sim/clamp.ts'
 import type { Canvas } from '../canvas/canvas.ts'
 import { addPoints, boxAround, ORIGIN, type Point } from '../canvas/geometry.ts'
 import { arcPath, circlePath, pointOnCircle } from '../canvas/primitives.ts'
@@ -24,7 +26,7 @@ interface Options {
 
 /** Returns the share of a timer, from 1 to 0, that is left at `t` (µs). */
 export function timeLeftOf({ set, due }: Countdown, t: number): number {
-  return Math.max(0, Math.min(1, (due - t) / (due - set || 1)))
+  return clamp((due - t) / (due - set || 1), 0, 1)
 }
 
 export function drawCountdown(canvas: Canvas, at: Point, countdown: Countdown, { t, radius, colour }: Options): void {

@@ -1,4 +1,6 @@
 // Texts that take room in a layout. Sentences belong in the caption, so these are names and a few words at most.
+
+import { clamp } from '../../sim/clamp.ts'
 import { drawText, textBoxOf } from '../canvas/primitives.ts'
 import type { Hue, TextStyle } from '../canvas/style.ts'
 import type { Part } from '../layout/part.ts'
@@ -61,5 +63,5 @@ export function introduction(text: string, sinceUs: number | undefined, options:
 export function opacityOfName({ t, pace, isPlaying }: Moment, sinceUs: number): number {
   if (!isPlaying) return 1
   const faded = (pace.seconds(sinceUs, t) - INTRODUCTION_S.shown) / INTRODUCTION_S.fading
-  return Math.min(1, Math.max(0, 1 - faded))
+  return clamp(1 - faded, 0, 1)
 }

@@ -2,6 +2,7 @@
 // beside each, wherever it covers nothing.
 import { cross, least, range, sort, sum } from 'd3-array'
 import { line } from 'd3-shape'
+import { clamp } from '../../sim/clamp.ts'
 import type { Mark } from '../../sim/violation.ts'
 import type { Language } from '../../text/localizedText.ts'
 import type { Canvas, Place } from '../canvas/canvas.ts'
@@ -9,7 +10,6 @@ import {
   type Box,
   boxAround,
   centreOf,
-  clamp,
   contains,
   distanceBetween,
   overlapOf,

@@ -1,5 +1,7 @@
 // The automatic playback speed. The key events divide a run into periods. Each period gets the time to read its caption,
 // and spends most of that time on messages in flight, so that the user can follow them.
+
+import { clamp } from '../../sim/clamp.ts'
 import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { Pace } from '../../view/frame.ts'
@@ -245,10 +247,6 @@ function slowedBy(pace: Pace, slowdown: number): Pace {
 
 function wallTimeAt({ t: from, wallS, speed }: Segment, t: number): number {
   return wallS + (t - from) / speed
-}
-
-export function clamp(value: number, low: number, high: number): number {
-  return Math.min(Math.max(value, low), high)
 }
 
 function sum(values: readonly number[]): number {

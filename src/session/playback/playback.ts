@@ -1,6 +1,7 @@
 // Playback: the position of the playhead and its speed. The playhead advances with wall-clock time, but never past what
 // has been simulated. React reads a throttled position from the store; drawings read every frame from `frames`.
 import { create, type StoreApi, type UseBoundStore } from 'zustand'
+import { clamp } from '../../sim/clamp.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import { type FrameSource, type Pace, roundUpTime } from '../../view/frame.ts'
 import { divergenceTime } from '../branches/runDiff.ts'
@@ -12,7 +13,7 @@ import { findStepTime } from './eventStepping.ts'
 import { createFramePublisher, nodeInterventionsOf } from './frames.ts'
 import type { Headline } from './headlines.ts'
 import { latestIntervention } from './latestEdit.ts'
-import { clamp, MAX_FRAME_MS } from './pace.ts'
+import { MAX_FRAME_MS } from './pace.ts'
 import type { Presentation } from './presentation.ts'
 
 interface PlaybackState {

@@ -2,6 +2,7 @@
 
 import { range } from 'd3-array'
 import { distanceBetween } from '../../drawing/canvas/geometry.ts'
+import { clamp } from '../../sim/clamp.ts'
 import type { Point } from './boxes.ts'
 import { edgeTowards, type NodeOutline, type Targets } from './targets.ts'
 
@@ -62,7 +63,7 @@ export function distanceToPolyline({ x, y }: Point, points: readonly Point[]): n
     const b = points[k] as Point
     const dx = b.x - a.x
     const dy = b.y - a.y
-    const fraction = Math.min(1, Math.max(0, ((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1)))
+    const fraction = clamp(((x - a.x) * dx + (y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1)
     nearest = Math.min(nearest, (a.x + fraction * dx - x) ** 2 + (a.y + fraction * dy - y) ** 2)
   }
   return Math.sqrt(nearest)

@@ -1,11 +1,11 @@
 // The layout of a small statechart has no space for labels. Instead, a few edges at a time get a floating label, placed
 // where it covers neither states nor other labels. All lengths are in px.
 import { pairs } from 'd3-array'
+import { shortenToFit } from '../../drawing/canvas/textWidth.ts'
 import type { ChartTransition, Statechart } from '../../sim/machine/statechart.ts'
 import type { Point } from '../geometry/boxes.ts'
 import { ICON_WIDTH, type LabelLine, type Labeller, labelSizeOf, type TransitionLabel } from './boxContent.ts'
 import { type ChartLayout, type PlacedEdge, type Rect, sourceBoxId } from './chartLayout.ts'
-import { shortenToFit } from '../../drawing/canvas/textWidth.ts'
 import { textWidth } from './measureText.ts'
 
 export interface FloatingLabel extends Rect {
@@ -106,7 +106,9 @@ function fitOnOneLine(labels: readonly TransitionLabel[], width: number) {
   const trigger = shortenToFit(label.trigger, (text) => textWidth(text) <= maxWidth)
   const remainingWidth = maxWidth - textWidth(`${trigger} `)
   const guard =
-    trigger === label.trigger && remainingWidth > MIN_GUARD_WIDTH ? shortenToFit(label.guard, (text) => textWidth(text) <= remainingWidth) : ''
+    trigger === label.trigger && remainingWidth > MIN_GUARD_WIDTH
+      ? shortenToFit(label.guard, (text) => textWidth(text) <= remainingWidth)
+      : ''
   return { lines: [{ label, trigger, guard }], omitted }
 }
 

@@ -2,6 +2,7 @@
 // readers can operate it: arrows step by trace event, Shift+arrows by one second, and Page Up and Page Down by a tenth
 // of the visible range.
 import { type KeyboardEvent, useEffect, useRef } from 'react'
+import { clamp } from '../../sim/clamp.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import { formatTime } from '../../text/axisTime.ts'
 import type { FrameSource } from '../frame.ts'
@@ -41,7 +42,7 @@ export function TimelinePlayhead(props: TimelinePlayheadProps) {
         const transform = `translateX(${Math.min(Math.max(x, -100), scale.width + 100)}px)`
         line.current.style.transform = transform
         knob.current.style.transform = transform
-        futureOverlay.current.style.transform = `scaleX(${1 - Math.min(Math.max(x / scale.width, 0), 1)})`
+        futureOverlay.current.style.transform = `scaleX(${1 - clamp(x / scale.width, 0, 1)})`
       }
       lastX = x
       // During playback the input is updated only once per second of simulated time. Each update forces a browser

@@ -1,6 +1,7 @@
 // The interface between the timeline and its body (lanes or charts). The body is the area below the intervention
 // markers and above the violation markers.
 import type { ReactNode, RefObject } from 'react'
+import { clamp } from '../../sim/clamp.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { nodeNamer } from '../../text/nodeNames.ts'
@@ -42,5 +43,5 @@ const GUTTER_PX = { padding: 12, min: 60, max: 180 }
 export function gutterWidthOf(topology: Topology, lang: Language): number {
   const nameOf = nodeNamer(topology, lang)
   const widest = Math.max(...topology.nodes.map(({ id }) => textWidth(nameOf(id))))
-  return Math.min(Math.max(widest + GUTTER_PX.padding, GUTTER_PX.min), GUTTER_PX.max)
+  return clamp(widest + GUTTER_PX.padding, GUTTER_PX.min, GUTTER_PX.max)
 }

@@ -1,5 +1,6 @@
 // Pointer and wheel gestures on the timeline: scrubbing, pinching, zooming with Ctrl+wheel, and horizontal panning.
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react'
+import { clamp } from '../../sim/clamp.ts'
 import { clampView, type TimeRange, type TimeScale, timeAt, zoomView } from './timeScale.ts'
 
 interface GestureOptions {
@@ -33,7 +34,7 @@ export function useTimelineGestures({ plot, scale, untilUs, onSeek, onViewChange
         event.preventDefault()
         const x = event.clientX - (plot.current?.getBoundingClientRect().left ?? 0)
         // Clamp the delta, because one notch of a mouse wheel is much larger than one step of a trackpad pinch.
-        const delta = Math.min(Math.max(event.deltaY * pxPerUnit, -40), 40)
+        const delta = clamp(event.deltaY * pxPerUnit, -40, 40)
         onViewChange(zoomView(scale, Math.exp(delta / 100), timeAt(scale, x), untilUs))
         return
       }

@@ -1,3 +1,5 @@
+import { clamp } from '../../../sim/clamp.ts'
+
 interface Size {
   readonly width: number
   readonly height: number
@@ -12,12 +14,11 @@ export function placePopover(
   popover: Size,
   viewport: Size,
 ): { readonly left: number; readonly top: number } {
-  const clamp = (position: number, max: number) => Math.max(MARGIN, Math.min(position, max))
   const maxTop = viewport.height - popover.height - MARGIN
   const below = anchor.bottom + MARGIN
   const above = anchor.top - MARGIN - popover.height
   return {
-    left: clamp(anchor.left, viewport.width - popover.width - MARGIN),
-    top: clamp(below > maxTop && above >= MARGIN ? above : below, maxTop),
+    left: clamp(anchor.left, MARGIN, viewport.width - popover.width - MARGIN),
+    top: clamp(below > maxTop && above >= MARGIN ? above : below, MARGIN, maxTop),
   }
 }

@@ -4,6 +4,7 @@ import { type CSSProperties, useMemo, useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { NodePositions, Step, Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { Side } from '../../../session/side.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Mark } from '../../../sim/violation.ts'
@@ -134,8 +135,8 @@ const MAX_SPARSE_NODES = 4
  */
 function normalScaleOf(width: number, height: number, isSparse: boolean): number {
   if (width === 0 || height === 0) return 1
-  if (isSparse) return Math.min(90, Math.max(36, Math.min(width / 13, height / 9))) / MAX_NODE_RADIUS
-  return Math.min(2, Math.max(1, Math.min(width / 760, height / 480)))
+  if (isSparse) return clamp(Math.min(width / 13, height / 9), 36, 90) / MAX_NODE_RADIUS
+  return clamp(Math.min(width / 760, height / 480), 1, 2)
 }
 
 /** Returns the CSS font size variables for projector mode. Node names are always at least as large as labels. */

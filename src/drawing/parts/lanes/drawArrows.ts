@@ -1,5 +1,6 @@
 // Draws the messages between lanes. Each is a slanting line, which grows behind its token until it arrives or is lost.
 import { range } from 'd3-array'
+import { clamp } from '../../../sim/clamp.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
 import type { Canvas } from '../../canvas/canvas.ts'
 import { type Box, boxAround, contains, ORIGIN, type Point, padBox, pointBetween } from '../../canvas/geometry.ts'
@@ -95,7 +96,7 @@ function trace(plot: Plot, lane: string, sent: number, t: number, end: Point): P
   const { left, unit, xOf, yOf, obstacleAt } = plot
   const start = { x: xOf(sent), y: yOf(lane) }
   const middle = pointBetween(start, end, 0.5)
-  const bend = Math.max(0, Math.min(1, (t - sent) / unit - 2))
+  const bend = clamp((t - sent) / unit - 2, 0, 1)
   const pull = 2 * bend * (xOf((sent + t) / 2) - middle.x)
   const control = { x: Math.max(start.x, Math.min(end.x, middle.x + pull)), y: middle.y }
   const segments = bend > 0 ? CURVE_SEGMENTS : 1

@@ -1,6 +1,7 @@
 // Maps virtual time (µs) to a distance along the lanes (px). The axis fills from the left, and then scrolls.
 import { max, sort } from 'd3-array'
 import { type ScaleLinear, scaleLinear } from 'd3-scale'
+import { clamp } from '../../../sim/clamp.ts'
 
 /** An axis that keeps the order of events, but shortens idle time and separates events that would touch. */
 export interface ElasticAxis {
@@ -36,7 +37,7 @@ export function createElasticScale(stops: readonly Stop[], options: ElasticOptio
   const lead = LEAD + (max(stops, ({ mark }) => mark?.width) ?? 0) / 2
   const positions = placeStops(sorted, options)
   const total = max(positions.values()) ?? 0
-  const stretch = Math.max(1, Math.min(MAX_STRETCH, (length - lead) / Math.max(1, total)))
+  const stretch = clamp((length - lead) / Math.max(1, total), 1, MAX_STRETCH)
   const offset = Math.min(lead, length - stretch * total)
   const xs = [...positions.values()].map((x) => offset + stretch * x)
   // Whatever is older than the first stop is off the left end.

@@ -4,6 +4,7 @@ import {
   boxAround,
   type Canvas,
   circlePath,
+  clamp,
   colourOf,
   drawText,
   drawWideCell,
@@ -85,7 +86,7 @@ function drawHook(canvas: Canvas, at: Point, token: Token, reach: number): void 
 
 export function tileRow(row: Row): Part {
   const room = row.width - 2 * MARGIN
-  const pitch = Math.max(PITCH.min, Math.min(PITCH.max, room / row.longest))
+  const pitch = clamp(room / row.longest, PITCH.min, PITCH.max)
   const [start, end] = windowOf(row, room / pitch)
   const shown = row.slots.slice(start, end)
   const extent = boxAround(ORIGIN, { width: row.width, height: HEIGHT.hook + HEIGHT.tile + HEIGHT.label + 2 })

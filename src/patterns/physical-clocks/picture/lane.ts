@@ -5,6 +5,7 @@ import {
   boxAround,
   type Canvas,
   circlePath,
+  clamp,
   DASHES,
   distanceBetween,
   drawText,
@@ -72,7 +73,7 @@ export function lane(props: Props, node: string, hasNames: boolean): Part {
         const canvas = parent.identified(`lane ${node}`)
         const end = axes.point(at, (room.names + length - room.number) / 2)
         const pointOf = (t: number, error: number) =>
-          axes.point(end, ((t - props.t) / span) * length, unitsPerMs * Math.max(-RANGE_MS, Math.min(error, RANGE_MS)))
+          axes.point(end, ((t - props.t) / span) * length, unitsPerMs * clamp(error, -RANGE_MS, RANGE_MS))
         const plot = { canvas, isTall, lang: props.lang, pointOf }
         const path = roundedPath(sizeOf(axes.extent(length, width)), RADIUS.cell)
         canvas.add('lane', { layer: 'link', ...axes.point(end, -length / 2), path, fill: EMPTY_COLOUR, opacity: 0.45 })

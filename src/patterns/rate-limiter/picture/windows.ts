@@ -1,5 +1,6 @@
 // The admitted requests on a time axis that is two windows long. The shaded window holds those that the limiter counts.
 import {
+  clamp,
   drawText,
   drawToken,
   lengthIn,
@@ -22,7 +23,7 @@ export function windows({ entries, count, limit, now, from, windowUs, boundary }
   return (context) => {
     const pitch = lengthIn(context, 16)
     const width = COLUMNS_PER_WINDOW * pitch
-    const height = (Math.min(ROWS.max, Math.max(ROWS.min, limit)) + 0.5) * pitch
+    const height = (clamp(limit, ROWS.min, ROWS.max) + 0.5) * pitch
     return {
       extent: { left: -width - pitch / 2, right: width + pitch / 2, top: -height - 22, bottom: 8 },
       draw(at, canvas) {

@@ -3,6 +3,7 @@
 import { range } from 'd3-array'
 import {
   centred,
+  clamp,
   column,
   type Form,
   figure,
@@ -65,7 +66,7 @@ const TEXTS = {
 /** Averaged over the rate window. */
 function attemptsPerSecond({ folded, t }: Props): number {
   const attempts = folded.counts.recentAttempts.values().filter((sent) => sent.t > t - RATE_WINDOW_S * US_PER_S)
-  return Math.round(attempts.length / Math.max(1, Math.min(RATE_WINDOW_S, t / US_PER_S)))
+  return Math.round(attempts.length / clamp(t / US_PER_S, 1, RATE_WINDOW_S))
 }
 
 function client(props: Props): Part {

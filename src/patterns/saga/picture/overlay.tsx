@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { BoardProps, StageOverlay } from '../../../pattern-api/drawing.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { STATUS_STYLES, STEP_LABELS } from '../content/labels.ts'
 import type { SagaSettings } from '../parameters.ts'
@@ -109,8 +110,7 @@ function SagaRow({ row: { saga, state, cells }, lang, showsStatus, showsLabels }
 function boardHeight(stage: number): number {
   return (
     HEADER_HEIGHT +
-    ROW_HEIGHT *
-      Math.min(MAX_ROWS, Math.max(MIN_ROWS, Math.floor((stage - NETWORK_HEIGHT - HEADER_HEIGHT) / ROW_HEIGHT)))
+    ROW_HEIGHT * clamp(Math.floor((stage - NETWORK_HEIGHT - HEADER_HEIGHT) / ROW_HEIGHT), MIN_ROWS, MAX_ROWS)
   )
 }
 

@@ -7,6 +7,7 @@ import {
   type Context,
   centreOf,
   circlePath,
+  clamp,
   colourOf,
   DASHES,
   drawBox,
@@ -77,8 +78,7 @@ export function timeline(spans: readonly Span[], period: Period, hasAxis: boolea
       extent: padBox(bars, SPACE.text, 0),
       draw(at, canvas) {
         const box = moveBox(bars, at)
-        const xOf = (us: number) =>
-          box.left + size.width * Math.max(0, Math.min(1, (us - period.from) / (period.to - period.from)))
+        const xOf = (us: number) => box.left + size.width * clamp((us - period.from) / (period.to - period.from), 0, 1)
         const lane = { moment, box, xOf }
         const visible = spans.filter(({ to = moment.t }) => to > period.from)
         drawBox(canvas, 'lane', box, { layer: 'link', radius: RADIUS.cell, fill: EMPTY_COLOUR, opacity: 0.5 })

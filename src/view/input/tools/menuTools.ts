@@ -1,4 +1,6 @@
 // Decides which tools the toolbar shows, and which go in its overflow menu.
+
+import { clamp } from '../../../sim/clamp.ts'
 import { TOOLS, type ToolKind } from './tools.ts'
 
 /** The fault tools that get a place in the bar, from the first to the last to get one. */
@@ -9,7 +11,7 @@ const TOOL_PX = 72
 
 /** Returns the tools that go in the overflow menu of a toolbar `width` px wide. Disabled tools give up their place. */
 export function menuToolsFor(width: number, isEnabled: (kind: ToolKind) => boolean): readonly ToolKind[] {
-  const places = Math.min(Math.max(Math.floor((width - BASE_PX) / TOOL_PX), 1), COMMON_TOOLS.length)
+  const places = clamp(Math.floor((width - BASE_PX) / TOOL_PX), 1, COMMON_TOOLS.length)
   const candidates = new Set([...COMMON_TOOLS, ...TOOLS.filter((kind) => kind !== 'select' && kind !== 'heal')])
   const inBar = [...candidates].filter(isEnabled).slice(0, places)
   return TOOLS.filter((kind) => kind !== 'select' && !inBar.includes(kind))

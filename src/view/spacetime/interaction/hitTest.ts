@@ -1,4 +1,6 @@
 // Finds what is under the pointer in the diagram: a message, an event on a lane, or just a lane.
+
+import { clamp } from '../../../sim/clamp.ts'
 import { partitionPoint } from '../../../sim/replay/partitionPoint.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type TimeScale, xOf } from '../../timeline/timeScale.ts'
@@ -71,7 +73,7 @@ function findNearestMessage(
 function distanceTo({ x1, y1, x2, y2 }: Line, x: number, y: number): number {
   const dx = x2 - x1
   const dy = y2 - y1
-  const fraction = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)))
+  const fraction = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1)
   return Math.hypot(x1 + fraction * dx - x, y1 + fraction * dy - y)
 }
 

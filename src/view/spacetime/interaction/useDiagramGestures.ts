@@ -4,6 +4,7 @@
 import { pointer, pointers, select } from 'd3-selection'
 import { type D3ZoomEvent, type ZoomTransform, zoom } from 'd3-zoom'
 import { type MouseEvent, type PointerEvent, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
+import { clamp } from '../../../sim/clamp.ts'
 import type { TimeRange } from '../../timeline/timeScale.ts'
 import type { Controller } from '../controller.ts'
 import type { Hit } from './hitTest.ts'
@@ -89,7 +90,7 @@ export function useDiagramGestures(options: GestureOptions) {
     event.preventDefault()
     // Browsers report a trackpad pinch as a wheel event with `ctrlKey` set.
     if (event.ctrlKey || event.metaKey || !(isHorizontal || canScroll)) {
-      const delta = Math.min(Math.max(event.deltaY * pxPerUnit, -60), 60)
+      const delta = clamp(event.deltaY * pxPerUnit, -60, 60)
       controller.current?.zoom(Math.exp(delta / 160), pointer(event)[0])
     } else if (isHorizontal) controller.current?.pan(-(event.deltaX || event.deltaY) * pxPerUnit, 0)
     else controller.current?.pan(0, -event.deltaY * pxPerUnit)

@@ -1,6 +1,7 @@
 // The legend below the diagram. It lists the visible message types by tone or, while causality is highlighted, explains
 // the underlines that mark the causal past and future on the lanes.
 
+import { shortenToFit } from '../../../drawing/canvas/textWidth.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import { messageLabel } from '../../../text/messageNames.ts'
 import { MESSAGE_TONES } from '../../colours.ts'
@@ -11,7 +12,6 @@ import type { TraceIndex } from '../data/traceIndex.ts'
 import type { DiagramConfig } from '../diagramModel.ts'
 import type { SpaceTimeTexts } from '../texts.ts'
 import type { Palette } from './palette.ts'
-import { shortenToFit } from '../../../drawing/canvas/textWidth.ts'
 
 /** An entry that would be cut to fewer characters than this, its ellipsis included, is left out. */
 const MIN_SHORTENED_LENGTH = 5

@@ -1,5 +1,6 @@
 // Paints each client operation as a bar from invocation to completion, with end caps, in the colour of its outcome.
 
+import { clamp } from '../../../sim/clamp.ts'
 import { lastIndexAt, type OperationBar } from '../../timeline/lanes/lanes.ts'
 import { stackRows } from '../../timeline/overlap.ts'
 import { type TimeScale, xOf } from '../../timeline/timeScale.ts'
@@ -36,7 +37,7 @@ function paintBars(
   const spans = bars.map(({ t, end }) => ({ from: t, to: end?.t ?? data.frontierUs }))
   const rows = stackRows(spans)
   const rowCount = Math.min(MAX_ROWS, 1 + rows.reduce((max, row) => Math.max(max, row), 0))
-  const height = Math.max(3, Math.min(7, (thick + 8) / rowCount - 1.5))
+  const height = clamp((thick + 8) / rowCount - 1.5, 3, 7)
   const top = laneCentreY(layout, lane) - ((height + 1.5) * rowCount - 1.5) / 2
   bars.forEach((bar, k) => {
     const { from, to } = spans[k] as (typeof spans)[number]

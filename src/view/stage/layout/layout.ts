@@ -4,6 +4,7 @@
 import { cross, sort } from 'd3-array'
 import { TEXT_STYLES } from '../../../drawing/canvas/style.ts'
 import type { NodePositions } from '../../../pattern-api/walkthrough.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { NameOf } from '../../../text/nodeNames.ts'
 import { type Box, isInside, pad, type Size } from '../../geometry/boxes.ts'
@@ -99,7 +100,7 @@ function fitOrEnlarge(topology: Topology, unplaced: readonly UnplacedNode[], lab
   const neighbours = neighboursOf(topology)
   const styles = NODE_STYLES.filter((style) => appliesTo(style, unplaced))
   while (true) {
-    const margin = Math.min(MARGIN.max, Math.max(MARGIN.min, MARGIN.share * Math.min(area.width, area.height)))
+    const margin = clamp(MARGIN.share * Math.min(area.width, area.height), MARGIN.min, MARGIN.max)
     const inner = pad(area, -margin)
     const candidates = cross(styles, arrangementsOf(topology, unplaced, area))
     for (const [style, { place }] of sort(candidates, ([a, b]) => a.cost + b.cost)) {

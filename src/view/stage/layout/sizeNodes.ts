@@ -2,6 +2,7 @@
 import { NODE_SIZE, RADIUS, SPACE, TEXT_STYLES } from '../../../drawing/canvas/style.ts'
 import { CROWN_SIZE } from '../../../drawing/parts/node.ts'
 import type { NodeKind } from '../../../pattern-api/role.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import type { Size } from '../../geometry/boxes.ts'
 import type { PlacedNode } from './geometry.ts'
 import type { NodeStyle } from './styles.ts'
@@ -70,7 +71,7 @@ export function sizeNode(source: UnplacedNode, style: NodeStyle, fontSize: numbe
     labelSide: 'below',
     glyphScale: glyph ? style.glyphScale : null,
     upright: false,
-    crownSize: source.canLead ? Math.min(CROWN_SIZE, Math.max(10, radius - 2)) : 0,
+    crownSize: source.canLead ? clamp(radius - 2, 10, CROWN_SIZE) : 0,
     tagSize: hasTag && tag ? tag : null,
     minLabel: hasLabel ? minLabelOf(source, style, fontSize) : null,
   }

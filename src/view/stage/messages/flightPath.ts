@@ -1,6 +1,7 @@
 // The geometry of a message's flight, and the fading of a lost message. Each path curves
 // to the left of its direction of travel, so that requests and responses on the same link do not overlap.
 import { distanceBetween } from '../../../drawing/canvas/geometry.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
 import { curveBetween, leftOfMiddle } from '../../geometry/curves.ts'
 import type { NodeOutline } from '../../geometry/targets.ts'
@@ -86,5 +87,5 @@ export function fadeProgress(seconds: number): number {
 }
 
 export function fadeOpacity(progress: number): number {
-  return Math.min(1, Math.max(0, 2 * (1 - progress)))
+  return clamp(2 * (1 - progress), 0, 1)
 }

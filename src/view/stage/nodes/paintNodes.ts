@@ -5,6 +5,7 @@ import { faultToneOf, nodePaintOf, notableToneOf, ROUTINE_TONES } from '../../..
 import { type Hue, textColour } from '../../../drawing/canvas/style.ts'
 import type { FaultTag } from '../../../drawing/moment.ts'
 import type { Tone } from '../../../pattern-api/role.ts'
+import { clamp } from '../../../sim/clamp.ts'
 import type { Faults } from '../../../sim/interventions/activeFaults.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
@@ -188,8 +189,7 @@ function updateAttribute(element: Element, name: string, value: string): void {
 function paintArc(view: NodeView, node: NodeSnapshot, t: number, reducedMotion: boolean): void {
   if (!view.arc) return
   const timer = isAlive(node.status) ? node.timers[ARC_TIMER] : undefined
-  const remaining =
-    timer && timer.due > timer.set ? Math.min(1, Math.max(0, (timer.due - t) / (timer.due - timer.set))) : 0
+  const remaining = timer && timer.due > timer.set ? clamp((timer.due - t) / (timer.due - timer.set), 0, 1) : 0
   const displayed = reducedMotion ? Math.ceil(remaining * 12) / 12 : remaining
   const dash = displayed === 0 ? '0 1' : `${displayed.toFixed(4)} 1`
   if (dash === view.arcDash) return

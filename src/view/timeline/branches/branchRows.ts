@@ -1,4 +1,5 @@
 // Lays out the branch tree on the time axis: one row per branch, from its fork to its end.
+import { clamp } from '../../../sim/clamp.ts'
 
 export interface BranchSpan {
   readonly id: number
@@ -47,7 +48,7 @@ const BEND_PX = 6
 
 export function branchX({ untilUs, width }: BranchScale, t: number): number {
   // `|| 0` replaces the NaN that results when `t` and `untilUs` are both 0.
-  return PADDING_PX + (Math.min(Math.max(t / untilUs, 0), 1) || 0) * (width - 2 * PADDING_PX)
+  return PADDING_PX + (clamp(t / untilUs, 0, 1) || 0) * (width - 2 * PADDING_PX)
 }
 
 export function branchY({ rowPx }: BranchScale, row: number): number {

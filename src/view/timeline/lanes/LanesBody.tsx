@@ -1,6 +1,7 @@
 // The timeline body that shows one named lane per node, with a tooltip for whatever is under the pointer.
 
 import { useRef } from 'react'
+import { clamp } from '../../../sim/clamp.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { Wording } from '../../../sim/interventions/wording/wording.ts'
 import type { Topology } from '../../../sim/model.ts'
@@ -36,7 +37,7 @@ export function createLanesBody({ topology, roleStyles, clientRoles, ...rest }: 
     stateStyles: roleStyles[role]?.states ?? {},
   }))
   const laneHeightFor = (available: number) =>
-    Math.min(Math.max(Math.floor(available / rows.length), LANE_HEIGHT_PX.min), LANE_HEIGHT_PX.max)
+    clamp(Math.floor(available / rows.length), LANE_HEIGHT_PX.min, LANE_HEIGHT_PX.max)
   const gutter = gutterWidthOf(topology, lang)
   return {
     gutter,

@@ -3,6 +3,7 @@
 import { Handle, type NodeProps, Position, useConnection, useViewport } from '@xyflow/react'
 import { componentPlace } from '../../../../designer/document/guesses.ts'
 import { connect } from '../../../../designer/editing/connections.ts'
+import { clamp } from '../../../../sim/clamp.ts'
 import { Icon } from '../../../../view/icons.tsx'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
 import { guessPrefix } from '../../settings/guessMarks.tsx'
@@ -14,8 +15,7 @@ import { canvasTexts } from './texts.ts'
 /** Names grow as the view zooms out, to keep a readable size on screen for as long as they fit between the rows. */
 const NAME_SIZE = { usual: 15, max: 22, onScreen: 11 }
 
-const nameSizeAt = (zoom: number): number =>
-  Math.min(NAME_SIZE.max, Math.max(NAME_SIZE.usual, Math.ceil(NAME_SIZE.onScreen / zoom)))
+const nameSizeAt = (zoom: number): number => clamp(Math.ceil(NAME_SIZE.onScreen / zoom), NAME_SIZE.usual, NAME_SIZE.max)
 
 export function Box({ id, selected, data: { design, component, label } }: NodeProps<BoxNode>) {
   const t = useTexts(canvasTexts)
