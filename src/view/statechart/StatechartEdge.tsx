@@ -1,8 +1,9 @@
 // Draws an edge of a statechart and its label, which is either part of the layout or floats over it.
+import { curveBumpY, line } from 'd3-shape'
 import { useContext } from 'react'
 import type { Tone } from '../../pattern-api/role.ts'
+import type { Point } from '../geometry/boxes.ts'
 import type { PlacedEdge } from './chartLayout.ts'
-import { arrowheadPath, edgePath } from './edgePaths.ts'
 import type { FloatingLabel } from './floatingLabels.ts'
 import { LINE_HEIGHT } from './measureText.ts'
 import styles from './Statechart.module.css'
@@ -82,4 +83,21 @@ export function FloatingEdgeLabel({
       )}
     </g>
   )
+}
+
+const smoothLine = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).curve(curveBumpY)
+
+/** Returns a smooth curve through the points that is vertical at each of them. */
+function edgePath(points: readonly Point[]): string {
+  return smoothLine(points) ?? ''
+}
+
+/** Returns an arrowhead whose tip is at the last point. */
+function arrowheadPath(points: readonly Point[]): string {
+  const [before, tip] = points.slice(-2) as [Point, Point]
+  const back = tip.y > before.y ? -8 : 8
+  return `M${tip.x} ${tip.y}l-4.5 ${back}h9z`
 }

@@ -1,19 +1,24 @@
 // The button that checks a design, then the result of each seed. A solution gets its debrief and the link to hand in.
 import { useRef } from 'react'
+import { designChallengeLink } from '../../../designer/challenges/cards.ts'
 import { type DesignChallenge, SEEDS } from '../../../designer/challenges/challenge.ts'
+import { challengeAfter } from '../../../designer/challenges/registry.ts'
 import type { Design } from '../../../designer/design.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { DESIGN_ID } from '../../../runs/designOfRun.ts'
+import { challengeKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
 import shared from '../../learn/challenges/Challenge.module.css'
 import { OutcomePill } from '../../learn/challenges/OutcomePill.tsx'
 import { SolutionLink } from '../../learn/challenges/SolutionLink.tsx'
 import { challengeTexts } from '../../learn/challenges/texts.ts'
+import { useProgress } from '../../learn/progress/progressStore.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { outageLink } from '../outages/outageLink.ts'
 import { watchSeed } from './attempt.ts'
 import css from './DesignChallenge.module.css'
-import { NextChallengeLink } from './NextChallengeLink.tsx'
 import { designChallengeTexts } from './texts.ts'
 import { type Check, useCheck } from './useCheck.ts'
 
@@ -102,4 +107,17 @@ function Outcome({ check }: { readonly check: Check }) {
       )
     }
   }
+}
+
+/** Leads on from a solved challenge. An outage starts with its story. */
+function NextChallengeLink({ solvedId }: { readonly solvedId: string }) {
+  const texts = useTexts(challengeTexts)
+  const text = useText()
+  const done = useProgress(({ progress }) => progress.done)
+  const { id, title, isOutage } = challengeAfter(solvedId, (other) => challengeKey(DESIGN_ID, other) in done)
+  return (
+    <a className={controls.link} href={isOutage ? outageLink(id) : designChallengeLink(id)}>
+      {texts.next(text(title))}
+    </a>
+  )
 }

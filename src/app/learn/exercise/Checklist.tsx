@@ -5,7 +5,8 @@ import { listChecks } from '../../../exercises/checks.ts'
 import type { LoadedExercise } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import type { Check } from '../../../runs/grading/answer.ts'
+import type { Check, CheckFailure } from '../../../runs/grading/answer.ts'
+import { type Cap, describeCap } from '../../../runs/grading/cap.ts'
 import { TOO_SLOW_TO_JUDGE } from '../../../runs/grading/gradeResult.ts'
 import { type Marking, markChecks } from '../../../runs/grading/mark.ts'
 import { useSession } from '../../../session/store.ts'
@@ -18,13 +19,12 @@ import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
-import { CapNotice } from './CapNotice.tsx'
 import css from './Checklist.module.css'
 import { hasPassed, restartChecks, useChecks } from './checkStore.ts'
 import { LevelTable } from './LevelTable.tsx'
 import { openExercise } from './openExercise.ts'
 import { Reason, RequirementList } from './RequirementList.tsx'
-import { useShownFailure, watchCheck } from './showCheck.ts'
+import { showFailure, useShownFailure, watchCheck } from './showCheck.ts'
 import { exerciseTexts } from './texts.ts'
 import { WatchButton } from './WatchButton.tsx'
 
@@ -182,5 +182,19 @@ function Success({ pattern, run }: { readonly pattern: Pattern; readonly run: Ru
       </button>
       {link?.tooLong && <p>{texts.linkTooLong}</p>}
     </div>
+  )
+}
+
+/** Says why the mark is lower than the sum of the points, and offers the run that breaks the central guarantee. */
+function CapNotice({ cap }: { readonly cap: Cap<CheckFailure> }) {
+  const text = useText()
+  const texts = useTexts(exerciseTexts)
+  return (
+    <p className={css.reason}>
+      {text(describeCap(cap))}{' '}
+      <button type="button" className={controls.link} onClick={() => void showFailure(cap.failure)}>
+        {texts.showFailure}
+      </button>
+    </p>
   )
 }

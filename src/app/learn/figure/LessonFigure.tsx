@@ -1,11 +1,14 @@
 // A live figure: a stretch of a real run, with one or two controls. It takes its final size before anything has loaded.
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
+import type { Picture } from '../../../drawing/picture.ts'
 import { clipOf, UNTOUCHED } from '../../../runs/figures/figure.ts'
 import { parseFigureSpec } from '../../../runs/figures/figureSpec.ts'
+import type { Side } from '../../../session/side.ts'
+import area from '../../display/picture/PictureArea.module.css'
+import { SidePicture } from '../../display/picture/SidePicture.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
-import { ClipPicture } from './ClipPicture.tsx'
 import css from './Figure.module.css'
 import { FigureBar } from './FigureBar.tsx'
 import { Scrubber } from './Scrubber.tsx'
@@ -86,5 +89,27 @@ function LiveFigure({ patternId, spec: specText, description }: Props) {
         {outcome && texts.outcome(outcome)}
       </p>
     </figure>
+  )
+}
+
+interface ClipPictureProps {
+  readonly side: Side
+  readonly picture: Picture<unknown>
+  readonly hidden?: readonly string[]
+  readonly highlighted?: readonly string[]
+}
+
+/** Fills its parent, which must be positioned and have a height. */
+function ClipPicture({ side, picture, hidden, highlighted = [] }: ClipPictureProps) {
+  return (
+    <div className={area.plainArea}>
+      <SidePicture
+        side={side}
+        picture={picture}
+        hidden={hidden}
+        highlighted={highlighted}
+        selectedPart={highlighted[0]}
+      />
+    </div>
   )
 }

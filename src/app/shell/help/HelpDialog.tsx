@@ -1,13 +1,14 @@
 // Lists all keyboard shortcuts, followed by a button that opens the homework guide and a link to the licences.
-import { Fragment } from 'react'
+import { Fragment, useState } from 'react'
 import { HomeworkButton } from '../../teach/homework/HomeworkButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
-import { useMessages } from '../../ui/i18n/messages.ts'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { characterKeys } from '../../ui/state/characterKeys.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
-import { CharacterKeysSwitch } from './CharacterKeysSwitch.tsx'
 import css from './Help.module.css'
 import { listShortcuts } from './shortcuts.ts'
+import { shortcutTexts } from './shortcutTexts.ts'
 
 export function HelpDialog() {
   const m = useMessages()
@@ -47,5 +48,27 @@ export function HelpDialog() {
         </a>
       </p>
     </Dialog>
+  )
+}
+
+function CharacterKeysSwitch() {
+  const texts = useTexts(shortcutTexts)
+  const [{ enabled }, setChoice] = useState(characterKeys.read)
+  const toggle = () => {
+    characterKeys.update(() => ({ enabled: !enabled }))
+    setChoice(characterKeys.read())
+  }
+  return (
+    <label className={css.characterKeys}>
+      <input
+        type="checkbox"
+        role="switch"
+        className={controls.switch}
+        checked={enabled}
+        aria-checked={enabled}
+        onChange={toggle}
+      />
+      {texts.characterKeys}
+    </label>
   )
 }

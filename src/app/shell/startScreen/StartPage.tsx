@@ -11,6 +11,7 @@ import {
 } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { loadAllTerms } from '../../learn/glossary/loadGlossary.ts'
 import { CoursePlans } from '../../teach/plans/CoursePlans.tsx'
 import { useHash } from '../../ui/browser/useHash.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -23,20 +24,43 @@ import { Notices } from '../../ui/notices/Notices.tsx'
 import { useSaveOffline } from '../../ui/offline/useSaveOffline.ts'
 import { openDialog, select, useUiStore } from '../../ui/state/uiStore.ts'
 import { Dialogs } from '../dialogs/Dialogs.tsx'
+import { lazyScreen } from '../loading/lazyScreen.tsx'
 import { DropTarget } from '../open/DropTarget.tsx'
 import { useShortcuts } from '../shortcuts/useShortcuts.ts'
 import { Logo } from '../topBar/Logo.tsx'
 import { ThemeSwitch } from '../topBar/ThemeSwitch.tsx'
 import { Catalogue, LessonList } from './Catalogue.tsx'
 import { Footer } from './Footer.tsx'
-import { LazyDesignerHome } from './LazyDesignerHome.tsx'
-import { LazyGlossaryPage } from './LazyGlossaryPage.tsx'
-import { LazyMarkingPage } from './LazyMarkingPage.tsx'
-import { LazyStatementPage } from './LazyStatementPage.tsx'
 import css from './StartPage.module.css'
 import { TeacherTools } from './TeacherTools.tsx'
 import { useStartTexts } from './texts.ts'
 import { Welcome } from './Welcome.tsx'
+
+/** The designer is large, so it is not preloaded with the other screens. */
+const LazyDesignerHome = lazyScreen(async () => (await import('../../design/home/DesignerHome.tsx')).DesignerHome, {
+  preload: false,
+})
+
+/** The glossary page, downloaded together with all the terms. It is too large to preload with the other screens. */
+const LazyGlossaryPage = lazyScreen(
+  async () => {
+    const [{ GlossaryPage }, terms] = await Promise.all([
+      import('../../learn/glossary/GlossaryPage.tsx'),
+      loadAllTerms(),
+    ])
+    return () => <GlossaryPage terms={terms} />
+  },
+  { preload: false },
+)
+
+/** Only teachers need the marking page, so it is not preloaded with the other screens. */
+const LazyMarkingPage = lazyScreen(async () => (await import('../../teach/marking/MarkingPage.tsx')).MarkingPage, {
+  preload: false,
+})
+
+const LazyStatementPage = lazyScreen(async () => (await import('./StatementPage.tsx')).StatementPage, {
+  preload: false,
+})
 
 const ProjectedCover = lazyComponent(
   async () => (await import('../../teach/projector/ProjectedCover.tsx')).ProjectedCover,

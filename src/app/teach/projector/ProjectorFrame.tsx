@@ -1,6 +1,7 @@
 // The layout of every projected slide: a headline, a drawing, an optional question or task, and the time strip. The buttons
 // only appear when the pointer moves.
 import type { ReactNode } from 'react'
+import { Icon } from '../../../view/icons.tsx'
 import { useFollowedPart } from '../../learn/course/followedPart.ts'
 import { TimeStrip } from '../../learn/walkthrough/timeStrip/TimeStrip.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
@@ -8,7 +9,6 @@ import { Notices } from '../../ui/notices/Notices.tsx'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { ClickerKeys } from './ClickerKeys.tsx'
 import { goToNextSlide, goToPreviousSlide } from './clicker.ts'
-import { ProjectorButton } from './ProjectorButton.tsx'
 import css from './ProjectorFrame.module.css'
 import { closeProjector, useCloseOnFullscreenExit } from './projectorMode.ts'
 import { usePointerMoved } from './usePointerMoved.ts'
@@ -85,5 +85,20 @@ export function ProjectorFrame(props: Props) {
         <ProjectorButton icon="close" label={m.projector.close} onClick={closeProjector} />
       </nav>
     </div>
+  )
+}
+
+interface ProjectorButtonProps {
+  readonly icon: 'chevronRight' | 'restart' | 'note' | 'close'
+  readonly label: string
+  readonly flipped?: boolean
+  onClick(): void
+}
+
+function ProjectorButton({ icon, label, flipped = false, onClick }: ProjectorButtonProps) {
+  return (
+    <button type="button" aria-label={label} title={label} data-flipped={flipped} onClick={onClick}>
+      <Icon name={icon} size={32} />
+    </button>
   )
 }

@@ -15,8 +15,17 @@ import { diagnostics } from './diagnostics.ts'
 import { eventMarks } from './eventMarks.ts'
 import { hangingIndent } from './hangingIndent.ts'
 import { hoverHelp } from './help.ts'
-import { FRENCH_PHRASES } from './phrases.ts'
 import { editorTheme } from './theme.ts'
+
+/** Translates CodeMirror's own phrases, which are mostly for screen readers. */
+const FRENCH_PHRASES: Readonly<Record<string, string>> = {
+  'Control character': 'Caractère de contrôle',
+  'Selection deleted': 'Sélection supprimée',
+  Completions: 'Suggestions',
+  Diagnostics: 'Problèmes',
+  'No diagnostics': 'Aucun problème',
+  close: 'fermer',
+}
 
 interface Options {
   readonly contract: Contract
