@@ -17,7 +17,7 @@ import { type Metrics, withOperationMetrics } from './metrics.ts'
 import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
 import type { Remedy } from './remedy.ts'
-import { findRoleMistake, type MessageStyle, type Role, RoleError } from './role.ts'
+import { type MessageStyle, type Role, RoleError } from './role.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
 export type Family = 'coordination' | 'resilience' | 'transactions' | 'messaging' | 'data' | 'replication' | 'edge'
@@ -245,6 +245,18 @@ function checkRoles({ card, roles }: Pick<Pattern, 'card' | 'roles'>): void {
     const mistake = findRoleMistake(role)
     if (mistake) throw new RoleError(`The role “${name}” of ${card.id} ${mistake}`)
   }
+}
+
+/** Says what a role lacks, if anything. The command line and the development server run code that was not type-checked. */
+function findRoleMistake({ machine, title, show, states, client }: Partial<Role> = {}): string | undefined {
+  if (!machine?.events)
+    return 'has no machine. Set `machine` to the result of `reducerMachine`, or to an XState machine.'
+  if (!title?.en || !title.fr) return "has no title. Add `title: { en: '…', fr: '…' }`."
+  if (typeof show !== 'function' || !states)
+    return 'needs a `show` function and `states`. Add them, or build the role with `defineRole`, which has defaults for both.'
+  if (client && !machine.events.some((type) => type === 'invoke' || type === '*'))
+    return 'has `client: true`, but ignores requests. Add an `invoke` handler to its machine, or remove `client`.'
+  return undefined
 }
 
 /** Returns the topology, if every node's role exists. The nodes depend on the settings, so this cannot be checked sooner. */

@@ -2,8 +2,7 @@
 // page, the command line and the library all receive plain text.
 import type { Model, NodeSpec } from '../sim/model.ts'
 import type { Settings } from '../sim/run.ts'
-import type { LocalizedText } from '../text/localizedText.ts'
-import { hasMentions, resolveMentions } from '../text/mentions.ts'
+import { resolveDeep, resolveMentions } from '../text/mentions.ts'
 import type { Captions } from './caption.ts'
 import { type Configurable, resolveSettings } from './settings.ts'
 
@@ -22,9 +21,6 @@ interface PatternWithMentions extends Configurable, Pick<Model, 'topology' | 'cl
   }[]
   captions(settings: Settings, variant: string): Captions
 }
-
-/** The nodes are only computed if a text mentions one. */
-type GetNodes = () => readonly Pick<NodeSpec, 'id' | 'name'>[]
 
 /**
  * Each text uses the names in the run that it belongs to. A walkthrough searches the runs of all its steps, and a claim
@@ -55,20 +51,4 @@ function resolveCaptions({ start, next }: Captions, nodes: readonly NodeSpec[]):
     next: (state, event, emit, id) =>
       next(state, event, (caption) => emit({ ...caption, says: resolveMentions(caption.says, { nodes }) }), id),
   }
-}
-
-/** Resolves every `LocalizedText` inside `value`. Parts without mentions keep their identity. */
-export function resolveDeep<T>(value: T, getNodes: GetNodes): T {
-  if (typeof value !== 'object' || value === null) return value
-  if (isLocalizedText(value)) return hasMentions(value) ? (resolveMentions(value, { nodes: getNodes() }) as T) : value
-  const changes = Object.entries(value).flatMap(([key, part]) => {
-    const resolved = resolveDeep(part, getNodes)
-    return Object.is(resolved, part) ? [] : [[key, resolved]]
-  })
-  if (changes.length === 0) return value
-  return Object.assign(Array.isArray(value) ? [...value] : { ...value }, Object.fromEntries(changes))
-}
-
-function isLocalizedText(value: object): value is LocalizedText {
-  return 'en' in value && typeof value.en === 'string' && 'fr' in value && typeof value.fr === 'string'
 }

@@ -155,15 +155,3 @@ export function defineRole<
 
 /** A mistake in a pattern's roles. Its message is for the pattern's author, in English. */
 export class RoleError extends Error {}
-
-/** Says what a role lacks, if anything. The command line and the development server run code that was not type-checked. */
-export function findRoleMistake({ machine, title, show, states, client }: Partial<Role> = {}): string | undefined {
-  if (!machine?.events)
-    return 'has no machine. Set `machine` to the result of `reducerMachine`, or to an XState machine.'
-  if (!title?.en || !title.fr) return "has no title. Add `title: { en: '…', fr: '…' }`."
-  if (typeof show !== 'function' || !states)
-    return 'needs a `show` function and `states`. Add them, or build the role with `defineRole`, which has defaults for both.'
-  if (client && !machine.events.some((type) => type === 'invoke' || type === '*'))
-    return 'has `client: true`, but ignores requests. Add an `invoke` handler to its machine, or remove `client`.'
-  return undefined
-}

@@ -43,7 +43,7 @@ export function mentionAll(ids: readonly string[], frenchPreposition?: 'de' | 'Ã
   return { en: joinWithAnd(mentions, 'en'), fr: joinWithAnd(french, 'fr') }
 }
 
-export function hasMentions({ en, fr }: LocalizedText): boolean {
+function hasMentions({ en, fr }: LocalizedText): boolean {
   return en.includes('@') || fr.includes('@')
 }
 
@@ -70,4 +70,23 @@ function resolveIn(text: string, topology: NamedNodes, lang: Language): string {
     return startsSentence ? startSentence(nameOf(id)) : nameOf(id)
   }
   return text.replace(MENTION, resolve)
+}
+
+/** The nodes are only computed if a text mentions one. */
+type GetNodes = () => NamedNodes['nodes']
+
+/** Resolves every `LocalizedText` inside `value`. Parts without mentions keep their identity. */
+export function resolveDeep<T>(value: T, getNodes: GetNodes): T {
+  if (typeof value !== 'object' || value === null) return value
+  if (isLocalizedText(value)) return hasMentions(value) ? (resolveMentions(value, { nodes: getNodes() }) as T) : value
+  const changes = Object.entries(value).flatMap(([key, part]) => {
+    const resolved = resolveDeep(part, getNodes)
+    return Object.is(resolved, part) ? [] : [[key, resolved]]
+  })
+  if (changes.length === 0) return value
+  return Object.assign(Array.isArray(value) ? [...value] : { ...value }, Object.fromEntries(changes))
+}
+
+function isLocalizedText(value: object): value is LocalizedText {
+  return 'en' in value && typeof value.en === 'string' && 'fr' in value && typeof value.fr === 'string'
 }

@@ -2,7 +2,6 @@
 
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { describeViolation } from '../../pattern-api/describeViolation.ts'
-import { resolveDeep } from '../../pattern-api/nodeMentions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'
 import { BUFFERED_EVENTS_MAX } from '../../sim/limits.ts'
@@ -11,6 +10,7 @@ import type { EventLookup } from '../../sim/replay/traceBuffer.ts'
 import type { Run } from '../../sim/run.ts'
 import type { ClaimViolated, TraceEvent } from '../../sim/trace.ts'
 import type { Account, EventOf, Violation } from '../../sim/violation.ts'
+import { resolveDeep } from '../../text/mentions.ts'
 
 type Setup = Pick<Run, 'variant' | 'parameters' | 'seed'>
 

@@ -2,7 +2,7 @@
 
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { formatShortValue } from '../../../sim/formatValue.ts'
-import { describeOperation } from '../../../sim/interventions/wording/describeRequest.ts'
+import { describeOperation } from '../../../sim/interventions/wording/describeOperation.ts'
 import { createWording, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { MessageSent, Operation, TraceEvent } from '../../../sim/trace.ts'

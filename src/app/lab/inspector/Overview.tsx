@@ -4,7 +4,7 @@
 import { useMemo, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { recording, useSession } from '../../../session/store.ts'
-import { describeOperation } from '../../../sim/interventions/wording/describeRequest.ts'
+import { describeOperation } from '../../../sim/interventions/wording/describeOperation.ts'
 import type { OperationSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import { messageLabel } from '../../../text/messageNames.ts'
 import { messageTone, sortMessageTypes } from '../../../view/patternStyles.ts'

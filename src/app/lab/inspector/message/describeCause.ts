@@ -1,4 +1,4 @@
-import { describeOperation } from '../../../../sim/interventions/wording/describeRequest.ts'
+import { describeOperation } from '../../../../sim/interventions/wording/describeOperation.ts'
 import type { EventLookup } from '../../../../sim/replay/traceBuffer.ts'
 import type { TraceEvent } from '../../../../sim/trace.ts'
 import { describeEvent, type NarrationContext, wordingOf } from '../../../display/narration/describeEvent.ts'

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react'
 import { pauseAt } from '../../../../session/playback/playback.ts'
-import { describeOperation } from '../../../../sim/interventions/wording/describeRequest.ts'
+import { describeOperation } from '../../../../sim/interventions/wording/describeOperation.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 import { useWording } from '../../../display/narration/useWording.ts'
 import controls from '../../../ui/components/controls.module.css'

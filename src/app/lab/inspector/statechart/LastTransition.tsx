@@ -2,7 +2,7 @@
 // time.
 
 import { describeInterventionLine } from '../../../../sim/interventions/wording/describe.ts'
-import { describeOperation } from '../../../../sim/interventions/wording/describeRequest.ts'
+import { describeOperation } from '../../../../sim/interventions/wording/describeOperation.ts'
 import type { Wording } from '../../../../sim/interventions/wording/wording.ts'
 import { parseOperatorAction } from '../../../../sim/machine/inferTransitions.ts'
 import type { ChartTransition, Statechart } from '../../../../sim/machine/statechart.ts'

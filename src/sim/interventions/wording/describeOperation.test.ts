@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Model } from '../../model.ts'
 import type { Operation } from '../../trace.ts'
-import { describeOperation } from './describeRequest.ts'
+import { describeOperation } from './describeOperation.ts'
 import { createWording } from './wording.ts'
 
 const operations: Model['operations'] = {
