@@ -3,6 +3,7 @@ import { describeFaultAction } from '../pattern-api/faultActions.ts'
 import { type Cause, type Finding, isWorse } from '../pattern-api/impact.ts'
 import { withValidInterventions } from '../runs/validInterventions.ts'
 import type { Intervention } from '../sim/intervention.ts'
+import { faultsAt } from '../sim/interventions/activeFaults.ts'
 import { renameNodes } from '../sim/interventions/renameNodes.ts'
 import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
 import type { Run } from '../sim/run.ts'
@@ -40,12 +41,21 @@ function findNeededFaults({ compare, pattern }: Comparer, run: Run, difference: 
       : isWorse(finding?.kind ?? 'untouched', worst.kind)
   const removed: Intervention[] = []
   for (const [index, fault] of [...faults.entries()].reverse()) {
-    const interventions = run.interventions.filter((line) => line !== fault && !removed.includes(line))
     if (removed.length === faults.length - 1) break
-    const without = compare(withValidInterventions({ ...run, interventions }, pattern), runs.t, index + 1)
+    const without = compare(withValidInterventions(withoutLines(run, [...removed, fault]), pattern), runs.t, index + 1)
     if (remainsIn(worst === work ? without?.work : without?.clients.finding)) removed.push(fault)
   }
   return faults.filter((fault) => !removed.includes(fault))
+}
+
+/** A partition ends the one before it, which must not last longer once it is removed. */
+function withoutLines(run: Run, removed: readonly Intervention[]): Run {
+  const interventions = run.interventions.flatMap((line): Intervention[] => {
+    if (!removed.includes(line)) return [line]
+    const endsAnother = line.kind === 'partition' && faultsAt(run.interventions, line.at - 1).partition !== null
+    return endsAnother ? [{ kind: 'heal', at: line.at }] : []
+  })
+  return { ...run, interventions }
 }
 
 const CLAUSES_MAX = 3

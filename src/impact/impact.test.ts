@@ -12,16 +12,16 @@ import { US_PER_MS } from '../sim/time.ts'
 import { createComparer } from './comparer.ts'
 import { impactAt } from './impact.ts'
 
-async function watch(id: string, lines: readonly string[], parameters: Settings = {}) {
+async function watch(id: string, lines: readonly string[], parameters: Settings = {}, variant?: string) {
   const { impact: _, ...pattern } = (await loadPattern(id)) as Pattern
-  const { run } = simulateSpec(pattern, { interventions: lines, parameters, untilMs: 0 })
-  return watchRun({ ...run, until: 10_000 * US_PER_MS }, pattern)
+  const { run } = simulateSpec(pattern, { interventions: lines, parameters, untilMs: 0, ...(variant && { variant }) })
+  return watchRun({ ...run, until: 20_000 * US_PER_MS }, pattern)
 }
 
 /** Returns the impact at a time in ms, in English. */
 function watchRun(run: Run, pattern: Pattern) {
   const comparer = createComparer(run, pattern)
-  return (ms = run.until / US_PER_MS) => {
+  return (ms = 10_000) => {
     const impact = impactAt(comparer, run, ms * US_PER_MS)
     return impact && { ...impact, what: impact.what.en, why: impact.why?.en }
   }
@@ -50,7 +50,12 @@ describe('kinds', () => {
     const kinds = Array.from({ length: 80 }, (_, index) => at(2000 + 100 * index)).map((impact) =>
       impact?.isTooEarly ? 'watching' : impact?.kind,
     )
-    expect(kinds.filter((kind, index) => kind !== kinds[index - 1])).toEqual(['watching', 'down', 'interrupted'])
+    expect(kinds.filter((kind, index) => kind !== kinds[index - 1])).toEqual([
+      'watching',
+      'down',
+      'watching',
+      'interrupted',
+    ])
     expect(at(5900)?.why).toMatch(/^s1, s2 and s3 are down, so \d+ messages were lost\.$/)
     expect(at()?.what).toMatch(/but service is back although a fault goes on\.$/)
   })
@@ -68,6 +73,21 @@ describe('kinds', () => {
   test('requests that the control run refuses too are not blamed on the fault', async () => {
     const at = await watch('api-gateway', ['slow users x2 from 2s to 3s'])
     expect(at()?.kind).toMatch(/unnoticed|slower/)
+  })
+
+  test('reads that are down make the service only partly down, however rare the writes', async () => {
+    const at = await watch('distributed-cache', ['crash app1 at 2s'], {}, 'eventFed')
+    for (let ms = 14_000; ms <= 20_000; ms += 1000) expect(at(ms)?.kind).toBe('partly-down')
+  })
+
+  test('service is not back while one kind of request never succeeds', async () => {
+    const at = await watch('leader-follower', ['crash f1 at 3s', 'crash f2 at 3s'], {}, 'sync')
+    for (let ms = 5000; ms <= 10_000; ms += 250) expect(at(ms)?.kind).toMatch(/down|some-failed/)
+  })
+
+  test('a median that jumps between two kinds of request is not a slowdown', async () => {
+    const at = await watch('chain-replication', ['traffic x3 from 4s to 9s'])
+    expect(at()?.kind).toBe('unnoticed')
   })
 
   test('scattered failures are not an outage', async () => {

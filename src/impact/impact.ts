@@ -19,7 +19,7 @@ export interface Impact {
   /** One sentence each. `why` is null if the reason is unknown. */
   readonly what: LocalizedText
   readonly why: LocalizedText | null
-  /** True if the latest fault is so recent that a mild impact proves nothing yet. */
+  /** True just after a fault, when a mild impact proves nothing yet, and while clients are coming back after an outage. */
   readonly isTooEarly: boolean
 }
 
@@ -106,7 +106,8 @@ function explain(comparer: Comparer, run: Run, difference: Difference, kind: Imp
   if (reason || kind === 'untouched' || !cause) return reason ?? null
   const facts = describeDamage(causes, damage)
   if (facts) return toSentence(join(cause, SO, facts))
-  return kind === 'unnoticed' ? null : toSentence(cause)
+  if (kind !== 'unnoticed') return toSentence(cause)
+  return clients.finding?.latency ? toSentence(join(cause, BUT, clients.finding.latency)) : null
 }
 
 /** The present if a fault is active, and otherwise the last instant of the fault that ended last. */
@@ -124,6 +125,8 @@ function isTooEarly({ pattern }: Comparer, { faults, runs, clients }: Difference
   const latest = startTime(faults.at(-1) as Intervention)
   const watchUs = Math.min(pattern.untilMs * WATCH_SHARE, WATCH_MAX_MS) * US_PER_MS
   if (runs.t - latest < watchUs && !isWorse(kind, 'unnoticed')) return true
+  const isResuming = clients.resumedAt !== null && runs.t - clients.resumedAt < watchUs
+  if (isResuming && (kind === 'partly-down' || kind === 'some-failed')) return true
   const isNew = ({ invoked }: { readonly invoked: number }) => invoked >= latest
   const isSilent = runs.control.requests.some(isNew) && !clients.requests.succeeded.some(isNew)
   return runs.t - latest < SILENCE_FACTOR * watchUs && isSilent && !isWorse(kind, 'some-failed')

@@ -50,3 +50,8 @@ export const badRequestsOf = ({ failed, waiting, unsent }: SortedRequests): Requ
   ...waiting,
   ...unsent,
 ]
+
+/** When the middle one of these requests started. */
+export function middleOf(requests: readonly Request[]): number {
+  return requests.map(({ invoked }) => invoked).sort((a, b) => a - b)[Math.floor(requests.length / 2)] ?? 0
+}

@@ -125,6 +125,16 @@ export function medianSlower(latency: number, usual: number): LocalizedText {
   }
 }
 
+export function usualLatency(latency: number, usual: number): LocalizedText {
+  const [now, before] = [formatDuration(latency), formatDuration(usual)]
+  if (now.en === before.en)
+    return { en: `median latency is still ${now.en}`, fr: `la latence médiane reste de ${now.fr}` }
+  return {
+    en: `median latency only goes from ${before.en} to ${now.en}`,
+    fr: `la latence médiane passe seulement de ${before.fr} à ${now.fr}`,
+  }
+}
+
 export function tailSlower(latency: number, usual: number): LocalizedText {
   const [now, before] = [formatDuration(latency), formatDuration(usual)]
   return {
@@ -140,6 +150,8 @@ export function someSlower(count: number, slowest: number, usual: number): Local
     [`1 request took ${now.en}`, `# requests were slow and took up to ${now.en}`],
     [`1 requête a pris ${now.fr}`, `# requêtes ont été lentes, jusqu’à ${now.fr}`],
   )
+  if (usual === 0)
+    return { en: `${en}, instead of being immediate`, fr: `${fr}, alors que la réponse est normalement immédiate` }
   return { en: `${en}, instead of at most ${before.en}`, fr: `${fr}, contre ${before.fr} au plus sans panne` }
 }
 

@@ -1,0 +1,18 @@
+// What is known about the clients of a run, and what is concluded from it. Times are in µs.
+import type { Finding, RequestGroups } from '../../pattern-api/impact.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import type { OutageEvidence } from './outages.ts'
+
+export interface ClientFinding extends Finding {
+  /** A longer clause, for when nothing else is reported. */
+  readonly detail?: LocalizedText
+  /** If clients noticed nothing: a clause with the latency of both runs. */
+  readonly latency?: LocalizedText | undefined
+}
+
+export interface ClientEvidence extends OutageEvidence {
+  readonly groupings: readonly RequestGroups[]
+  readonly faultCount: number
+  /** When the last fault ends, which may be Infinity. */
+  readonly faultsEndAt: number
+}

@@ -1,0 +1,125 @@
+// Decides whether the service is down, partly down or back, from the outages of all requests and of each group of them.
+import type { RequestGroups } from '../../pattern-api/impact.ts'
+import { US_PER_S } from '../../sim/time.ts'
+import type { ClientEvidence, ClientFinding } from './evidence.ts'
+import { REQUEST } from './groups.ts'
+import { findOutages, isBackAfter, type Outage, type OutageEvidence } from './outages.ts'
+import { isSuccess, longest, middleOf, type Request, type SortedRequests, sortRequests } from './requests.ts'
+import * as texts from './texts.ts'
+
+/** The fewest bad requests that make an outage of the whole service, and of one group of requests. */
+const SERIES_MIN = 2
+const GROUP_SERIES_MIN = 3
+/** How long after the faults have ended an outage goes on without a new bad request. */
+const GRACE = 2 * US_PER_S
+
+interface OutageJudgement {
+  readonly finding: ClientFinding | undefined
+  /** The first success after the latest outage of the whole service. */
+  readonly resumedAt: number | null
+}
+
+export function judgeOutages(requests: SortedRequests, evidence: ClientEvidence): OutageJudgement {
+  const groupings = groupOutages(evidence)
+  return {
+    finding: findDown(groupings, evidence) ?? findInterruption(groupings, requests, evidence),
+    resumedAt: groupings[0]?.groups[0]?.outages.at(-1)?.to ?? null,
+  }
+}
+
+interface Group {
+  readonly key: string
+  readonly evidence: OutageEvidence
+  readonly outages: readonly Outage[]
+}
+
+interface Grouping extends Pick<RequestGroups, 'name'> {
+  readonly groups: readonly Group[]
+}
+
+/** The first grouping has a single group, with all the requests. */
+function groupOutages(evidence: ClientEvidence): Grouping[] {
+  const whole = { name: () => REQUEST, groups: [{ key: '', evidence, outages: findOutages(evidence, SERIES_MIN) }] }
+  const others = evidence.groupings.flatMap(({ keyOf, name }) => {
+    const keys = [...new Set(evidence.control.map(keyOf))].filter((key) => key !== undefined).sort()
+    if (keys.length < 2) return []
+    const groups = keys.map((key) => {
+      const own = (requests: readonly Request[]) => requests.filter((request) => keyOf(request) === key)
+      const { requests, control, unsent } = evidence
+      const part = { ...evidence, requests: own(requests), control: own(control), unsent: own(unsent) }
+      return { key, evidence: part, outages: findOutages(part, GROUP_SERIES_MIN) }
+    })
+    return [{ name, groups }]
+  })
+  return [whole, ...others]
+}
+
+/** If several groupings have groups that are down, the one that accounts for the most requests is reported. */
+function findDown(groupings: readonly Grouping[], evidence: ClientEvidence): ClientFinding | undefined {
+  const [whole, ...parts] = groupings.map((grouping) => summarizeDown(grouping, evidence))
+  const [part] = parts
+    .filter(({ bad, served }) => bad.length > 0 && served.length > 0)
+    // While nothing succeeds, the service is only partly down if some group is merely between two requests.
+    .filter(({ served }) => !whole?.bad.length || served.some((group) => !isFailing(group, evidence)))
+    .sort((a, b) => b.bad.length - a.bad.length)
+  if (part)
+    return { kind: 'partly-down', what: part.what, detail: texts.withOthersServed(part.what), size: part.bad.length }
+  if (!whole?.bad.length) return undefined
+  const { what, bad } = whole
+  const notSent = new Set(evidence.unsent)
+  const sent = bad.filter((request) => !notSent.has(request))
+  const unsent = bad.filter((request) => notSent.has(request))
+  return {
+    kind: 'down',
+    what,
+    detail: texts.withCounts(what, sortRequests(sent, unsent, evidence.t, 0)),
+    size: bad.length,
+  }
+}
+
+/** `bad` has the requests of the groups that are down, and `served` the groups that have had a success meanwhile. */
+function summarizeDown({ name, groups }: Grouping, evidence: ClientEvidence) {
+  const down = groups.flatMap(({ key, outages }) =>
+    outages.filter((outage) => goesOn(outage, evidence)).map((outage) => ({ key, ...outage })),
+  )
+  const lastSuccess = longest(down.map(({ from }) => from))
+  const noticedAt = longest(down.map((outage) => outage.noticedAt))
+  return {
+    what: texts.down(name(down.map(({ key }) => key)), lastSuccess > 0 ? evidence.t - lastSuccess : null),
+    bad: down.flatMap(({ requests }) => requests),
+    served: groups.filter((group) => group.evidence.requests.some((one) => isSuccess(one) && one.invoked >= noticedAt)),
+  }
+}
+
+/** True if the group's latest request that has ended or is overdue did not succeed. */
+function isFailing({ evidence: { requests, unsent } }: Group, { t, patience }: ClientEvidence): boolean {
+  const latest = requests.findLast(({ invoked, completed }) => completed || t - invoked > patience)
+  return (latest !== undefined && !isSuccess(latest)) || unsent.some(({ invoked }) => invoked > (latest?.invoked ?? 0))
+}
+
+/** Some time after the faults have ended, a group that has simply made no request since then no longer counts as down. */
+function goesOn({ to, requests }: Outage, { faultsEndAt, t }: ClientEvidence): boolean {
+  if (to !== null) return false
+  return t < faultsEndAt + GRACE || requests.some(({ invoked, completed }) => invoked >= faultsEndAt || !completed)
+}
+
+/** Reports the outage that struck the most requests, if the service and that outage's group are both back. */
+function findInterruption(
+  groupings: readonly Grouping[],
+  requests: SortedRequests,
+  evidence: ClientEvidence,
+): ClientFinding | undefined {
+  const isFaultActive = evidence.faultsEndAt > evidence.t
+  if (isFaultActive && groupings.some(({ groups }) => groups.some((group) => isFailing(group, evidence))))
+    return undefined
+  const [found] = groupings
+    .flatMap(({ name, groups }) => groups.flatMap((group) => group.outages.map((outage) => ({ name, group, outage }))))
+    .sort((a, b) => b.outage.requests.length - a.outage.requests.length)
+  const isBack = (group: Group) => group.outages.slice(-1).every((outage) => isBackAfter(outage, group.evidence))
+  if (!found || !isBack(found.group) || !groupings[0]?.groups.every(isBack)) return undefined
+  const { name, group, outage } = found
+  const duration = (outage.to ?? 0) - outage.from
+  const what = texts.interrupted(name([group.key]), duration)
+  const detail = texts.withRecovery(what, requests, isFaultActive)
+  return { kind: 'interrupted', what, detail, size: duration, at: middleOf(outage.requests) }
+}
