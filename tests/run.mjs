@@ -1,23 +1,29 @@
 // Runs test stages in order and stops at the first failure.
 //
-//   npm test                    the quick stages, which need only Node
-//   npm run test:all            the quick and the slow stages
-//   npm test -- lint types      the named stages; `quick`, `slow` and `all` name groups
-//   npm test -- pattern saga    the quick checks of one pattern (see `patternStages`)
+//   npm test                          the quick stages, which need only Node
+//   npm run test:all                  the quick and the slow stages, with a sample of the cases (see tools/level.ts)
+//   npm run test:exhaustive           the same stages, with every case
+//   npm test -- lint types            the named stages; `quick`, `slow` and `all` name groups
+//   npm test -- pattern saga          the quick checks of one pattern (see `patternStages`)
+//   npm run test:exhaustive -- long   every case of the named stages
+//   npm run test:exhaustive -- saga   every test of one pattern, one exercise or the designer (see tools/subjects.ts)
 //
 // When the output is not a terminal, a stage prints one line, and its own output only if it fails.
 // The last line of output totals the Vitest and Playwright tests. A stage that fails without a failing test counts as
 // one failure. The lines before it name each browser that could not be tested, and say why.
-import { spawnSync } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { delimiter, join, relative } from 'node:path'
 import { tsImport } from 'tsx/esm/api'
 
 const root = join(import.meta.dirname, '..')
 const reportDir = join(tmpdir(), `faultline-tests-${process.pid}`)
 process.env.PATH = join(root, 'node_modules', '.bin') + delimiter + process.env.PATH
 const isTerminal = process.stdout.isTTY === true
+const isExhaustive = process.argv[2] === '--exhaustive'
+const args = process.argv.slice(isExhaustive ? 3 : 2)
 const vitest = (stage) => `vitest run --reporter=dot --reporter=json --outputFile.json=${reportPath(stage)}`
 
 const quick = {
@@ -46,6 +52,9 @@ const pairs = {
   'sweep+starter': { command: `${vitest('sweep+starter')} --project sweep --project starter`, count: countVitest },
 }
 
+/** These run at the same time, because none of them keeps every core busy. */
+const SIDE_BY_SIDE = ['lint', 'types', 'unused']
+
 const allStages = { ...quick, ...slow }
 const groups = { quick: Object.keys(quick), slow: Object.keys(slow), all: Object.keys(allStages) }
 
@@ -64,13 +73,35 @@ const patternStages = (id) => ({
   lint: { ...allStages.lint, command: `biome check --error-on-warnings src/patterns/${id}` },
 })
 
+/** The stages for the tests of one subject. A runner that is given no file would run them all, so it is left out. */
+function subjectStages({ own, shared, titles, browser }) {
+  const stage = (command, files, count) => files.length > 0 && { command: `${command} ${files.join(' ')}`, count }
+  const stages = {
+    own: stage(vitest('own'), own, countVitest),
+    shared: stage(`${vitest('shared')} --testNamePattern "${titles.source}"`, shared, countSelected),
+    e2e: stage(slow.e2e.command, browser, countPlaywright),
+  }
+  return Object.fromEntries(Object.entries(stages).filter(([, selected]) => selected))
+}
+
 function reportPath(stage) {
   return join(reportDir, `${stage}.json`)
 }
 
 function countVitest({ numPassedTests, numFailedTests, numPendingTests, testResults }) {
   const warnings = testResults.flatMap((file) => file.assertionResults).flatMap(({ meta }) => meta.warning ?? [])
-  return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests, warnings }
+  const reruns = testResults.filter(({ status }) => status === 'failed').map(rerunVitest)
+  return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests, warnings, reruns }
+}
+
+/** Returns the command that runs a file's first failed test, or the whole file if it failed outside its tests. */
+function rerunVitest({ name, assertionResults }) {
+  const file = relative(root, name).replaceAll('\\', '/')
+  const folder = /^tests\/(package|engines)\//.exec(file)?.[0]
+  const title = assertionResults.find(({ status }) => status === 'failed')?.fullName
+  // A dot stands for each character that is special to a shell or to a regular expression.
+  const filter = title ? ` -t "${title.replace(/[^\w ,:]/g, '.')}"` : ''
+  return `npx vitest run ${folder ? `--config ${folder}vitest.config.ts ` : ''}${file}${filter}`
 }
 
 /** Vitest reports the tests that a filter leaves out as skipped, although another stage runs them. */
@@ -78,38 +109,69 @@ function countSelected(report) {
   return { ...countVitest(report), skipped: 0 }
 }
 
-function countPlaywright({ stats }) {
-  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped }
+function countPlaywright({ stats, suites }) {
+  const specsOf = (suite) => [...suite.specs, ...(suite.suites ?? []).flatMap(specsOf)]
+  const failures = suites.flatMap(specsOf).filter(({ ok }) => !ok)
+  const reruns = failures.map(({ file, line }) => `npx playwright test tests/e2e/${file}:${line}`)
+  return { passed: stats.expected, failed: stats.unexpected + stats.flaky, skipped: stats.skipped, reruns }
 }
 
-/** Runs a stage and returns its test counts, with a reason if it failed. */
-function runStage(name) {
+/** Runs a stage and returns its test counts and its time, with a reason if it failed. */
+async function runStage(name) {
   const { command, count } = stages[name]
-  const { status, stdout, stderr } = spawnSync(command, {
+  const isLive = isTerminal && !SIDE_BY_SIDE.includes(name)
+  if (isLive) console.log(`\n── ${name} ──`)
+  const start = performance.now()
+  const child = spawn(command, {
     cwd: root,
     shell: true,
-    stdio: isTerminal ? 'inherit' : 'pipe',
-    encoding: 'utf8',
-    maxBuffer: Number.POSITIVE_INFINITY,
-    env: {
-      ...process.env,
-      PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath(name),
-    },
+    stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, PLAYWRIGHT_JSON_OUTPUT_FILE: reportPath(name) },
   })
-  if (status !== 0 && !isTerminal) console.log(stdout + stderr)
+  const output = []
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk))
+  const [status] = await once(child, 'close')
+  const time = `${((performance.now() - start) / 1000).toFixed(1)} s`
   const counts =
     count && existsSync(reportPath(name)) ? count(JSON.parse(readFileSync(reportPath(name), 'utf8'))) : null
-  if (status !== 0) return { counts, failure: `\`${command}\` failed` }
-  if (count && !counts?.passed && !counts?.skipped) return { counts, failure: 'no test ran' }
-  return { counts, failure: null }
+  const isEmpty = count && !counts?.passed && !counts?.skipped
+  const failure = status !== 0 ? 'it failed' : isEmpty ? 'no test ran' : null
+  if (!isLive && failure) console.log(Buffer.concat(output).toString())
+  if (!isLive)
+    console.log(`${name}: ${failure ? 'failed' : 'ok'}${counts ? `, ${counts.passed} tests passed` : ''} (${time})`)
+  return { name, counts, time, failure }
+}
+
+/** Returns the stages' names in batches. The stages of a batch run at the same time. */
+function batchStages(names) {
+  const batches = []
+  for (const name of names) {
+    const last = batches.at(-1)
+    if (SIDE_BY_SIDE.includes(name) && SIDE_BY_SIDE.includes(last?.[0])) last.push(name)
+    else batches.push([name])
+  }
+  return batches
 }
 
 /** Returns the stages that the arguments select. Exits with a message if a name is unknown. */
 async function selectStages([first, ...others]) {
-  if (first !== 'pattern') return stagesNamed(first === undefined ? groups.quick : [first, ...others])
+  if (first === undefined) return stagesNamed(isExhaustive ? groups.all : groups.quick)
+  if (isExhaustive && !Object.hasOwn({ ...allStages, ...groups }, first)) return stagesOfSubject([first, ...others])
+  return first === 'pattern' ? stagesOfPattern(others[0] ?? '') : stagesNamed([first, ...others])
+}
+
+async function stagesOfSubject(words) {
+  const { findSubject, findTests } = await tsImport('./tools/subjects.ts', import.meta.url)
+  try {
+    return subjectStages(findTests(findSubject(words)))
+  } catch (error) {
+    exitWithError(error.message)
+  }
+}
+
+async function stagesOfPattern(id) {
   const { patternFolders } = await tsImport('./patterns/shape/folder.ts', import.meta.url)
   const ids = patternFolders()
-  const id = others[0] ?? ''
   if (ids.includes(id)) return patternStages(id)
   const { unknownName } = await tsImport('../src/sim/interventions/syntax/unknownName.ts', import.meta.url)
   exitWithError(
@@ -117,8 +179,8 @@ async function selectStages([first, ...others]) {
   )
 }
 
-function stagesNamed(args) {
-  const names = args.flatMap((arg) => (Object.hasOwn(groups, arg) ? groups[arg] : [arg]))
+function stagesNamed(words) {
+  const names = words.flatMap((word) => (Object.hasOwn(groups, word) ? groups[word] : [word]))
   const unknown = names.filter((name) => !(name in allStages))
   if (unknown.length > 0)
     exitWithError(
@@ -142,30 +204,34 @@ function printWarning(message) {
   console.log(prefix + message.replaceAll('\n', ' '))
 }
 
-const stages = await selectStages(process.argv.slice(2))
-const total = { passed: 0, failed: 0, skipped: 0 }
-const times = []
-const warnings = new Set()
-for (const name of Object.keys(stages)) {
-  if (isTerminal) console.log(`\n── ${name} ──`)
-  const start = performance.now()
-  const { counts, failure } = runStage(name)
-  const time = `${((performance.now() - start) / 1000).toFixed(1)} s`
-  times.push(`${name} ${time}`)
-  if (!isTerminal)
-    console.log(`${name}: ${failure ? 'failed' : 'ok'}${counts ? `, ${counts.passed} tests passed` : ''} (${time})`)
-  total.passed += counts?.passed ?? 0
-  total.failed += failure ? Math.max(1, counts?.failed ?? 0) : 0
-  total.skipped += counts?.skipped ?? 0
-  for (const warning of counts?.warnings ?? []) warnings.add(warning)
-  if (failure) {
-    console.log(`\nStopped at ${name}: ${failure}.${stages[name].help ?? ''}`)
-    break
-  }
+/** Says why a stage failed, and how to reproduce that with the same cases. */
+function printFailure({ name, counts, failure }) {
+  const variables = ['FAULTLINE_EXHAUSTIVE', 'PROPERTY_SEED'].filter((variable) => process.env[variable])
+  const prefix = variables.map((variable) => `${variable}=${process.env[variable]} `).join('')
+  const isNamed = [...Object.values(allStages), ...Object.values(pairs)].includes(stages[name])
+  const words = isNamed ? name.split('+') : args
+  const wholeStage = `${isExhaustive ? 'npm run test:exhaustive' : 'npm test'} -- ${words.join(' ')}`
+  console.log(`\nStopped at ${name}: ${failure}.${stages[name].help ?? ''} Reproduce with:`)
+  for (const command of counts?.reruns.length > 0 ? new Set(counts.reruns) : [wholeStage])
+    console.log(`  ${prefix}${command}`)
+}
+
+const stages = await selectStages(args)
+// An author checks a single pattern, so there is time for all of its cases.
+if (isExhaustive || args[0] === 'pattern') process.env.FAULTLINE_EXHAUSTIVE = '1'
+const results = []
+for (const batch of batchStages(Object.keys(stages))) {
+  results.push(...(await Promise.all(batch.map(runStage))))
+  if (results.some(({ failure }) => failure)) break
 }
 rmSync(reportDir, { recursive: true, force: true })
-if (isTerminal) console.log(`\n${times.join(' · ')}`)
-for (const warning of warnings) printWarning(warning)
-const skipped = total.skipped > 0 ? `, ${total.skipped} skipped` : ''
-console.log(`Faultline: ${total.passed} passed, ${total.failed} failed${skipped}`)
-process.exitCode = total.failed > 0 ? 1 : 0
+
+const failures = results.filter(({ failure }) => failure)
+for (const result of failures) printFailure(result)
+if (isTerminal) console.log(`\n${results.map(({ name, time }) => `${name} ${time}`).join(' · ')}`)
+for (const warning of new Set(results.flatMap(({ counts }) => counts?.warnings ?? []))) printWarning(warning)
+const passed = results.reduce((sum, { counts }) => sum + (counts?.passed ?? 0), 0)
+const failed = failures.reduce((sum, { counts }) => sum + Math.max(1, counts?.failed ?? 0), 0)
+const skipped = results.reduce((sum, { counts }) => sum + (counts?.skipped ?? 0), 0)
+console.log(`Faultline: ${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`)
+process.exitCode = failed > 0 ? 1 : 0

@@ -16,8 +16,25 @@ jobs:
   tests:
     uses: ./.github/workflows/tests.yml
 
+  # The tests grade only a sample of the exercises' reference answers, and a published site must never give a wrong mark.
+  # A change to the kernel or to a pattern can alter a mark too, so all of them are graded, whichever files have changed.
+  marks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      matrix:
+        stages: [unit long, sweep]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: lts/*
+          cache: npm
+      - run: npm ci
+      - run: npm run test:exhaustive -- ${{ matrix.stages }}
+
   build:
-    needs: tests
+    needs: [tests, marks]
     runs-on: ubuntu-latest
     permissions:
       contents: read

@@ -1,0 +1,98 @@
+// Finds the tests of one subject, for `npm run test:exhaustive -- saga`. A subject is a pattern, an exercise or the
+// designer. When in doubt, a test is included.
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { exerciseCards } from '../../src/exercises/registry.ts'
+import { unknownName } from '../../src/sim/interventions/syntax/unknownName.ts'
+import { PATTERNS_DIR } from '../patterns/shape/folder.ts'
+
+export interface Subject {
+  /** The ids or words by which a test refers to it. */
+  readonly names: readonly string[]
+  readonly folders: readonly string[]
+}
+
+export interface SubjectTests {
+  /** Vitest runs these files whole. */
+  readonly own: readonly string[]
+  /** These go through every pattern or exercise, so Vitest runs only the tests whose titles match `titles`. */
+  readonly shared: readonly string[]
+  readonly titles: RegExp
+  /** Playwright's files. */
+  readonly browser: readonly string[]
+}
+
+const ROOT = join(import.meta.dirname, '../..')
+/** A test that uses one of these lists goes through many subjects. The blank page's variants are exercises. */
+const LISTS = /\b(registry|catalogue|patternFolders|exerciseCards)\b|'blank-page'.*\bvariants\b/
+/** These stages test the project as a whole, and take no sample. */
+const WHOLE_PROJECT = /^tests\/(boundaries|engines|package|starter)\b/
+
+const patternIds = readdirSync(PATTERNS_DIR).filter((name) => !name.includes('.'))
+const exerciseIds = exerciseCards.map(({ id }) => id)
+
+const DESIGNER: Subject = {
+  names: ['designer', 'design', 'designs'],
+  folders: ['src/designer/', 'src/search/weakPoints/', 'src/app/design/', 'tests/designer/', 'tests/e2e/designer/'],
+}
+
+/** A pattern includes its exercises, because their marks depend on it. */
+function patternSubject(id: string): Subject {
+  const exercises = exerciseCards.filter(({ pattern }) => pattern === id).map((card) => card.id)
+  return { names: [id, ...exercises], folders: [`src/patterns/${id}/`] }
+}
+
+function exerciseSubject(id: string): Subject {
+  return { names: [id], folders: [`src/exercises/${id}/`] }
+}
+
+/** Reads `saga`, `designer`, `pattern ID` or `exercise ID`. Throws unless the words name exactly one subject. */
+export function findSubject(words: readonly string[]): Subject {
+  const kind = words[0] === 'pattern' || words[0] === 'exercise' ? words[0] : undefined
+  const [name, ...extra] = kind ? words.slice(1) : words
+  if (name === undefined || extra.length > 0)
+    throw new Error('Name one pattern, one exercise or the designer, or else only stages.')
+  if (!kind && name === 'designer') return DESIGNER
+  const patterns = kind === 'exercise' ? [] : patternIds
+  const exercises = kind === 'pattern' ? [] : exerciseIds
+  if (patterns.includes(name) && exercises.includes(name))
+    throw new Error(`“${name}” is both a pattern and an exercise. Write \`pattern ${name}\` or \`exercise ${name}\`.`)
+  if (patterns.includes(name)) return patternSubject(name)
+  if (exercises.includes(name)) return exerciseSubject(name)
+  const noun = kind ?? 'stage, pattern or exercise'
+  const known = new Set([...patterns, ...exercises, ...(kind ? [] : ['designer'])])
+  throw new Error(unknownName({ en: noun, fr: noun }, name, [...known]).en)
+}
+
+export function findTests({ names, folders }: Subject): SubjectTests {
+  const mention = new RegExp(anyOf(names), 'i')
+  const own: string[] = []
+  const shared: string[] = []
+  const browser: string[] = []
+  for (const file of listTestFiles()) {
+    const source = readFileSync(join(ROOT, file), 'utf8')
+    // The released cases are listed in data files, where a mention would not be seen.
+    const isOwn = [...folders, 'tests/compat/'].some((folder) => file.startsWith(folder))
+    const isOfAnotherPattern = !isOwn && file.startsWith('src/patterns/')
+    if (isOfAnotherPattern || !(isOwn || mention.test(source) || LISTS.test(source))) continue
+    if (file.startsWith('tests/e2e/')) browser.push(file)
+    else if (!isOwn && LISTS.test(source)) shared.push(file)
+    else own.push(file)
+  }
+  // A test is left out only if its title names another subject, and not this one.
+  const others = [...patternIds, ...exerciseIds].filter((id) => !names.includes(id))
+  return { own, shared, titles: new RegExp(`${anyOf(names)}|^(?!.*${anyOf(others)})`), browser }
+}
+
+function anyOf(names: readonly string[]): string {
+  return `(?<![\\w-])(${names.join('|')})(?![\\w-])`
+}
+
+function listTestFiles(): string[] {
+  return ['src', 'build', 'gallery', 'record', 'tests']
+    .flatMap((folder) =>
+      readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
+    )
+    .map((file) => file.replaceAll(sep, '/'))
+    .filter((file) => /\.(test|spec)\.tsx?$/.test(file) && !WHOLE_PROJECT.test(file))
+}
