@@ -46,7 +46,7 @@ export default defineConfig({
     tags: [
       {
         name: 'long',
-        description: 'Many runs, every picture or a whole command. `npm test` leaves it to a slow stage.',
+        description: 'Takes about a second or more, counting all its cases. `npm test` leaves it to a slow stage.',
       },
     ],
     // Keeps transformed modules on disk, so that each worker and each later run does not transform them again.

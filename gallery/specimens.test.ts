@@ -11,7 +11,7 @@ import { SECTIONS } from './specimens/all.ts'
 
 const TIMES = [0.2, 0.7, 0.99].map((fraction) => fraction * DURATION)
 
-test.each(Object.values(SECTIONS).flat())('$title: tidy in every form and language', (specimen) => {
+test.each(Object.values(SECTIONS).flat())('$title: tidy in every form and language', { tags: 'long' }, (specimen) => {
   const { frameAt, momentOf } = simulateSpecimen(specimen)
   const problems = new Set<string>()
   for (const lang of ['en', 'fr'] as const) {

@@ -12,7 +12,7 @@ test('--version prints the versions of the package and the engine', async () => 
 })
 
 describe('list', () => {
-  test('lists every pattern with its variants, parameters and claims', async () => {
+  test('lists every pattern with its variants, parameters and claims', { tags: 'long' }, async () => {
     const { code, out } = await runCommand('list')
     expect(code).toBe(0)
     for (const word of ['circuit-breaker', 'rate', 'failureRateThreshold', 'recovers']) expect(out).toContain(word)
@@ -214,7 +214,7 @@ describe('run', () => {
     expect(times.at(-1)).toBeLessThanOrEqual(2000)
   })
 
-  test('warns if the link is so long that some programs may truncate it', async () => {
+  test('warns if the link is so long that some programs may truncate it', { tags: 'long' }, async () => {
     const pseudoRandom = (i: number) => (Math.imul(i, 2_654_435_761) >>> 0) % 4_999_999
     const delays = Array.from({ length: 500 }, (_, i) => {
       const delayUs = pseudoRandom(3 * i)
@@ -265,7 +265,9 @@ describe('run', () => {
 })
 
 describe('check', () => {
-  test('reports the result of a claim in a variant as JSON, and runs each claim at least once', async () => {
+  test('reports the result of a claim in a variant as JSON, and runs each claim at least once', {
+    tags: 'long',
+  }, async () => {
     const { code, out } = await runCommand('check circuit-breaker --runs 1 --seed 5 --json')
     expect(code).toBe(0)
     const report = JSON.parse(out)
@@ -286,7 +288,7 @@ describe('check', () => {
     expect(report.claims.every(({ runs }: { runs: number }) => runs >= 1)).toBe(true)
   })
 
-  test('splits the runs between shards without losing any', async () => {
+  test('splits the runs between shards without losing any', { tags: 'long' }, async () => {
     const runCounts = async (...extraArgs: string[]): Promise<number[]> => {
       const { out } = await runCommand([...'check leader-election --runs 5 --until 2s --json'.split(' '), ...extraArgs])
       return JSON.parse(out).claims.map(({ runs }: { runs: number }) => runs)

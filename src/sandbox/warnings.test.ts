@@ -58,6 +58,7 @@ test.each([
 
 test.each(['', 'export default { on: { request(node) { node.send(', '['.repeat(20_000)])(
   'accepts code that does not parse: case %#',
+  { tags: 'long' },
   (code) => expect(listNames(code)).toEqual([]),
 )
 

@@ -1,4 +1,5 @@
 // Given only a configuration, the search must find the classic failures, and its result must be an ordinary run.
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../api/simulate.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
@@ -41,7 +42,6 @@ test.each<[string, string, string, Settings, number]>([
   ['consensus', 'raft', 'leader-completeness', { commitOnlyOwnTerm: false, nodes: 3 }, 8],
 ])(
   'pattern %s, variant %s: violates claim %s with %o in at most %i interventions, all of them necessary',
-  { tags: 'long' },
   async (id, variant, claim, parameters, linesMax) => {
     const { pattern, target } = await targetOf(id, variant, claim, parameters)
     const { counterexample } = await search(target, { budget: DEFAULT_BUDGET, simulate: runAttempt })

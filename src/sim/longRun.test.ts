@@ -1,5 +1,6 @@
 // Only part of a long run is held in memory. After any sequence of evictions, resimulations and forks, that part must
 // equal the same part of a trace that was never evicted.
+// @module-tag long
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Intervention } from './intervention.ts'

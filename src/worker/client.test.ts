@@ -255,7 +255,7 @@ describe('the trace of a requested run', () => {
     expect([...recording.events]).toEqual(traceOf(baseRun))
   })
 
-  test('replaces every earlier trace on the page, however late the responses arrive', async () => {
+  test('replaces every earlier trace on the page, however late the responses arrive', { tags: 'long' }, async () => {
     const run = fc.record({
       seed: fc.constantFrom(1, 2),
       until: fc.constantFrom(1_500_000, 3_000_000),

@@ -53,6 +53,7 @@ async function measureCoverage(): Promise<FileCoverage[]> {
   const vitest = await startVitest('test', testFilters, {
     root: ROOT,
     watch: false,
+    env: { FAULTLINE_EXHAUSTIVE: '1' },
     reporters: ['dot'],
     coverage: {
       enabled: true,

@@ -4,6 +4,7 @@ import { SEEDS } from '../../src/designer/challenges/challenge.ts'
 import { findFailure, judgeAnswer } from '../../src/designer/challenges/judge.ts'
 import { challengeAfter, designChallenges } from '../../src/designer/challenges/registry.ts'
 import { countWorkers, findBrokenRule } from '../../src/designer/challenges/rules.ts'
+import { sample } from '../tools/level.ts'
 import { answerTo, autoscale, challengeOf, defer, type Edit, link, remove, set, steps, unlink } from './edits.ts'
 import { avoidDeadReviews, patientClients, SOLUTIONS, synchronous } from './solutions.ts'
 
@@ -13,16 +14,16 @@ describe.each(designChallenges)('$id', (challenge) => {
   const { id, start, budget, fixedSize } = challenge
 
   test('the starting design fails with every seed', { tags: 'long' }, () => {
-    for (const seed of SEEDS) expect(findFailure(attemptRun(challenge, start, seed))).not.toBeNull()
+    for (const seed of sample(SEEDS)) expect(findFailure(attemptRun(challenge, start, seed))).not.toBeNull()
   })
 
   test('spending the budget on workers or replicas is not enough', { tags: 'long' }, () => {
     const spare = budget - countWorkers(start)
     expect(spare).toBeGreaterThan(0)
-    for (const server of start.components) {
+    for (const [index, server] of start.components.entries()) {
       if ((server.kind !== 'service' && server.kind !== 'database') || fixedSize.includes(server.id)) continue
       const total = server.replicas * server.workers + spare
-      for (const replicas of [server.replicas, server.replicas + 1, Math.min(total, 20)]) {
+      for (const replicas of sample([server.replicas, server.replicas + 1, Math.min(total, 20)], 1, index)) {
         const size = { replicas, workers: Math.floor(total / replicas) }
         expect(judge(id, [set(server.id, size)]).outcome, `${server.id} × ${replicas}`).toBe('failed')
       }
@@ -32,7 +33,7 @@ describe.each(designChallenges)('$id', (challenge) => {
   test('two different solutions pass', { tags: 'long' }, () => {
     const solutions = Object.entries(SOLUTIONS[id] ?? {})
     expect(solutions).toHaveLength(2)
-    for (const [name, edits] of solutions) expect(judge(id, edits).why, name).toBeNull()
+    for (const [name, edits] of sample(solutions)) expect(judge(id, edits).why, name).toBeNull()
   })
 })
 

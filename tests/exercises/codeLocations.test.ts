@@ -1,4 +1,5 @@
 // The events of a run lead to the right lines of the learner's code.
+// @module-tag long
 import { expect, test } from 'vitest'
 import { type RunDescription, readInput, simulate } from '../../src/api/simulate.ts'
 import { BLANK_PAGE } from '../../src/exercises/blank-page/card.ts'
@@ -133,7 +134,7 @@ test('a dequeue is one change', () => {
 // A failure detector only listens.
 const senders = exerciseCards.filter(({ id }) => id !== 'failure-detector')
 
-test.for(senders)('in $id, messages lead to lines that send', { tags: ['long'] }, async ({ id, pattern }) => {
+test.for(senders)('in $id, messages lead to lines that send', async ({ id, pattern }) => {
   const program = readAnswer(id, 'alternative.ts')
   const { trace, find } = await open({ pattern, exercise: id, program, until: '2s' })
   const lines: unknown[] = []

@@ -1,4 +1,4 @@
-// The checks that every exercise must pass. To run them for one: npx vitest run tests/exercises -t token-bucket
+// The checks that every exercise must pass. To run them for one: npm run test:exhaustive -- token-bucket
 // The slower ones, on marks and on further random runs, are in tests/sweep/.
 
 import { describe, expect, test } from 'vitest'
@@ -85,7 +85,7 @@ describe.each(exerciseCards.map((card) => [card.id, card] as const))('%s', async
     expect(unconfirmed).toEqual([])
   })
 
-  test('the template runs without error, and passes no check', async () => {
+  test('the template runs without error, and passes no check', { tags: 'long' }, async () => {
     const checks = await runChecks({ exercise: id, program: template.en })
     expect(checks.filter(({ failure }) => !failure || failure.problem)).toEqual([])
     expect(checks[0]?.failure?.claim).toBeDefined()
@@ -96,7 +96,7 @@ describe.each(exerciseCards.map((card) => [card.id, card] as const))('%s', async
   test.each([
     ['does not parse', 'export default {'],
     ['throws in `start`', 'export default { start(node) { node.missing.field }, on: {} }'],
-  ])('a program that %s fails every check with that error', async (_, program) => {
+  ])('a program that %s fails every check with that error', { tags: 'long' }, async (_, program) => {
     const checks = await runChecks({ exercise: id, program })
     expect(checks.map(({ failure }) => failure?.problem?.line)).toEqual(listChecks(exercise).map(() => 1))
     expect(markChecks(exercise, checks).mark).toBe(0)

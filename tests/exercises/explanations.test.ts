@@ -1,4 +1,5 @@
 // The explanation of a slip tells the event at which the program went wrong.
+// @module-tag long
 import { expect, test } from 'vitest'
 import { required } from '../../src/pattern-parts/accounts/events.ts'
 import { fullTrace } from '../../src/runs/fullTrace.ts'

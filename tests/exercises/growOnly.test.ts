@@ -1,4 +1,5 @@
 // The verdicts, captions and costs of broadcast and of the grow-only counter, outside their exercises' checks.
+// @module-tag long
 
 import { describe, expect, test } from 'vitest'
 import { type RunDescription, readInput, simulate } from '../../src/api/simulate.ts'
@@ -99,7 +100,7 @@ test.each([
   ['broadcast', 'batched-tree'],
   [COUNTER, 'random-gossip'],
   [COUNTER, 'asks-on-read'],
-])('%s can be solved by %s', { tags: 'long' }, async (exercise, design) => {
+])('%s can be solved by %s', async (exercise, design) => {
   const checks = await runChecks({ exercise, program: readAnswer(exercise, `designs/${design}.js`) })
   expect(checks.filter(({ failure }) => failure).map(({ id }) => id)).toEqual([])
 })
@@ -131,7 +132,7 @@ async function crossCheck(exercise: string, program: string, firstSeed: number) 
   })
 }
 
-describe.each(['broadcast', COUNTER])('%s: the monitors agree with the naive checks', { tags: 'long' }, (id) => {
+describe.each(['broadcast', COUNTER])('%s: the monitors agree with the naive checks', (id) => {
   test.each(SOLUTION_FILES)('on %s, which violates no guaranteed claim', async (file) => {
     const results = await crossCheck(id, readAnswer(id, file), 1)
     expect(results.filter(({ naive, monitor }) => !agrees(naive, monitor))).toEqual([])

@@ -69,7 +69,7 @@ test.each([
   ['has its messages duplicated', ['duplicate 100% on c1--n1 from 0s to 3s'], ['c1', 'c2']],
   ['misses its grant', ['cut n1->c1 from 0s to 1s'], ['c1', 'c2']],
   ['asks again during its turn', ['ask c1 acquire at 0.5s'], ['c1', 'c2', 'c1']],
-])('a correct program is not blamed for a client that %s', async (_, lines, holders) => {
+])('a correct program is not blamed for a client that %s', { tags: 'long' }, async (_, lines, holders) => {
   expect(await play('solution.js', [...TWO_TURNS, ...lines])).toEqual({ holders, violations: [] })
 })
 

@@ -19,7 +19,7 @@ async function markOf(program: string) {
   return { mark, uncappedMark: cap?.uncappedMark, unmet: requirements.filter(({ met }) => !met).map(({ id }) => id) }
 }
 
-test('a slip is not counted again under a fault that plays no part in it', async () => {
+test('a slip is not counted again under a fault that plays no part in it', { tags: 'long' }, async () => {
   expect(await markOf(wrongRetryAfter)).toEqual({ mark: 0.9, unmet: ['retry-after'] })
 })
 
@@ -46,7 +46,7 @@ test('a requirement that keeps its points despite a violation gives that violati
   ])
 })
 
-test('a failure that only the random check finds is shrunk to a short run', async () => {
+test('a failure that only the random check finds is shrunk to a short run', { tags: 'long' }, async () => {
   const program = solution.replace('node.tokens < 1', 'node.tokens <= 1')
   const { firstFailure } = await grade({ exercise, program })
   expect(firstFailure?.check).toBe('random-runs')
@@ -55,7 +55,9 @@ test('a failure that only the random check finds is shrunk to a short run', asyn
   })
 })
 
-test('a bucket without its cap is told so first, and once, although an earlier check sees a wrong `retryAfter`', async () => {
+test('a bucket without its cap is told so first, and once, although an earlier check sees a wrong `retryAfter`', {
+  tags: 'long',
+}, async () => {
   const result = await grade({ exercise, program: solution.replace('Math.min(burst, ', '(') })
   const sentence =
     'The limiter sent `request {call: 3}` to the service, although the token count should have been 0.72 out of 2.'

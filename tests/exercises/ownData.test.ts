@@ -1,8 +1,12 @@
 // A program may add message fields and disk records of its own, without changing how it is judged.
 import { describe, expect, test } from 'vitest'
 import { type RunDescription, simulate } from '../../src/api/simulate.ts'
+import { listChecks } from '../../src/exercises/checks.ts'
 import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
-import { readAnswer, runChecks } from './answers.ts'
+import { loadAnswer } from '../../src/runs/grading/loadAnswer.ts'
+import { playScenario } from '../../src/runs/grading/playScenario.ts'
+import { sample } from '../tools/level.ts'
+import { formatFailure, readAnswer } from './answers.ts'
 
 /** Names that the kernel, the patterns' nodes or their monitors read in messages. */
 const INTERNAL_FIELDS = 'type id own about isTimer bytes status fallback deadline entries lastLogTerm op hops work'
@@ -26,8 +30,9 @@ function addOwnData(solution: string, isOpen = false): string {
 }
 
 async function listFailures(exercise: string, program: string): Promise<string[]> {
-  const checks = await runChecks({ exercise, program })
-  return checks.flatMap(({ id, failure }) => (failure ? [`${id}: ${failure.why.en}`] : []))
+  const loaded = await loadAnswer({ exercise, program })
+  const scenarios = listChecks(loaded.exercise).flatMap((check) => sample(check.scenarios))
+  return scenarios.flatMap((scenario) => playScenario(loaded, scenario).failures.map(formatFailure))
 }
 
 test.each(exerciseCards)(
@@ -39,7 +44,7 @@ test.each(exerciseCards)(
   },
 )
 
-test('a bank’s own integer is not taken for a balance', async () => {
+test('a bank’s own integer is not taken for a balance', { tags: 'long' }, async () => {
   const program = readAnswer('commit-participant').replace('node.logPrepared(', "node.save('lastTx', 7), $&")
   expect(program).toContain('lastTx')
   expect(await listFailures('commit-participant', program)).toEqual([])
@@ -125,6 +130,10 @@ test.each([
   [SAGA, "node.save('saga1', { phase: 'executing', step: 0 })", '`saga *`'],
   [SAGA, "node.save('saga 1', { phase: 'executing', stpe: 0 })", 'step: integer'],
   [BANK, "node.save('a', '900')", '`integer`'],
-])('a slip in a declared field or record is still an error: case %#', async (setup, start, message) => {
-  expect((await play(setup, start)).limit?.problem?.text.en).toContain(message)
-})
+])(
+  'a slip in a declared field or record is still an error: case %#',
+  { tags: 'long' },
+  async (setup, start, message) => {
+    expect((await play(setup, start)).limit?.problem?.text.en).toContain(message)
+  },
+)

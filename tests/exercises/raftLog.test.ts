@@ -6,6 +6,7 @@ import { historyOf } from '../../src/patterns/consensus/picture/history.ts'
 import { loadAnswer } from '../../src/runs/grading/loadAnswer.ts'
 import { markChecks } from '../../src/runs/grading/mark.ts'
 import { writeLink } from '../../src/runs/links/link.ts'
+import { sample } from '../tools/level.ts'
 import { findFirstFailure, formatFailure, readAnswer, runChecks, SOLUTION_FILES } from './answers.ts'
 
 type Edit = readonly [from: string, to: string]
@@ -50,7 +51,9 @@ async function playScene(id: string, program?: string) {
 }
 
 describe('raft-log', () => {
-  test('figure 7 starts with the logs of the paper, and ends with that of the leader of term 8', async () => {
+  test('figure 7 starts with the logs of the paper, and ends with that of the leader of term 8', {
+    tags: 'long',
+  }, async () => {
     const { trace } = await playScene('figure-7', answerWith().program)
     const logsAfter = (events: typeof trace) => Object.values(historyOf(events).logs).map(({ log }) => log.join(''))
     expect(logsAfter(trace.filter(({ t }) => t === 0)).join(' ')).toBe(
@@ -87,7 +90,7 @@ describe('raft-log', () => {
     expect(checks.flatMap(({ id, failure }) => (failure ? `${id}, ${formatFailure(failure)}` : []))).toEqual([])
   })
 
-  test.each(SOLUTION_FILES)(
+  test.each(sample(SOLUTION_FILES))(
     'the election’s %s runs unchanged, and lacks only the log',
     { tags: 'long' },
     async (file) => {

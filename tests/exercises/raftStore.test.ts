@@ -1,4 +1,5 @@
 // What mistakes.json does not cover: the answer that a learner starts from, ReadIndex, and the Raft under the store.
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/api/simulate.ts'
 import { scenes } from '../../src/exercises/raft-store/scenes.ts'
@@ -11,7 +12,7 @@ import { findFirstFailure, readAnswer } from './answers.ts'
 const ID = 'raft-store'
 
 describe(ID, () => {
-  test('an answer to raft-log runs unchanged, and earns only the points of its Raft', { tags: 'long' }, async () => {
+  test('an answer to raft-log runs unchanged, and earns only the points of its Raft', async () => {
     const { mark, requirements } = await grade({ exercise: ID, program: readAnswer('raft-log') })
     expect(requirements.filter(({ met }) => met).map(({ id }) => id)).toEqual(['raft', 'no-errors'])
     expect(mark).toBeLessThanOrEqual(0.2)
@@ -48,7 +49,7 @@ describe(ID, () => {
     expect(events.findLast(({ type }) => type === 'operation.completed')).toMatchObject({ id: 4, value: 3 })
   })
 
-  test.each(['log', 'majority'])('the built-in servers pass with reads=%s', { tags: 'long' }, async (reads) => {
+  test.each(['log', 'majority'])('the built-in servers pass with reads=%s', async (reads) => {
     const { exercise, pattern } = await loadAnswer({ exercise: ID, program: readAnswer(ID) })
     for (const scene of scenes) {
       const run = sceneRun(pattern, exercise, { ...scene, parameters: { ...scene.parameters, reads } })

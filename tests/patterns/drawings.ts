@@ -1,4 +1,5 @@
 // Draws a picture that is built with the kit, without a browser, and checks it in each stage size and language.
+import { group } from 'd3-array'
 import { createComposer, type Drawing } from '../../src/drawing/compose.ts'
 import type { Area } from '../../src/drawing/layout/fit.ts'
 import type { Moment } from '../../src/drawing/moment.ts'
@@ -16,6 +17,21 @@ import type { PictureSample } from './sample.ts'
 
 /** More words than this make a picture something to read rather than to watch. Numbers do not count. */
 const MAX_WORDS = 30
+
+const [WIDE, LOW, PHONE] = STAGES as readonly [Area, Area, Area]
+
+/** A language and a stage size in which to draw. */
+export type View = readonly [lang: Language, stage: Area]
+
+/** Every view, starting with the most crowded one: French on a phone. Neighbours differ in both language and size. */
+export const VIEWS: readonly View[] = [
+  ['fr', PHONE],
+  ['en', WIDE],
+  ['fr', LOW],
+  ['en', PHONE],
+  ['fr', WIDE],
+  ['en', LOW],
+]
 
 type Sample = Omit<PictureSample, 'label'>
 
@@ -51,11 +67,15 @@ export function drawSample(picture: Picture<unknown>, sample: Sample): Drawing[]
 }
 
 /** Returns one message per problem. A recurring problem is reported only for its first sample. */
-export function findDrawingProblems(picture: Picture<unknown>, samples: readonly PictureSample[]): string[] {
+export function findDrawingProblems(
+  picture: Picture<unknown>,
+  samples: readonly PictureSample[],
+  views: readonly View[] = VIEWS,
+): string[] {
   const firstSeenAt = new Map<string, string>()
   const momentOf = createMomentFactory(picture)
-  for (const lang of ['en', 'fr'] as const) {
-    const checkers = STAGES.map((stage) => ({ stage, check: createChecker(picture, stage) }))
+  for (const [lang, viewsInLanguage] of group(views, ([lang]) => lang)) {
+    const checkers = viewsInLanguage.map(([, stage]) => ({ stage, check: createChecker(picture, stage) }))
     for (const sample of samples) {
       const moment = momentOf(sample, lang)
       const inDescription = (picture.describe(moment).match(/undefined|NaN/g) ?? []).map(

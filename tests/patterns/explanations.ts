@@ -8,7 +8,9 @@ import type { TraceEvent } from '../../src/sim/trace.ts'
 import { printExplanation } from './printExplanation.ts'
 
 export function testExplanations(pattern: Pattern): void {
-  test('every counterexample is explained as pinned, with a remedy and its cost or with the protocol’s limit', async () => {
+  test('every counterexample is explained as pinned, with a remedy and its cost or with the protocol’s limit', {
+    tags: 'long',
+  }, async () => {
     const sections = pattern.claims.map((claim) => {
       const { run, trace } = simulateSituation(pattern, claim.counterexample)
       const id = trace.findIndex((event) => event.type === 'claim.violated' && event.claim === claim.id)

@@ -61,7 +61,7 @@ export function testFigures(pattern: Pattern): void {
     expect(fr?.map(withoutLabels), 'only their labels may differ').toEqual(en?.map(withoutLabels))
   })
 
-  test('each figure shows what the lesson says', async () => {
+  test('each figure shows what the lesson says', { tags: 'long' }, async () => {
     const lines = readFigureLines(lessons.en)
     const checks = (await loadChecks?.()) ?? []
     expect(checks.length, `content/lessonChecks.ts needs one list of checks for each figure`).toBe(lines.length)

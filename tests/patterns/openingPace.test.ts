@@ -49,7 +49,7 @@ describe.each(registry)('the first situation of $id', ({ load }) => {
   let played: ReturnType<typeof playOpening> | undefined
   const opening = async () => (played ??= playOpening((await load()).default))
 
-  test('shows a message at once', async () => {
+  test('shows a message at once', { tags: 'long' }, async () => {
     const { trace, pace, startUs, endUs } = await opening()
     const sentUs = trace.find((event) => isSending(event) && event.due > startUs)?.t ?? endUs
     const advice = `Set the situation’s atMs to just before ${sentUs / US_PER_MS}.`

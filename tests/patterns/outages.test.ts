@@ -13,6 +13,7 @@ import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import { answerTo, challengeOf } from '../designer/edits.ts'
 import { SOLUTIONS } from '../designer/solutions.ts'
+import { sample } from '../tools/level.ts'
 import { findTextProblems } from './shape/texts.ts'
 import { testWalkthroughs } from './walkthroughs.ts'
 
@@ -45,7 +46,7 @@ describe.each(outages)('$id', ({ id, pattern, story }) => {
     }
   })
 
-  describe.each(SEEDS)('with seed %i', { tags: 'long' }, (seed) => {
+  describe.each(sample(SEEDS))('with seed %i', { tags: 'long' }, (seed) => {
     test('is healthy without the fault', () => {
       const { trace } = simulate({ ...run, seed, interventions: [] })
       const { ok, failed } = pattern.metrics(trace, run.until, {}, run.variant)
@@ -65,13 +66,13 @@ describe.each(outages)('$id', ({ id, pattern, story }) => {
     expect(attemptRun(challengeOf(id))).toEqual({ ...run, challenge: id })
   })
 
-  test.each(Object.entries(SOLUTIONS[id] ?? {}))('is cured by %s', { tags: 'long' }, (_, edits) => {
+  test.each(sample(Object.entries(SOLUTIONS[id] ?? {})))('is cured by %s', { tags: 'long' }, (_, edits) => {
     expect(judgeAnswer(challengeOf(id), answerTo(id, edits)).why).toBeNull()
   })
 })
 
 // The French names are the longer ones, so they are the harder ones to draw.
-describe('the stories', { tags: 'long' }, () => {
+describe('the stories', () => {
   for (const pattern of outagePatterns('fr')) testWalkthroughs(pattern)
 })
 

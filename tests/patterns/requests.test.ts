@@ -49,16 +49,20 @@ describe.each(registry)('$id', ({ load }) => {
       }
   })
 
-  test.each(LANGUAGES)('the examples form a valid script, with a request for each operation (%s)', async (lang) => {
-    const pattern = (await load()).default
-    for (const { run, offers } of variantsOf(pattern)) {
-      const script = lineSyntaxOf(run, pattern, lang).examples().join('\n')
-      const { interventions, errors } = validateScript(script, run, pattern, lang)
-      expect(errors).toEqual([])
-      const requested = interventions.flatMap((example) => (example.kind === 'ask' ? [example.operation] : []))
-      expect(new Set(requested)).toEqual(new Set(offers.map(({ operation }) => operation)))
-    }
-  })
+  test.each(LANGUAGES)(
+    'the examples form a valid script, with a request for each operation (%s)',
+    { tags: 'long' },
+    async (lang) => {
+      const pattern = (await load()).default
+      for (const { run, offers } of variantsOf(pattern)) {
+        const script = lineSyntaxOf(run, pattern, lang).examples().join('\n')
+        const { interventions, errors } = validateScript(script, run, pattern, lang)
+        expect(errors).toEqual([])
+        const requested = interventions.flatMap((example) => (example.kind === 'ask' ? [example.operation] : []))
+        expect(new Set(requested)).toEqual(new Set(offers.map(({ operation }) => operation)))
+      }
+    },
+  )
 })
 
 /** Returns the line in the standard syntax, or else its error. */

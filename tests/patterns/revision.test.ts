@@ -11,6 +11,7 @@ const checkFiles = import.meta.glob<AnswerChecks>('../../src/patterns/*/content/
 
 test.each([primer, ...registry])(
   '$id opens on a figure, and its answers agree with their runs',
+  { tags: 'long' },
   async ({ id, load }) => {
     const { en, fr } = readLessons(id)
     const checks = (await checkFiles[`../../src/patterns/${id}/content/lessonChecks.ts`]?.()) ?? []

@@ -29,9 +29,10 @@ import type { LocalizedText } from '../../src/text/localizedText.ts'
 import { createChartRecorder } from '../../src/view/charts/chartRecorder.ts'
 import { testPins } from '../compat/pins.ts'
 import { testCrossCheck } from '../crosscheck/testCrossCheck.ts'
+import { sample } from '../tools/level.ts'
 import { testChallenges } from './challenges.ts'
 import { findCoverageProblems, findMissedTargets, testCoverageOf } from './coverage.ts'
-import { findDrawingProblems } from './drawings.ts'
+import { findDrawingProblems, VIEWS } from './drawings.ts'
 import { testExplanations } from './explanations.ts'
 import { extremeRunsOf, samplesOfRun } from './extremes.ts'
 import { testFigures } from './figures.ts'
@@ -78,14 +79,15 @@ export function testSituations(pattern: Pattern): (id: string) => ChartedResult 
       expect(first && findGrammarFaults(allCaptionsOf(pattern, getSituation(first.id)))).toEqual([])
     })
 
-    test.each(pattern.situations.map(({ id }) => id))('%s: the picture is legible', { tags: 'long' }, async (id) => {
+    const viewsBySituation = pattern.situations.map(({ id }, index) => [id, sample(VIEWS, 1, index)] as const)
+    test.each(viewsBySituation)('%s: the picture is legible', { tags: 'long' }, async (id, views) => {
       const picture = await loadPicture(pattern.card.id)
-      if (picture) expect(findDrawingProblems(picture, pictureSamplesOf(pattern, getSituation(id)))).toEqual([])
+      if (picture) expect(findDrawingProblems(picture, pictureSamplesOf(pattern, getSituation(id)), views)).toEqual([])
     })
 
     test.each(extremeRunsOf(pattern))('the picture stays tidy with $label', { tags: 'long' }, async (spec) => {
       const picture = await loadPicture(pattern.card.id)
-      if (picture) expect(findDrawingProblems(picture, samplesOfRun(pattern, spec))).toEqual([])
+      if (picture) expect(findDrawingProblems(picture, samplesOfRun(pattern, spec), sample(VIEWS, 2))).toEqual([])
     })
 
     test.each(pattern.claims.map(({ id, counterexample }) => [id, counterexample]))(

@@ -9,8 +9,9 @@ import { subjectOf } from '../../src/runs/judging/subject.ts'
 import { planTrials, type Trial } from '../../src/sim/check/trials.ts'
 import type { Stepper } from '../../src/sim/machine/stepper.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../tools/level.ts'
 
-const RUNS = 3
+const RUNS = sampleSize(1, 3)
 const SEED = 1
 const MAX_EVENTS = 2000
 

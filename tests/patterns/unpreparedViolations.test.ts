@@ -220,7 +220,7 @@ const CASES: readonly Case[] = [
   },
 ]
 
-test.each(CASES)('$id explains $title', async ({ id, claim, spec, says, omits }) => {
+test.each(CASES)('$id explains $title', { tags: 'long' }, async ({ id, claim, spec, says, omits }) => {
   const pattern = (await loadPattern(id)) as Pattern
   const { run, trace } = simulateSpec(pattern, spec)
   const violation = trace.findIndex((event) => event.type === 'claim.violated' && event.claim === claim)

@@ -1,4 +1,5 @@
 // The diagram of every counterexample must be legible in a narrow panel, and its marks in the picture, in both languages.
+// @module-tag long
 import { cross } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { createSheet, type Shape } from '../../src/drawing/canvas/canvas.ts'
@@ -15,7 +16,8 @@ import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { accountIn } from '../../src/runs/why/account.ts'
 import { nodeNamer } from '../../src/text/nodeNames.ts'
-import { createMomentFactory } from './drawings.ts'
+import { sample } from '../tools/level.ts'
+import { createMomentFactory, VIEWS } from './drawings.ts'
 import { STAGES } from './geometry.ts'
 import { finalSample, loadPicture, toRecordedRun } from './pictures.ts'
 
@@ -86,8 +88,8 @@ async function drawViolation(patternId: string, situation: string) {
   const picture = required(await loadPicture(patternId))
   const violated = simulateSituation(pattern, situation).trace.find((event) => event.type === 'claim.violated')
   const claim = required(pattern.claims.find(({ id }) => id === violated?.claim))
-  const { marks, ...sample } = playViolation(pattern, claim, situation)
-  const moment = { ...createMomentFactory(picture)(sample), violationMarks: marks }
+  const { marks, ...instant } = playViolation(pattern, claim, situation)
+  const moment = { ...createMomentFactory(picture)(instant), violationMarks: marks }
   return STAGES.map((stage) => createComposer(picture)(moment, stage))
 }
 
@@ -108,9 +110,9 @@ test('the mark of a failed request is on its own row', async () => {
 test('a tag avoids a value that follows the playhead', async () => {
   const pattern = required(await loadPattern('physical-clocks'))
   const picture = required(await loadPicture('physical-clocks'))
-  const sample = finalSample(pattern, { variant: 'ntp', interventions: ['cut n2--server from 2s'], untilMs: 12_000 })
+  const instant = finalSample(pattern, { variant: 'ntp', interventions: ['cut n2--server from 2s'], untilMs: 12_000 })
   const violationMarks = [{ node: 'n2', label: 'était en retard de 204 ms', isWrong: true }]
-  const moment = { ...createMomentFactory(picture)(sample, 'fr'), violationMarks }
+  const moment = { ...createMomentFactory(picture)(instant, 'fr'), violationMarks }
   for (const stage of STAGES) expect(findCovered(createComposer(picture)(moment, stage).shapes)).toEqual([])
 })
 
@@ -146,15 +148,14 @@ describe.each(registry)('the counterexamples of $id', ({ id: patternId, load }) 
 
   test('have marks that cover no text or crown of the picture', async () => {
     const picture = await loadPicture(patternId)
-    const problems = cross(await counterexamples(), LANGUAGES).flatMap(([{ id, marks, ...sample }, lang]) => {
-      if (!picture) return []
-      const moment = { ...createMomentFactory(picture)(sample, lang), violationMarks: marks }
-      return STAGES.flatMap((stage) =>
-        findCovered(createComposer(picture)(moment, stage).shapes).map(
-          (text) => `${id}, ${lang}, ${stage.width} px: ${text}`,
-        ),
-      )
-    })
+    if (!picture) return
+    const momentOf = createMomentFactory(picture)
+    const problems = cross(await counterexamples(), sample(VIEWS, 2)).flatMap(
+      ([{ id, marks, ...instant }, [lang, stage]]) => {
+        const { shapes } = createComposer(picture)({ ...momentOf(instant, lang), violationMarks: marks }, stage)
+        return findCovered(shapes).map((text) => `${id}, ${lang}, ${stage.width} px: ${text}`)
+      },
+    )
     expect(problems).toEqual([])
   })
 })

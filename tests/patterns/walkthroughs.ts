@@ -7,7 +7,8 @@ import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { stepRun } from '../../src/pattern-api/initialRuns.ts'
 import type { Step, Walkthrough } from '../../src/pattern-api/walkthrough.ts'
 import { type RehearsedStep, rehearse } from '../../src/runs/walkthroughs/rehearsal.ts'
-import { findDrawingProblems } from './drawings.ts'
+import { sample } from '../tools/level.ts'
+import { findDrawingProblems, VIEWS } from './drawings.ts'
 import { findUndrawnHighlights, selectedPartOf } from './highlights.ts'
 import { loadPictureOf } from './pictures.ts'
 import type { PictureSample } from './sample.ts'
@@ -17,7 +18,7 @@ import { findOverlongTexts } from './storyTexts.ts'
 export function testWalkthroughs(pattern: Pattern): void {
   const { walkthroughs = [] } = pattern
   if (walkthroughs.length === 0) return
-  describe('every walkthrough plays', () => {
+  describe('every walkthrough plays', { tags: 'long' }, () => {
     test.each(walkthroughs.map((walkthrough) => [walkthrough.id, walkthrough] as const))('%s', (_, walkthrough) =>
       expectPlayable(pattern, walkthrough),
     )
@@ -35,7 +36,7 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough): Promi
   expect(correctAnswerIndexes(steps)).toSatisfy(areVaried)
   const picture = await loadPictureOf(stepRun(pattern, walkthrough, 0))
   const samples = steps.flatMap((step, index) => samplesAtEndOf(walkthrough, step, index))
-  if (picture) expect(findDrawingProblems(picture, samples)).toEqual([])
+  if (picture) expect(findDrawingProblems(picture, samples, sample(VIEWS, 2))).toEqual([])
 }
 
 /** An id must be unique in its walkthrough, and start with a letter so that a link cannot mistake it for a number. */

@@ -9,6 +9,7 @@ import { claimAppliesTo } from '../../src/sim/assumptions.ts'
 import { randomRun } from '../../src/sim/check/randomRun.ts'
 import { isInconclusive, runTrial } from '../../src/sim/check/runTrial.ts'
 import { planTrials, type Trial } from '../../src/sim/check/trials.ts'
+import { sampleSize } from '../tools/level.ts'
 
 const RUNS = 8
 const SEED = 1
@@ -17,7 +18,7 @@ const MAX_EXTRA_RUNS = 30
  * The number of trace events to simulate per pattern. An expensive pattern gets fewer than RUNS runs per claim, but
  * always at least one. This keeps this test suite short as the catalogue grows.
  */
-const EVENT_BUDGET = 200_000
+const EVENT_BUDGET = sampleSize(40_000, 200_000)
 
 const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
 

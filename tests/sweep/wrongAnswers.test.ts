@@ -5,6 +5,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { exerciseCards, loadExercise } from '../../src/exercises/registry.ts'
 import { readLazyAnswers, readMistakes } from '../exercises/answers.ts'
 import { importBuilt } from '../tools/importBuilt.ts'
+import { sample } from '../tools/level.ts'
 
 const { createGraderPool } =
   await importBuilt<typeof import('../../src/cli/threads/graders.ts')>('src/cli/threads/graders.ts')
@@ -12,7 +13,10 @@ const graders = createGraderPool(availableParallelism())
 afterAll(() => graders.close())
 
 describe.concurrent.each(exerciseCards.map(({ id }) => id))('%s', (id) => {
-  test.each(readMistakes(id))(
+  // A mistake with an exact mark is there to test the marking rules, so it is always graded.
+  const mistakes = readMistakes(id)
+  const sampled = sample(mistakes)
+  test.each(mistakes.filter((mistake) => mistake.mark || sampled.includes(mistake)))(
     'an answer that $mistake loses a fair share of its points',
     async ({ program, fails, isMajor, mark: exactMark }) => {
       const { passed, mark, requirements } = await graders.run({ exercise: id, program })
@@ -32,7 +36,7 @@ describe.concurrent.each(exerciseCards.map(({ id }) => id))('%s', (id) => {
     expect(readLazyAnswers(id).length).toBeGreaterThanOrEqual(2)
   })
 
-  test.each(readLazyAnswers(id))('$file, which ignores the pattern, gets at most 20%', async ({ program }) => {
+  test.each(sample(readLazyAnswers(id)))('$file, which ignores the pattern, gets at most 20%', async ({ program }) => {
     const { mark, requirements } = await graders.run({ exercise: id, program })
     const met = requirements.filter((requirement) => requirement.met).map((requirement) => requirement.id)
     expect(met, 'An error would lower the mark for another reason').toContain('no-errors')

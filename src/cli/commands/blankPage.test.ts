@@ -1,4 +1,5 @@
 // Tests the blank page from the command line and the library, and how its links are marked.
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { readAnswer } from '../../../tests/exercises/answers.ts'
 import { type RunDescription, simulate } from '../../api/simulate.ts'
@@ -24,7 +25,7 @@ describe.each(variants)('the example for %s', (variant) => {
     ).not.toEqual([])
   })
 
-  test('earns little in the graded exercise', { tags: 'long' }, async () => {
+  test('earns little in the graded exercise', async () => {
     const { out: program } = await runCommand(`exercises blank-page --variant ${variant}`)
     const { mark, error } = await grade({ exercise: variant, program })
     expect(error).toBeNull()
@@ -37,7 +38,7 @@ test('the hints are printed only on request', async () => {
   expect((await runCommand('exercises raft-store --hints')).out).toContain('// 5. ReadIndex is optional')
 })
 
-test('grade prints each level, with the cost of those that pass', { tags: 'long' }, async () => {
+test('grade prints each level, with the cost of those that pass', async () => {
   const neverSaves = `export default {
     memory: { count: 0 },
     on: { generate: (node, request) => node.reply(request, node.id + '-' + node.count++) },
@@ -48,7 +49,7 @@ test('grade prints each level, with the cost of those that pass', { tags: 'long'
   expect(out).toMatch(/Crashes +failed\n/)
 })
 
-test('run and explore take the program from a file', { tags: 'long' }, async () => {
+test('run and explore take the program from a file', async () => {
   const { out: program } = await runCommand('exercises blank-page --variant unique-ids', {}, 'fr')
   const options = 'blank-page --variant unique-ids --set nodes=2 --until 2s --program a.js'
   const { out } = await runCommand(`run ${options} --json`, { 'a.js': program })
@@ -58,7 +59,7 @@ test('run and explore take the program from a file', { tags: 'long' }, async () 
   )
 })
 
-test('verify counts a link to the blank page for the exercise of its workload', { tags: 'long' }, async () => {
+test('verify counts a link to the blank page for the exercise of its workload', async () => {
   const linkTo = async (run: Partial<RunDescription>) => (await simulate({ pattern: 'blank-page', ...run })).report.link
   const program = readAnswer('unique-ids')
   const links = await Promise.all(

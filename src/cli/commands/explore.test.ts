@@ -4,7 +4,9 @@ import { runCommand } from '../testing.ts'
 const BULLY = 'explore leader-election --variant bully --claim one-leader --until 2s'
 const RAFT = 'explore leader-election --variant raft --claim one-leader-per-term --until 1s'
 
-test('finds a single partition that gives the bully algorithm two leaders, and prints a link that reproduces it', async () => {
+test('finds a single partition that gives the bully algorithm two leaders, and prints a link that reproduces it', {
+  tags: 'long',
+}, async () => {
   const { code, out } = await runCommand(`${BULLY} --json`)
   const { found } = JSON.parse(out)
   expect([code, found.promised]).toEqual([0, false])

@@ -1,4 +1,5 @@
 // Tests `run` and `explore` on a run file that holds a learner's program.
+// @module-tag long
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { onRequest } from '../../../tests/exercises/hostilePrograms.ts'
 import { PROGRAM_TIMEOUT_MS } from '../../runs/timeLimit.ts'

@@ -76,22 +76,30 @@ describe('draw', () => {
 })
 
 describe('weak-points --markdown', () => {
-  test.each(['en', 'fr'] as const)('names stay text, and each cell links to its run (%s)', async (language) => {
-    const site = 'https://example.edu/faultline/'
-    const { code, out } = await runCommand(`weak-points shop.json --markdown --site ${site}`, files, language)
-    const html = toHtml(out)
-    expect(code).toBe(1)
-    expect(tagsOf(html).join(' ')).toBe('a code h1 h2 h3 hr li p pre strong table tbody td th thead tr ul')
-    expect(html).toContain(`${escapeXml(TITLE)}</h1>`)
-    expect(html).toContain(`<td>${escapeXml(NAME)}</td>`)
-    expect(html).not.toMatch(/href="(?!https:\/\/example.edu\/faultline\/#\/design)/)
+  test.each(['en', 'fr'] as const)(
+    'names stay text, and each cell links to its run (%s)',
+    { tags: 'long' },
+    async (language) => {
+      const site = 'https://example.edu/faultline/'
+      const { code, out } = await runCommand(`weak-points shop.json --markdown --site ${site}`, files, language)
+      const html = toHtml(out)
+      expect(code).toBe(1)
+      expect(tagsOf(html).join(' ')).toBe('a code h1 h2 h3 hr li p pre strong table tbody td th thead tr ul')
+      expect(html).toContain(`${escapeXml(TITLE)}</h1>`)
+      expect(html).toContain(`<td>${escapeXml(NAME)}</td>`)
+      expect(html).not.toMatch(/href="(?!https:\/\/example.edu\/faultline\/#\/design)/)
 
-    const faults = [...html.matchAll(/<td><a href="([^"]+)"/g)].map(async ([, href = '']) => {
-      const read = await readLink(href.replaceAll('&amp;', '&'))
-      return read.ok && read.run.interventions.map(printIntervention)[0]
-    })
-    expect(await Promise.all(faults)).toEqual(['kill api at 2s', 'crash api at 2s', expect.stringMatching(/^slow api/)])
-  })
+      const faults = [...html.matchAll(/<td><a href="([^"]+)"/g)].map(async ([, href = '']) => {
+        const read = await readLink(href.replaceAll('&amp;', '&'))
+        return read.ok && read.run.interventions.map(printIntervention)[0]
+      })
+      expect(await Promise.all(faults)).toEqual([
+        'kill api at 2s',
+        'crash api at 2s',
+        expect.stringMatching(/^slow api/),
+      ])
+    },
+  )
 
   test.each([
     '- a',

@@ -52,7 +52,7 @@ async function violatedIn(input: Parameters<typeof simulate>[0]): Promise<Record
   return Object.fromEntries(claims.filter(({ verdict }) => verdict === 'violated').map(({ id, at }) => [id, at]))
 }
 
-test('a single server fails the check, and passes it with the remedy that is offered', async () => {
+test('a single server fails the check, and passes it with the remedy that is offered', { tags: 'long' }, async () => {
   const { code, out } = await run(oneService({}), '--json')
   const result: WeakPoints = JSON.parse(out)
   expect([code, result.verdict, result.warnings]).toEqual([1, 'violated', []])
@@ -76,7 +76,7 @@ test('a single server fails the check, and passes it with the remedy that is off
   )
 })
 
-test('a fault that the design need not survive is shown, but does not fail the check', async () => {
+test('a fault that the design need not survive is shown, but does not fail the check', { tags: 'long' }, async () => {
   const { code, out } = await run(oneService({}, {}, { mustSurvive: { faults: ['slow'] } }))
   expect(code).toBe(0)
   expect(out).toMatch(/api +\(✗ 0%\) +\(✗ 0%\) +✓/)

@@ -1,3 +1,4 @@
+// @module-tag long
 import { afterEach, expect, test, vi } from 'vitest'
 import { readAnswer } from '../../../tests/exercises/answers.ts'
 import { TOO_SLOW_TO_JUDGE } from '../../runs/grading/gradeResult.ts'

@@ -36,11 +36,15 @@ test.each([
   [7, 2],
   [27, 6],
   [100, 12],
-])('at %i requests per second, it settles on the load divided by the target, within its bounds: %i', (rate, theory) => {
-  const [, size] = sizesOf(runDesign(service(rate), { untilMs: 50_000 })).at(-1) ?? []
-  // The highest of several noisy decisions stays.
-  expect([theory, Math.min(12, theory + Number(rate > 10))]).toContain(size)
-})
+])(
+  'at %i requests per second, it settles on the load divided by the target, within its bounds: %i',
+  { tags: 'long' },
+  (rate, theory) => {
+    const [, size] = sizesOf(runDesign(service(rate), { untilMs: 50_000 })).at(-1) ?? []
+    // The highest of several noisy decisions stays.
+    expect([theory, Math.min(12, theory + Number(rate > 10))]).toContain(size)
+  },
+)
 
 test('saturated replicas hide the load, so capacity comes in steps, each after a decision and a start', () => {
   expect(sizesOf(runDesign(service(100), { untilMs: 35_000 }))).toEqual([

@@ -70,7 +70,7 @@ test.each([
   'users>api api>jobs jobs>packer packer>db',
   'users>gate gate>lb lb>api api>db',
   'users>cdn cdn>lb lb>api api>bank',
-])('%s gives the same traffic, and no warning, in any order', (lines) => {
+])('%s gives the same traffic, and no warning, in any order', { tags: 'long' }, (lines) => {
   const expected = trafficOf(draw(lines))
   for (const order of ordersOf(lines.split(' '))) {
     const design = draw(order)

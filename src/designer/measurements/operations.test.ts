@@ -63,7 +63,7 @@ test('the captions follow a rolling restart', () => {
   ])
 })
 
-test('the charts count only the replicas that are running', () => {
+test('the charts count only the replicas that are running', { tags: 'long' }, () => {
   const { trace } = simulateSpec(pattern, SPIKE)
   const valuesOf = (id: string) => {
     const chart = chartsOf(design).find((one) => one.id === id)

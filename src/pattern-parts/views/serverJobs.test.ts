@@ -1,5 +1,6 @@
 // Compares the job counts of `serverJobsFold` with the server's own counters, under overload, retries and duplicated
 // messages.
+// @module-tag long
 import { expect, test } from 'vitest'
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { commonParameters, dropExpired, serverParameters } from '../parameters.ts'

@@ -98,7 +98,7 @@ describe('writing and reading back', () => {
     })
   })
 
-  test('preserves any run in a link', async () => {
+  test('preserves any run in a link', { tags: 'long' }, async () => {
     const forms = { readable: 0, packed: 0 }
     await fc.assert(
       fc.asyncProperty(run, async (original) => {

@@ -158,7 +158,9 @@ async function expectRoundTrip(
   return hash
 }
 
-test('a link reads back as the same run, whatever its notes and intervention values contain', async () => {
+test('a link reads back as the same run, whatever its notes and intervention values contain', {
+  tags: 'long',
+}, async () => {
   const forms = new Set<string>()
   await fc.assert(
     fc.asyncProperty(toyRun, linkOptions, async (run, options) => {
@@ -201,6 +203,7 @@ function valuesOf(parameter: Parameter): readonly ParameterValue[] {
 
 test.each(registry.map(({ id }) => id))(
   'links read back for every situation, challenge, parameter and walkthrough of %s',
+  { tags: 'long' },
   async (id) => {
     const pattern = (await loadPattern(id)) as Pattern
     const runs = [

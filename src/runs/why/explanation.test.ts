@@ -54,7 +54,7 @@ describe('the needed faults', () => {
     },
   )
 
-  test('are none if the settings are enough', () => {
+  test('are none if the settings are enough', { tags: 'long' }, () => {
     const spec = withoutChecks(['skew s1 +1s at 0s'], { servers: 1, requestRate: 200 })
     const { faults, faultsNote } = explainSpec(balancing, requestsSucceed, spec)
     expect(faults).toEqual([])
@@ -69,7 +69,7 @@ describe('the remedies', () => {
     expect(explainSpec(balancing, claim, spec).changes).toEqual([{ healthChecks: true, panicThreshold: 0 }])
   })
 
-  test('include a change without a guarantee only if the claim names it', () => {
+  test('include a change without a guarantee only if the claim names it', { tags: 'long' }, () => {
     const text = { en: 'Check', fr: 'Vérifier' }
     const remedies = [{ id: 'checks', title: text, cost: text, parameters: { healthChecks: true } }]
     const [pattern, spec] = [{ ...balancing, remedies }, withoutChecks(['crash s2 at 2s'])]
@@ -85,7 +85,7 @@ describe('the remedies', () => {
     expect(remedies).toMatchObject([{ comparison: { parameters: { healthChecks: true } }, guaranteed: false }])
   })
 
-  test('leave out a change under which the claim is not tested', () => {
+  test('leave out a change under which the claim is not tested', { tags: 'long' }, () => {
     const endsWithFault = withoutChecks(['crash s2 at 2s', 'crash balancer at 19s'])
     expect(explainSpec(balancing, requestsSucceed, withoutChecks(['crash s2 at 2s'])).changes).not.toEqual([])
     expect(explainSpec(balancing, requestsSucceed, endsWithFault).changes).toEqual([])
@@ -132,7 +132,7 @@ test('a lost message is named with its two ends, at the time when it was sent', 
   })
 })
 
-test('an operator’s action is blamed only if the run without it has no violation', async () => {
+test('an operator’s action is blamed only if the run without it has no violation', { tags: 'long' }, async () => {
   const breaker = (await loadPattern('circuit-breaker')) as Pattern
   const interventions = ['pause breaker from 100ms to 5.5s', 'do breaker forceClose at 500ms']
   const spec = { variant: 'count', interventions, untilMs: 9000 }

@@ -83,7 +83,7 @@ describe('a saved session', () => {
     expect(await restore(text)).toMatchObject({ comparison })
   })
 
-  test('drops the oldest undo steps to stay within the size limit', async () => {
+  test('drops the oldest undo steps to stay within the size limit', { tags: 'long' }, async () => {
     const interventions = Array.from({ length: 100 }, (_, index) => heal(index * 1000 + 1))
     let history = createHistory({ ...baseRun, interventions })
     for (let index = 0; index < 90; index++) history = applyEdit(history, withInterventions(heal(2 * S + index)))
@@ -162,7 +162,9 @@ describe('a corrupt session', () => {
     },
   )
 
-  test('is either rejected or restored to a valid tree, which stays valid after every undo and redo step', async () => {
+  test('is either rejected or restored to a valid tree, which stays valid after every undo and redo step', {
+    tags: 'long',
+  }, async () => {
     const junk = fc.oneof(fc.nat(5), fc.constantFrom<Json>(null, -1, 1.5, 'x', [], {}, [0, 1], true))
     await fc.assert(
       fc.asyncProperty(

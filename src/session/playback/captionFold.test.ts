@@ -51,7 +51,7 @@ test('takes a caption’s transit time from its node’s message at that instant
   expect(foldAll(events).fold.captions.map(({ transitUs }) => transitUs)).toEqual([500, 800])
 })
 
-test('discards captions after a fork and gives the same result as folding from scratch', () => {
+test('discards captions after a fork and gives the same result as folding from scratch', { tags: 'long' }, () => {
   const before = Array.from({ length: 9000 }, (_, index) => noteEvent(index, 'a'))
   const { recording, fold, texts } = foldAll(before)
   const captionsBeforeFork = fold.captions

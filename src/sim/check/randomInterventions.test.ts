@@ -39,7 +39,7 @@ const anyCase = fc.record({
   mixed: fc.boolean(),
 })
 
-test('draws valid interventions of the requested kinds that start and end within the window', () => {
+test('draws valid interventions of the requested kinds that start and end within the window', { tags: 'long' }, () => {
   fc.assert(
     fc.property(anyCase, ({ seed, size, kinds, count, mixed }) => {
       const topology = topologyOf(size, mixed)

@@ -231,7 +231,9 @@ describe.each([
   ['snapshot isolation', checkSnapshotIsolation, isSnapshotIsolated],
   ['serializable', checkSerializable, isSerializable],
 ] as const)('%s', (_, check, oracle) => {
-  test('agrees with its oracle, and is undecided rather than wrong when the window is too small', () => {
+  test('agrees with its oracle, and is undecided rather than wrong when the window is too small', {
+    tags: 'long',
+  }, () => {
     const seen = new Set<string>()
     const agrees = fc.property(histories, fc.integer({ min: 1, max: 4 }), (rows, window) => {
       const expected = oracle(rows) ? 'held' : 'violated'

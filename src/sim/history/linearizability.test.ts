@@ -248,15 +248,19 @@ function nearlyCorrectHistory(seed: number, values: number): TraceEvent[] {
   return traceOf(lines)
 }
 
-test.each([2, 3, 6, 1000])('agrees with an exhaustive search on longer histories with %i values', (values) => {
-  const verdicts = Array.from({ length: 400 }, (_, seed) => {
-    const trace = nearlyCorrectHistory(seed, values)
-    const expected = checkRegisterLinearizability(trace) === 'violated' ? 'not linearizable' : 'linearizable'
-    expect(checkLinearizability(trace, toyAccess).verdict, `seed ${seed}`).toBe(expected)
-    return expected
-  })
-  expect(new Set(verdicts).size).toBe(2)
-})
+test.each([2, 3, 6, 1000])(
+  'agrees with an exhaustive search on longer histories with %i values',
+  { tags: 'long' },
+  (values) => {
+    const verdicts = Array.from({ length: 400 }, (_, seed) => {
+      const trace = nearlyCorrectHistory(seed, values)
+      const expected = checkRegisterLinearizability(trace) === 'violated' ? 'not linearizable' : 'linearizable'
+      expect(checkLinearizability(trace, toyAccess).verdict, `seed ${seed}`).toBe(expected)
+      return expected
+    })
+    expect(new Set(verdicts).size).toBe(2)
+  },
+)
 
 interface Span {
   readonly isWrite: boolean

@@ -43,6 +43,7 @@ test('a rising traffic ramp shortens the gaps between requests', () => {
 
 test.each(['spread', 'regular', 'poisson'])(
   'the number of requests is the area under the rate curve: %s',
+  { tags: 'long' },
   (arrivals) => {
     const count = (...lines: string[]) => requestTimes({ requestRate: 20, arrivals }, 20_000, ...lines).length
     const tolerance = { spread: 40, regular: 3, poisson: 140 }[arrivals] ?? 0

@@ -39,25 +39,29 @@ test.each([
   [['slow n1 x3 from 200ms', 'pause n1 from 500ms to 600ms']],
   [['disk slow n1 x30 from 200ms to 900ms']],
   [['pause n1 from 300ms to 900ms', 'crash n1 at 500ms', 'restart n1 at 950ms']],
-])('with the faults %j, the inbox holds exactly the messages that are delivered but not yet handled', (script) => {
-  const { trace, interventions } = simulate(script)
-  const inboxAt = createInboxReader('n1')
-  const buffer = createTraceBuffer(trace)
-  const handled = greetingsHandled(trace)
-  expect(handled.length).toBeGreaterThan(50)
-  const greetings = new Set(handled.map(({ id }) => id))
-  let waitingTotal = 0
-  for (let t = 500; t < 1_500_000; t += 1000) {
-    const count = trace.findIndex((event) => event.t > t)
-    const waiting = handled.filter(({ index, handledUs }) => index < count && handledUs > t).map(({ id }) => id)
-    waitingTotal += waiting.length
-    expect(
-      inboxAt(buffer, interventions, count, t).filter((id) => greetings.has(id)),
-      `at ${t} µs`,
-    ).toEqual(waiting)
-  }
-  expect(waitingTotal).toBeGreaterThan(0)
-})
+])(
+  'with the faults %j, the inbox holds exactly the messages that are delivered but not yet handled',
+  { tags: 'long' },
+  (script) => {
+    const { trace, interventions } = simulate(script)
+    const inboxAt = createInboxReader('n1')
+    const buffer = createTraceBuffer(trace)
+    const handled = greetingsHandled(trace)
+    expect(handled.length).toBeGreaterThan(50)
+    const greetings = new Set(handled.map(({ id }) => id))
+    let waitingTotal = 0
+    for (let t = 500; t < 1_500_000; t += 1000) {
+      const count = trace.findIndex((event) => event.t > t)
+      const waiting = handled.filter(({ index, handledUs }) => index < count && handledUs > t).map(({ id }) => id)
+      waitingTotal += waiting.length
+      expect(
+        inboxAt(buffer, interventions, count, t).filter((id) => greetings.has(id)),
+        `at ${t} µs`,
+      ).toEqual(waiting)
+    }
+    expect(waitingTotal).toBeGreaterThan(0)
+  },
+)
 
 test('during a slow call, the inbox holds that call and the messages that arrive after it', () => {
   const { trace, interventions } = simulate(['slow n1 +200ms for 2 calls at 300ms'])

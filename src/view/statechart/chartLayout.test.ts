@@ -1,5 +1,6 @@
 // Lays out the machine of every role that has a statechart, plus two test machines. Each layout must contain all the
 // states and transitions of the machine's definition, without overlaps.
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import { type AnyStateMachine, setup } from 'xstate'
 import { registry } from '../../patterns/registry.ts'

@@ -1,8 +1,15 @@
 // On large screens, small screens and phones, every part of the lab is reachable and the page itself never scrolls.
 import type { Page } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { findOverlappingLabels, labOf } from '../support/lab.ts'
 import { STAGES } from '../support/stages.ts'
+
+const DESKTOP_SIZES = [
+  [1024, 768],
+  [1280, 720],
+  [1440, 900],
+] as const
 
 // Tested in French, whose labels are longer.
 test.describe('on desktop screens, in French', () => {
@@ -13,11 +20,7 @@ test.describe('on desktop screens, in French', () => {
       const lab = labOf(page, 'fr')
       await lab.open(run)
       await lab.pause()
-      for (const [width, height] of [
-        [1440, 900],
-        [1280, 720],
-        [1024, 768],
-      ] as const) {
+      for (const [width, height] of sample(DESKTOP_SIZES, 2)) {
         await page.setViewportSize({ width, height })
         for (const element of [
           // Every node must be in view, although a board under the nodes may need scrolling.

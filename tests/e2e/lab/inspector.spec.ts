@@ -1,6 +1,7 @@
 // The inspector for nodes (with their statecharts), links, clients and messages.
 import type { Page } from '@playwright/test'
 import { detailTexts } from '../../../src/app/lab/inspector/detailTexts.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Lab, labOf } from '../support/lab.ts'
 
@@ -114,7 +115,7 @@ test('a statechart can be navigated by keyboard and read as a table', async ({ p
   await expect(last.getByRole('cell').last()).toHaveText('leader')
 })
 
-for (const language of ['en', 'fr'] as const) {
+for (const language of sample(['fr', 'en'] as const)) {
   test.describe(language, () => {
     test.use({ locale: language })
 

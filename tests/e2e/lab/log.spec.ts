@@ -1,6 +1,7 @@
 // The event log: filtering, searching, navigating by mouse and keyboard, following the playhead, and very long runs.
 import AxeBuilder from '@axe-core/playwright'
 import { logTexts } from '../../../src/app/lab/log/texts.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Lab, type Language, labOf } from '../support/lab.ts'
 
@@ -38,11 +39,11 @@ function logOf({ page, labels }: Lab) {
 }
 
 const locales = [
-  ['en', 'light', 'is lost: the network was partitioned', /^Message .* receives AppendEntries from n\d/, 'n3 crashes'],
   ['fr', 'dark', 'perdu\u202f: le réseau était partitionné', /^Message .* reçoit AppendEntries de n\d/, 'n3 plante'],
+  ['en', 'light', 'is lost: the network was partitioned', /^Message .* receives AppendEntries from n\d/, 'n3 crashes'],
 ] as const satisfies readonly (readonly [Language, 'light' | 'dark', ...unknown[]])[]
 
-for (const [language, colorScheme, lostText, arrivalText, crashText] of locales) {
+for (const [language, colorScheme, lostText, arrivalText, crashText] of sample(locales)) {
   test.describe(language, () => {
     test.use({ locale: language, colorScheme })
 

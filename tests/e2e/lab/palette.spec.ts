@@ -1,4 +1,6 @@
 // The command palette, in both languages, by keyboard and on a phone.
+
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
 import { holdRequests } from '../support/slowLoading.ts'
@@ -21,7 +23,7 @@ function paletteOf(lab: ReturnType<typeof labOf>) {
   }
 }
 
-for (const language of ['en', 'fr'] as const) {
+for (const language of sample(['fr', 'en'] as const)) {
   const otherLanguage: Language = language === 'en' ? 'fr' : 'en'
 
   test.describe(language, () => {

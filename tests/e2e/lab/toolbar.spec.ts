@@ -1,4 +1,6 @@
 // The stage's toolbar: its layout at each screen size, its overflow menu, the Heal button and the tool hints.
+
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -9,7 +11,7 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ] as const) {
-  for (const language of ['en', 'fr'] as const) {
+  for (const language of sample(['fr', 'en'] as const)) {
     test.describe(`${width} × ${height}, ${language}`, () => {
       test.use({ viewport: { width, height }, locale: language })
 

@@ -1,6 +1,7 @@
 // Malformed, hostile or invalid input gets one clear error message in the user's language, and the app keeps working.
 import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
 import { openLastRun, openReadablePart } from '../../../src/session/texts.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -85,7 +86,7 @@ const badLinks: readonly BadLink[] = [
   },
 ]
 
-for (const language of ['en', 'fr'] as const) {
+for (const language of sample(['fr', 'en'] as const)) {
   test.describe(language, () => {
     test.use({ locale: language })
 

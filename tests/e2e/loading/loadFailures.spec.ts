@@ -1,5 +1,6 @@
 // When code is slow to load or fails to load, the app shows a message, offers a retry and keeps the open run.
 import type { BrowserContext } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 import { holdRequests } from '../support/slowLoading.ts'
@@ -12,7 +13,7 @@ async function blockPatterns(context: BrowserContext): Promise<() => Promise<voi
   return () => context.unroute(PATTERN_CHUNKS)
 }
 
-for (const language of ['en', 'fr'] as const) {
+for (const language of sample(['fr', 'en'] as const)) {
   test.describe(language, () => {
     test.use({ locale: language })
 

@@ -1,6 +1,7 @@
 // The partitioned log's picture shows each partition's leader and each group's progress, including during a leader
 // failover.
 import type { Page } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { findOverlappingLabels, labOf } from '../support/lab.ts'
 
@@ -66,10 +67,10 @@ test('a consumer cut off from the coordinator keeps reading, as does the partiti
   await expect(pictureOf(page)).toContainText(/no controller|cut off/)
 })
 
-for (const [width, height] of [
+for (const [width, height] of sample([
   [1280, 720],
   [1440, 900],
-] as const)
+] as const))
   test(`at ${width} × ${height} no label covers a node or another label while two brokers are down`, async ({
     page,
   }) => {

@@ -1,5 +1,6 @@
 // A pattern's picture has an accessible description, and its text is legible in both languages.
 import type { Locator } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
 
@@ -41,10 +42,10 @@ const screens = [
   { language: 'fr', viewport: { width: 390, height: 844 } },
 ] as const satisfies readonly { readonly language: Language; readonly viewport: object }[]
 
-for (const { language, viewport } of screens) {
+for (const [index, { language, viewport }] of screens.entries()) {
   test.describe(`at ${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport, locale: language })
-    for (const id of TEXT_HEAVY_PATTERNS) {
+    for (const id of sample(TEXT_HEAVY_PATTERNS, 2, index)) {
       test(`${id}: the picture has a description and legible text`, async ({ page }) => {
         const lab = labOf(page, language)
         await page.goto(`./#/${id}`)

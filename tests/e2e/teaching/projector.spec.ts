@@ -16,6 +16,7 @@ import { type Plan, type PlanPart, type StoryPart, type TaskPart, untranslated }
 import { readPlanLink, writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { rehearse } from '../../../src/runs/walkthroughs/rehearsal.ts'
 import { boldPhrases, stripMarkup } from '../../../src/text/markup.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
 import { holdRequests, pressOnAppearance } from '../support/slowLoading.ts'
@@ -28,10 +29,10 @@ const shortCaptionOf = (step: number, language: Language = 'en') =>
 /** The answer that the speaker window marks as correct. */
 const correctAnswerIn = (speaker: Page) => speaker.getByRole('listitem').filter({ hasText: '✓ Correct' })
 
-for (const [language, colorScheme] of [
-  ['en', 'dark'],
+for (const [language, colorScheme] of sample([
   ['fr', 'light'],
-] as const)
+  ['en', 'dark'],
+] as const))
   test.describe(`${language}, ${colorScheme}`, () => {
     test.use({ locale: language, colorScheme })
 

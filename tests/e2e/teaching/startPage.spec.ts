@@ -1,5 +1,6 @@
 // The start page, which new visitors see first and the logo links to.
 import type { Page } from '@playwright/test'
+import { sample } from '../../tools/level.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 import { holdRequests } from '../support/slowLoading.ts'
@@ -8,10 +9,10 @@ import { holdRequests } from '../support/slowLoading.ts'
 const firstLearningLink = (page: Page) =>
   page.getByRole('main').getByRole('link', { name: /^(Start|Commencer|Continuer?) / })
 
-for (const [language, symptom, expectedOption, planName] of [
-  ['en', 'messages arrive twice', 'Messages arrive twice', /^Message queues and Kafka/],
+for (const [language, symptom, expectedOption, planName] of sample([
   ['fr', 'messages deux fois', 'Des messages arrivent deux fois', /^Files de messages et Kafka/],
-] as const) {
+  ['en', 'messages arrive twice', 'Messages arrive twice', /^Message queues and Kafka/],
+] as const)) {
   test.describe(language, () => {
     test.use({ locale: language })
 
@@ -147,12 +148,15 @@ test('shows an error if the start page fails to load, and recovers on retry', as
   pageErrors.length = 0
 })
 
-for (const [width, height] of [
-  [1440, 900],
-  [1280, 720],
-  [1024, 576],
-  [390, 844],
-] as const) {
+for (const [width, height] of sample(
+  [
+    [390, 844],
+    [1024, 576],
+    [1280, 720],
+    [1440, 900],
+  ] as const,
+  2,
+)) {
   test.describe(`${width} × ${height}`, () => {
     test.use({ viewport: { width, height }, locale: 'fr' })
 

@@ -7,6 +7,7 @@ import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
 import loadBalancing from '../../../src/patterns/load-balancing/pattern.ts'
 import { rehearse } from '../../../src/runs/walkthroughs/rehearsal.ts'
 import { stripMarkup } from '../../../src/text/markup.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
 
@@ -188,7 +189,7 @@ test('in a small embed, the caption and buttons are visible and the answers can 
   }
 })
 
-for (const language of ['en', 'fr'] as const)
+for (const language of sample(['fr', 'en'] as const))
   test.describe(`on a phone, ${language}`, () => {
     test.use({ viewport: { width: 390, height: 844 }, locale: language, hasTouch: true })
 

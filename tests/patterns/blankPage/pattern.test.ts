@@ -32,7 +32,9 @@ test('a request can be saved and passed on before its reply, and only messages b
   expect((await play(RELAY)).metrics).toMatchObject({ ok: 1, messagesPerOperation: 2 })
 })
 
-test('each of a program’s messages has its own look, and its timers and records take none', async () => {
+test('each of a program’s messages has its own look, and its timers and records take none', {
+  tags: 'long',
+}, async () => {
   const { messages } = await patternWith(RELAY)
   expect(Object.keys(messages).filter((type) => !(type in blankPage.messages))).toEqual(['Ask', 'Tell'])
   expect(new Set(['generate', 'reply', 'Ask', 'Tell'].map((type) => messages[type]?.tone)).size).toBe(4)
@@ -44,7 +46,7 @@ test.each([
   [`node.reply('a')`, 2, 'must be the client’s request'],
   [`node.reply({ id: request.id, client: request.client }, 'a')`, 2, 'must be the client’s request'],
   [`node.send('n2', 'Ask', request)`, 3, 'c1'],
-])('%s is an error', async (body, line, words) => {
+])('%s is an error', { tags: 'long' }, async (body, line, words) => {
   const { trace } = await play(onGenerate(body, `Ask: (node, request) => node.reply(request, 'a')`))
   expect(trace.at(-1)).toMatchObject({ problem: { line, text: { en: expect.stringContaining(words) } } })
 })
@@ -52,7 +54,7 @@ test.each([
 test.each([
   ['', 'n1 received “generate” from c1, but 500 ms later it had not replied.'],
   [`node.reply(request, 'a')`, 'c2 got the id “a”, which c1 had already got 100 ms earlier.'],
-])('a violation says what the client saw', async (body, sentence) => {
+])('a violation says what the client saw', { tags: 'long' }, async (body, sentence) => {
   const spec = {
     ...ONE_REQUEST,
     parameters: { requestRate: 0, jitter: 0 },

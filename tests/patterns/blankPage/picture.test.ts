@@ -1,4 +1,5 @@
 // The picture must stay tidy whatever a program shows.
+// @module-tag long
 import { expect, test } from 'vitest'
 import type { Picture } from '../../../src/drawing/picture.ts'
 import { simulateSpec } from '../../../src/pattern-parts/testing/simulate.ts'

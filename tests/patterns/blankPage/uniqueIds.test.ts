@@ -37,7 +37,7 @@ function hasLateReply({ trace }: RunResult): boolean {
   })
 }
 
-test('the monitors agree with the naive checks', async () => {
+test('the monitors agree with the naive checks', { tags: 'long' }, async () => {
   const pattern = await patternWith(UNRELIABLE)
   const outcomes = new Set<string>()
   for (let seed = 1; seed <= 40; seed++) {

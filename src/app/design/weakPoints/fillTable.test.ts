@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test, vi } from 'vitest'
 import { HEALTHY } from '../../../../tests/tools/weakPoints.ts'
 import { compileDesign } from '../../../designer/compileDesign.ts'

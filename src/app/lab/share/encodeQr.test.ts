@@ -7,7 +7,7 @@ const LINK = 'https://example.org/#/leader-election?engine=3&variant=raft&seed=4
 test.each([
   ['a link', LINK],
   ['a link of the maximum length', LINK.padEnd(MAX_QR_LENGTH, 'aB1%')],
-])('encodes %s so that it can be decoded', (_, text) => {
+])('encodes %s so that it can be decoded', { tags: 'long' }, (_, text) => {
   expect(decodeQR(rasterize(encodeQr(text) as QrSymbol))).toBe(text)
 })
 

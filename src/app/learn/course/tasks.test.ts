@@ -1,4 +1,5 @@
 // Solves each task: its situation must show the stated problem, and the suggested change must fix it.
+// @module-tag long
 import { expect, test } from 'vitest'
 import { simulate } from '../../../api/index.ts'
 import { situationRun } from '../../../pattern-api/initialRuns.ts'

@@ -76,7 +76,9 @@ test('a step waits at its start while its lead-in is read, and the wait can be s
   expect([phase(), playing(), playhead()]).toEqual(['explaining', false, 840_000])
 })
 
-test('a replay plays the step from its start, and returns to the question that was open', async () => {
+test('a replay plays the step from its start, and returns to the question that was open', {
+  tags: 'long',
+}, async () => {
   await openAndSettle('load-balancing', 'equal-turns', 1)
   const end = playhead()
   goForward()
@@ -90,7 +92,9 @@ test('a replay plays the step from its start, and returns to the question that w
   expect([phase(), playhead()]).toEqual(['asking', end])
 })
 
-test('a step that is opened directly jumps to its end only once the run is simulated that far', async () => {
+test('a step that is opened directly jumps to its end only once the run is simulated that far', {
+  tags: 'long',
+}, async () => {
   await useSession.getState().openWalkthrough('retry', { id: 'endless-rush', step: 3 })
   await settle()
   const { frontier } = useSession.getState()

@@ -60,7 +60,7 @@ describe('services of 40, 60, 80, 30 and 50 ms', () => {
 })
 
 // 0.9^5 = 59%. Likewise, 0.999^5 = 99.5% and 0.999^20 = 98.0%.
-test('availability multiplies: with five services at 90%, 59% of the pages are complete', () => {
+test('availability multiplies: with five services at 90%, 59% of the pages are complete', { tags: 'long' }, () => {
   const parameters = { ...EXACT, requestRate: 200, workers: 100 }
   const interventions = partsOf({ items: 1 }, 'parallel').map((part) => `fail 10% at ${part} from 0s`)
   const { trace } = simulateSpec(pattern, { variant: 'parallel', parameters, interventions, untilMs: 10_000 })

@@ -49,14 +49,18 @@ test('the account checker agrees with an exhaustive search', () => {
   expect(new Set(verdicts)).toEqual(new Set(['held', 'violated']))
 })
 
-test.each([2, 3, 5])('a minute of queued requests and partitions at %i machines is decided', (machines) => {
-  const { trace } = simulateSpec(pattern, {
-    parameters: { machines, requestRate: 5, patience: 10_000 },
-    interventions: ['cut a--b from 5s to 25s', 'drop 40% on a--b from 30s to 50s'],
-    untilMs: 60_000,
-  })
-  expect(judge(trace)).toMatchObject({ proof: null, undecided: null })
-})
+test.each([2, 3, 5])(
+  'a minute of queued requests and partitions at %i machines is decided',
+  { tags: 'long' },
+  (machines) => {
+    const { trace } = simulateSpec(pattern, {
+      parameters: { machines, requestRate: 5, patience: 10_000 },
+      interventions: ['cut a--b from 5s to 25s', 'drop 40% on a--b from 30s to 50s'],
+      untilMs: 60_000,
+    })
+    expect(judge(trace)).toMatchObject({ proof: null, undecided: null })
+  },
+)
 
 test('the true balance includes deposits that were booked but never confirmed', () => {
   const parameters = { patience: 100, arrivals: 'regular' }

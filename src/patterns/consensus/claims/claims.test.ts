@@ -81,7 +81,7 @@ describe('linearizability, with dozens of requests open during a partition', () 
   })
 })
 
-it('a busy leader sends each new entry alone, and a follower that lost some still catches up', () => {
+it('a busy leader sends each new entry alone, and a follower that lost some still catches up', { tags: 'long' }, () => {
   const load = ['traffic x100 from 500ms to 1s', 'cut s1->s5 from 700ms to 720ms']
   const { trace, nodes, metrics } = run({ requestRate: 8, snapshotEvery: 100 }, load, 1100)
   const sizes = trace.flatMap((event) =>

@@ -1,12 +1,13 @@
-// Checks the safety claims on 200 short random runs, with any combination of network, process, clock and disk faults.
+// Checks the safety claims on short random runs, with any combination of network, process, clock and disk faults.
 // For longer runs: `npm run -s sim -- check consensus --runs 1000`.
 import { expect, test } from 'vitest'
+import { sampleSize } from '../../../../tests/tools/level.ts'
 import { subjectOf } from '../../../runs/judging/subject.ts'
 import { randomRun } from '../../../sim/check/randomRun.ts'
 import { runTrial } from '../../../sim/check/runTrial.ts'
 import pattern from '../pattern.ts'
 
-const RUNS = 200
+const RUNS = sampleSize(60, 200)
 const PARTS = 4
 
 const subject = subjectOf(pattern, 3_000_000)

@@ -39,7 +39,7 @@ test.each([
   ['apply', 'client', 'x=7 OK'],
   ['followers-apply', 's5-state', 'x=7'],
   ['election-restriction', 'summary', '2 of 5 votes'],
-])('after the step %s, the part %s shows “%s” on every stage', (step, part, text) => {
+])('after the step %s, the part %s shows “%s” on every stage', { tags: 'long' }, (step, part, text) => {
   for (const drawing of drawingsAfter(step)) expect(textsOf(drawing, part)).toContain(text)
 })
 
@@ -51,7 +51,7 @@ test.each([
   ['figure-8', 2850, 'overwritten', '2 x=2 overwritten'],
   ['counting-copies', 2850, 'overwritten', '2 x=2 acknowledged, then lost'],
   ['counting-copies', 2850, 'copies', '5/5 4/5'],
-])('in %s at %i ms, the part %s reads “%s”', (situation, ms, part, text) => {
+])('in %s at %i ms, the part %s reads “%s”', { tags: 'long' }, (situation, ms, part, text) => {
   for (const drawing of drawingsAt(situation, ms)) expect(textsOf(drawing, part).join(' ')).toBe(text)
 })
 

@@ -24,7 +24,7 @@ test.each([
   ['two-at-once', 1000, 'store', ['+60', '+50', '110', expect.stringMatching(/^−10 (in stock|left)$/)]],
   ['second-decides-anew', 1000, 'store', ['#1', '60', expect.stringMatching(/^40 (in stock|left)$/)]],
   ['second-decides-anew', 1000, 'client', ['rejected']],
-])('%s at %i ms: the %s shows %j, on every stage', (id, untilMs, node, expected) => {
+])('%s at %i ms: the %s shows %j, on every stage', { tags: 'long' }, (id, untilMs, node, expected) => {
   for (const texts of textsAt(id, untilMs, node)) expect(texts).toEqual(expect.arrayContaining(expected))
 })
 

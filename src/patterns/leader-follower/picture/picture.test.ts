@@ -33,7 +33,7 @@ test.each([
   ['a restart leaves applied writes solid', 'saved-and-gone', 5001, ['5 6 7 8 9', LOST, LOST]],
   ['a new write follows the holes', 'left-behind', 3100, ['1 2 3 4', '1 2 _3 _4 5', '1 2 _3 _4 5']],
   ['a write that waits for a follower is hollow', 'waited-long-enough', 3000, ['6 (7)', '6', '6']],
-])('%s', (_, situation, untilMs, rows) => {
+])('%s', { tags: 'long' }, (_, situation, untilMs, rows) => {
   for (const drawing of drawAt(situation, untilMs))
     expect(['leader', 'f1', 'f2'].map((server) => rowOf(drawing, `log-${server}`))).toEqual(rows)
 })

@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test } from 'vitest'
 import { captionsOf, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'

@@ -132,11 +132,15 @@ test('late events do not share the names of the first ones', () => {
   expect(description).not.toContain('C on ')
 })
 
-test.each(['lamport', 'vector', 'causalBroadcast', 'totalOrderBroadcast'])('%s: long names are legible', (variant) => {
-  const sample = finalSample(pattern, { variant, parameters: { requestRate: 20 }, untilMs: 16_000 })
-  expect(describePicture(picture, sample)).toMatch(/[A-Z]\d\d/)
-  expect(findDrawingProblems(picture, [sample])).toEqual([])
-})
+test.each(['lamport', 'vector', 'causalBroadcast', 'totalOrderBroadcast'])(
+  '%s: long names are legible',
+  { tags: 'long' },
+  (variant) => {
+    const sample = finalSample(pattern, { variant, parameters: { requestRate: 20 }, untilMs: 16_000 })
+    expect(describePicture(picture, sample)).toMatch(/[A-Z]\d\d/)
+    expect(findDrawingProblems(picture, [sample])).toEqual([])
+  },
+)
 
 test('a node’s deliveries are still described after it crashes, and after it restarts', () => {
   const interventions = ['ask n1 broadcast value=A at 1s', 'crash n2 at 2s', 'restart n2 at 3s']

@@ -54,11 +54,15 @@ test.each(['a c e g i k m o q s u w', 'x', 'anticonstitutionnellement 🎉 été
 test.each([
   [{ rerunLostMaps: false }, ['crash w1 at 2s', 'restart w1 at 2200ms'], 'Worker 1 had lost its own output of M1.'],
   [{ latency: 700, failureTimeout: 1000 }, [], 'the coordinator had given up on several attempts'],
-])('with %o and the faults %o, an unfinished job is explained by “%s”', (parameters, interventions, cause) => {
-  const { run, trace } = simulateSpec(pattern, { interventions, parameters, untilMs: 24_000 })
-  const id = trace.findIndex(({ type }) => type === 'claim.violated')
-  expect(accountOf(run, pattern, trace, id).what.en).toContain(cause)
-})
+])(
+  'with %o and the faults %o, an unfinished job is explained by “%s”',
+  { tags: 'long' },
+  (parameters, interventions, cause) => {
+    const { run, trace } = simulateSpec(pattern, { interventions, parameters, untilMs: 24_000 })
+    const id = trace.findIndex(({ type }) => type === 'claim.violated')
+    expect(accountOf(run, pattern, trace, id).what.en).toContain(cause)
+  },
+)
 
 test('a narrow tile keeps whole characters, and always the first one and the count', () => {
   const family = '👩‍👩‍👧‍👦'

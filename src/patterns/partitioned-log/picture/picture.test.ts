@@ -29,7 +29,7 @@ test('only the group that has stopped falls far behind', () => {
   expect(lagOf('group-g2')).toBeGreaterThan(20)
 })
 
-test('a partition’s crown moves to its new leader', () => {
+test('a partition’s crown moves to its new leader', { tags: 'long' }, () => {
   const crownedAt = (untilMs: number) =>
     draw('leader-dies', untilMs).shapes.find(({ key }) => key === 'partition-0/crown')?.parts
   expect(crownedAt(1500)).toEqual(['b1'])
@@ -43,7 +43,7 @@ test('with acks=1, an acknowledged record is shown as lost', () => {
   expect(textsIn(drawing, 'lost')).toEqual(['lost', 'B'])
 })
 
-test('a large topic says what it leaves out', () => {
+test('a large topic says what it leaves out', { tags: 'long' }, () => {
   const texts = draw('at-scale', 500).shapes.map(({ text }) => text?.content)
   expect(texts).toEqual(expect.arrayContaining(['+9 partitions', '+10', '+1']))
 })

@@ -274,7 +274,9 @@ describe('producers', () => {
 })
 
 describe('at scale', () => {
-  it('24 consumers keep up with 500 records per second, in at most 8,000 trace events per second', () => {
+  it('24 consumers keep up with 500 records per second, in at most 8,000 trace events per second', {
+    tags: 'long',
+  }, () => {
     const { trace, verdicts, metrics } = simulate({
       parameters: { partitions: 12, consumers: 12, producers: 3, keys: 100, requestRate: 500 },
       untilMs: 2000,

@@ -51,11 +51,11 @@ describe('in rounds', () => {
     expect(Math.min(...push)).toBeGreaterThanOrEqual(6)
   })
 
-  test('five times as many nodes take only a few rounds more', () => {
+  test('five times as many nodes take only a few rounds more', { tags: 'long' }, () => {
     expect(mean(rounds('pushPull', { nodes: 200 })) - mean(rounds('pushPull'))).toBeLessThan(5)
   })
 
-  test('the sooner nodes stop gossiping, the more nodes are missed', () => {
+  test('the sooner nodes stop gossiping, the more nodes are missed', { tags: 'long' }, () => {
     const reached = (stopAfter: number) =>
       mean(
         [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => {

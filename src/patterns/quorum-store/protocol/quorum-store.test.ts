@@ -57,7 +57,7 @@ describe('stale reads', () => {
     [3, 1, 2],
     [5, 2, 2],
     [3, 2, 2],
-  ])('match the formula for N = %i, R = %i, W = %i', (N, R, W) => {
+  ])('match the formula for N = %i, R = %i, W = %i', { tags: 'long' }, (N, R, W) => {
     const parameters = { ...NO_REPAIRS, N, R, W, fanOut: 'quorum', requestRate: 10, latency: 2, keys: 12 }
     const { metrics } = simulate({ parameters, untilMs: 80_000, seed: 11 })
     const expected = staleProbability(N, R, W)

@@ -53,7 +53,7 @@ describe('recovers', () => {
     expect(recovers({ parameters, untilMs: 5000 })).toMatchObject({ verdict: 'violated', promised: false })
   })
 
-  test('is violated by a retry storm at a load close to capacity', () => {
+  test('is violated by a retry storm at a load close to capacity', { tags: 'long' }, () => {
     const parameters = { retryBudget: false, requestRate: 15 }
     const interventions = ['traffic x3 from 10s to 20s']
     expect(recovers({ parameters, interventions, untilMs: 85_000 })?.verdict).toBe('violated')

@@ -26,11 +26,15 @@ function successRatio(trace: readonly TraceEvent[], fromS: number, toS: number) 
 }
 
 describe('after a traffic spike from 10 to 20 s', () => {
-  test.each(['rush-without-budget', 'rush-and-patience'])('%s: no request succeeds up to 120 s', (id) => {
-    const { trace } = simulateSpec(pattern, { ...situationSpec(pattern, id), untilMs: 120_000 })
-    expect(successRatio(trace, 0, 10)).toEqual([79, 79])
-    expect(successRatio(trace, 20, 120)).toEqual([0, 800])
-  })
+  test.each(['rush-without-budget', 'rush-and-patience'])(
+    '%s: no request succeeds up to 120 s',
+    { tags: 'long' },
+    (id) => {
+      const { trace } = simulateSpec(pattern, { ...situationSpec(pattern, id), untilMs: 120_000 })
+      expect(successRatio(trace, 0, 10)).toEqual([79, 79])
+      expect(successRatio(trace, 20, 120)).toEqual([0, 800])
+    },
+  )
 
   test.each([
     ['rush-with-budget', 42],

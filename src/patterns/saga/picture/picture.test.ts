@@ -28,7 +28,7 @@ test.each([
   ['events-only', 110, 'product'],
   ['events-only', 130, 'link productPort product back'],
   ['events-only', 150, 'link pricePort price there'],
-])('in %s at %i ms, the saga is in one place: %s', (situation, ms, place) => {
+])('in %s at %i ms, the saga is in one place: %s', { tags: 'long' }, (situation, ms, place) => {
   for (const drawing of drawingsOf(situation)(ms)) expect(placesOf(drawing, 'saga 1')).toEqual([place])
 })
 
@@ -52,7 +52,7 @@ test('a fault does not hide the result of a step', () => {
   for (const drawing of drawingsOf('dead-letter')(1800)) expect(textsOf(drawing, 'stockStep')).toEqual(['reserved'])
 })
 
-test('the bus shows an event only when it could not deliver it', () => {
+test('the bus shows an event only when it could not deliver it', { tags: 'long' }, () => {
   const drawingsAt = drawingsOf('dead-letter')
   const keptAt = (ms: number) => placesOf(drawingsAt(ms)[0] as Drawing, 'saga 1 at bus stock')
   expect([150, 170, 200, 230].flatMap(keptAt)).toEqual([])

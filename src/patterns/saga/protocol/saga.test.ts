@@ -57,7 +57,7 @@ describe.each(variants)('%s', (variant) => {
   )
 
   const nodes = [variant === 'orchestration' ? 'orchestrator' : 'bus', ...ORDER]
-  test.each(nodes)('every claim holds whenever %s crashes', (node) => {
+  test.each(nodes)('every claim holds whenever %s crashes', { tags: 'long' }, (node) => {
     const refusal = 'do delivery refuseNext at 10ms'
     const moments = crashTimesOf(simulate(singleOrder(variant, refusal)).trace, node)
     expect(moments.length).toBeGreaterThan(2)

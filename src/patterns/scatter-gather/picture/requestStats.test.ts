@@ -8,25 +8,29 @@ import pattern from '../pattern.ts'
 import type { ScatterGatherTrace } from '../protocol/trace.ts'
 import { requestStats } from './requestStats.ts'
 
-test.each(['a-hundred-leaves', 'hedged', 'the-gap-is-hidden', 'all-or-nothing'])('%s', (situation) => {
-  const { trace, settings, metrics } = simulateSituation<ScatterGatherTrace>(pattern, situation)
-  const arrived = new Map<unknown, Set<unknown>>()
-  const { start, next } = requestStats(settings as ScatterGatherSettings)
-  let stats = start
-  for (const [id, event] of trace.entries()) {
-    stats = next(stats, event, id)
-    if (event.type === 'message.delivered' && event.message.type === 'result') {
-      const { call, part } = event.message
-      arrived.set(call, (arrived.get(call) ?? new Set()).add(part))
+test.each(['a-hundred-leaves', 'hedged', 'the-gap-is-hidden', 'all-or-nothing'])(
+  '%s',
+  { tags: 'long' },
+  (situation) => {
+    const { trace, settings, metrics } = simulateSituation<ScatterGatherTrace>(pattern, situation)
+    const arrived = new Map<unknown, Set<unknown>>()
+    const { start, next } = requestStats(settings as ScatterGatherSettings)
+    let stats = start
+    for (const [id, event] of trace.entries()) {
+      stats = next(stats, event, id)
+      if (event.type === 'message.delivered' && event.message.type === 'result') {
+        const { call, part } = event.message
+        arrived.set(call, (arrived.get(call) ?? new Set()).add(part))
+      }
+      const { tracked } = stats
+      if (tracked && tracked.assembledAt === null) {
+        expect(tracked.parts.filter((part) => !isMissing(part)).length).toBe(arrived.get(tracked.call)?.size ?? 0)
+      }
     }
-    const { tracked } = stats
-    if (tracked && tracked.assembledAt === null) {
-      expect(tracked.parts.filter((part) => !isMissing(part)).length).toBe(arrived.get(tracked.call)?.size ?? 0)
-    }
-  }
-  expect(stats.responses).toBe(Number(metrics.ok) + Number(metrics.failed) + Number(metrics.unknown))
-  expect(stats.latencies.at(-1)).toBeGreaterThan(0)
-})
+    expect(stats.responses).toBe(Number(metrics.ok) + Number(metrics.failed) + Number(metrics.unknown))
+    expect(stats.latencies.at(-1)).toBeGreaterThan(0)
+  },
+)
 
 test('each leaf holds as many calls as it reports, through hedges, a full queue and a crash', () => {
   const { trace } = simulateSpec<ScatterGatherTrace>(pattern, {

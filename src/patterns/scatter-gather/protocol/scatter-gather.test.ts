@@ -61,7 +61,7 @@ describe('response latency', () => {
     expect(slow(0.01, 2000)).toBeCloseTo(18.1, 0)
   })
 
-  test('is usually high with 100 leaves, but not with partial results or hedging', () => {
+  test('is usually high with 100 leaves, but not with partial results or hedging', { tags: 'long' }, () => {
     const slow = (id: string) => {
       const took = simulateSituation(pattern, id).metrics
       return [took.latencyP50Ms, took.latencyP95Ms]
@@ -98,7 +98,7 @@ describe('a part is hedged', () => {
     expect(requestTimes(trace, '1')).toEqual([0, 200, 700, 1200])
   })
 
-  test('as often as calls exceed the delay', () => {
+  test('as often as calls exceed the delay', { tags: 'long' }, () => {
     const parameters = { ...EXACT, leaves: 100, slowPercent: 5, hedgingDelay: 20 }
     const { metrics } = simulateSpec(pattern, { variant: 'hedged', parameters, untilMs: 20_000 })
     expect(metrics.extraCallsPercent).toBeCloseTo(5, 0)
@@ -162,7 +162,7 @@ describe('when a leaf is down', () => {
   })
 })
 
-test('hedging an expensive part saves no time', () => {
+test('hedging an expensive part saves no time', { tags: 'long' }, () => {
   const { metrics } = simulateSituation(pattern, 'the-costliest-is-doubled')
   expect(metrics.latencyP50Ms).toBe(1004)
   expect(metrics.extraCallsPercent).toBeCloseTo(1, 0)

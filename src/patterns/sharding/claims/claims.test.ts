@@ -7,7 +7,7 @@ const CHECKPOINT_SPACING = 1000
 /** The monitors need about 63, mostly for the history that the linearizability check keeps. */
 const MAX_REFERENCES_PER_OPERATION = 72
 
-test('checkpoints of the monitors retain a small amount of memory per operation', () => {
+test('checkpoints of the monitors retain a small amount of memory per operation', { tags: 'long' }, () => {
   const { trace, settings, run } = simulateSpec(pattern, { untilMs: 60_000 })
   const checkpoints: unknown[] = []
   for (const claim of pattern.claims) {

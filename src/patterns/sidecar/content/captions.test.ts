@@ -11,6 +11,6 @@ test.each([
   ['proxy-too-late', 'The sidecar is finally ready. Any call that the app made before now has failed.'],
   ['job-never-ends', 'The app has exited, but nothing stops its sidecar, so the pod keeps running.'],
   ['stopped-too-early', 'The sidecar is stopped at the same time as the app, so any calls in progress fail.'],
-])('%s', (id, caption) => {
+])('%s', { tags: 'long' }, (id, caption) => {
   expect(captionsOf(pattern, situationSpec(pattern, id))).toContain(caption)
 })

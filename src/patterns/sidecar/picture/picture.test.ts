@@ -29,7 +29,7 @@ test('a call that times out is an error in the app’s history', () => {
   )
 })
 
-test('a full volume turns into failed orders or lost lines', () => {
+test('a full volume turns into failed orders or lost lines', { tags: 'long' }, () => {
   expect(describeAt('collector-cut-off', 31_000)).toMatch(/500 of 500 log lines\. 0 lines lost\. [1-9]\d* failed/)
   expect(describeAt('oldest-thrown-away', 31_000)).toMatch(/[1-9]\d* lines lost\. 0 failed/)
 })

@@ -91,7 +91,7 @@ describe('a crash at every step', () => {
   }
 
   for (const variant of VARIANTS) {
-    it.each(['coordinator', 'p1', 'p2'])(`${variant}: %s`, (node) => {
+    it.each(['coordinator', 'p1', 'p2'])(`${variant}: %s`, { tags: 'long' }, (node) => {
       const endings = moments.map((ms, step) => {
         const interventions = [TRANSFER, `crash ${node} at ${ms}ms`, `restart ${node} at ${ms + 300}ms`]
         return ending(variant, interventions, 1600, { cooperativeTermination: step % 2 === 1 })
@@ -102,7 +102,7 @@ describe('a crash at every step', () => {
       expect(endings.slice(turn)).not.toContain(false)
     })
 
-    it(`${variant}: two nodes, at all pairs of moments`, () => {
+    it(`${variant}: two nodes, at all pairs of moments`, { tags: 'long' }, () => {
       for (const first of moments.filter((_, at) => at % 5 === 0)) {
         for (const second of moments.filter((_, at) => at % 5 === 1)) {
           const interventions = [

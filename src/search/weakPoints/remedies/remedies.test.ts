@@ -91,7 +91,7 @@ test.each([
   { id: 'backoff', design: SHOP, crashed: 'stock', violation: violationOf('backlog', 'packer') },
   { id: 'replica', design: DRAWN_SHOP, crashed: 'packer', violation: violationOf('backlog') },
   { id: 'rate-limit', design: NEIGHBOURS, crashed: null, violation: violationOf('success-small', 'api') },
-])('$id is tried, and makes every objective hold', async ({ id, design, crashed, violation }) => {
+])('$id is tried, and makes every objective hold', { tags: 'long' }, async ({ id, design, crashed, violation }) => {
   expect((await verdictsOf(design, crashed))[violation.objective]).toBe('violated')
   const remedy = candidatesOf(design, crashed, violation).find((candidate) => candidate.id === id) as Candidate
   const verdicts = await verdictsOf(writeDesign(remedy.design) as WrittenDesign, crashed)
@@ -161,11 +161,11 @@ describe('the remedies that are listed', () => {
     return faults[0]?.remedies.map(({ id }) => id)
   }
 
-  test('leave out retries that only work thanks to their timeout', async () => {
+  test('leave out retries that only work thanks to their timeout', { tags: 'long' }, async () => {
     expect(await listedWith([1, 2, 3])).toEqual(['timeout'])
   })
 
-  test('leave out what fails with one of the next two seeds', async () => {
+  test('leave out what fails with one of the next two seeds', { tags: 'long' }, async () => {
     expect(await listedWith([1, 2])).toEqual([])
     expect(await listedWith([1, 3])).toEqual([])
   })

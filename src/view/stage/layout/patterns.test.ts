@@ -1,4 +1,5 @@
 // Lays out every variant and challenge of every pattern as pure geometry, on three screens and in both languages.
+// @module-tag long
 import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Glyphs, StageOverlay } from '../../../pattern-api/drawing.ts'

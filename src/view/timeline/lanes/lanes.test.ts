@@ -190,7 +190,7 @@ test('downsamples the trace segments evicted from memory without losing rare sta
   expect(bandsOf(track(trace)).at(-1)?.state).toBe('after')
 })
 
-test('bounds the size of the downsampled part by doubling the bucket size', () => {
+test('bounds the size of the downsampled part by doubling the bucket size', { tags: 'long' }, () => {
   const trace = createTraceBuffer()
   const track = createLanesTracker()
   const segments = 140

@@ -16,7 +16,7 @@ test.each([
       .map((n) => `GW --> s${n} --> d${n}[(d${n})] & Auth`)
       .join(';')}`,
   ],
-])('%s of 19 components fits the canvas, and no arrow crosses a box', (_, body) => {
+])('%s of 19 components fits the canvas, and no arrow crosses a box', { tags: 'long' }, (_, body) => {
   const { design } = imported(`graph LR\nUsers --> ${body}`)
   const layout = autoLayout(design)
   expect(new Set(Object.values(layout).map(String)).size).toBe(19)

@@ -1,4 +1,5 @@
 // Searches from the start page, in the words of university courses and tutorials.
+// @module-tag long
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../../patterns/catalogue.ts'
 import { registry } from '../../../../patterns/registry.ts'

@@ -34,9 +34,13 @@ const titles = (query: string) => commandsFor(query).map(({ title }) => title.en
 
 const cards = [primer, ...catalogue.flatMap((card) => [card, ...(card.parts ?? [])])]
 
-test.each(cards)('ranks $id in the top three for its id and for its title in either language', ({ id, title }) => {
-  for (const query of [id, title.en, title.fr]) expect(titles(query).slice(0, 3), query).toContain(title.en)
-})
+test.each(cards)(
+  'ranks $id in the top three for its id and for its title in either language',
+  { tags: 'long' },
+  ({ id, title }) => {
+    for (const query of [id, title.en, title.fr]) expect(titles(query).slice(0, 3), query).toContain(title.en)
+  },
+)
 
 test.each([
   ['services répliqués', 'load-balancing'],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { sample } from '../../../../../tests/tools/level.ts'
 import { primer, registry } from '../../../../patterns/registry.ts'
 import type { Plan, StoryPart } from '../../../../runs/plans/plan.ts'
 import { stripMarkup } from '../../../../text/markup.ts'
@@ -23,10 +24,10 @@ async function storiesOf(pattern: string): Promise<StoryPart[]> {
   return walkthroughs.map(({ id }) => storyPart(pattern, id))
 }
 
-describe.each([primer, ...registry].map(({ id }) => id))('%s', (pattern) => {
+describe.each([primer, ...registry].map(({ id }, index) => [id, index] as const))('%s', (pattern, turn) => {
   const record = memoizeRecorder(testEnvironment('en').record)
 
-  test.each(['en', 'fr'] as const)(
+  test.each(sample(['en', 'fr'] as const, 1, turn))(
     'exports every question in %s, without giving its answer away',
     { tags: 'long' },
     async (lang) => {

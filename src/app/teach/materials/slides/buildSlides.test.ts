@@ -73,20 +73,24 @@ test('a plan has a cover, and a slide for each task, challenge, exercise and sav
   ])
 })
 
-test.each(['cold-start', 'slack-2022'])('the slide of the design challenge %s has its goals and budget', async (id) => {
-  const { task, budget } = findDesignChallenge(id) ?? expect.unreachable()
-  const plan = planOf({ ...common, kind: 'challenge', pattern: 'design', id })
+test.each(['cold-start', 'slack-2022'])(
+  'the slide of the design challenge %s has its goals and budget',
+  { tags: 'long' },
+  async (id) => {
+    const { task, budget } = findDesignChallenge(id) ?? expect.unreachable()
+    const plan = planOf({ ...common, kind: 'challenge', pattern: 'design', id })
 
-  const [, slide] = await buildSlides(plan, environment, UNATTENDED)
+    const [, slide] = await buildSlides(plan, environment, UNATTENDED)
 
-  expect(slide).toMatchObject({
-    paragraphs: [task.en],
-    goals: expect.arrayContaining([
-      expect.stringMatching(/^Recovery within .*% success/),
-      expect.stringContaining(`At most ${budget} workers`),
-    ]),
-  })
-})
+    expect(slide).toMatchObject({
+      paragraphs: [task.en],
+      goals: expect.arrayContaining([
+        expect.stringMatching(/^Recovery within .*% success/),
+        expect.stringContaining(`At most ${budget} workers`),
+      ]),
+    })
+  },
+)
 
 test('an outage has illustrated slides, and its last one cites the company’s report', async () => {
   const slides = await buildSlides(story('design', 'slack-2022'), environment, UNATTENDED)

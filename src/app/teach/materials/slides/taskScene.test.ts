@@ -1,3 +1,4 @@
+// @module-tag long
 import { expect, test, vi } from 'vitest'
 import { instantAt } from '../../../../runs/walkthroughs/evaluateStep.ts'
 import { faultsAt } from '../../../../sim/interventions/activeFaults.ts'
