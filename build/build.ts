@@ -3,8 +3,8 @@
 import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SITE_ZIP, zipSite } from '../src/cli/siteZip.ts'
-import { parseSiteAddress, SITE_VARIABLE } from './lessonPages/siteAddress.ts'
-import { isUpToDate } from './sourceStamp.ts'
+import { parseSiteAddress } from './lessonPages/siteAddress.ts'
+import { isUpToDate, SITE_VARIABLE } from './sourceHash.mjs'
 
 const root = join(import.meta.dirname, '..')
 // Disables the timing report that the bundler prints on slow machines.

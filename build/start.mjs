@@ -2,28 +2,17 @@
 // Entry point of `npm start` and of the installed `faultline` command. In the repository, it first rebuilds what has
 // changed. It checks the prerequisites itself, because Node and Vite would print long errors with no advice. For that
 // reason, the imports below must work on old versions of Node.
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
+import './checkNode.mjs'
+import { spawnSync } from 'node:child_process'
+import { accessSync, constants, existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 
-checkNode()
 // Only the repository has src/. The installed package is already built.
-if (existsSync(join(root, 'src')) && canBuild()) await build()
+if (existsSync(join(root, 'src')) && canBuild()) await buildIfChanged()
 await import('../lib/faultline.js')
-
-function checkNode() {
-  const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
-  const minVersion = engines.node.replace('>=', '')
-  const [major, minor] = minVersion.split('.').map(Number)
-  const actualVersion = process.versions.node
-  const [actualMajor, actualMinor] = actualVersion.split('.').map(Number)
-  if (actualMajor > major || (actualMajor === major && actualMinor >= minor)) return
-  exitWithError(
-    `Faultline needs Node.js ${minVersion} or newer, but you are running ${actualVersion}. Download a newer version from https://nodejs.org.`,
-  )
-}
 
 /**
  * Returns false if the existing build is read-only, in which case it is used without rebuilding. Exits with an error if
@@ -44,13 +33,19 @@ function canBuild() {
   return true
 }
 
-async function build() {
-  const { tsImport } = await import('tsx/esm/api').catch(() => {
-    exitWithError(
-      'Faultline’s build tools could not be loaded. Run `npm ci` to install them, then run `npm start` again.',
-    )
-  })
-  await tsImport('./build.ts', import.meta.url)
+/**
+ * The build has a process of its own. Once loaded, tsx would route every import of the command through another thread,
+ * which is slow, and where Node has known deadlocks.
+ */
+async function buildIfChanged() {
+  const { isUpToDate } = await import('./sourceHash.mjs')
+  if (['dist', 'lib'].every(isUpToDate)) return
+  if (!existsSync(join(root, 'node_modules/tsx')))
+    exitWithError('Faultline’s build tools are missing. Run `npm ci` to install them, then run `npm start` again.')
+  // The standard input and output belong to the command.
+  const options = { cwd: root, stdio: ['ignore', process.stderr, process.stderr] }
+  const { status } = spawnSync(process.execPath, ['--import', 'tsx', 'build/build.ts'], options)
+  if (status !== 0) exitWithError('Faultline could not be built.')
 }
 
 function exitWithError(message) {

@@ -10,8 +10,8 @@ beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'faultline-start-'))
   chmodSync(root, 0o777)
   for (const folder of ['build', 'src']) mkdirSync(join(root, folder))
-  cpSync(join(import.meta.dirname, 'start.mjs'), join(root, 'build/start.mjs'))
-  requireNodeVersion('>=20.19')
+  for (const file of ['package.json', 'build/start.mjs', 'build/checkNode.mjs', 'build/sourceHash.mjs'])
+    cpSync(join(import.meta.dirname, '..', file), join(root, file))
 })
 afterEach(() => {
   chmodSync(root, 0o755)
@@ -22,12 +22,12 @@ test('tells the user to run `npm ci` if the packages are not installed', () => {
   expect(runStartScript()).toEqual([1, expect.stringMatching(/Run `npm ci`[^\n]*\n$/)])
 })
 
-test('asks for a newer version of Node if the running version is too old', () => {
-  requireNodeVersion('>=99.1')
-  expect(runStartScript()).toEqual([
-    1,
-    expect.stringMatching(/^Faultline needs Node\.js 99\.1 or newer[^\n]*nodejs\.org\.\n$/),
-  ])
+test('runs an up-to-date build without the build tools', () => {
+  writeFileSync(join(root, 'build/sourceHash.mjs'), 'export const isUpToDate = () => true')
+  mkdirSync(join(root, 'lib'))
+  chmodSync(join(root, 'lib'), 0o777)
+  writeFileSync(join(root, 'lib/faultline.js'), 'console.error("started")')
+  expect(runStartScript()).toEqual([0, 'started\n'])
 })
 
 test('tells the user to copy the project elsewhere if its folder is read-only', () => {
@@ -37,10 +37,6 @@ test('tells the user to copy the project elsewhere if its folder is read-only', 
     expect.stringMatching(/is not writable\. Copy the project to a folder that you own[^\n]*\n$/),
   ])
 })
-
-function requireNodeVersion(range: string): void {
-  writeFileSync(join(root, 'package.json'), JSON.stringify({ type: 'module', engines: { node: range } }))
-}
 
 function runStartScript(): [number | null, string] {
   // The root user can write anywhere, so the script runs as an unprivileged user instead.

@@ -1,7 +1,7 @@
 // Plugins for Node, which treat `new URL('./some.ts', import.meta.url)` as the entry file of a worker thread.
 import { basename, dirname, join } from 'node:path'
 import type { Plugin } from 'vite'
-import { isUpToDate } from './sourceStamp.ts'
+import { isUpToDate } from './sourceHash.mjs'
 
 const THREAD_ENTRY_URL = /new URL\(\s*(['"])(\.[^'"]+)\.ts\1,\s*import\.meta\.url\s*,?\s*\)/g
 

@@ -11,6 +11,7 @@
 // When the output is not a terminal, a stage prints one line, and its own output only if it fails.
 // The last line of output totals the Vitest and Playwright tests. A stage that fails without a failing test counts as
 // one failure. The lines before it name each browser that could not be tested, and say why.
+import '../build/checkNode.mjs'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, rmSync } from 'node:fs'

@@ -3,9 +3,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
+import { SITE_VARIABLE } from '../sourceHash.mjs'
 import { escapeHtml, pathOf, printPage, type Site, STYLESHEET } from './frame.ts'
 import { listPages } from './pages.ts'
-import { parseSiteAddress, SITE_VARIABLE } from './siteAddress.ts'
+import { parseSiteAddress } from './siteAddress.ts'
 import { drawStills, type Stills } from './stills.ts'
 
 /** The live lesson's own stylesheets, and what the plain pages add to them. */

@@ -1,6 +1,5 @@
 // The public address of the site, which the build needs for its sitemap and canonical addresses.
-
-export const SITE_VARIABLE = 'FAULTLINE_SITE_URL'
+import { SITE_VARIABLE } from '../sourceHash.mjs'
 
 /** Returns the address of the site's folder, with its final slash, or null if none is given. Throws if it is invalid. */
 export function parseSiteAddress(text = ''): string | null {

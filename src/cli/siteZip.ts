@@ -5,7 +5,7 @@ import { readFolderFiles } from './readFolderFiles.ts'
 export const SITE_ZIP = 'faultline-site.zip'
 
 /** The build's record of its sources, which is not part of the site. */
-export const STAMP_FILE = 'built-from.txt'
+const STAMP_FILE = 'built-from.txt'
 
 /** Returns a ZIP archive with index.html at its top level. */
 export function zipSite(folder: string): Uint8Array {

@@ -37,7 +37,7 @@ function run(program: string, args: readonly string[], cwd = folder) {
 
 test('contains only the build output, README and licences, and depends only on XState and QuickJS', () => {
   expect(readdirSync(packageFolder).sort()).toEqual(['LICENSE', 'README.md', 'build', 'dist', 'lib', 'package.json'])
-  expect(readdirSync(join(packageFolder, 'build'))).toEqual(['start.mjs'])
+  expect(readdirSync(join(packageFolder, 'build'))).toEqual(['checkNode.mjs', 'start.mjs'])
   expect(readFileSync(join(packageFolder, 'dist/licences.txt'), 'utf8')).toContain('\nreact 19')
   expect(readFileSync(join(packageFolder, 'lib/licences.txt'), 'utf8')).toContain('\npure-rand 8')
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
