@@ -1,8 +1,8 @@
 // Draws the stills of the lessons' figures in a thread of their own, while the page is being bundled.
-import { once } from 'node:events'
 import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { build } from 'vite'
+import { nextMessage } from '../../src/cli/threads/nextMessage.ts'
 import type { LocalizedText } from '../../src/text/localizedText.ts'
 
 /** The SVG of each figure, in order, by the id of its lesson. */
@@ -19,6 +19,5 @@ export async function drawStills(): Promise<Stills> {
     build: { ssr: join(import.meta.dirname, 'stills.worker.ts'), outDir },
   })
   // The bundle needs no TypeScript loader.
-  const [stills] = await once(new Worker(join(outDir, 'stills.worker.js'), { execArgv: [] }), 'message')
-  return stills
+  return (await nextMessage(new Worker(join(outDir, 'stills.worker.js'), { execArgv: [] }))) as Stills
 }

@@ -2,6 +2,7 @@
 import manifest from '../../package.json' with { type: 'json' }
 import { unknownName } from '../sim/interventions/syntax/unknownName.ts'
 import { ENGINE } from '../sim/run.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
 import { check } from './commands/check.ts'
 import { exercises } from './commands/exercises.ts'
 import { explore } from './commands/explore.ts'
@@ -12,6 +13,7 @@ import { verify } from './commands/verify.ts'
 import { why } from './commands/why.ts'
 import { formatHelp } from './help.ts'
 import { type Io, printToStderr, UsageError } from './io.ts'
+import { ThreadError } from './threads/nextMessage.ts'
 
 export type Command = (args: readonly string[], io: Io) => Promise<number>
 
@@ -36,8 +38,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 
 /**
  * Runs a command and returns its exit code: 0 on success, 1 if a check failed (for example, a claim was violated
- * although its assumptions held), and 2 for bad usage or a run that hit a limit. `defaultCommand` runs if no command is
- * named.
+ * although its assumptions held), and 2 for bad usage, a run that hit a limit or a thread that failed. `defaultCommand`
+ * runs if no command is named.
  */
 export async function runCli(args: readonly string[], io: Io, defaultCommand?: Command): Promise<number> {
   try {
@@ -55,9 +57,17 @@ export async function runCli(args: readonly string[], io: Io, defaultCommand?: C
     if (!command) throw unknownCommand(name)
     return await command(rest, io)
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error
-    printToStderr(io, error.text)
+    if (error instanceof UsageError) printToStderr(io, error.text)
+    else if (error instanceof ThreadError) printToStderr(io, threadFailed(error))
+    else throw error
     return 2
+  }
+}
+
+function threadFailed({ message }: ThreadError): LocalizedText {
+  return {
+    en: `The command stopped because one of its threads failed (${message}). Try again, and report a bug if it keeps happening.`,
+    fr: `La commande s’est arrêtée, car l’un de ses threads a échoué (${message}). Réessayez, et signalez un bug si le problème persiste.`,
   }
 }
 

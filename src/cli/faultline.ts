@@ -4,7 +4,9 @@ import { fileURLToPath } from 'node:url'
 import { runCli } from './cli.ts'
 import { servePage } from './commands/serve.ts'
 import { processIo } from './processIo.ts'
+import { runToExit } from './runToExit.ts'
 
 const folder = fileURLToPath(new URL('../dist/', import.meta.url))
 
-process.exitCode = await runCli(process.argv.slice(2), processIo, (args, io) => servePage(args, io, folder))
+const command = runCli(process.argv.slice(2), processIo, (args, io) => servePage(args, io, folder))
+await runToExit(command, processIo)

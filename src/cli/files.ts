@@ -18,7 +18,7 @@ const PERMISSION_DENIED: LocalizedText = {
   fr: 'L’accès est refusé. Vérifiez vos droits.',
 }
 
-/** Explanations of Node's error codes, for both reading and writing. */
+/** Explanations of the error codes of `Io`, for both reading and writing. */
 const CAUSES: Readonly<Record<string, LocalizedText>> = {
   EISDIR: { en: 'It is a folder. Give the path of a file.', fr: 'C’est un dossier. Indiquez le chemin d’un fichier.' },
   EACCES: PERMISSION_DENIED,
@@ -26,6 +26,10 @@ const CAUSES: Readonly<Record<string, LocalizedText>> = {
   EBUSY: {
     en: 'It is open in another program. Close it there first.',
     fr: 'Il est ouvert dans un autre programme. Fermez-le d’abord.',
+  },
+  EISTTY: {
+    en: 'It stands for standard input, but nothing is piped to the command. Pipe a file to it, or give the file’s path.',
+    fr: 'Il désigne l’entrée standard, mais rien n’est redirigé vers la commande. Redirigez-y un fichier, ou indiquez son chemin.',
   },
   ENOSPC: { en: 'The disk is full. Free some space.', fr: 'Le disque est plein. Libérez de l’espace.' },
 }

@@ -10,6 +10,7 @@ export interface Runner<Job, Result> {
 
 /** Workers are started on demand, up to `size`. */
 export function createPool<Job, Result>(size: number, startWorker: () => Runner<Job, Result>): Runner<Job, Result> {
+  if (!(size >= 1)) throw new RangeError(`A pool of ${size} workers would never run a job.`)
   type Worker = Runner<Job, Result>
   const workers: Worker[] = []
   const idle: Worker[] = []
@@ -27,6 +28,8 @@ export function createPool<Job, Result>(size: number, startWorker: () => Runner<
     async run(job) {
       if (isClosed) throw new Error('The pool is closed.')
       const worker = await acquireWorker()
+      // The pool may have been closed meanwhile. The job would then restart a worker that nobody is left to close.
+      if (isClosed) return new Promise<never>(() => {})
       try {
         return await worker.run(job)
       } finally {

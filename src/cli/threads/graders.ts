@@ -5,7 +5,6 @@ import { TimeLimitError } from '../../runs/timeLimit.ts'
 import type { Runner } from '../../runs/workerPool.ts'
 import { createProgramPool } from './programPool.ts'
 
-/** Close the pool, or the process will not exit. */
 export function createGraderPool(cores = 1): Runner<Required<Answer>, Grade> {
   const pool = createProgramPool('grade', cores)
   return {

@@ -1,17 +1,15 @@
 // Runs jobs on all cores. A job depends only on its input, so it does not matter which thread runs it, or when.
-import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import { createPool, type Runner } from '../../runs/workerPool.ts'
 import { type InputOf, type Job, type JobName, type OutputOf, runJob } from './jobs.ts'
+import { createThreadRunner } from './threadRunner.ts'
 
 /**
  * Use at most one thread per this many jobs, because starting a thread takes about as long as this many simulations.
  */
 export const MIN_JOBS_PER_THREAD = 10
 
-/**
- * Creates a pool for about `count` jobs of one kind, on up to `cores` threads. Close it, or the process will not exit.
- */
+/** Creates a pool for about `count` jobs of one kind, on up to `cores` threads. */
 export function createThreadPool<Name extends JobName>(
   name: Name,
   count: number,
@@ -40,28 +38,22 @@ function createMainThreadRunner(): Runner<Job, unknown> {
 
 /**
  * Creates a runner that sends its jobs to one worker thread. It falls back to the main thread if the worker fails to
- * start or crashes. A job that throws also crashes the worker, so it runs again on the main thread.
+ * start, crashes or exits. A job that throws also crashes the worker, so it runs again on the main thread.
  */
 function createWorkerRunner(): Runner<Job, unknown> {
-  let worker: Worker | undefined
+  const thread = createThreadRunner(startThread)
   let isBroken = false
-  const markBroken = () => {
-    isBroken = true
-  }
   return {
+    close: thread.close,
     async run(job) {
       if (isBroken) return runJob(job)
       try {
-        worker ??= startThread().on('error', markBroken)
-        worker.postMessage(job)
-        const [result] = await once(worker, 'message')
-        return result
+        return await thread.run(job)
       } catch {
-        markBroken()
+        isBroken = true
         return runJob(job)
       }
     },
-    close: () => void worker?.terminate(),
   }
 }
 
