@@ -30,3 +30,25 @@ export type ServiceWorkerRequest =
    * true if the offline copy is complete.
    */
   | { readonly type: 'maintain' }
+
+/**
+ * True for the address of a file that Moodle serves, where Faultline keeps no offline copy. Moodle returns a student who
+ * logs in to the last address that it refused, which could be one of the service worker's. And each save of the
+ * resource changes its address, so the copies would pile up.
+ */
+export function isServedByMoodle(url: string): boolean {
+  return new URL(url).pathname.includes('pluginfile.php/')
+}
+
+/**
+ * Returns the start of the names of a service worker's caches, which end with a version. It includes the scope, because
+ * caches belong to the whole origin, which other copies of Faultline and other sites may share.
+ */
+export function cachePrefixOf(scope: string): string {
+  return `faultline ${scope} `
+}
+
+/** Returns the scope in the name of one of Faultline's caches, and null for any other cache. */
+export function scopeOfCache(name: string): string | null {
+  return /^faultline (http\S+) /.exec(name)?.[1] ?? null
+}

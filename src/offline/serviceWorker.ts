@@ -1,6 +1,6 @@
 // The service worker. It stores one build of the page in a cache of its own, and serves files from the cache before
 // trying the network. A new build installs alongside it, and waits until a tab activates it or all tabs are closed.
-import type { Manifest, ServiceWorkerRequest } from './protocol.ts'
+import { cachePrefixOf, isServedByMoodle, type Manifest, type ServiceWorkerRequest } from './protocol.ts'
 
 declare const self: ServiceWorkerGlobalScope
 /** Filled in by build/offline.ts. */
@@ -16,9 +16,7 @@ const PLAIN_LESSON = /^lessons\/(\w+)\/(?:index\.html|([\w-]+)\.html)?$/
 const PARALLEL_DOWNLOADS = 3
 
 const { scope } = self.registration
-// The prefix includes the scope, because caches belong to the whole origin, which other copies of Faultline and other
-// sites may share.
-const CACHE_PREFIX = `faultline ${scope} `
+const CACHE_PREFIX = cachePrefixOf(scope)
 const CACHE_NAME = CACHE_PREFIX + MANIFEST.version
 
 self.addEventListener('install', (event) => event.waitUntil(saveMissingFiles()))
@@ -89,6 +87,9 @@ function findCachedResponse(path: string): Promise<Response | undefined> {
  * attempt resumes where this one stopped.
  */
 async function saveMissingFiles(): Promise<void> {
+  // In Moodle, this worker only replaces that of an earlier release. With nothing cached, it lets the current page load,
+  // which then removes it.
+  if (isServedByMoodle(scope)) return
   const cache = await caches.open(CACHE_NAME)
   const saved = new Set((await cache.keys()).map(({ url }) => pathOf(url)))
   // The page is queued last, because it is useless without the other files.

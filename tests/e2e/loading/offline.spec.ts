@@ -10,10 +10,13 @@ import { writeServiceWorker } from '../../../build/offline.ts'
 import { exerciseTexts } from '../../../src/app/learn/exercise/texts.ts'
 import { offlineTexts } from '../../../src/app/ui/offline/texts.ts'
 import { MIME_TYPES } from '../../../src/cli/staticServer.ts'
+import { SERVICE_WORKER } from '../../../src/offline/protocol.ts'
 import { test as base, expect } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
 const BASE_PATH = '/~ada/faultline/'
+/** Moodle serves a resource under any revision number, and raises the number in its links at each save. */
+const moodlePath = (revision: number) => `/pluginfile.php/4021/mod_resource/content/${revision}/`
 const RUN = '#/leader-election?variant=raft&seed=1&until=5s&at=2s'
 
 interface TestSite {
@@ -152,6 +155,47 @@ test('an update waits for the user, keeps the run, and does not affect other tab
   await reconnect(page)
   await expect.poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0)
 })
+
+test('in Moodle, no offline copy is made, and those of earlier releases are removed', async ({ page, site }) => {
+  const earlier = await buildEarlierMoodleVersion(test.info().outputPath('earlier'))
+  const scopes = () =>
+    page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope))
+  for (const path of [moodlePath(1), moodlePath(2)]) {
+    site.folders.set(path, earlier)
+    await page.goto(`${site.origin}${path}#/`)
+    await expect(page.getByText(offlineTexts.saved.en)).toBeVisible()
+  }
+  expect(await scopes()).toHaveLength(2)
+  const otherCaches = ['moodle', `faultline ${site.origin}${BASE_PATH} 1`]
+  for (const name of otherCaches) await page.evaluate(async (name) => void (await caches.open(name)), name)
+
+  // The teacher uploads this release, and a student follows an old link, where the cached page opens.
+  site.folders.set(moodlePath(2), 'dist')
+  site.requests.length = 0
+  await page.reload()
+  await page.getByRole('button', { name: offlineTexts.update.en }).click()
+  await expect(page.getByText(offlineTexts.unavailable.en)).toBeVisible()
+  await expect.poll(scopes).toEqual([])
+  await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(otherCaches)
+  expect(site.requests).not.toContain('licences.txt')
+})
+
+/** Copies the build as one that does not recognise Moodle, and whose offline copy is only its page. */
+async function buildEarlierMoodleVersion(folder: string): Promise<string> {
+  cpSync('dist', folder, { recursive: true })
+  const edit = (path: string, change: (text: string) => string) =>
+    writeFileSync(join(folder, path), change(readFileSync(join(folder, path), 'utf8')))
+  const [entry = ''] = /index-[\w-]+\.js/.exec(readFileSync('dist/index.html', 'utf8')) ?? []
+  writeFileSync(join(folder, 'assets/earlier.js'), `import './${entry}'`)
+  edit('index.html', (html) => html.replace(entry, 'earlier.js'))
+  for (const name of readdirSync('dist/assets').filter((name) => name.endsWith('.js')))
+    edit(`assets/${name}`, (code) => code.replace('pluginfile.php/', 'unknown.php/'))
+  await writeServiceWorker(folder)
+  edit(SERVICE_WORKER, (code) =>
+    code.replace('pluginfile.php/', 'unknown.php/').replace(/"assets\/[^"]+":`sha256-[^`]+`,/g, ''),
+  )
+  return folder
+}
 
 /** Copies the build, adds an entry script that sets `data-version`, and removes the French lessons. */
 async function buildNextVersion(folder: string): Promise<string> {

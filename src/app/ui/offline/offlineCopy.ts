@@ -1,7 +1,7 @@
 // Registers and controls the service worker (src/offline), which caches the app for offline use. Also detects new
 // versions of the app.
 import { create } from 'zustand'
-import { SERVICE_WORKER, type ServiceWorkerRequest } from '../../../offline/protocol.ts'
+import { isServedByMoodle, SERVICE_WORKER, type ServiceWorkerRequest, scopeOfCache } from '../../../offline/protocol.ts'
 
 export interface OfflineCopy {
   readonly status: 'unavailable' | 'incomplete' | 'saved'
@@ -16,10 +16,11 @@ export interface OfflineCopy {
 const INITIAL_RETRY_MS = 5000
 const CHECK_INTERVAL_MS = 30 * 60_000
 
-// The status starts as `unavailable` in development builds and where service workers are not supported. Browsers only
-// provide them over HTTPS and on localhost.
+// Browsers only provide service workers over HTTPS and on localhost. Development builds have none.
+const hasServiceWorkers = import.meta.env.PROD && 'serviceWorker' in navigator
+
 export const useOfflineCopy = create<OfflineCopy>()(() => ({
-  status: import.meta.env.PROD && 'serviceWorker' in navigator ? 'incomplete' : 'unavailable',
+  status: hasServiceWorkers && !isServedByMoodle(location.href) ? 'incomplete' : 'unavailable',
   update: null,
 }))
 
@@ -34,6 +35,19 @@ export function startOfflineCopy(): void {
   isStarted = true
   addEventListener('online', checkForUpdate)
   void checkForUpdate()
+}
+
+/** In Moodle, removes the offline copies that earlier releases made there, under any of a resource's addresses. */
+export async function removeMoodleCopies(): Promise<void> {
+  if (!hasServiceWorkers || !isServedByMoodle(location.href)) return
+  const copies = (await caches.keys()).flatMap((name) => {
+    const scope = scopeOfCache(name)
+    return scope !== null && isServedByMoodle(scope) ? [{ name, scope }] : []
+  })
+  const scopes = [new URL('.', location.href).href, ...copies.map(({ scope }) => scope)]
+  for (const registration of await navigator.serviceWorker.getRegistrations())
+    if (scopes.includes(registration.scope)) await registration.unregister()
+  for (const { name } of copies) await caches.delete(name)
 }
 
 /** Reloads this tab with the new version. The run survives the reload, and other tabs are unaffected. */

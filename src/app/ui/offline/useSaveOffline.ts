@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { isEmbedded } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { giveScreenHeadStart, preloadSoon, startPageQueue } from '../lazy/componentLoader.ts'
-import { startOfflineCopy, useOfflineCopy } from './offlineCopy.ts'
+import { removeMoodleCopies, startOfflineCopy, useOfflineCopy } from './offlineCopy.ts'
 
 export function useSaveOffline(): void {
   // `frontier` is the time up to which the run has been simulated, so a positive value means there is a run to show.
@@ -14,6 +14,8 @@ export function useSaveOffline(): void {
   const isDesign = useSession(({ run }) => run?.design !== undefined)
   const isLesson = useSession(({ status }) => status === 'lesson')
   const isStartPage = useSession(({ status }) => status === 'start')
+  // It fails where storage is blocked, in which case there is nothing to remove.
+  useEffect(() => void removeMoodleCopies().catch(() => {}), [])
   useEffect(() => {
     // An embedded run should not download the whole app.
     if (isEmbedded || useOfflineCopy.getState().status === 'unavailable') return
