@@ -1,5 +1,4 @@
 // The page starts without errors. If it cannot start, it explains why and what to do, in both languages.
-import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../support/fixtures.ts'
@@ -36,10 +35,19 @@ test.describe('without JavaScript', () => {
   })
 })
 
-test('when opened from a file, the page explains how to serve it', async ({ page, pageErrors }) => {
-  await page.goto(pathToFileURL(join(import.meta.dirname, '../../../dist/index.html')).href)
-  await expectOnlyMessage(page, 'run npm start', 'lancez npm start')
+test('when opened from a file, the page says how to host it, and offers the lessons', async ({ page, pageErrors }) => {
+  await page.goto(pathToFileURL('dist/index.html').href)
+  await expectOnlyMessage(page, 'to a web space', 'sur un espace web', 'Read the lessons')
+  await page.getByRole('link', { name: 'Read the lessons' }).click()
+  await page.getByRole('link', { name: 'Circuit breaker' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Circuit breaker')
   // Chromium itself reports that it cannot load scripts from files.
+  pageErrors.length = 0
+})
+
+test('when its source is opened from a file, the page says how to build it', async ({ page, pageErrors }) => {
+  await page.goto(pathToFileURL('index.html').href)
+  await expectOnlyMessage(page, 'run npm ci && npm start', 'lancez npm ci && npm start')
   pageErrors.length = 0
 })
 
