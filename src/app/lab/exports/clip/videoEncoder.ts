@@ -1,5 +1,7 @@
 // Encodes frames as H.264 with the browser's own encoder.
+import { ExportError } from '../exportFailure.ts'
 import { type Encoder, FRAME_FORMATS, VIDEO_CONFIG } from './encoder.ts'
+import { clipText } from './texts.ts'
 import { toVideoFrame } from './toVideoFrame.ts'
 import { type Sample, writeMp4 } from './writeMp4.ts'
 
@@ -13,7 +15,7 @@ export function createVideoEncoder(): Encoder {
   const samples: Sample[] = []
   let description: AllowSharedBufferSource | undefined
   let frameCount = 0
-  let failure: DOMException | undefined
+  let failure: Error | undefined
   let resume = () => {}
   const encoder = new VideoEncoder({
     output(chunk, metadata) {
@@ -23,7 +25,8 @@ export function createVideoEncoder(): Encoder {
       description ??= metadata?.decoderConfig?.description
     },
     error(error) {
-      failure = error
+      // Firefox may report H.264 as supported, and only then find that it has no encoder for it.
+      failure = samples.length === 0 ? new ExportError(clipText((texts) => texts.noVideo)) : error
       resume()
     },
   })
@@ -43,7 +46,7 @@ export function createVideoEncoder(): Encoder {
       frameCount += 1
     },
     async finish() {
-      await encoder.flush()
+      await encoder.flush().catch((error) => Promise.reject(failure ?? error))
       if (!description || samples.length !== frameCount) throw new Error('The video encoder has dropped frames.')
       const bytes = ArrayBuffer.isView(description)
         ? new Uint8Array(description.buffer, description.byteOffset, description.byteLength)
