@@ -37,7 +37,7 @@ import type { Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { COMMAND_PREFIX } from '../commandPrefix.ts'
-import { formatRunCommand } from '../formatRunCommand.ts'
+import { formatRunCommand, shellQuote } from '../formatRunCommand.ts'
 import { type Io, printToStderr, UsageError } from '../io.ts'
 import { type OptionKinds, parseInteger, parseOptions, parseShard } from '../options.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
@@ -246,7 +246,7 @@ async function summarizeCounterexample(
     shrunkFrom: counterexample.shrunkFrom,
     run: toRunFile(run),
     // No option can express an exercise, a program or a design, so such a run is replayed from its link.
-    command: run.exercise === undefined && !run.design ? formatRunCommand(run) : `${COMMAND_PREFIX} run "${link}"`,
+    command: run.exercise === undefined && !run.design ? formatRunCommand(run) : `${COMMAND_PREFIX} run ${shellQuote(link)}`,
     link,
   }
 }

@@ -85,7 +85,7 @@ export function ShareDialog({ run, pattern, designSection, children }: Props) {
       {run.exercise === undefined && !run.design && (
         <CopyableSection
           title={share.command}
-          {...(comparing && { help: m.compare.hashExcludesTwin })}
+          help={comparing ? `${share.commandHelp} ${m.compare.hashExcludesTwin}` : share.commandHelp}
           text={formatRunCommand(run)}
           placeholder=""
           copyLabel={share.copyCommand}
