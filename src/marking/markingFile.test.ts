@@ -1,6 +1,7 @@
 import { strToU8 } from 'fflate'
 import { expect, test } from 'vitest'
-import { isMarkingFile, type MarkingWork, readMarkingFile, writeMarkingFile } from './markingFile.ts'
+import { isMarkingFile } from '../runs/files/isMarkingFile.ts'
+import { type MarkingWork, readMarkingFile, writeMarkingFile } from './markingFile.ts'
 
 /** A file of version 1, which must keep opening. */
 const SAVED = `{

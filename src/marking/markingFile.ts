@@ -45,11 +45,6 @@ export function writeMarkingFile({
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
-/** Looks only at the start, so that a file that was cut short is still recognised, and reported as damaged. */
-export function isMarkingFile(bytes: Uint8Array): boolean {
-  return /^\W*"faultlineMarking"\s*:/.test(decodeWithFallback(bytes.subarray(0, 100)).text)
-}
-
 /** Throws an InputError if the file is damaged or comes from a newer version. */
 export function readMarkingFile(bytes: Uint8Array): MarkingWork {
   try {

@@ -459,11 +459,6 @@ export function feedbackSummary(count: number, keptNames: readonly string[]): Lo
   }
 }
 
-export const savedMarking: LocalizedText = {
-  en: 'This file is a saved marking. Open it in Faultline’s “Mark homework” page.',
-  fr: 'Ce fichier est une correction enregistrée. Ouvrez-le dans la page « Corriger un devoir » de Faultline.',
-}
-
 export const damagedMarkingFile: LocalizedText = {
   en: 'This saved marking is damaged or incomplete, so it was not opened. Try an earlier copy.',
   fr: 'Cette correction enregistrée est incomplète ou endommagée, et n’a donc pas été ouverte. Essayez une copie antérieure.',

@@ -50,6 +50,16 @@ export const planInsteadOfRun: LocalizedText = {
   fr: 'Il s’agit d’un plan de cours et non d’une exécution. Pour le consulter, utilisez la fenêtre Ouvrir de la page Faultline.',
 }
 
+export const savedMarking: LocalizedText = {
+  en: 'This file is a saved marking. Open it in Faultline’s “Mark homework” page.',
+  fr: 'Ce fichier est une correction enregistrée. Ouvrez-le dans la page « Corriger un devoir » de Faultline.',
+}
+
+export const progressInsteadOfRun: LocalizedText = {
+  en: 'This is a learner’s progress, not a run. To import it, use the Open dialog of the Faultline page.',
+  fr: 'Il s’agit d’une progression et non d’une exécution. Pour l’importer, utilisez la fenêtre Ouvrir de la page Faultline.',
+}
+
 export const notText: LocalizedText = {
   en: 'This file cannot be read as text. Choose another file, or save this one with the UTF-8 encoding.',
   fr: 'Ce fichier n’est pas lisible comme du texte. Choisissez-en un autre, ou enregistrez-le avec l’encodage UTF-8.',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readMarkingFile } from '../../src/marking/markingFile.ts'
+import { readRunFile } from '../../src/runs/files/runFile.ts'
 import { parsePlanFile } from '../../src/runs/plans/planFile.ts'
 import { parseProgressFile } from '../../src/runs/progress/progressFile.ts'
 
@@ -29,4 +30,12 @@ test('a progress file keeps every record', () => {
   const text = read('progress.json').toString()
   const { done, places, answers } = JSON.parse(text)
   expect(parseProgressFile(text)).toMatchObject({ progress: { done, places, answers } })
+})
+
+test.each([
+  ['plan.json', 'This is a course plan'],
+  ['marking.json', 'Open it in Faultline’s “Mark homework” page'],
+  ['progress.json', 'This is a learner’s progress'],
+])('where a run is expected, the message says where %s opens', async (name, message) => {
+  expect(await readRunFile(read(name).toString())).toMatchObject({ why: { en: expect.stringContaining(message) } })
 })

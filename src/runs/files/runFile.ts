@@ -12,8 +12,10 @@ import * as errorTexts from '../errorTexts.ts'
 import { looksLikeLink } from '../links/findLinks.ts'
 import { type SerializedNote, serializeNote } from '../notes.ts'
 import { isPlanFile } from '../plans/isPlan.ts'
+import { isProgressFile } from '../progress/isProgressFile.ts'
 import * as fileErrorTexts from './fileErrorTexts.ts'
 import { hasDesign, isJson } from './fileFormat.ts'
+import { isMarkingFile } from './isMarkingFile.ts'
 import { parseLenientJson } from './lenientJson.ts'
 
 /** The largest file that is read, in characters. */
@@ -87,8 +89,15 @@ export function writeRunFile(run: Run, comparison: Comparison | null = null): st
 /** Reads a run file, which may have been written by hand. Only `faultline`, and `pattern` or `design`, are required. */
 export async function readRunFile(text: string, load: PatternLoader = loadPattern): Promise<ReadResult> {
   const draft = await parseAnyFormat(text)
-  if ('why' in draft) return { ok: false, why: isPlanFile(text) ? errorTexts.planInsteadOfRun : draft.why }
+  if ('why' in draft) return { ok: false, why: describeOtherFile(text) ?? draft.why }
   return readDraft(draft, load)
+}
+
+/** Says where another of Faultline's files opens. Returns null for any other text. */
+function describeOtherFile(text: string): LocalizedText | null {
+  if (isMarkingFile(text)) return errorTexts.savedMarking
+  if (isPlanFile(text)) return errorTexts.planInsteadOfRun
+  return isProgressFile(text) ? errorTexts.progressInsteadOfRun : null
 }
 
 export async function parseAnyFormat(text: string): Promise<RunDraft | { readonly why: LocalizedText }> {

@@ -130,6 +130,18 @@ test('a UTF-16 run file with comments opens, and its notes are shown as plain te
   await expect(lab.playback.getByRole('timer')).toHaveText(/^2\.000/)
 })
 
+test('a saved marking opens on the marking page, whatever its name', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open('#/leader-election?seed=3')
+  await lab.chooseFromMenu(lab.labels.topBar.open)
+  const buffer = await readFile('tests/compat/files/marking.json')
+  await lab.dialog
+    .getByLabel(lab.labels.open.choose)
+    .setInputFiles({ name: 'week-3.json', mimeType: 'application/json', buffer })
+  await expect(page).toHaveURL(/#\/marking$/)
+  await expect(page.getByRole('row', { name: /^Student A/ })).toBeVisible()
+})
+
 test('opens a link that names a catalogue card, and a link wrapped in an email client’s redirect', async ({ page }) => {
   const lab = labOf(page)
   await lab.open('#/hinted-handoff')

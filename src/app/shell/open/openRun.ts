@@ -1,8 +1,9 @@
-// Opens a link, a run file, a course plan, a progress file or a fault script supplied by the user. Invalid input shows an error and
-// leaves the open run unchanged.
+// Opens a link, a run file, a course plan, a progress file, a saved marking or a fault script supplied by the user.
+// Invalid input shows an error and leaves the open run unchanged.
 
 import { scriptReaderNotLoaded } from '../../../runs/errorTexts.ts'
 import { decodeText, decodeWithFallback } from '../../../runs/files/decodeText.ts'
+import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { isRunFile, readRunFile } from '../../../runs/files/runFile.ts'
 import { describeDropped } from '../../../runs/lateInterventions.ts'
 import { lessonLink, readLessonLink } from '../../../runs/links/lessonLink.ts'
@@ -11,6 +12,7 @@ import { isProgressFile } from '../../../runs/progress/isProgressFile.ts'
 import { openLink as openLinkInSession } from '../../../session/navigation/openLink.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { openClassFile } from '../../teach/marking/openClassFile.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
 import { closeDialog, openDialog } from '../../ui/state/uiStore.ts'
@@ -33,7 +35,7 @@ export async function openFile(file: File): Promise<void> {
 
 /**
  * Opens a run file or adds a fault script, and returns true if the caller should close the dialog. Returns false on an
- * error, and also for plain text, because `openPlainText` closes or replaces the dialog itself.
+ * error, and also for the kinds of file whose opener closes or replaces the dialog itself.
  */
 async function tryOpenFile(file: File): Promise<boolean> {
   try {
@@ -41,6 +43,7 @@ async function tryOpenFile(file: File): Promise<boolean> {
     const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer())
     // In a plan, a wrong guess at the encoding can only misspell a title or a note.
     const { text } = decodeWithFallback(bytes)
+    if (isMarkingFile(text)) return await openClassFile(file).then(() => false)
     if (isPlanFile(text)) return await openPlan(isTooLarge ? 'refuseLargePlan' : 'openPlanFile', text)
     if (isProgressFile(text)) return await openProgress(file)
     if (isTooLarge) return showError(toLocalizedText((m) => m.open.tooLarge))

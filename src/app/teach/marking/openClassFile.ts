@@ -1,4 +1,4 @@
-// Takes a file that was dropped anywhere in the app to the marking page.
+// Takes a file that was dropped or chosen anywhere in the app to the marking page.
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'

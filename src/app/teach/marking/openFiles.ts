@@ -1,12 +1,13 @@
 // Opens what the teacher chose or dropped. It is read in full before it replaces anything, so a bad file loses nothing.
 import { InputError } from '../../../marking/inputError.ts'
 import { loadItemsOf } from '../../../marking/items.ts'
-import { isMarkingFile, type MarkingWork, readMarkingFile } from '../../../marking/markingFile.ts'
+import { type MarkingWork, readMarkingFile } from '../../../marking/markingFile.ts'
 import type { ClassFile, NamedBytes } from '../../../marking/reading/classFile.ts'
 import { type ClassSource, readClass, toClassSource } from '../../../marking/reading/classSource.ts'
 import { loadFolder } from '../../../marking/reading/folder.ts'
 import { isWorksheet } from '../../../marking/reading/worksheet.ts'
 import * as texts from '../../../marking/texts.ts'
+import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { describeError, markAgain, replaceWork, useMarking } from './markingStore.ts'
 import { UNREADABLE_FILE } from './texts.ts'
 
