@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { parseSession } from '../../src/session/persistence/savedSession.ts'
 import { createFakeStorage } from '../../src/session/testing/fakeStorage.ts'
+import state1_0_0 from './browserState/1.0.0.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
 import state36575c5 from './browserState/36575c5.json' with { type: 'json' }
@@ -37,6 +38,7 @@ test.each([
   ['36575c5', state36575c5, 3],
   ['7432dbdd', state7432dbdd, 3],
   ['b1056470', stateb1056470, 2],
+  ['1.0.0', state1_0_0, 2],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -95,6 +97,44 @@ test('the plan, design, progress, drafts and panels of b1056470 open', async () 
   expect(tab.lastWorkload.read()).toEqual({ variant: 'unique-ids', parameters: { nodes: 5 } })
   expect(tab.readPanelChoices().timelineOpen).toBe(true)
 })
+
+test('the versioned preferences and recent commands of 1.0.0 open, and a change keeps the rest', async () => {
+  const tab = await openTab(state1_0_0)
+  const { version, ...preferences } = JSON.parse(state1_0_0.localStorage['faultline.preferences'])
+  expect(tab.usePreferences.getState()).toMatchObject({ ...preferences, theme: 'dark' })
+  expect(tab.loadRecentCommands()).toEqual(['playback.goTo', 'line'])
+
+  tab.usePreferences.getState().setTheme('light')
+  expect(JSON.parse(tab.local['faultline.preferences'] ?? '')).toMatchObject({
+    ...preferences,
+    version,
+    theme: 'light',
+  })
+})
+
+test('the plan, design in zones, progress, draft and reading place of 1.0.0 open', async () => {
+  const tab = await openTab(state1_0_0)
+  const { done, places, answers } = JSON.parse(state1_0_0.localStorage['faultline.progress'])
+  expect(tab.findPlan('my-mya1jc3buhtz')).toMatchObject({
+    title: { en: 'Week 6: time and transactions' },
+    notes: { en: 'Read the lesson on physical clocks first.' },
+    parts: [{ minutes: 3 }, { minutes: 4 }, { minutes: 9 }],
+  })
+  expect(tab.useMyDesigns.getState()).toMatchObject({
+    designs: [{ design: { name: 'Web application in zones', zones: 3, rollout: {} } }],
+    hasUnreadable: false,
+  })
+  expect(tab.useProgress.getState().progress).toEqual({ done, places, answers })
+  expect(tab.readDraft('token-bucket')?.text).toContain('À compléter.')
+  expect(tab.findPlace('physical-clocks')).toMatchObject({ section: 'source-code' })
+})
+
+test.each(Object.entries(state1_0_0.sessionStorage).filter(([key]) => key.startsWith('faultline.entry.')))(
+  'the history entry %s of 1.0.0 opens whole',
+  async (_, entry) => {
+    expect(await parseSession(entry, loadPattern)).toMatchObject({ ignored: [], history: { tree: {} } })
+  },
+)
 
 test('what a later release stored is neither read nor replaced', async () => {
   const newer = JSON.stringify({ version: 99, theme: 'dark', ids: ['line'], rightOpen: true, index: 2 })

@@ -5,7 +5,7 @@ import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
 import { appliesToVariant, formerDefaults, resolveSettings } from '../../src/pattern-api/settings.ts'
 import { toyPattern } from '../../src/pattern-parts/testing/toyPattern.ts'
-import { registry } from '../../src/patterns/registry.ts'
+import { blankPage, primer, registry } from '../../src/patterns/registry.ts'
 import { checkRun } from '../../src/runs/checkRun.ts'
 import { twinOf } from '../../src/runs/comparison.ts'
 import { readRunFile, writeRunFile } from '../../src/runs/files/runFile.ts'
@@ -26,10 +26,10 @@ interface Defaults {
  */
 const releasedDefaults: Readonly<Record<number, Readonly<Record<string, Defaults>>>> = recorded
 
-const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
+const patterns = await Promise.all([...registry, primer, blankPage].map(async ({ load }) => (await load()).default))
 
-/** Each earlier engine, with the last engine that shared its defaults. */
-const engines = Array.from({ length: Number(ENGINE) - 1 }, (_, index) => {
+/** Each engine, with the last engine that shared its defaults. */
+const engines = Array.from({ length: Number(ENGINE) }, (_, index) => {
   const lastSharingEngine = Object.keys(releasedDefaults).find((key) => Number(key) > index)
   if (lastSharingEngine === undefined) throw new Error(`Record the defaults of engine ${index + 1} in defaults.json.`)
   return { engine: String(index + 1), lastSharingEngine: Number(lastSharingEngine) }
@@ -64,7 +64,7 @@ function findProblems(
   ]
 }
 
-describe('changing a default does not affect runs of earlier engines', () => {
+describe('changing a default does not affect runs of released engines', () => {
   const cases = engines.flatMap(({ engine, lastSharingEngine }) =>
     Object.entries(releasedDefaults[lastSharingEngine] ?? {}).flatMap(([id, { all, variants }]) =>
       Object.entries(variants).map(

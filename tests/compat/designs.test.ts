@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
 import { readRunFile } from '../../src/runs/files/runFile.ts'
 import { readLink } from '../../src/runs/links/link.ts'
+import availabilityDefaults from './design-defaults-1-availability.json' with { type: 'json' }
 
 const read = (name: string) => readFileSync(join(import.meta.dirname, 'files', name), 'utf8')
 const written = JSON.parse(read('design.json'))
@@ -30,4 +31,8 @@ test.each([
   expect(result.run).toMatchObject({ pattern: 'design', seed: 7, until: 12_000_000, interventions })
   expect(requireDesign(result.run.design)).toEqual(requireDesign(written))
   expect(requireDesign(result.comparison?.design).components[4]).toMatchObject({ id: 'suggestions', replicas: 2 })
+})
+
+test('zones, a rollout, failover, autoscaling, a CDN and a third party keep the defaults of format 1', () => {
+  expect(requireDesign(JSON.parse(read('design-availability.json')))).toEqual(availabilityDefaults)
 })

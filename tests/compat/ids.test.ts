@@ -1,30 +1,51 @@
-// Checks that no released id is renamed or removed. ids.json lists the ids released in commit 36575c5, which include
-// those of commit 621ecaa.
+// Checks that no released id is renamed or removed. ids.json lists the ids of every release up to 1.0.0.
 import { expect, test } from 'vitest'
 import * as library from '../../src/api/index.ts'
 import { plans } from '../../src/app/learn/course/plans.ts'
+import { designChallengeCards } from '../../src/designer/challenges/cards.ts'
+import { outagePatterns } from '../../src/designer/outages/outagePatterns.ts'
+import { TEMPLATES } from '../../src/designer/templates/templates.ts'
+import { NODE_API } from '../../src/exercises/nodeApi.ts'
+import { loadExercise } from '../../src/exercises/registry.ts'
+import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import released from './ids.json' with { type: 'json' }
-import { type IdsByKind, idsOf } from './ids.ts'
+import { type IdsByKind, ids, idsOf, idsOfExercise, stepsOf } from './ids.ts'
 
-const findMissing = (before: readonly string[], current: readonly string[] = []) =>
-  before.filter((id) => !current.includes(id))
+const terms = import.meta.glob<readonly { id: string }[]>('../../src/pattern*/**/terms.ts', {
+  import: 'terms',
+  eager: true,
+})
+
+function findMissing(before: IdsByKind, current: IdsByKind | null): string[] {
+  return Object.entries(before).flatMap(([kind, list]) =>
+    list.filter((id) => !current?.[kind]?.includes(id)).map((id) => `${kind}: ${id}`),
+  )
+}
 
 test.each(Object.entries<IdsByKind>(released.patterns))('%s keeps its released ids', async (id, before) => {
-  const pattern = await library.loadPattern(id)
-  const current = pattern ? idsOf(pattern) : {}
-  const removed = Object.entries(before).flatMap(([kind, ids]) =>
-    findMissing(ids, current[kind]).map((missingId) => `${kind}: ${missingId}`),
-  )
-  expect(removed).toEqual([])
+  const pattern = await loadPattern(id)
+  expect(findMissing(before, pattern && idsOf(pattern))).toEqual([])
 })
 
-test('course plans keep their released ids', () => {
-  const ids = plans.map(({ id }) => id)
-  expect(findMissing(released.plans, ids)).toEqual([])
-})
+test.each(Object.entries<IdsByKind>(released.exercises))(
+  'the exercise %s keeps its released names',
+  async (id, before) => {
+    const exercise = await loadExercise(id)
+    expect(findMissing(before, exercise && idsOfExercise(exercise))).toEqual([])
+  },
+)
 
-test('the library keeps its released exports and report fields', async () => {
+test('plans, the glossary, the designer, the library and the learners’ API keep their released names', async () => {
   const { report } = await library.simulate({ pattern: 'retry', until: '100ms' })
-  expect(findMissing(released.exports, Object.keys(library))).toEqual([])
-  expect(findMissing(released.reportFields, Object.keys(report))).toEqual([])
+  const current = {
+    plans: ids(plans),
+    terms: Object.values(terms).flatMap(ids),
+    designChallenges: ids(designChallengeCards),
+    designTemplates: ids(TEMPLATES),
+    outageSteps: outagePatterns('en').flatMap(stepsOf),
+    exports: Object.keys(library),
+    reportFields: Object.keys(report),
+    nodeApi: Object.keys(NODE_API),
+  }
+  expect(findMissing(released.others, current)).toEqual([])
 })

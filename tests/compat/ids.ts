@@ -1,12 +1,14 @@
 // The ids that links, run files, commands and programs can refer to.
 
+import type { LoadedExercise } from '../../src/exercises/exercise.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 
 export type IdsByKind = Readonly<Record<string, readonly string[]>>
 
+export const ids = (list: readonly { readonly id: string }[] = []): string[] => list.map(({ id }) => id)
+
 export function idsOf(pattern: Pattern): IdsByKind {
-  const ids = (list: readonly { readonly id: string }[] = []) => list.map(({ id }) => id)
   const inAnyVariant = (read: (variant: string) => readonly string[]) => [
     ...new Set(ids(pattern.variants).flatMap(read)),
   ]
@@ -32,9 +34,34 @@ export function idsOf(pattern: Pattern): IdsByKind {
     claims: ids(pattern.claims),
     situations: ids(pattern.situations),
     stories: ids(pattern.walkthroughs),
-    steps: (pattern.walkthroughs ?? []).flatMap((story) =>
-      story.steps.flatMap(({ id, formerIds = [] }) => [id, ...formerIds].map((name) => `${story.id}.${name}`)),
-    ),
+    steps: stepsOf(pattern),
     challenges: ids(pattern.challenges),
+  }
+}
+
+export function stepsOf({ walkthroughs = [] }: Pattern): string[] {
+  return walkthroughs.flatMap((story) =>
+    story.steps.flatMap(({ id, formerIds = [] }) => [id, ...formerIds].map((name) => `${story.id}.${name}`)),
+  )
+}
+
+/** The names that a learner's answer relies on, and those that its grade contains. */
+export function idsOfExercise({ scenes, claims, contract }: LoadedExercise): IdsByKind {
+  const withFields = (messages: Readonly<Record<string, { readonly fields?: object }>>) =>
+    Object.entries(messages).flatMap(([name, { fields = {} }]) => [
+      name,
+      ...Object.keys(fields).map((field) => `${name}.${field}`),
+    ])
+  return {
+    checks: ids(scenes),
+    claims: ids(claims),
+    receives: withFields(contract.receives),
+    sends: withFields(contract.sends),
+    states: contract.states ?? [],
+    settings: Object.keys(contract.settings ?? {}),
+    fields: Object.keys(contract.fields ?? {}),
+    timers: Object.keys(contract.timers ?? {}),
+    records: Object.keys(contract.records ?? {}),
+    functions: Object.keys(contract.helpers ?? {}),
   }
 }

@@ -1,4 +1,4 @@
-// Checks that links to lessons' sections keep working. sections.json lists those released in commit b1056470.
+// Checks that links to lessons' sections keep working. sections.json lists those released up to 1.0.0.
 import { expect, test } from 'vitest'
 import { listSectionIds } from '../../build/lesson.ts'
 import { readLessons } from '../patterns/shape/lesson.ts'

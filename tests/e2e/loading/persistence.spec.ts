@@ -1,5 +1,6 @@
 // The user's work survives a reload, Back and Forward, a new tab, and an upgrade from an earlier version.
 import type { Page } from '@playwright/test'
+import state1_0_0 from '../../compat/browserState/1.0.0.json' with { type: 'json' }
 import state621ecaa from '../../compat/browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from '../../compat/browserState/7432dbdd.json' with { type: 'json' }
 import state36575c5 from '../../compat/browserState/36575c5.json' with { type: 'json' }
@@ -129,15 +130,19 @@ test('restores the challenge and branches that the second released version saved
   await expect(rowOf(lab, lab.labels.branches.original)).toBeVisible()
 })
 
-for (const [commit, state] of Object.entries({ '7432dbdd': state7432dbdd, b1056470: stateb1056470 })) {
-  test(`restores the run that the release at ${commit} saved`, async ({ page }) => {
+for (const [release, state, lastFault] of [
+  ['7432dbdd', state7432dbdd, 'crash n2 at 3s'],
+  ['b1056470', stateb1056470, 'crash n2 at 3s'],
+  ['1.0.0', state1_0_0, 'crash s3 at 3s'],
+] as const) {
+  test(`restores the run that release ${release} saved`, async ({ page }) => {
     const lab = labOf(page)
     await fillStorage(page, state.localStorage)
     await lab.open()
 
     await expect(page).toHaveURL((url) => url.hash === state.address)
     await expect(lab.playhead).toHaveValue('6000000')
-    await expect(lab.marker('crash n2 at 3s')).toBeVisible()
+    await expect(lab.marker(lastFault)).toBeVisible()
   })
 }
 
