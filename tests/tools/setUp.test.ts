@@ -55,8 +55,12 @@ describe('commands', () => {
   })
 
   test('those in the interface’s texts can be pasted', () => {
-    const texts = listFiles(['src/app', 'src/cli'], /texts(\/\w+)?\.ts$/i).map(read).join('\n')
-    const commands = [...texts.matchAll(/(?<=[`“]|«\s)np[mx] [^`”»\\]+/g)].map(([text]) => text.replace(/\$\{\w+\}/g, 'x'))
+    const texts = listFiles(['src/app', 'src/cli'], /texts(\/\w+)?\.ts$/i)
+      .map(read)
+      .join('\n')
+    const commands = [...texts.matchAll(/(?<=[`“]|«\s)np[mx] [^`”»\\]+/g)].map(([text]) =>
+      text.replace(/\$\{\w+\}/g, 'x'),
+    )
     expect(commands).toContain('npx faultline weak-points x')
     expect(listProblems(commands)).toEqual([])
   })
@@ -89,7 +93,10 @@ test.runIf(isClone)('a clone made on Windows has the same bytes as any other', (
   for (const file of ['build/start.mjs', 'docs/lesson.png', 'tests/compat/files/network.txt'])
     expect(checkOut(file).equals(git('cat-file', 'blob', `:${file}`)), file).toBe(true)
   // Git would convert these at their next commit, unless they are exempt.
-  const withCarriageReturns = git('ls-files', '--eol').toString().match(/^i\/(crlf|mixed).*/gm) ?? []
+  const withCarriageReturns =
+    git('ls-files', '--eol')
+      .toString()
+      .match(/^i\/(crlf|mixed).*/gm) ?? []
   expect(withCarriageReturns).not.toEqual([])
   expect(withCarriageReturns.filter((line) => !line.includes('attr/-text'))).toEqual([])
 })

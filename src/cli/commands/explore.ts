@@ -246,7 +246,8 @@ async function summarizeCounterexample(
     shrunkFrom: counterexample.shrunkFrom,
     run: toRunFile(run),
     // No option can express an exercise, a program or a design, so such a run is replayed from its link.
-    command: run.exercise === undefined && !run.design ? formatRunCommand(run) : `${COMMAND_PREFIX} run ${shellQuote(link)}`,
+    command:
+      run.exercise === undefined && !run.design ? formatRunCommand(run) : `${COMMAND_PREFIX} run ${shellQuote(link)}`,
     link,
   }
 }

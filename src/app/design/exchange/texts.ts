@@ -24,7 +24,8 @@ const en = {
   copied: 'Copied.',
   notCopied: 'The flowchart could not be copied. Save it as a file instead.',
   design: 'Design without this run’s faults',
-  commandHelp: (fileName: string) => `To test it from a terminal, save it in a folder where Faultline is installed, and run \`npx faultline weak-points ${fileName}\` there.`,
+  commandHelp: (fileName: string) =>
+    `To test it from a terminal, save it in a folder where Faultline is installed, and run \`npx faultline weak-points ${fileName}\` there.`,
 }
 
 const fr: typeof en = {
@@ -52,7 +53,8 @@ const fr: typeof en = {
   copied: 'Copié.',
   notCopied: 'Impossible de copier le diagramme. Enregistrez-le plutôt dans un fichier.',
   design: 'Architecture, sans les pannes de cette exécution',
-  commandHelp: (fileName) => `Pour la tester dans un terminal, enregistrez-la dans un dossier où Faultline est installé, et lancez-y \`npx faultline weak-points ${fileName}\`.`,
+  commandHelp: (fileName) =>
+    `Pour la tester dans un terminal, enregistrez-la dans un dossier où Faultline est installé, et lancez-y \`npx faultline weak-points ${fileName}\`.`,
 }
 
 export const exchangeTexts = { en, fr }

@@ -17,7 +17,8 @@ const en = {
     hashHelp: 'The command line prints the same hash for this run.',
     computing: 'Computing the hash…',
     command: 'Command line',
-    commandHelp: 'Run it only in a folder where Faultline is installed. Elsewhere, npx would look for another package with that name.',
+    commandHelp:
+      'Run it only in a folder where Faultline is installed. Elsewhere, npx would look for another package with that name.',
     copyCommand: 'Copy the command',
     copyHash: 'Copy the hash',
     file: 'File',
@@ -67,7 +68,8 @@ const fr: typeof en = {
     hashHelp: 'La ligne de commande affiche la même empreinte pour cette exécution.',
     computing: 'Calcul de l’empreinte…',
     command: 'Ligne de commande',
-    commandHelp: 'Ne la lancez que dans un dossier où Faultline est installé. Ailleurs, npx chercherait un autre paquet du même nom.',
+    commandHelp:
+      'Ne la lancez que dans un dossier où Faultline est installé. Ailleurs, npx chercherait un autre paquet du même nom.',
     copyCommand: 'Copier la commande',
     copyHash: 'Copier l’empreinte',
     file: 'Fichier',
