@@ -30,7 +30,8 @@ function run(program: string, args: readonly string[], cwd = folder) {
   const { status, stdout, stderr } = spawnSync(program, args, {
     cwd,
     encoding: 'utf8',
-    env: { ...process.env, LC_ALL: 'C' },
+    // Silences the notices that npm 12 adds to the standard error of `npx`.
+    env: { ...process.env, LC_ALL: 'C', npm_config_loglevel: 'error' },
   })
   return { status, out: stdout, err: stderr }
 }

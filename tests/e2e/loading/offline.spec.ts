@@ -160,40 +160,43 @@ test('in Moodle, no offline copy is made, and those of earlier releases are remo
   const earlier = await buildEarlierMoodleVersion(test.info().outputPath('earlier'))
   const scopes = () =>
     page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ scope }) => scope))
-  for (const path of [moodlePath(1), moodlePath(2)]) {
-    site.folders.set(path, earlier)
-    await page.goto(`${site.origin}${path}#/`)
-    await expect(page.getByText(offlineTexts.saved.en)).toBeVisible()
-  }
-  expect(await scopes()).toHaveLength(2)
+  site.folders.set(moodlePath(1), 'dist').set(moodlePath(2), earlier)
+  await page.goto(`${site.origin}${moodlePath(2)}#/`)
+  await expect(page.getByText(offlineTexts.saved.en)).toBeVisible()
+  // An earlier address of the resource has left a worker and a cache too.
+  await page.evaluate(async (url) => void (await navigator.serviceWorker.register(url)), moodlePath(1) + SERVICE_WORKER)
   const otherCaches = ['moodle', `faultline ${site.origin}${BASE_PATH} 1`]
-  for (const name of otherCaches) await page.evaluate(async (name) => void (await caches.open(name)), name)
+  for (const name of [...otherCaches, `faultline ${site.origin}${moodlePath(1)} 1`])
+    await page.evaluate(async (name) => void (await caches.open(name)), name)
+  expect(await scopes()).toHaveLength(2)
 
   // The teacher uploads this release, and a student follows an old link, where the cached page opens.
   site.folders.set(moodlePath(2), 'dist')
   site.requests.length = 0
   await page.reload()
-  await page.getByRole('button', { name: offlineTexts.update.en }).click()
+  const update = page.getByRole('button', { name: offlineTexts.update.en })
+  await expect(update).toBeVisible()
+  await update.click()
   await expect(page.getByText(offlineTexts.unavailable.en)).toBeVisible()
   await expect.poll(scopes).toEqual([])
   await expect.poll(() => page.evaluate(() => caches.keys())).toEqual(otherCaches)
   expect(site.requests).not.toContain('licences.txt')
 })
 
-/** Copies the build as one that does not recognise Moodle, and whose offline copy is only its page. */
+/** Copies the build as one that does not recognise Moodle. Its assets must not change, since they keep their names. */
 async function buildEarlierMoodleVersion(folder: string): Promise<string> {
+  const ignoreMoodle = `{
+    const { includes } = String.prototype
+    String.prototype.includes = function (...args) { return args[0] !== 'pluginfile.php/' && includes.apply(this, args) }
+  }`
   cpSync('dist', folder, { recursive: true })
-  const edit = (path: string, change: (text: string) => string) =>
-    writeFileSync(join(folder, path), change(readFileSync(join(folder, path), 'utf8')))
-  const [entry = ''] = /index-[\w-]+\.js/.exec(readFileSync('dist/index.html', 'utf8')) ?? []
-  writeFileSync(join(folder, 'assets/earlier.js'), `import './${entry}'`)
-  edit('index.html', (html) => html.replace(entry, 'earlier.js'))
-  for (const name of readdirSync('dist/assets').filter((name) => name.endsWith('.js')))
-    edit(`assets/${name}`, (code) => code.replace('pluginfile.php/', 'unknown.php/'))
+  const html = readFileSync('dist/index.html', 'utf8')
+  const [entry = ''] = /index-[\w-]+\.js/.exec(html) ?? []
+  writeFileSync(join(folder, 'index.html'), html.replace(entry, 'earlier.js'))
+  writeFileSync(join(folder, 'assets/earlier.js'), `${ignoreMoodle}; import('./${entry}')`)
   await writeServiceWorker(folder)
-  edit(SERVICE_WORKER, (code) =>
-    code.replace('pluginfile.php/', 'unknown.php/').replace(/"assets\/[^"]+":`sha256-[^`]+`,/g, ''),
-  )
+  const worker = join(folder, SERVICE_WORKER)
+  writeFileSync(worker, `${ignoreMoodle}; ${readFileSync(worker, 'utf8')}`)
   return folder
 }
 
