@@ -34,8 +34,12 @@ export interface ImpactReport {
 }
 
 export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
-  const impact = await reportImpact(run, pattern, findNextStep)
-  return { faultlineWhy: 1, impact, ...(await reportViolations(run, pattern)) }
+  // Both start at once, because the library's time limit on a program only covers what happens before the first await.
+  const [impact, violations] = await Promise.all([
+    reportImpact(run, pattern, findNextStep),
+    reportViolations(run, pattern),
+  ])
+  return { faultlineWhy: 1, impact, ...violations }
 }
 
 /** Without `findStep`, it gives only what happened and why, which is much quicker. */
