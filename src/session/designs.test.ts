@@ -1,5 +1,5 @@
 // The session with a run of a design, whose pattern changes with the design.
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { compileDesign } from '../designer/compileDesign.ts'
 import { requireDesign } from '../designer/document/readDesign.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
@@ -96,6 +96,7 @@ test('a removed component takes its faults with it, even if another has a simila
   expect(state().addInterventions({ ...crash, node: 'db-1' })).toEqual([])
   expect(withDatabases('db')).toEqual([])
   expect(state().run?.interventions).toEqual([crash])
+  await vi.dynamicImportSettled()
   expect(state().notice?.en).toContain('db-1')
 })
 

@@ -1,5 +1,5 @@
 // Tests the session store: opening and editing runs, undo, rejected edits, limits and worker crashes.
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { Pattern, Situation } from '../pattern-api/definePattern.ts'
 import { defaultRun, situationRun } from '../pattern-api/initialRuns.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
@@ -295,6 +295,7 @@ describe('editing', () => {
     await settle()
 
     expect(state().run).toMatchObject({ variant: 'alone', interventions: [other], parameters: { greetingsMax: 7 } })
+    await vi.dynamicImportSettled()
     expect(state().notice?.en).toContain('“crash of n2 at 1\u202fs”')
     expect(state().toast?.en).toBe('Kept from the previous variant: 1 fault.')
     expect(state().topology?.nodes.map(({ id }) => id)).toEqual(['n1', 'client'])
@@ -327,6 +328,7 @@ describe('editing', () => {
     expect(state().removeIntervention(0)).toEqual([])
 
     expect(state().run?.interventions).toEqual([{ kind: 'heal', at: 7 }])
+    await vi.dynamicImportSettled()
     expect(state().notice?.fr).toContain('redémarrage de n2 à 2\u202fs')
   })
 

@@ -12,6 +12,7 @@ import { situationOf } from '../runs/situationOf.ts'
 import { loadStoryPattern } from '../runs/walkthroughs/loadStoryPattern.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { findIgnoredCommands } from '../sim/interventions/ignoredCommands.ts'
+import type { Topology } from '../sim/model.ts'
 import type { Recording } from '../sim/replay/recording.ts'
 import { ENGINE, type Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -278,9 +279,18 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     const effectUs = atUs ?? edits.lastAddedTime(before, edited)
     // A walkthrough step keeps the duration that it was written for.
     const run = effectUs === undefined || ignored || walkthrough ? edited : extendRunAfter(effectUs, edited, pattern)
-    branches.edit(run, dropped.length > 0 ? texts.interventionsDropped(dropped, pattern, get().topology) : get().notice)
+    if (dropped.length > 0) void announceDropped(dropped, pattern, get().topology)
+    branches.edit(run)
     if (ignored) set({ toast: ignored })
     return []
+  }
+
+  async function announceDropped(dropped: readonly Intervention[], pattern: Pattern, topology: Topology | null) {
+    const notice = await import('./droppedNotice.ts').then(
+      ({ interventionsDropped }) => interventionsDropped(dropped, pattern, topology),
+      () => texts.someLinesDropped,
+    )
+    if (get().pattern?.card.id === pattern.card.id) set({ notice })
   }
 
   function withPattern(edit: (pattern: Pattern) => edits.Edit): readonly RunProblem[] {

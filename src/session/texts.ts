@@ -4,40 +4,15 @@ import type { Intervention } from '../sim/intervention.ts'
 import type { IgnoredCommand } from '../sim/interventions/ignoredCommands.ts'
 import { namedNode } from '../sim/interventions/validation/namedNode.ts'
 import { countInterventions } from '../sim/interventions/wording/countInterventions.ts'
-import { describeInterventionWithTime } from '../sim/interventions/wording/describe.ts'
-import { createWording } from '../sim/interventions/wording/wording.ts'
-import type { Model, Topology } from '../sim/model.ts'
+import type { Topology } from '../sim/model.ts'
 import { formatClockSeconds } from '../text/durations.ts'
-import type { Language, LocalizedText } from '../text/localizedText.ts'
-import { pluralize } from '../text/pluralize.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
 import { MAX_BRANCHES } from './branches/tree.ts'
 
-/** Lists the interventions that an edit made invalid. `topology` is that of the run before the edit. */
-export function interventionsDropped(
-  interventions: readonly Intervention[],
-  model: Model,
-  topology: Topology | null,
-): LocalizedText {
-  const describeAll = (lang: Language) =>
-    interventions.map((intervention) =>
-      describeInterventionWithTime(intervention, createWording(model, topology, lang)),
-    )
-  const en = `“${describeAll('en').join('”, “')}”`
-  const fr = `« ${describeAll('fr').join(' », « ')} »`
-  return {
-    en: pluralize(
-      'en',
-      interventions.length,
-      `${en} is no longer valid after this change, so it was removed. Undo to get it back.`,
-      `${en} are no longer valid after this change, so they were removed. Undo to get them back.`,
-    ),
-    fr: pluralize(
-      'fr',
-      interventions.length,
-      `La ligne ${fr} n’est plus valide après cette modification et a été supprimée. Annulez pour la rétablir.`,
-      `Les lignes ${fr} ne sont plus valides après cette modification et ont été supprimées. Annulez pour les rétablir.`,
-    ),
-  }
+/** Stands in for droppedNotice.ts, if that cannot be loaded. */
+export const someLinesDropped: LocalizedText = {
+  en: 'This change removed the lines that it made invalid. Undo to get them back.',
+  fr: 'Cette modification a supprimé les lignes qu’elle rendait invalides. Annulez pour les rétablir.',
 }
 
 /** Shown when interventions carry over to another variant. */

@@ -28,8 +28,8 @@ export interface BranchController {
   getHistory(): EditHistory | null
   /** Replaces the history and shows its current run, which must be valid. `extraState` is set in the same update. */
   reset(history: EditHistory, pattern: Pattern, extraState: Partial<SessionState>): void
-  /** Switches to an edited run, which must be valid, and sets `notice` in the same update. */
-  edit(run: Run, notice: SessionState['notice']): void
+  /** Switches to an edited run, which must be valid. */
+  edit(run: Run): void
   applyMove(move: Move): void
   undo(): void
   redo(): void
@@ -79,7 +79,7 @@ export function createBranchController(
     else bridge.show(run, pattern, change)
   }
 
-  function edit(run: Run, notice: SessionState['notice']): void {
+  function edit(run: Run): void {
     const { run: before, tree } = get()
     const field = before && editedFieldOf(before, run)
     const continuesBurst =
@@ -90,7 +90,7 @@ export function createBranchController(
     // If the user has restored the original value, the burst leaves no undo step.
     const after = isSameRun(run, currentBranch(history.tree).run) ? history : applyMove(history, { kind: 'goTo', run })
     burst = field === null ? null : { field, lastEditMs: now(), historyBefore: history, treeAfter: after.tree }
-    show(after, { notice })
+    show(after)
   }
 
   function update(transform: (history: HistoryUpdate) => HistoryUpdate | null): void {
