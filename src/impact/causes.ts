@@ -30,8 +30,8 @@ export function findCauses(comparer: Comparer, run: Run, difference: Difference)
   }))
 }
 
-/** Removes the latest faults first. Of two that each suffice, the earlier one is therefore named. */
-function findNeededFaults({ compare, pattern }: Comparer, run: Run, difference: Difference): readonly Intervention[] {
+/** Of two faults that each suffice, the one that is still active is named, or else the earlier one. */
+function findNeededFaults({ compare, pattern, topology }: Comparer, run: Run, difference: Difference): readonly Intervention[] {
   const { faults, worst, work, runs, eventCount } = difference
   if (faults.length === 1 || !worst || !isWorse(worst.kind, 'unnoticed')) return faults
   if (faults.length > FAULTS_MAX || faults.length * eventCount > EVENTS_MAX) return []
@@ -40,7 +40,8 @@ function findNeededFaults({ compare, pattern }: Comparer, run: Run, difference: 
       ? finding.size >= worst.size * REMAINING_SHARE
       : isWorse(finding?.kind ?? 'untouched', worst.kind)
   const removed: Intervention[] = []
-  for (const [index, fault] of [...faults.entries()].reverse()) {
+  const isActive = (fault: Intervention) => Number(endOf(fault, run, topology.nodes) > runs.t)
+  for (const [index, fault] of [...faults.entries()].reverse().sort(([, a], [, b]) => isActive(a) - isActive(b))) {
     if (removed.length === faults.length - 1) break
     const without = compare(withValidInterventions(withoutLines(run, [...removed, fault]), pattern), runs.t, index + 1)
     if (remainsIn(worst === work ? without?.work : without?.clients.finding)) removed.push(fault)
@@ -98,8 +99,8 @@ export function describeDamage(causes: readonly Cause[], { lost, missed, held }:
     lostCount > 0 &&
       counted(
         lostCount,
-        ['# message was lost', '# messages were lost'],
-        ['# message a été perdu', '# messages ont été perdus'],
+        ['# network message was lost', '# network messages were lost'],
+        ['# message réseau a été perdu', '# messages réseau ont été perdus'],
       ),
     heldCount > 0 &&
       counted(

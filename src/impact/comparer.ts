@@ -9,7 +9,7 @@ import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
 import { BY_CLIENT, byKind } from './clients/groups.ts'
 import { type ClientImpact, judgeClients } from './clients/judgeClients.ts'
-import { endOfRequest, patienceOf, type Request } from './clients/requests.ts'
+import { clientsThatFailAnyway, endOfRequest, patienceOf, type Request } from './clients/requests.ts'
 import { type Damage, statusAt } from './damage.ts'
 import { controlOf, endOf, faultsUntil } from './faults.ts'
 import { createObserver, type Observation, type Observer } from './observer.ts'
@@ -83,6 +83,7 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
     const clients = judgeClients({
       requests,
       control: controlRequests,
+      failAnyway: clientsThatFailAnyway(controlRequests),
       unsent: runs.control.requests.filter(({ client, invoked }) => statusAt(damage, client, invoked) === 'crashed'),
       since,
       t,

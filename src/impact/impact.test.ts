@@ -45,7 +45,7 @@ describe('kinds', () => {
     expect(at()?.kind).not.toBe('untouched')
   })
 
-  test('a new fault is watched, is then down, and is interrupted once service is back', async () => {
+  test('a new fault is watched, is then down, and is interrupted once service is back', { tags: 'long' }, async () => {
     const at = await watch('consensus', [...THREE_CRASHES, 'restart s1 at 6s'])
     const kinds = Array.from({ length: 80 }, (_, index) => at(2000 + 100 * index)).map((impact) =>
       impact?.isTooEarly ? 'watching' : impact?.kind,
@@ -56,7 +56,7 @@ describe('kinds', () => {
       'watching',
       'interrupted',
     ])
-    expect(at(5900)?.why).toMatch(/^s1, s2 and s3 are down, so \d+ messages were lost\.$/)
+    expect(at(5900)?.why).toMatch(/^s1, s2 and s3 are down, so \d+ network messages were lost\.$/)
     expect(at()?.what).toMatch(/but service is back although a fault goes on\.$/)
   })
 
@@ -90,7 +90,12 @@ describe('kinds', () => {
     expect(at()?.kind).toBe('unnoticed')
   })
 
-  test('scattered failures are not an outage', async () => {
+  test('service is back although the gateway still refuses the bot', async () => {
+    const at = await watch('api-gateway', ['crash gateway at 2s', 'restart gateway at 5s'])
+    expect(at()?.kind).toBe('interrupted')
+  })
+
+  test('scattered failures are not an outage', { tags: 'long' }, async () => {
     const at = await watch('load-balancing', ['crash s2 at 2s'], { healthChecks: false })
     for (let ms = 5000; ms <= 10_000; ms += 500) expect(at(ms)?.kind).toBe('some-failed')
   })
@@ -99,6 +104,11 @@ describe('kinds', () => {
 test('of several faults, only the one that matters is named', async () => {
   const at = await watch('transactional-outbox', ['crash consumer at 1s', 'crash db at 3s', 'slow relay x2 from 2s'])
   expect(at()?.why).toMatch(/^The database is down, so/)
+})
+
+test('of two faults that each suffice, the one that goes on is named', async () => {
+  const at = await watch('timeout', ['crash payment at 1s', 'restart payment at 9s', 'crash shop at 1s'])
+  expect(at()?.why).toMatch(/^The shop is down/)
 })
 
 test('nothing suggests that all is well beside a violation', async () => {
@@ -113,7 +123,7 @@ async function watchFile(file: object, lines: readonly string[]) {
   return watchRun(run, (await loadRunnablePattern(run)) as Pattern)
 }
 
-test('a design names the route that is down', async () => {
+test('a design names the route that is down', { tags: 'long' }, async () => {
   const design = JSON.parse(readFileSync('examples/designs/two-zones.json', 'utf8'))
   const at = await watchFile({ pattern: 'design', design }, ['fail 100% at payments from 2s'])
   expect(at()).toMatchObject({ kind: 'partly-down', what: expect.stringMatching(/^No “write” request has succeeded/) })
@@ -124,5 +134,5 @@ test('a learner’s program gets the facts, without the reasons of the built-in 
   const at = await watchFile({ pattern: 'circuit-breaker', exercise: 'circuit-breaker', program }, [
     'crash service at 2s',
   ])
-  expect(at()).toMatchObject({ kind: 'down', why: expect.stringMatching(/is down, so \d+ messages were lost\.$/) })
+  expect(at()).toMatchObject({ kind: 'down', why: expect.stringMatching(/is down, so \d+ network messages were lost\.$/) })
 })

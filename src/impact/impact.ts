@@ -70,7 +70,11 @@ function describe(
   if (kind === 'untouched') return work?.kind === 'untouched' ? work.what : NOTHING_TOUCHED
   const { finding } = clients
   const isBad = (found: { kind: ImpactKind } | null | undefined) => found && isWorse(found.kind, 'unnoticed')
-  if (work && isBad(work)) return finding ? join(finding.what, isBad(finding) ? AND : BUT, work.what) : work.what
+  if (work && isBad(work)) {
+    if (!finding) return work.what
+    if (!isBad(finding)) return join(finding.what, BUT, work.what)
+    return isWorse(finding.kind, work.kind) ? join(finding.what, AND, work.what) : join(work.what, AND, finding.what)
+  }
   if (finding && isBad(finding)) return finding.detail ?? finding.what
   // Beside a violation, nothing may suggest that all is well.
   const claim = pattern.claims.find(({ id }) => newlyViolated.includes(id))

@@ -75,7 +75,8 @@ function findSlowdown(
   const delay = (request: Request) => Math.min(t, endOfRequest(request)) - request.invoked - at(usual, 50)
   const slower = (what: LocalizedText, slow: readonly Request[]): ClientFinding => ({
     kind: 'slower',
-    what: slow.length > 0 ? texts.withWaiting(what, waiting.length) : what,
+    what,
+    detail: slow.length > 0 ? texts.withWaiting(what, waiting.length) : what,
     size: [...slow, ...waiting].reduce((sum, request) => sum + delay(request), 0),
     at: middleOf([...slow, ...waiting]),
   })

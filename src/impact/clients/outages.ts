@@ -19,6 +19,8 @@ export interface OutageEvidence {
   readonly requests: readonly Request[]
   readonly control: readonly Request[]
   readonly unsent: readonly Request[]
+  /** The clients whose requests often fail in the control run too. */
+  readonly failAnyway: ReadonlySet<string>
   readonly since: number
   readonly t: number
   readonly patience: number
@@ -91,9 +93,9 @@ const countUntil = (times: readonly number[], t: number) =>
 const RECOVERY_SERIES = 3
 
 /** A single success can be luck. Requests from before the outage's end do not count, since they may time out later. */
-export function isBackAfter({ to }: Outage, { requests, unsent, patience }: OutageEvidence): boolean {
+export function isBackAfter({ to }: Outage, { requests, unsent, patience, failAnyway }: OutageEvidence): boolean {
   if (to === null) return false
-  const latest = requests.filter(({ invoked, completed }) => completed && invoked >= to - patience)
+  const latest = requests.filter((request) => request.completed && request.invoked >= to - patience && !failAnyway.has(request.client))
   const lastUnsent = unsent.at(-1)?.invoked ?? 0
   return latest.slice(-RECOVERY_SERIES).every(isSuccess) && lastUnsent <= (latest.at(-1)?.invoked ?? to)
 }

@@ -55,3 +55,16 @@ export const badRequestsOf = ({ failed, waiting, unsent }: SortedRequests): Requ
 export function middleOf(requests: readonly Request[]): number {
   return requests.map(({ invoked }) => invoked).sort((a, b) => a - b)[Math.floor(requests.length / 2)] ?? 0
 }
+
+/** A client that is refused this often without any fault, such as a bot, says nothing about a recovery. */
+const USUAL_FAILURE_SHARE = 0.1
+
+export function clientsThatFailAnyway(control: readonly Request[]): ReadonlySet<string> {
+  const ended = control.filter(({ completed }) => completed)
+  const failing = new Set(ended.filter((request) => !isSuccess(request)).map(({ client }) => client))
+  const failsOften = (client: string) => {
+    const own = ended.filter((request) => request.client === client)
+    return own.filter((request) => !isSuccess(request)).length >= own.length * USUAL_FAILURE_SHARE
+  }
+  return new Set([...failing].filter(failsOften))
+}

@@ -116,7 +116,7 @@ export function smallestSide(groups: readonly (readonly string[])[]): readonly s
 
 export function trafficClause(peak: number, isRamp: boolean, tense: Tense): LocalizedText {
   return {
-    en: `traffic ${tense('is', 'was')} ${isRamp ? 'up to ' : ''}${peak} times its normal rate`,
+    en: `traffic ${tense('is', 'was')} ${isRamp ? 'up to ' : ''}${peak === 2 ? 'twice' : `${peak} times`} its normal rate`,
     fr: `le trafic ${tense('est', 'était')} multiplié par ${withDecimalComma(peak)}${isRamp ? ' au plus' : ''}`,
   }
 }
