@@ -1,6 +1,7 @@
 // Captions for a device that reconnects, deletions, conflicts, purged tombstones, resurrected items and fresh copies.
 
 import type { Captions } from '../../../pattern-api/caption.ts'
+import { withKey, withoutKey } from '../../../pattern-parts/node/records.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -60,27 +61,42 @@ const milestones = captionsFromFold(historyFold, (_, before, after) => {
   return milestone && { node: milestone.node, says: describe(milestone) }
 })
 
-const statesFold: TraceFold<Readonly<Record<string, string>>, SyncTrace> = {
-  start: {},
-  next: (states, event) => (event.type === 'node.state' ? { ...states, [event.node]: event.state } : states),
+interface Connections {
+  readonly states: Readonly<Record<string, string>>
+  /** The offline devices whose writes have arrived at the server, which has not responded yet. */
+  readonly returning: Readonly<Record<string, true>>
 }
 
-/** A device that was offline reaches the server with writes of its own. */
+const connectionsFold: TraceFold<Connections, SyncTrace> = {
+  start: { states: {}, returning: {} },
+  next(before, event) {
+    const { states, returning } = before
+    if (event.type === 'node.state') return { ...before, states: withKey(states, event.node, event.state) }
+    if (event.type === 'node.crashed' && event.node === 'server') return { ...before, returning: {} }
+    if (event.type === 'message.sent' && returning[event.to])
+      return { ...before, returning: withoutKey(returning, event.to) }
+    if (event.type !== 'message.delivered' || states[event.from] !== 'offline') return before
+    const hasWrites = Object.values(event.message.entries).some((versions) =>
+      versions.some(({ place }) => place === null),
+    )
+    return hasWrites ? { ...before, returning: withKey(returning, event.from, true) } : before
+  },
+}
+
+/** The server responds to a device that was offline with writes of its own. A paused server only receives its request. */
 function reconnections(variant: string): Captions {
-  return captionsFromFold(statesFold, (event, states) => {
-    if (event.type !== 'message.delivered' || states[event.from] !== 'offline') return null
-    const { from, message } = event
-    const versions = Object.values(message.entries).flat()
-    if (versions.every(({ place }) => place !== null)) return null
+  return captionsFromFold(connectionsFold, (event, { returning }) => {
+    if (event.type !== 'message.sent' || !returning[event.to]) return null
+    const device = event.to
     const upload =
       variant === 'incremental'
         ? { en: 'only its own changes', fr: 'ses seules modifications' }
         : { en: 'its whole list', fr: 'toute sa liste' }
     const says = {
-      en: `@${from} is back. It sends ${upload.en}, and receives the changes that it has missed.`,
-      fr: `@${from} se reconnecte, envoie ${upload.fr}, et reçoit en retour ce qui lui manque.`,
+      en: `@${device} is back. It sends ${upload.en}, and receives the changes that it has missed.`,
+      fr: `@${device} se reconnecte, envoie ${upload.fr}, et reçoit en retour ce qui lui manque.`,
     }
-    return { node: 'server', series: `reconnects ${from}`, says }
+    return { node: 'server', series: `reconnects ${device}`, says }
   })
 }
 

@@ -74,6 +74,8 @@ export interface History {
   readonly versionsSent: number
   /** The devices that have missed a sync because they were cut off. */
   readonly wereOffline: readonly string[]
+  /** The paused nodes, with the milestones that they will reach once they handle their messages. */
+  readonly paused: Readonly<Record<string, readonly Milestone[]>>
   readonly milestones: readonly Milestone[]
 }
 
@@ -96,6 +98,7 @@ export const historyFold: TraceFold<History, SyncTrace> = {
     writes: {},
     versionsSent: 0,
     wereOffline: [],
+    paused: {},
     milestones: [],
   },
   next(history, event) {
@@ -104,15 +107,29 @@ export const historyFold: TraceFold<History, SyncTrace> = {
         return recordCopy(history, event)
       case 'message.sent':
         return { ...history, versionsSent: history.versionsSent + countVersions(event.message.entries) }
-      case 'message.delivered':
-        return isFreshCopy(event.message) ? withMilestones(history, [{ kind: 'freshCopy', node: event.to }]) : history
+      case 'message.delivered': {
+        if (!isFreshCopy(event.message)) return history
+        const milestones: Milestone[] = [{ kind: 'freshCopy', node: event.to }]
+        if (!history.paused[event.to]) return withMilestones(history, milestones)
+        return { ...history, paused: withKey(history.paused, event.to, milestones) }
+      }
+      case 'node.paused':
+        return { ...history, paused: withKey(history.paused, event.node, []) }
+      case 'node.resumed': {
+        const paused = withoutKey(history.paused, event.node)
+        return withMilestones({ ...history, paused }, history.paused[event.node] ?? [])
+      }
       case 'message.dropped': {
         if (event.reason !== 'cut' && event.reason !== 'partition') return history
         const device = event.from === 'server' ? event.to : event.from
         return { ...history, wereOffline: [...new Set([...history.wereOffline, device])] }
       }
       case 'node.crashed':
-        return { ...history, nodes: withoutKey(history.nodes, event.node) }
+        return {
+          ...history,
+          nodes: withoutKey(history.nodes, event.node),
+          paused: withoutKey(history.paused, event.node),
+        }
       case 'disk.synced':
         return recordTombstones(history, event)
       default:

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest'
+import { captionsOf } from '../../../pattern-parts/testing/simulate.ts'
+import pattern from '../pattern.ts'
+
+test('a device is not said to be back until a paused server responds', () => {
+  const interventions = ['pause server from 1s to 5s', 'ask phone put melons=2 at 2s']
+  const isBackBy = (untilMs: number) =>
+    captionsOf(pattern, { interventions, untilMs, parameters: { requestRate: 0 } }).some((says) =>
+      says.includes('is back'),
+    )
+  expect(isBackBy(4900)).toBe(false)
+  expect(isBackBy(6000)).toBe(true)
+})
