@@ -62,11 +62,13 @@ export interface BacklogTexts {
 const LATE_RATIO = 1.5
 const LATE_MARGIN = 300 * US_PER_MS
 
+export const lateAfter = (usual: number): number => usual * LATE_RATIO + LATE_MARGIN
+
 /** `behind` while an item is late, and `slower` once the late ones are finished. Otherwise, returns nothing. */
 export function findBacklog(t: number, run: Backlog, control: Backlog, texts: BacklogTexts): Finding | undefined {
   const waits = (backlog: Backlog) => entriesIn(backlog.open).map(([, began]) => t - began)
   const usual = waits(control).reduce((a, b) => Math.max(a, b), control.slowest.duration)
-  const limit = usual * LATE_RATIO + LATE_MARGIN
+  const limit = lateAfter(usual)
   const open = waits(run)
   if (open.some((wait) => wait > limit)) return { kind: 'behind', what: texts.behind(open.length), size: open.length }
   const { began, duration } = run.slowest

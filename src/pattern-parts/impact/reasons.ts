@@ -1,5 +1,5 @@
 // Builds a pattern's reason on the faults that were shown to cause an impact.
-import type { Effect } from '../../pattern-api/impact.ts'
+import { type Effect, isWorse } from '../../pattern-api/impact.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { NNBSP } from '../../text/punctuation.ts'
@@ -37,3 +37,8 @@ export function strikesOnly({ causes }: Causes, ...nodes: readonly string[]): bo
   const isWithin = (struck: readonly string[]) => struck.length > 0 && struck.every((node) => nodes.includes(node))
   return causes.length > 0 && causes.every((cause) => isWithin(cause.nodes))
 }
+
+/** The faults that stop a node from being reached at all. */
+export const OUTAGES: readonly InterventionKind[] = ['crash', 'kill', 'pause', 'partition', 'cut']
+
+export const isHarmless = ({ kind }: Pick<Effect, 'kind'>): boolean => !isWorse(kind, 'unnoticed')
