@@ -1,7 +1,7 @@
 // Explains failures that have nothing to do with a pattern's own design: a lost message, or a client that has stopped.
 import { type Effect, isWorse } from '../../pattern-api/impact.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { causeAnd, causeBut, isOnly, isHarmless } from './reasons.ts'
+import { causeAnd, causeBut, isHarmless, isOnly } from './reasons.ts'
 
 /** True if the impact is about requests that failed, rather than slow requests or the work behind them. */
 export const isAboutFailures = ({ kind, isAboutWork }: Pick<Effect, 'kind' | 'isAboutWork'>): boolean =>

@@ -3,7 +3,7 @@ import type { Effect, RequestGroups } from '../../pattern-api/impact.ts'
 import type { TraceTypes } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mention } from '../../text/mentions.ts'
-import { causeAnd, isOnly, isHarmless, strikesOnly } from './reasons.ts'
+import { causeAnd, isHarmless, isOnly, strikesOnly } from './reasons.ts'
 
 /** "request for @shard2 or @shard4". */
 export function groupByOwner<T extends TraceTypes>(ownerOf: RequestGroups<T>['keyOf']): RequestGroups<T> {

@@ -9,7 +9,7 @@ import { mentionAll } from '../../text/mentions.ts'
 import { counted } from '../../text/sentences.ts'
 import { ownValue, withKey, withoutKey } from '../node/records.ts'
 import { lateAfter } from './backlog.ts'
-import { causeAnd, causeBut, causeSo, isOnly, isHarmless } from './reasons.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly } from './reasons.ts'
 
 interface Replica<Content, Write> {
   readonly content: Content

@@ -7,6 +7,7 @@ import { describeChange, describeRecord } from './claims/wording.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { operations, workload } from './content/operations.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
@@ -27,6 +28,7 @@ export default definePattern({
   workload,
   claims,
   remedies,
+  impact,
   describeRecord,
   describeChange,
   captions,

@@ -9,6 +9,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -32,6 +33,7 @@ export default definePattern({
   walkthroughs: [stalePrice, cacheStampede],
   claims,
   remedies,
+  impact,
   describeChange,
   charts,
   captions,

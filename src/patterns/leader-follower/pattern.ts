@@ -5,6 +5,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -27,6 +28,7 @@ export default definePattern({
   walkthroughs: [lagAndFailover],
   claims,
   remedies,
+  impact,
   captions,
   charts,
   metrics,

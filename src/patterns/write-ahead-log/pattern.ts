@@ -9,6 +9,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -51,6 +52,7 @@ export default definePattern({
   parameters,
   challenges,
   remedies,
+  impact,
   situations,
   walkthroughs: [survivingACrash],
   claims,

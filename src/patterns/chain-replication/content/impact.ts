@@ -1,0 +1,194 @@
+// What faults do to a chain: the servers that the master removes, and the gaps that block every later write.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { explainNoRetry, explainStoppedClient } from '../../../pattern-parts/impact/failedRequests.ts'
+import { causeAnd, causeBut, isHarmless, isOnly, OUTAGES, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  type Copies,
+  copiesFold,
+  findStaleCopies,
+  staleReplicas,
+  WRITE,
+} from '../../../pattern-parts/impact/staleCopies.ts'
+import { withKey } from '../../../pattern-parts/node/records.ts'
+import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
+import { NNBSP } from '../../../text/punctuation.ts'
+import type { ChainSettings } from '../parameters.ts'
+import { serverFields } from '../protocol/server.ts'
+import { type Chain, type ChainTrace, headOf, SERVERS, successorOf, tailOf } from '../protocol/trace.ts'
+
+/** A copy and a write are both the id of a request, since these only increase. */
+interface ChainHistory extends Copies<number, number> {
+  /** The chain that the master announced last, and when it first did (µs). */
+  readonly chain: Chain
+  readonly repairedAt: number
+  /** By link ("s1 s2"), the last version that was lost on it, and the first that was sent on it. */
+  readonly lost: Readonly<Record<string, number>>
+  readonly first: Readonly<Record<string, number>>
+}
+
+const copies = copiesFold<number, number, ChainTrace>({
+  empty: -1,
+  contentAfter: (event) =>
+    'node' in event && SERVERS.includes(event.node ?? '') ? serverFields.changedBy(event).call : null,
+  writeIn: (event) =>
+    event.type === 'message.sent' && event.message.type === 'saved'
+      ? { stream: 'key', write: event.message.call, nodes: SERVERS }
+      : undefined,
+  has: (newest, call) => newest >= call,
+})
+
+const fold: TraceFold<ChainHistory, ChainTrace> = {
+  start: { ...copies.start, chain: SERVERS, repairedAt: 0, lost: {}, first: {} },
+  next(history, event, id) {
+    if (event.type === 'message.sent' || event.type === 'message.dropped') {
+      const { message, from, to, t } = event
+      const link = `${from} ${to}`
+      if (message.type === 'newChain' && message.chain.length < history.chain.length)
+        return { ...history, chain: message.chain, repairedAt: t }
+      if (message.type === 'forward' && event.type === 'message.dropped')
+        return { ...history, lost: withKey(history.lost, link, message.version) }
+      if (message.type === 'forward' && history.first[link] === undefined)
+        return { ...history, first: withKey(history.first, link, message.version) }
+    }
+    const after = copies.next(history, event, id)
+    return after === history ? history : { ...history, ...after }
+  },
+}
+
+export function impact(settings: ChainSettings, variant: string): ImpactRules<ChainHistory, ChainTrace> {
+  return {
+    fold,
+    work(runs) {
+      const { nodes, state } = runs.run
+      // A removed server only matters if it still answers reads from its own copy.
+      const isRead = (node: string) =>
+        state.chain.includes(node) || (variant !== 'tail' && nodes[node]?.state.startsWith('serving'))
+      const stale = staleReplicas(runs).filter(({ node }) => isRead(node))
+      return stale.length > 0 || isRead(state.slowest?.node ?? '') ? findStaleCopies(runs, WRITE, stale) : undefined
+    },
+    why: (effect) =>
+      explainGap(effect) ??
+      explainStoppedClient(effect, ['writer', 'reader']) ??
+      explainChain(effect, settings, variant),
+  }
+}
+
+/** A server only accepts the next version, so one that will never get it blocks the chain. */
+function explainGap(effect: Effect<ChainHistory>): LocalizedText | undefined {
+  const { nodes, state } = effect.run
+  if (!effect.isNow || isHarmless(effect)) return undefined
+  for (const from of state.chain) {
+    const to = successorOf(state.chain, from)
+    if (!to || !effect.moment.canTalk(from, to)) continue
+    const { version = Number.POSITIVE_INFINITY } = serverFields.of(nodes[to])
+    const link = `${from} ${to}`
+    if (version < (state.lost[link] ?? 0))
+      return {
+        en: `A write was lost between @${from} and @${to}. The chain assumes reliable links, so that gap blocks every later write.`,
+        fr: `Une écriture s’est perdue entre @${from} et @${to}. La chaîne suppose des liens fiables${NNBSP}: ce trou bloque toutes les suivantes.`,
+      }
+    if (version < (state.first[link] ?? 0) - 1)
+      return {
+        en: `After the repair, @${from} did not resend the writes that @${to} lacks, and that gap blocks every later write.`,
+        fr: `Après la réparation, @${from} n’a pas renvoyé les écritures qui manquent à @${to}, et ce trou bloque toutes les suivantes.`,
+      }
+  }
+  return undefined
+}
+
+function explainChain(
+  effect: Effect<ChainHistory>,
+  settings: ChainSettings,
+  variant: string,
+): LocalizedText | undefined {
+  const { moment, kind, run, badRequests } = effect
+  const { chain, repairedAt } = run.state
+  const removed = SERVERS.filter((server) => !chain.includes(server))
+  const { en, fr } = mentionAll(removed)
+  const isSilent = (server: string) => !moment.canTalk('master', server) || run.nodes[server]?.state === 'out'
+  const isAboutReads = badRequests.findLast(({ invoked }) => invoked > repairedAt)?.operation.type === 'get'
+  const isReadingRemoved = removed.length > 0 && variant !== 'tail' && !chain.some(isSilent)
+  if (isReadingRemoved && (effect.isAboutWork ? kind === 'behind' : isAboutReads && isOnly(effect, ...OUTAGES)))
+    return {
+      en: `@master removed ${en} from the chain, but @reader still picks any of the ${SERVERS.length} servers.`,
+      fr: `@master a retiré ${fr} de la chaîne, mais @reader choisit toujours parmi les ${SERVERS.length} serveurs.`,
+    }
+  const timeout = formatDuration(settings.failureTimeout * US_PER_MS)
+  const isBeforeRepair = moment.t <= repairedAt + maxLatencyMs(settings) * US_PER_MS
+  if (removed.length > 0 && !isWorse(kind, 'interrupted') && (isHarmless(effect) || isBeforeRepair)) {
+    const isMistake = removed.every((server) => run.nodes[server]?.state.startsWith('serving'))
+    const [although, meme] = isMistake ? [', although there was no crash', ', même sans crash'] : ['', '']
+    return {
+      en: `After ${timeout.en} without a heartbeat, @master removed ${en} from the chain${although}.`,
+      fr: `Après ${timeout.fr} sans heartbeat, @master a retiré ${fr} de la chaîne${meme}.`,
+    }
+  }
+  if (isHarmless(effect))
+    return strikesOnly(effect, 'master')
+      ? causeBut(effect, {
+          en: 'requests do not go through @master, which only repairs the chain',
+          fr: 'les requêtes ne passent pas par @master, qui ne sert qu’à réparer la chaîne',
+        })
+      : undefined
+  const broken = explainBrokenChain(effect, timeout, variant)
+  if (broken) return broken
+  if (isOnly(effect, 'slow') && strikesOnly(effect, ...chain))
+    return causeAnd(effect, {
+      en: 'each write passes through every server of the chain in turn',
+      fr: 'chaque écriture traverse tour à tour tous les serveurs de la chaîne',
+    })
+  return explainNoRetry(effect)
+}
+
+/** Why the chain, as last announced, could not serve a client. */
+function explainBrokenChain(
+  effect: Effect<ChainHistory>,
+  timeout: LocalizedText,
+  variant: string,
+): LocalizedText | undefined {
+  const {
+    nodes,
+    state: { chain },
+  } = effect.run
+  const moment = effect.causes.every(({ isActive }) => isActive) ? effect.momentAt(effect.t) : effect.moment
+  const isDead = (server: string) => moment.statusOf(server) === 'crashed' || nodes[server]?.state === 'out'
+  const isSilent = (server: string) => isDead(server) || !moment.canTalk('master', server)
+  const isCutOff = (client: string, server: string) =>
+    moment.statusOf(client) === 'up' && !isSilent(server) && !moment.canTalk(client, server)
+  if (chain.every(isDead))
+    return causeAnd(effect, {
+      en: 'no server is left in the chain, since one that has crashed never rejoins',
+      fr: 'il ne reste aucun serveur dans la chaîne, car on n’y revient pas après un crash',
+    })
+  if (isCutOff('writer', headOf(chain)))
+    return causeAnd(effect, {
+      en: 'only the head accepts writes',
+      fr: 'seule la tête de la chaîne accepte les écritures',
+    })
+  if (variant === 'tail' && isCutOff('reader', tailOf(chain)))
+    return causeAnd(effect, {
+      en: 'only the tail answers reads',
+      fr: 'seule la queue de la chaîne répond aux lectures',
+    })
+  const isBroken = chain.slice(1).some((server, at) => !moment.canTalk(chain[at] as string, server))
+  if (!isBroken && !chain.some(isDead)) return undefined
+  if (chain.every(isSilent))
+    return causeAnd(effect, {
+      en: 'a write needs every server until @master repairs the chain',
+      fr: 'une écriture a besoin de tous les serveurs tant que @master n’a pas réparé la chaîne',
+    })
+  if (!chain.some(isSilent))
+    return causeBut(effect, {
+      en: '@master still receives every heartbeat, so it does not repair the chain',
+      fr: '@master reçoit toujours tous les heartbeats, et ne répare donc pas la chaîne',
+    })
+  return causeAnd(effect, {
+    en: `a write needs every server, until @master removes one that is silent for ${timeout.en}`,
+    fr: `une écriture a besoin de tous les serveurs, tant que @master n’a pas retiré celui qui se tait depuis ${timeout.fr}`,
+  })
+}

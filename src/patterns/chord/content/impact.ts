@@ -1,0 +1,137 @@
+// What faults do to the ring and to the answers of lookups, and how stabilization repairs it.
+import type { Effect, Finding, ImpactRules, RunPair } from '../../../pattern-api/impact.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
+import { counted } from '../../../text/sentences.ts'
+import { misdirectedNodes, type RingView, ringFold, ringsOf } from '../claims/ringView.ts'
+import type { ChordSettings } from '../parameters.ts'
+import { successorAmong } from '../protocol/ring.ts'
+import type { ChordTrace } from '../protocol/trace.ts'
+
+interface Ring {
+  readonly view: RingView
+  /** How many lookups have returned a node that does not own their key. */
+  readonly wrongCount: number
+  /** The longest time for which a successor pointer was wrong, and since when one has been, if it still is (µs). */
+  readonly longestRepair: number
+  readonly brokenAt: number | null
+}
+
+const fold: TraceFold<Ring, ChordTrace> = {
+  start: { view: ringFold.start, wrongCount: 0, longestRepair: 0, brokenAt: null },
+  next(ring, event, id) {
+    const view = ringFold.next(ring.view, event, id)
+    if (view === ring.view) return ring
+    const isWrong = view.ended !== ring.view.ended && view.ended?.status === 'wrong'
+    const next = { ...ring, view, wrongCount: ring.wrongCount + Number(isWrong) }
+    if (view.successors === ring.view.successors) return next
+    const brokenAt = ring.brokenAt ?? event.t
+    if (misdirectedNodes(view).length > 0) return { ...next, brokenAt }
+    return { ...next, brokenAt: null, longestRepair: Math.max(ring.longestRepair, event.t - brokenAt) }
+  },
+}
+
+export function impact(settings: ChordSettings): ImpactRules<Ring, ChordTrace> {
+  return {
+    fold,
+    work: findBrokenRing,
+    why: (effect) => explainBrokenRing(effect, settings) ?? explainLookups(effect, settings),
+  }
+}
+
+function findBrokenRing({ run, control }: RunPair<Ring>): Finding | undefined {
+  const { view, wrongCount, longestRepair } = run.state
+  if (wrongCount > control.state.wrongCount) {
+    const what = counted(
+      wrongCount,
+      ['# lookup returned the wrong node', '# lookups returned the wrong node'],
+      ['# recherche a renvoyé le mauvais nœud', '# recherches ont renvoyé le mauvais nœud'],
+    )
+    return { kind: 'some-failed', what, size: wrongCount }
+  }
+  const size = misdirectedNodes(view).length
+  if (size > 0 && control.state.brokenAt === null) {
+    const what = counted(
+      size,
+      ['# node does not know its true successor', '# nodes do not know their true successor'],
+      ['# nœud ne connaît pas son vrai successeur', '# nœuds ne connaissent pas leur vrai successeur'],
+    )
+    return { kind: 'behind', what, size }
+  }
+  if (size > 0 || longestRepair <= control.state.longestRepair) return undefined
+  const { en, fr } = formatDuration(longestRepair)
+  const what = { en: `the ring was repaired within ${en}`, fr: `l’anneau a été réparé en ${fr} au plus` }
+  return { kind: 'unnoticed', what, size: 0 }
+}
+
+function explainBrokenRing(effect: Effect<Ring>, { stabilize }: ChordSettings): LocalizedText | undefined {
+  const { nodes, state } = effect.run
+  if (isHarmless(effect) || effect.kind === 'slower' || state.brokenAt === null) return undefined
+  if (!stabilize)
+    return causeAnd(effect, {
+      en: 'without stabilization no node ever corrects its successor',
+      fr: 'sans stabilisation, aucun nœud ne corrige son successeur',
+    })
+  const stranded = state.view.live.filter((node) => nodes[node]?.state === 'member.stranded')
+  if (stranded.length > 0) {
+    const { length } = stranded
+    const { en, fr } = length > 2 ? { en: `${length} nodes`, fr: `${length} nœuds` } : mentionAll(stranded)
+    const [its, a] = length > 1 ? ['their successor lists', 'ont épuisé leur'] : ['its successor list', 'a épuisé sa']
+    return causeSo(effect, {
+      en: `${en} exhausted ${its}, and only a restart makes a node join again`,
+      fr: `${fr} ${a} liste de successeurs, et seul un redémarrage permet de rejoindre l’anneau`,
+    })
+  }
+  const { length } = ringsOf(state.view)
+  if (length < 2) return undefined
+  return causeSo(effect, {
+    en: `the nodes have formed ${length} separate rings, which stabilization cannot merge`,
+    fr: `les nœuds ont formé ${length} anneaux distincts, que la stabilisation ne sait pas fusionner`,
+  })
+}
+
+function explainLookups(effect: Effect<Ring>, { stabilize, timeout }: ChordSettings): LocalizedText | undefined {
+  const { live, successors } = effect.run.state.view
+  if (effect.kind === 'slower' && isOnly(effect, 'slow'))
+    return causeAnd(effect, {
+      en: 'a lookup waits for each node on its route in turn',
+      fr: 'une recherche attend tour à tour chaque nœud de son trajet',
+    })
+  if (effect.kind === 'slower' && isOnly(effect, 'drop', 'crash', 'partition', 'cut')) {
+    const { en, fr } = formatDuration(timeout * US_PER_MS)
+    return causeAnd(effect, {
+      en: `a lookup waits ${en} for a silent node before it routes around it`,
+      fr: `une recherche attend ${fr} un nœud muet avant de le contourner`,
+    })
+  }
+  if (!stabilize) return undefined
+  const isBroken = effect.isAboutWork || effect.run.state.brokenAt !== null
+  if (isBroken && !isHarmless(effect) && isOnly(effect, 'drop', 'pause', 'partition', 'cut'))
+    return causeAnd(effect, {
+      en: 'one timeout is enough for a node to drop a successor that is still alive',
+      fr: 'un seul timeout suffit pour qu’un nœud écarte un successeur encore en vie',
+    })
+  if (!isOnly(effect, 'crash')) return undefined
+  if (effect.isAboutWork && !isHarmless(effect))
+    return causeAnd(effect, {
+      en: 'successors are only corrected at the next rounds of stabilization',
+      fr: 'les successeurs ne sont corrigés qu’aux tours de stabilisation suivants',
+    })
+  if (effect.run.state.brokenAt !== null) return undefined
+  const dead = effect.causes.flatMap(({ nodes }) => nodes).find((node) => !live.includes(node))
+  const next = dead && successorAmong(live, dead)
+  const previous = live.find((node) => successors[node] === next)
+  return causeBut(
+    effect,
+    previous
+      ? {
+          en: `stabilization has closed the gap by linking @${previous} to @${next}`,
+          fr: `la stabilisation a refermé l’anneau en reliant @${previous} à @${next}`,
+        }
+      : { en: 'stabilization has since restored the ring', fr: 'la stabilisation a rétabli l’anneau depuis' },
+  )
+}

@@ -1,0 +1,223 @@
+// What faults do to the followers' copies, to the acknowledgements that a write needs, and to the failover.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { explainStoppedClient, isAboutFailures } from '../../../pattern-parts/impact/failedRequests.ts'
+import { explainLostQuorum } from '../../../pattern-parts/impact/majority.ts'
+import {
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
+import { type Copies, copiesFold, findStaleCopies, staleReplicas } from '../../../pattern-parts/impact/staleCopies.ts'
+import { EMPTY_LOG, isUpToDate, type Log, lastEntry } from '../../../pattern-parts/raft/log.ts'
+import { startTime } from '../../../sim/intervention.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import type { ReplicationSettings } from '../parameters.ts'
+import { monitorFields } from '../protocol/monitor.ts'
+import { commonPrefixLength, type Position } from '../protocol/positions.ts'
+import { logRecord } from '../protocol/records.ts'
+import type { ReplicationTrace } from '../protocol/trace.ts'
+import { serversOf } from './topology.ts'
+
+interface Cluster extends Copies<Log, Position> {
+  /** The latest leaders that the monitor has named, oldest first, with the time (µs). */
+  readonly leaders: readonly { readonly t: number; readonly node: string }[]
+  /** When a semi-synchronous leader last gave up on its followers (µs). */
+  readonly aloneAt: number
+}
+
+const LEADERS_MAX = 50
+
+function clusterFold(servers: readonly string[]): TraceFold<Cluster, ReplicationTrace> {
+  const copies = copiesFold<Log, Position, ReplicationTrace>({
+    empty: EMPTY_LOG,
+    contentAfter: (event) => logRecord.writtenBy(event),
+    writeIn: (event) =>
+      event.type === 'message.sent' && event.message.type === 'saved'
+        ? { stream: 'log', write: event.message.at, nodes: servers }
+        : undefined,
+    has: (log, position) => isUpToDate(lastEntry(log), position),
+  })
+  return {
+    start: { ...copies.start, leaders: [{ t: 0, node: 'leader' }], aloneAt: -1 },
+    next(cluster, event, id) {
+      if (event.type === 'node.state' && event.state === 'alone') return { ...cluster, aloneAt: event.t }
+      const node = event.type === 'node.context' && event.node === 'monitor' && monitorFields.changedBy(event).leader
+      if (node && node !== cluster.leaders.at(-1)?.node)
+        return { ...cluster, leaders: [...cluster.leaders.slice(1 - LEADERS_MAX), { t: event.t, node }] }
+      const after = copies.next(cluster, event, id)
+      return after === cluster ? cluster : { ...cluster, ...after }
+    },
+  }
+}
+
+type Setup = ReplicationSettings & {
+  readonly variant: string
+  readonly servers: readonly string[]
+}
+
+export function impact(settings: ReplicationSettings, variant: string): ImpactRules<Cluster, ReplicationTrace> {
+  const servers = serversOf(settings).map(({ id }) => id)
+  const setup = { ...settings, variant, servers }
+  return {
+    fold: clusterFold(servers),
+    work: (runs) => findStaleCopies(runs),
+    why(effect) {
+      if (effect.isAboutWork || isHarmless(effect)) return explainFollowers(effect, setup)
+      if (effect.moment.statusOf('client') !== 'up') return explainStoppedClient(effect, ['client'])
+      return explainLeader(effect, setup) ?? explainRequests(effect, setup)
+    },
+  }
+}
+
+const leaderAt = ({ run }: Effect<Cluster>, t: number) =>
+  run.state.leaders.findLast((leader) => leader.t <= t)?.node ?? 'leader'
+
+/** The promotion that followed a fault on the leader. */
+function explainPromotion(effect: Effect<Cluster>): LocalizedText | undefined {
+  for (const { fault, nodes } of effect.causes) {
+    const start = startTime(fault)
+    const old = leaderAt(effect, start)
+    const next = effect.run.state.leaders.find(({ t }) => t > start)
+    if (!next || !nodes.includes(old) || !OUTAGES.includes(fault.kind)) continue
+    const { en, fr } = formatDuration(next.t - start)
+    return {
+      en: `The fault struck the leader, @${old}, and ${en} later @monitor promoted @${next.node}.`,
+      fr: `La panne a touché le leader, @${old}, et ${fr} plus tard @monitor a promu @${next.node}.`,
+    }
+  }
+  return undefined
+}
+
+/** Why the client had no leader to write to. */
+function explainLeader(effect: Effect<Cluster>, setup: Setup): LocalizedText | undefined {
+  const { moment, kind, isNow } = effect
+  const { servers, promoteLatest, failoverAfter } = setup
+  const promotion = isWorse(kind, 'interrupted') ? undefined : explainPromotion(effect)
+  const leader = leaderAt(effect, moment.t)
+  if (promotion) return promotion
+  if (!servers.some((server) => moment.canTalk('client', server)) && moment.canTalk('monitor', leader))
+    return causeSo(effect, {
+      en: `@client ${isNow ? 'cannot' : 'could not'} reach any server`,
+      fr: `@client ${isNow ? 'ne peut' : 'ne pouvait'} joindre aucun serveur`,
+    })
+  if (moment.canTalk('client', leader)) return undefined
+  if (moment.statusOf('monitor') !== 'up')
+    return causeAnd(effect, {
+      en: 'a leader can only be replaced while @monitor is running',
+      fr: 'un leader ne peut être remplacé que si @monitor est en marche',
+    })
+  if (moment.canTalk('monitor', leader))
+    return causeAnd(effect, {
+      en: '@monitor only replaces a leader that it cannot reach itself',
+      fr: '@monitor ne remplace un leader que s’il ne le joint plus lui-même',
+    })
+  const quorum = {
+    nodes: servers,
+    needed: promoteLatest ? servers.length - 1 : 1,
+    noun: { en: 'servers', fr: 'serveurs' },
+    purpose: { en: 'a failover', fr: 'un failover' },
+  }
+  const { en, fr } = formatDuration(failoverAfter * US_PER_MS)
+  return (
+    explainLostQuorum(
+      effect,
+      quorum,
+      servers.filter((server) => moment.canTalk('monitor', server)),
+    ) ??
+    causeAnd(effect, {
+      en: `@monitor only replaces the leader after ${en} of silence`,
+      fr: `@monitor ne remplace le leader qu’après ${fr} de silence`,
+    })
+  )
+}
+
+/** Why requests failed or were slow, although the client could reach the leader. */
+function explainRequests(effect: Effect<Cluster>, setup: Setup): LocalizedText | undefined {
+  const { variant, servers, acks, timeout } = setup
+  const { moment, badRequests } = effect
+  const leader = leaderAt(effect, moment.t)
+  const followers = servers.filter((server) => server !== leader)
+  const countOf = (type: string) => badRequests.filter(({ operation }) => operation.type === type).length
+  if (variant !== 'async' && followers.filter((follower) => moment.canTalk(leader, follower)).length < acks) {
+    const needed = counted(acks, ['# follower', '# followers'], ['# follower', '# followers'])
+    const { en, fr } = formatDuration(timeout * US_PER_MS)
+    const [upTo, jusqua] = variant === 'sync' ? ['', ''] : [`, for up to ${en}`, `, pendant ${fr} au plus`]
+    return causeAnd(effect, {
+      en: `the leader holds each write until it is on ${needed.en}${upTo}`,
+      fr: `le leader retient chaque écriture tant qu’elle n’est pas sur ${needed.fr}${jusqua}`,
+    })
+  }
+  if (isOnly(effect, 'slow') && strikesOnly(effect, leader))
+    return causeAnd(effect, {
+      en: 'every write goes through the leader',
+      fr: 'toutes les écritures passent par le leader',
+    })
+  if (isOnly(effect, 'slow') && strikesOnly(effect, ...followers))
+    return causeAnd(effect, {
+      en: 'the followers take turns to serve reads',
+      fr: 'les followers servent les lectures à tour de rôle',
+    })
+  const isFollowerLost = followers.some((follower) => !moment.canTalk('client', follower))
+  if (isFollowerLost && countOf('get') > countOf('put'))
+    return causeAnd(effect, {
+      en: '@client keeps sending reads to a follower until @monitor reports it down',
+      fr: '@client envoie des lectures à un follower tant que @monitor ne l’a pas déclaré en panne',
+    })
+  const stranded = followers.find((follower) => moment.canTalk('client', follower) && !moment.canTalk(follower, leader))
+  if (stranded && setup.readFromLeader && countOf('get') > countOf('put'))
+    return causeSo(effect, {
+      en: `@${stranded} fell behind, and could not forward its reads to the leader`,
+      fr: `@${stranded} a pris du retard, et n’a pas pu transmettre ses lectures au leader`,
+    })
+  if (!isOnly(effect, 'drop') || !isAboutFailures(effect)) return undefined
+  return causeAnd(effect, {
+    en: '@client never resends a request that gets no response',
+    fr: '@client ne renvoie jamais une requête restée sans réponse',
+  })
+}
+
+function explainFollowers(effect: Effect<Cluster>, setup: Setup): LocalizedText | undefined {
+  const { variant, servers, acks, rewind } = setup
+  const { replicas, aloneAt } = effect.run.state
+  const leader = leaderAt(effect, effect.t)
+  const logOf = (node: string) => replicas[node]?.content ?? EMPTY_LOG
+  const diverged = staleReplicas(effect).find(
+    ({ node }) => commonPrefixLength(logOf(node), logOf(leader)) < lastEntry(logOf(node)).lastLogIndex,
+  )
+  if (diverged && !rewind && effect.moment.canTalk(diverged.node, leader))
+    return {
+      en: `@${diverged.node} has writes that the new leader never received, and cannot follow it without truncating its log.`,
+      fr: `@${diverged.node} a des écritures que le nouveau leader n’a jamais reçues, et ne peut pas le suivre sans tronquer son journal.`,
+    }
+  if (isHarmless(effect) && strikesOnly(effect, 'monitor'))
+    return causeBut(effect, {
+      en: 'requests do not go through @monitor, which is only needed for a failover',
+      fr: 'les requêtes ne passent pas par @monitor, qui ne sert qu’au failover',
+    })
+  const promotion = explainPromotion(effect)
+  if (promotion) return promotion
+  if (aloneAt >= effect.since)
+    return causeSo(effect, {
+      en: 'the leader timed out, and fell back to asynchronous replication',
+      fr: 'le leader a atteint son timeout, et il est repassé en réplication asynchrone',
+    })
+  if (!strikesOnly(effect, 'monitor', ...servers.filter((server) => server !== leader))) return undefined
+  if (variant === 'async')
+    return causeBut(effect, {
+      en: 'the leader acknowledges writes without waiting for its followers',
+      fr: 'le leader acquitte les écritures sans attendre ses followers',
+    })
+  if (acks >= servers.length - 1) return undefined
+  return causeBut(effect, {
+    en: `a write waits for only ${acks} of the ${servers.length - 1} followers`,
+    fr: `une écriture n’attend que ${acks} des ${servers.length - 1} followers`,
+  })
+}

@@ -1,0 +1,114 @@
+// What faults do to a database without replicas: what its log saves in a crash, and what each fsync costs.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import { explainNoRetry, explainStoppedClient } from '../../../pattern-parts/impact/failedRequests.ts'
+import { causeAnd, causeBut, isHarmless, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { NNBSP } from '../../../text/punctuation.ts'
+import { counted } from '../../../text/sentences.ts'
+import { historyFold } from '../claims/history.ts'
+import type { LogHistory } from '../claims/historyState.ts'
+import type { WalSettings } from '../parameters.ts'
+import { storeFields } from '../protocol/store.ts'
+import type { WalTrace } from '../protocol/trace.ts'
+
+const FSYNC_RULES: Readonly<Record<string, LocalizedText>> = {
+  everyWrite: { en: 'each write waits for its own fsync', fr: 'chaque écriture attend son propre fsync' },
+  group: {
+    en: 'writes that arrive together share one fsync',
+    fr: 'les écritures qui arrivent ensemble partagent un même fsync',
+  },
+  background: {
+    en: 'writes are acknowledged without waiting for an fsync',
+    fr: 'les écritures sont acquittées sans attendre de fsync',
+  },
+}
+
+const SINGLE_THREAD = {
+  en: 'a single thread handles all the requests and every fsync',
+  fr: 'un seul thread traite toutes les requêtes et chaque fsync',
+}
+
+export function impact(_: WalSettings, variant: string): ImpactRules<LogHistory, WalTrace> {
+  return {
+    fold: historyFold,
+    why: (effect) =>
+      explainRecovery(effect, variant) ??
+      explainLoad(effect, variant) ??
+      explainStoppedClient(effect, ['client']) ??
+      explainNoRetry(effect) ??
+      (isHarmless(effect) || effect.moment.canTalk('client', 'store') || effect.moment.statusOf('client') !== 'up'
+        ? undefined
+        : causeAnd(effect, {
+            en: 'there is no replica to take over, since a log only provides durability',
+            fr: 'aucun réplica ne prend le relais, car un journal n’assure que la durabilité',
+          })),
+  }
+}
+
+function explainRecovery(effect: Effect<LogHistory>, variant: string): LocalizedText | undefined {
+  const { nodes, state } = effect.run
+  if (nodes.store?.state === 'damaged')
+    return {
+      en: 'Recovery found a corrupt record in the log, so @store refuses all requests until an operator truncates it.',
+      fr: `La reprise a trouvé un enregistrement corrompu${NNBSP}: @store refuse tout tant qu’un opérateur n’a pas tronqué le journal.`,
+    }
+  if (!effect.causes.some(({ fault }) => fault.kind === 'crash' && fault.node === 'store')) return undefined
+  if (nodes.store?.status === 'crashed') {
+    if (state.atRisk.size > 0 && variant === 'background')
+      return causeAnd(
+        effect,
+        counted(
+          state.atRisk.size,
+          [
+            '# write that was acknowledged before its fsync may be lost',
+            '# writes that were acknowledged before their fsync may be lost',
+          ],
+          [
+            '# écriture acquittée avant son fsync risque d’être perdue',
+            '# écritures acquittées avant leur fsync risquent d’être perdues',
+          ],
+        ),
+      )
+    if (state.atRisk.size > 0 || state.badKeys.length > 0 || state.restart?.lost.length) return undefined
+    return causeBut(effect, {
+      en: 'every acknowledged write is on disk, ready for recovery',
+      fr: 'toutes les écritures acquittées sont sur le disque, prêtes pour la reprise',
+    })
+  }
+  if (!state.restart || state.restart.isDamaged) return undefined
+  const { lost, wrongValues } = state.restart
+  if (lost.length > 0)
+    return causeAnd(
+      effect,
+      counted(
+        lost.length,
+        [
+          'recovery did not find # acknowledged write in the log',
+          'recovery did not find # acknowledged writes in the log',
+        ],
+        ['la reprise n’a pas retrouvé # écriture acquittée', 'la reprise n’a pas retrouvé # écritures acquittées'],
+      ),
+    )
+  if (wrongValues.length > 0) return undefined
+  const { replayed = 0 } = storeFields.of(nodes.store)
+  const { en, fr } = counted(replayed, ['# log record', '# log records'], ['# enregistrement', '# enregistrements'])
+  return causeBut(effect, {
+    en: `its last recovery replayed ${en} and lost no acknowledged write`,
+    fr: `la dernière reprise a rejoué ${fr} du journal sans perdre d’écriture acquittée`,
+  })
+}
+
+function explainLoad(effect: Effect, variant: string): LocalizedText | undefined {
+  const rule = FSYNC_RULES[variant] as LocalizedText
+  if (isOnly(effect, 'slow', 'pause') && strikesOnly(effect, 'store'))
+    return isHarmless(effect) ? undefined : causeAnd(effect, SINGLE_THREAD)
+  if (!isOnly(effect, 'diskSlow', 'traffic')) return undefined
+  if (variant === 'everyWrite')
+    return isHarmless(effect)
+      ? causeBut(effect, {
+          en: 'the disk still keeps up with one fsync per write',
+          fr: 'le disque tient encore le rythme d’un fsync par écriture',
+        })
+      : causeAnd(effect, rule)
+  return isHarmless(effect) ? causeBut(effect, rule) : causeAnd(effect, SINGLE_THREAD)
+}
