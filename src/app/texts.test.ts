@@ -2,6 +2,7 @@
 // inside guillemets and before units.
 
 import { expect, test } from 'vitest'
+import { impactTexts } from './display/impact/texts.ts'
 import { narrationTexts } from './display/narration/texts.ts'
 import { differenceTexts } from './lab/compare/differenceTexts.ts'
 import { clipTexts } from './lab/exports/clip/texts.ts'
@@ -27,6 +28,7 @@ const [en, fr] = [sharedEn, sharedFr].map(({ language: lang, ...shared }) => ({
   log: logTexts[lang],
   clip: clipTexts[lang],
   why: whyTexts[lang],
+  impact: impactTexts[lang],
   narration: { ...narrationTexts[lang], sent: narrationTexts[lang].sent('n1', 'ping', ['n2']) },
 })) as [object, object]
 

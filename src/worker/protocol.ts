@@ -70,6 +70,12 @@ export type FromWorker =
   /** The response to a ping. The worker also sends one unprompted as soon as its code has loaded. */
   | { readonly type: 'pong' }
 
+/** A question about a run's faults up to `t` (µs). */
+export interface ImpactJob {
+  readonly run: Run
+  readonly t: number
+}
+
 /** A job for a worker that searches, grades, marks or explains. Such a worker is sent one job at a time. */
 export type ToJobWorker =
   | { readonly type: 'attempt'; readonly attempt: Attempt }
@@ -78,6 +84,8 @@ export type ToJobWorker =
   | { readonly type: 'mark'; readonly job: MarkingJob }
   | { readonly type: 'judgeDesign'; readonly job: DesignJob }
   | { readonly type: 'testViolation'; readonly job: ViolationJob }
+  | { readonly type: 'findImpact'; readonly job: ImpactJob }
+  | { readonly type: 'findNextStep'; readonly job: ImpactJob }
   | { readonly type: 'findCode'; readonly job: CodeJob }
 
 /** Every job ends with `result` or `failed`. Before that, a `grade` job sends each `check`, in order. */

@@ -48,6 +48,14 @@ async function runJob(request: ToJobWorker): Promise<unknown> {
     const { runViolationJob } = await import('../runs/why/violationJob.ts')
     return runViolationJob(request.job)
   }
+  if (request.type === 'findImpact') {
+    const { runImpactJob } = await import('./impactJobs.ts')
+    return runImpactJob(request.job)
+  }
+  if (request.type === 'findNextStep') {
+    const { runNextStepJob } = await import('./impactJobs.ts')
+    return runNextStepJob(request.job)
+  }
   const { gradeAnswer } = await import('../runs/grading/gradeAnswer.ts')
   for await (const check of gradeAnswer(request.answer)) respond({ type: 'check', check })
   return null
@@ -63,6 +71,8 @@ self.onmessage = async ({ data }: MessageEvent<ToWorker | ToJobWorker>) => {
     data.type !== 'checkSeed' &&
     data.type !== 'judgeDesign' &&
     data.type !== 'findCode' &&
+    data.type !== 'findImpact' &&
+    data.type !== 'findNextStep' &&
     data.type !== 'testViolation'
   )
     return receive(data)

@@ -45,7 +45,7 @@ for (const [width, height, minShare] of [
     })
   })
 
-test('the situation’s description stays after an edit and a reload, and choosing it again discards the edit', async ({
+test('the situation’s name stays after an edit and a reload, and choosing it again discards the edit', async ({
   page,
 }) => {
   const lab = labOf(page)
@@ -58,15 +58,14 @@ test('the situation’s description stays after an edit and a reload, and choosi
 
   await safeguard.uncheck()
   await expect(lab.situationPicker).toContainText('edited')
-  await expect(description).toHaveText(original)
   await expect(page).toHaveURL(/=off/)
   await page.reload()
   await expect(lab.situationPicker).toContainText('edited')
-  await expect(description).toHaveText(original)
 
   await lab.situationPicker.press('Enter')
   await lab.panel.getByRole('listitem').locator('[aria-current]').press('Enter')
   await expect(safeguard).toBeChecked()
+  await expect(description).toHaveText(original)
   await expect(lab.situationPicker).not.toContainText('edited')
 })
 

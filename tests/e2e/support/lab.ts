@@ -44,7 +44,7 @@ export function labOf(page: Page, language: Language = 'en') {
   const panelBar = page.getByRole('navigation', { name: labels.panels.bar })
   const topBar = page.getByRole('banner')
   const toolbar = main.getByRole('toolbar', { name: stageLabels.tools })
-  const claimsChip = main.getByRole('button', { name: /^\d+ (claim|propriété|objecti)/ })
+  const claimsChip = main.getByRole('button', { name: /(^|, )\d+ (claim|propriété|objecti)/ })
   const tab = (name: PanelName) => page.getByRole('tab', { name: labels.panels[name], exact: true })
   const tool = (kind: ToolKind) => toolbar.getByRole('button', { name: stageLabels.tool[kind].name })
   /** Returns a node's display name in the open pattern. */

@@ -24,7 +24,7 @@ export async function explainViolation(run: Run, claim: string, at: number): Pro
 }
 
 /** Highlights the evidence once the playhead and the simulation have both reached it, unless the run changes first. */
-function highlightOnArrival(claim: string, at: number): void {
+export function highlightOnArrival(claim: string, at: number): void {
   const { run } = useSession.getState()
   const subscriptions = [useSession.subscribe(check), usePlayback.subscribe(check)]
   check()

@@ -5,6 +5,7 @@ import { unfinishedDesignOf } from '../../../runs/designOfRun.ts'
 import { browser } from '../../../session/navigation/browser.ts'
 import { PRIVATE_RUN_HASH } from '../../../session/navigation/privateRun.ts'
 import { useSession } from '../../../session/store.ts'
+import { ImpactWatch } from '../../lab/impact/ImpactWatch.tsx'
 import { TaskNotes } from '../../lab/notes/TaskNotes.tsx'
 import { MainView } from '../../lab/stage/MainView.tsx'
 import { ProgramPreview } from '../../learn/exercise/lazyComponents.ts'
@@ -53,6 +54,7 @@ export function LabStage({ pattern, run, children }: PanelProps & { readonly chi
           )}
         </div>
       </div>
+      <ImpactWatch pattern={pattern} />
     </main>
   )
 }

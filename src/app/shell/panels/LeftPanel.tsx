@@ -1,6 +1,8 @@
 // The panel to the left of the stage. It shows the tab that is selected in the top bar.
 import type { ReactNode } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { useHasImpact } from '../../display/impact/impactStore.ts'
+import { WhatHappened } from '../../lab/impact/WhatHappened.tsx'
 import { NoteList } from '../../lab/notes/NoteList.tsx'
 import { RunSettings } from '../../lab/parameters/RunSettings.tsx'
 import { OpenSituation } from '../../lab/situations/OpenSituation.tsx'
@@ -32,14 +34,16 @@ export function LeftPanel({ pattern, run, children }: PanelProps & { readonly ch
 
 export function LeftTabContent({ tab, pattern, run }: PanelProps & { readonly tab: LeftTab }) {
   const exercise = useSession((session) => session.exercise)
+  const hasImpact = useHasImpact()
   switch (tab) {
     case 'stories':
       return <WalkthroughList pattern={pattern} />
     case 'lab':
       return (
         <div className={css.sections}>
-          <NewcomerOffer pattern={pattern} run={run} />
+          {!hasImpact && <NewcomerOffer pattern={pattern} run={run} />}
           {run.challenge === undefined && <OpenSituation pattern={pattern} run={run} />}
+          {hasImpact && <WhatHappened pattern={pattern} layout="panel" />}
           <NoteList notes={run.notes} />
           <RunSettings pattern={pattern} run={run} />
         </div>

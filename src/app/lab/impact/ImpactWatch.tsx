@@ -1,0 +1,66 @@
+// Decides which runs the lab answers, keeps the watcher on the playhead, and tells screen readers when the kind changes.
+import { useLayoutEffect, useMemo, useState } from 'react'
+import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import type { ImpactKind } from '../../../pattern-api/impact.ts'
+import { situationOf } from '../../../runs/situationOf.ts'
+import { usePlayback } from '../../../session/playback/playback.ts'
+import { selectApprovedRun } from '../../../session/programs/approval.ts'
+import { useSession } from '../../../session/store.ts'
+import type { Run } from '../../../sim/run.ts'
+import { impactWatcher, useImpact } from '../../display/impact/impactStore.ts'
+import { nameOf } from '../../display/impact/statusLook.ts'
+import { impactTexts } from '../../display/impact/texts.ts'
+import { useMessages } from '../../ui/i18n/messages.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
+import { firstFaultTime } from './firstFaultTime.ts'
+import { useViolation } from './useViolation.ts'
+
+export function ImpactWatch({ pattern }: { readonly pattern: Pattern }) {
+  const run = useAnsweredRun(pattern)
+  return run && <Watch pattern={pattern} run={run} />
+}
+
+/** Returns the open run, unless something else on screen already says what happens in it. */
+function useAnsweredRun(pattern: Pattern): Run | null {
+  const run = useSession(selectApprovedRun)
+  const hasFailed = useSession(({ status }) => status === 'failed')
+  const isComparing = useSession(({ comparison }) => comparison !== null && !comparison.pair)
+  const isUntriedChallenge = useSession(({ past }) => run?.challenge !== undefined && past.length === 0)
+  const isSituation = useMemo(() => run !== null && situationOf(run, pattern) !== undefined, [run, pattern])
+  // An exercise has its checks, and a design its weak points.
+  const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
+    run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
+  )
+  return hasFailed || isComparing || isUntriedChallenge || isSituation || hasOwnVerdict ? null : run
+}
+
+function Watch({ pattern, run }: { readonly pattern: Pattern; readonly run: Run }) {
+  const t = usePlayback(({ playheadUs }) => playheadUs)
+  const isPlaying = usePlayback(({ playing }) => playing)
+  const endUs = useSession(({ limit, frontier }) => (limit ? frontier : run.until))
+  const isViolated = useViolation(pattern) !== undefined
+  const firstFaultUs = useMemo(() => firstFaultTime(run, pattern), [run, pattern])
+  const playback = isPlaying ? 'playing' : t < endUs ? 'paused' : 'ended'
+  // A step could be the solution of a challenge, or of a task, which is a note without a time.
+  const offersStep = run.challenge === undefined && !run.notes?.some(({ at }) => at === undefined)
+  // It runs before the browser paints, so that the previous run's answer is never seen beside this one.
+  useLayoutEffect(
+    () => impactWatcher.watch({ run, firstFaultUs, t, playback, isViolated, offersStep }),
+    [run, firstFaultUs, t, playback, isViolated, offersStep],
+  )
+  useLayoutEffect(() => () => impactWatcher.watch(null), [])
+  return <KindAnnouncer />
+}
+
+/** It keeps the last kind while there is no answer, so that the same kind is not announced again after an edit. */
+function KindAnnouncer() {
+  const { language } = useMessages()
+  const kind = useImpact(({ status, impact }) => (status === null || status === 'noFault' ? null : impact?.kind))
+  const [announced, setAnnounced] = useState<ImpactKind | null>(null)
+  if (kind !== undefined && kind !== announced) setAnnounced(kind)
+  return (
+    <p className="visually-hidden" aria-live="polite">
+      {announced && impactTexts[language].announce(nameOf(announced, language))}
+    </p>
+  )
+}

@@ -1,0 +1,93 @@
+// Measures how soon a fault is answered, in wall-clock time: in the built page, from a first crash in each lab's opening to
+// the worker's first answer, and in Node, late in a long run. BENCH_MINUTES shortens that run.
+import { join } from 'node:path'
+import { type Browser, chromium } from '@playwright/test'
+import { max, median } from 'd3-array'
+import { preview } from 'vite'
+import type { Pattern } from '../../src/pattern-api/definePattern.ts'
+import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
+import { resolveSettings } from '../../src/pattern-api/settings.ts'
+import { loadPattern } from '../../src/patterns/loadPattern.ts'
+import { registry } from '../../src/patterns/registry.ts'
+import type { Run } from '../../src/sim/run.ts'
+import { createSimulation } from '../../src/sim/simulation.ts'
+import { US_PER_S } from '../../src/sim/time.ts'
+import { runImpactJob } from '../../src/worker/impactJobs.ts'
+import { chromiumArgs, findChromium } from '../tools/chromium.ts'
+import type { BenchResult, Options } from './run.ts'
+
+const MINUTES = Number(process.env.BENCH_MINUTES ?? 60)
+const LONG_RUN_PATTERNS = ['leader-election', 'circuit-breaker', 'transactional-outbox']
+const BATCH_SIZE = 4000
+
+export async function measure({ pattern }: Options): Promise<BenchResult[]> {
+  const firstAnswers = await measureFirstAnswers(pattern ?? registry.map(({ id }) => id))
+  const table: object[] = []
+  for (const id of pattern ?? LONG_RUN_PATTERNS) table.push(await measureLongRun(id))
+  return [firstAnswers, { name: `A crash 10 s before the end of a ${MINUTES}-minute run (ms)`, table }]
+}
+
+async function measureFirstAnswers(ids: readonly string[]): Promise<BenchResult> {
+  const server = await preview({ root: join(import.meta.dirname, '../..'), configFile: false, preview: { port: 0 } })
+  const executablePath = await findChromium()
+  const browser = await chromium.launch({ args: chromiumArgs, ...(executablePath && { executablePath }) })
+  const rows: { readonly id: string; readonly ms: number }[] = []
+  for (const id of ids) rows.push({ id, ms: await timeFirstAnswer(browser, `${server.resolvedUrls?.local[0]}#/${id}`) })
+  await browser.close()
+  await server.close()
+  const times = rows.map(({ ms }) => ms)
+  return {
+    name: 'From a first fault to its first answer, with the start of the worker',
+    table: [...rows, { id: 'median', ms: median(times) }, { id: 'slowest', ms: max(times) }],
+  }
+}
+
+/** Pauses a third of the way through the opening, and crashes the last node of the network that is still running. */
+async function timeFirstAnswer(browser: Browser, url: string): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en', serviceWorkers: 'block' })
+  // tsx wraps functions in this helper, which the page lacks.
+  await page.addInitScript('globalThis.__name = (fn) => fn')
+  await page.goto(url)
+  await page.getByRole('region', { name: 'Playback' }).getByRole('button', { name: 'Pause', exact: true }).click()
+  const playhead = page.getByRole('slider', { name: 'Playhead' })
+  await playhead.fill(String(Math.floor(Number(await playhead.getAttribute('max')) / 3000) * 1000))
+  await page.getByRole('combobox', { name: 'All views' }).selectOption('topology')
+  await page.locator('[role=button][data-node]:not([aria-label*=crashed])').last().press('Enter')
+  await page.getByText('simulating').waitFor({ state: 'hidden' })
+  await page.waitForLoadState('networkidle')
+  const ms = await page.evaluate(async () => {
+    const start = performance.now()
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'c', bubbles: true }))
+    while (!document.querySelector('[data-impact]:not([data-impact=comparing], [data-impact=unknown])')) {
+      if (performance.now() - start > 60_000) throw new Error(`No answer in ${location.hash}`)
+      await new Promise(requestAnimationFrame)
+    }
+    return performance.now() - start
+  })
+  await page.close()
+  return Math.round(ms)
+}
+
+async function measureLongRun(id: string): Promise<object> {
+  const pattern = (await loadPattern(id)) as Pattern
+  const healthy: Run = { ...defaultRun(pattern), interventions: [], until: MINUTES * 60 * US_PER_S }
+  const simulation = createSimulation(healthy, pattern, resolveSettings(pattern, healthy.variant, healthy.parameters))
+  const at = healthy.until - 10 * US_PER_S
+  const node = simulation.topology.nodes.at(-1)?.id ?? ''
+  const crashed: Run = { ...healthy, interventions: [{ kind: 'crash', node, at }] }
+  return {
+    id,
+    'one simulation from the start': await timeOf(() => {
+      while (!simulation.advance(at, BATCH_SIZE).done) simulation.discardTrace()
+    }),
+    'following the playhead, in all': await timeOf(() => runImpactJob({ run: healthy, t: at })),
+    'the first answer after the edit': await timeOf(() => runImpactJob({ run: crashed, t: at })),
+    'the answer 5 s later': await timeOf(() => runImpactJob({ run: crashed, t: at + 5 * US_PER_S })),
+  }
+}
+
+async function timeOf(work: () => unknown): Promise<number> {
+  const start = performance.now()
+  await work()
+  return Math.round(performance.now() - start)
+}

@@ -1,0 +1,126 @@
+// The lab answers a fault: what happened, why, and one next step.
+import type { Page } from '@playwright/test'
+import { impactTexts } from '../../../src/app/display/impact/texts.ts'
+import { audit } from '../support/audit.ts'
+import { expect, test } from '../support/fixtures.ts'
+import { labOf } from '../support/lab.ts'
+
+const texts = impactTexts.en
+const RAFT = '#/leader-election?variant=raft&seed=1&until=10s'
+const DEAD_CLUSTER = `${RAFT}&do=crash+n1+at+1s&do=crash+n3+at+1s&do=crash+n5+at+1s&at=4s`
+const BROKER_OUTAGE = '#/transactional-outbox?seed=1&until=20s&do=crash+broker+at+4s&do=restart+broker+at+7s&at=16s'
+
+async function visit(page: Page, hash: string) {
+  const lab = labOf(page)
+  await page.goto(`./${hash}`)
+  await lab.waitForSimulation()
+  const card = page.getByRole('region', { name: texts.title })
+  return {
+    ...lab,
+    card,
+    kind: card.getByRole('heading', { level: 3 }),
+    announcement: page.locator('[aria-live]', { hasText: texts.title }),
+  }
+}
+
+test('an unedited situation keeps its texts and starts no second worker, until a fault is added', async ({ page }) => {
+  const lab = await visit(page, '#/leader-election')
+  const tryThis = lab.panel.getByRole('heading', { name: 'Try this' })
+  await lab.pause()
+  await lab.seek(2)
+  await expect(tryThis).toBeVisible()
+  await expect(lab.card).toHaveCount(0)
+  expect(page.workers()).toHaveLength(1)
+
+  await lab.selectTool('crash')
+  await lab.pictureParts.getByRole('button', { name: /^n1, / }).click()
+  await expect(lab.card).toBeVisible()
+  await expect(tryThis).toHaveCount(0)
+  await page.keyboard.press('z')
+  await expect(tryThis).toBeVisible()
+  await expect.poll(() => page.workers().length).toBe(1)
+})
+
+test('a dead cluster is explained, and its repair is an edit at the playhead that brings it back', async ({ page }) => {
+  const lab = await visit(page, DEAD_CLUSTER)
+  const safeguard = lab.panel.getByRole('checkbox').first()
+  const repair = lab.card.getByRole('button', { name: 'Restart n1' })
+  await expect(lab.kind).toHaveText('Down')
+  await expect(lab.card).toContainText('Only 2 of 5 nodes')
+  await expect(lab.claimsChip).toHaveText('Down')
+  await expect(repair).toHaveAccessibleDescription(/the system recovers/)
+  await audit(page, 'the impact')
+  const safeguardBox = await safeguard.boundingBox()
+
+  // The figures follow the playhead, but a screen reader is only told the kind.
+  const before = await lab.card.innerText()
+  await lab.seek(5)
+  await expect(lab.card).not.toHaveText(before, { useInnerText: true })
+  await expect(lab.announcement).toHaveText(texts.announce('Down'))
+
+  await repair.press('Enter')
+  await expect(page).toHaveURL(/restart\+n1\+at\+5\.001s/)
+  await expect(lab.card.locator(':focus')).toContainText(/./)
+  await expect(lab.drawing).toHaveAttribute('data-playing', 'true')
+  await lab.pause()
+  await lab.seek('end')
+  await expect(lab.kind).toHaveText('Interrupted')
+  await expect(lab.announcement).toHaveText(texts.announce('Interrupted'))
+  expect(await safeguard.boundingBox()).toEqual(safeguardBox)
+
+  await page.keyboard.press('z')
+  await expect(lab.kind).toHaveText('Down')
+})
+
+test('turning off the safeguard that saved a run leads to the violation, which takes precedence', async ({ page }) => {
+  const lab = await visit(page, BROKER_OUTAGE)
+  await lab.card.getByRole('button', { name: /^Turn off/ }).click()
+  await expect(lab.panel.getByRole('checkbox', { name: /acknowledgement/ })).not.toBeChecked()
+  await expect(lab.claimsChip).toHaveAccessibleName('1 claim violated')
+  await expect(lab.card).toContainText('1 claim violated')
+  await expect(lab.drawing).toHaveAttribute('data-playing', 'false')
+})
+
+test('a lucky run offers the search, and a task offers nothing', async ({ page }) => {
+  const lucky = '#/two-phase-commit?seed=1&until=10s&decisionLog=off&do=crash+p1+at+2.3s&do=restart+p1+at+2.5s&at=8s'
+  const lab = await visit(page, lucky)
+  const search = lab.card.getByRole('button', { name: 'Search for a violation' })
+  await search.click()
+  await expect(lab.dialog).toHaveAccessibleName(lab.labels.claims.searchForViolation)
+  await page.keyboard.press('Escape')
+  await expect(search).toBeFocused()
+
+  await page.goto('about:blank')
+  await visit(page, `${lucky}&note=Find+a+violation`)
+  await expect(lab.kind).toHaveText('Some failures')
+  await expect(search).toHaveCount(0)
+  expect(page.workers()).toHaveLength(2)
+})
+
+test('a failing worker can be tried again', async ({ page, context, pageErrors }) => {
+  await context.route('**/impactJobs-*', (route) => route.abort())
+  const lab = await visit(page, DEAD_CLUSTER)
+  await expect(lab.card).toContainText(texts.waits.unknown.says)
+  await context.unrouteAll()
+  await lab.card.getByRole('button', { name: lab.labels.page.retry }).click()
+  await expect(lab.kind).toHaveText('Down')
+  pageErrors.length = 0
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('the answer is below the picture, which keeps its size', async ({ page }) => {
+    const lab = await visit(page, DEAD_CLUSTER)
+    const repair = lab.card.getByRole('button', { name: 'Restart n1' })
+    await expect(repair).toBeInViewport({ ratio: 1 })
+    await expect(lab.card.getByText('Only 2 of 5 nodes')).toBeInViewport({ ratio: 1 })
+    await audit(page, 'the impact on a phone')
+    const [drawing, card] = [await lab.drawing.boundingBox(), await lab.card.boundingBox()]
+    expect(card?.y).toBeGreaterThanOrEqual((drawing?.y ?? Infinity) + (drawing?.height ?? 0))
+
+    await lab.seek(0.5)
+    await expect(lab.kind).toHaveText(texts.waits.noFault.name)
+    expect(await lab.drawing.boundingBox()).toEqual(drawing)
+  })
+})
