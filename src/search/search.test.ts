@@ -1,6 +1,7 @@
 // Given only a configuration, the search must find the classic failures, and its result must be an ordinary run.
 // @module-tag long
 import { describe, expect, test } from 'vitest'
+import { sample } from '../../tests/tools/level.ts'
 import { simulate } from '../api/simulate.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
@@ -33,14 +34,16 @@ async function targetOf(id: string, variant: string, claim: string, parameters: 
 
 const replayFromLink = async (run: Run, pattern: Pattern) => simulate((await writeLink(run, pattern)).hash)
 
-test.each<[string, string, string, Settings, number]>([
+const CLASSIC_FAILURES: readonly [string, string, string, Settings, number][] = [
   ['leader-election', 'bully', 'one-leader', {}, 1],
-  ['two-phase-commit', 'presumed-abort', 'atomic', { decisionLog: false }, 4],
   ['partitioned-log', 'kafka', 'acked-not-lost', { acks: '1' }, 3],
   ['quorum-store', 'cassandra', 'read-your-quorum', { R: 1, W: 1 }, 1],
   ['leader-election', 'raft', 'one-leader-per-term', { votesOnDisk: false, nodes: 3 }, 5],
   ['consensus', 'raft', 'leader-completeness', { commitOnlyOwnTerm: false, nodes: 3 }, 8],
-])(
+  ['two-phase-commit', 'presumed-abort', 'atomic', { decisionLog: false }, 4],
+]
+
+test.each(sample(CLASSIC_FAILURES, 4))(
   'pattern %s, variant %s: violates claim %s with %o in at most %i interventions, all of them necessary',
   async (id, variant, claim, parameters, linesMax) => {
     const { pattern, target } = await targetOf(id, variant, claim, parameters)

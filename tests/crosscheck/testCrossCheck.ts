@@ -4,15 +4,17 @@ import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
+import { isExhaustive, sampleSize } from '../tools/level.ts'
 import { compareVerdicts, loadCrossCheck, type Sample } from './compare.ts'
 
-const SAMPLE: Sample = { seed: 1, runs: 20, maxEvents: 8000 }
+const SAMPLE: Sample = { seed: 1, runs: sampleSize(6, 20), maxEvents: 8000 }
 
 export function testCrossCheck(pattern: Pattern): void {
   test('the monitors agree with the naive checks', { tags: 'long' }, async () => {
     const crossCheck = await loadCrossCheck(pattern.card.id)
     const { problems, counts } = compareVerdicts(pattern, crossCheck, SAMPLE)
     expect(problems).toEqual([])
+    if (!isExhaustive()) return
     // Require enough definite verdicts, because a naive check that is mostly `borderline` would agree with any monitor.
     for (const [claim, { violated, held, untested, borderline }] of Object.entries(counts)) {
       expect(violated, `runs that violate ${claim}`).toBeGreaterThan(0)

@@ -15,6 +15,7 @@ import { remediesFor } from '../../src/search/weakPoints/remedies/remedies.ts'
 import { judgeCase } from '../../src/search/weakPoints/table.ts'
 import { pick, type Random, randomStream } from '../../src/sim/random.ts'
 import { joinSentences } from '../../src/text/sentences.ts'
+import { sampleSize } from '../tools/level.ts'
 import { tableOf } from '../tools/weakPoints.ts'
 
 const RATE = 10
@@ -161,6 +162,6 @@ test('no offered remedy turns a spike that was survived into a lasting collapse'
       expect(servedAfter(remedied, factor), text.en).toBeGreaterThan(0.5)
     }
   })
-  await fc.assert(property, { numRuns: 12 })
+  await fc.assert(property, { numRuns: sampleSize(4, 12) })
   expect(offered).toBeGreaterThan(0)
 })

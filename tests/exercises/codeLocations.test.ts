@@ -9,6 +9,7 @@ import type { CodeQuery, HandledEvent } from '../../src/runs/code/handledEvent.t
 import { compareFields } from '../../src/runs/code/printData.ts'
 import { recordHandlers } from '../../src/runs/code/recordHandlers.ts'
 import type { TraceEvent } from '../../src/sim/trace.ts'
+import { sampleSize } from '../tools/level.ts'
 import { readAnswer } from './answers.ts'
 
 const PROGRAM = `interface Request {
@@ -143,6 +144,7 @@ test.for(senders)('in $id, messages lead to lines that send', async ({ id, patte
     if (handled?.node !== from) continue
     expect(handled.calls.find(({ isChosen }) => isChosen)?.text).toContain(`'${to}'`)
     lines.push(program.split('\n')[Number(chosenLines(handled)?.[0]) - 1])
+    if (lines.length === sampleSize(3, 30)) break
   }
   expect(lines).not.toEqual([])
   for (const line of lines) expect(line).toMatch(/\.(send|reply)\(/)

@@ -16,6 +16,7 @@ import { runUpToFailure } from '../../src/runs/grading/shownFailure.ts'
 import { writeLink } from '../../src/runs/links/link.ts'
 import { loadPatternOf } from '../../src/runs/patternOfRun.ts'
 import { claimAppliesTo } from '../../src/sim/assumptions.ts'
+import { sample } from '../tools/level.ts'
 import { expectAccounts, expectConcrete } from './accounts.ts'
 import { findFirstFailure, formatFailure, readAnswer, readMistakes, runChecks } from './answers.ts'
 
@@ -108,7 +109,19 @@ describe.each(exerciseCards.map((card) => [card.id, card] as const))('%s', async
     expect(template.fr).not.toBe(template.en)
   })
 
-  test.each(mistakes)(
+  // Finding a failure is quick, and shows that a monitor is strict enough. So only the replay is sampled.
+  const replayed = sample(mistakes, 2)
+
+  test.each(mistakes.filter((mistake) => !replayed.includes(mistake)))(
+    'fails an answer that $mistake',
+    { tags: 'long' },
+    async ({ program, fails }) => {
+      const failure = await findFirstFailure({ exercise: id, program }, fails.check)
+      expect(failure?.claim, failure?.why.en).toBe(fails.claim)
+    },
+  )
+
+  test.each(replayed)(
     'fails an answer that $mistake, with a link that replays and explains it',
     { tags: 'long' },
     async ({ program, fails }) => {

@@ -13,12 +13,13 @@ import { agrees, verdictOf } from '../crosscheck/compare.ts'
 import { growOnlyChecks } from '../crosscheck/growOnly.ts'
 import { eventsOf } from '../crosscheck/naiveCheck.ts'
 import { drawFaults } from '../crosscheck/randomRuns.ts'
+import { isExhaustive, sample, sampleSize } from '../tools/level.ts'
 import { readAnswer, readLazyAnswers, readMistakes, runChecks, SOLUTION_FILES } from './answers.ts'
 
 const COUNTER = 'grow-only-counter'
 
 /** Random runs per program, in the cross-check. */
-const RUNS = Number(process.env.EXTRA_RUNS ?? 4)
+const RUNS = Number(process.env.EXTRA_RUNS ?? sampleSize(1, 4))
 
 function describeRun(exercise: string, program: string, interventions: readonly string[]): RunDescription {
   const parameters = { nodes: 2, requestRate: 0 }
@@ -95,12 +96,14 @@ test('flooding spreads values faster than a batched tree, with more messages', a
   expect(tree.visibilityP50Ms).toBeGreaterThan(500)
 })
 
-test.each([
-  ['broadcast', 'flooding'],
+const DESIGNS = [
   ['broadcast', 'batched-tree'],
   [COUNTER, 'random-gossip'],
+  ['broadcast', 'flooding'],
   [COUNTER, 'asks-on-read'],
-])('%s can be solved by %s', async (exercise, design) => {
+] as const
+
+test.each(sample(DESIGNS, 2))('%s can be solved by %s', async (exercise, design) => {
   const checks = await runChecks({ exercise, program: readAnswer(exercise, `designs/${design}.js`) })
   expect(checks.filter(({ failure }) => failure).map(({ id }) => id)).toEqual([])
 })
@@ -149,6 +152,7 @@ describe.each(['broadcast', COUNTER])('%s: the monitors agree with the naive che
       await Promise.all(programs.map((program, index) => crossCheck(id, program, 1 + index * RUNS)))
     ).flat()
     expect(results.filter(({ naive, monitor }) => !agrees(naive, monitor))).toEqual([])
+    if (!isExhaustive()) return
     for (const verdict of ['held', 'violated'])
       expect(new Set(results.filter(({ naive }) => naive === verdict).map((result) => result.id)).size).toBe(4)
   })

@@ -24,6 +24,7 @@ import { FIGURE_WIDTHS, parseFigureSpec } from '../../src/runs/figures/figureSpe
 import { instantAt } from '../../src/runs/walkthroughs/evaluateStep.ts'
 import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
 import { paceOfClip } from '../../src/session/clips/clipPlayer.ts'
+import { sample } from '../tools/level.ts'
 import { createMomentFactory } from './drawings.ts'
 import { findGeometryProblems } from './geometry.ts'
 import { loadPicture } from './pictures.ts'
@@ -192,14 +193,12 @@ function findFitProblems(figure: Figure, picture: Picture<unknown>): string[] {
   const momentOf = createMomentFactory(picture)
   for (const values of settings.length > 0 ? settings : [{}]) {
     const { clip, recorded } = play(figure, { values, presses: [] })
-    const sample = { recorded, t: clip.stillUs, selectedPart: highlighted[0] }
+    const still = { recorded, t: clip.stillUs, selectedPart: highlighted[0] }
     for (const form of ['wide', 'narrow'] as const) {
       const area = { width: FIGURE_WIDTHS[form], height: height[form], maxScale: MAX_SCALE }
-      for (const id of createComposer(picture)(momentOf(sample), area).places.keys()) unknownParts.delete(id)
-      for (const lang of ['en', 'fr'] as const)
-        for (const problem of findGeometryProblems(
-          createComposer(picture)(momentOf({ ...sample, hidden }, lang), area),
-        ))
+      for (const id of createComposer(picture)(momentOf(still), area).places.keys()) unknownParts.delete(id)
+      for (const lang of sample(['fr', 'en'] as const))
+        for (const problem of findGeometryProblems(createComposer(picture)(momentOf({ ...still, hidden }, lang), area)))
           problems.add(`at ${area.width} × ${area.height}: ${problem}`)
     }
   }

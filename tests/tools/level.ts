@@ -2,7 +2,7 @@
 // level. Vitest's tests and Playwright's both use this file. CONTRIBUTING.md says what may be sampled.
 
 /** `npm run test:exhaustive` sets this variable. */
-const isExhaustive = (): boolean => process.env.FAULTLINE_EXHAUSTIVE === '1'
+export const isExhaustive = (): boolean => process.env.FAULTLINE_EXHAUSTIVE === '1'
 
 /**
  * Returns the first `count` cases, or all of them at the exhaustive level. So put first the cases that catch the most.

@@ -2,6 +2,7 @@
 // @module-tag long
 import { describe, expect, test } from 'vitest'
 import { readAnswer } from '../../../tests/exercises/answers.ts'
+import { sample } from '../../../tests/tools/level.ts'
 import { type RunDescription, simulate } from '../../api/simulate.ts'
 import { loadPattern } from '../../patterns/loadPattern.ts'
 import { grade } from '../../runs/grading/grade.ts'
@@ -24,13 +25,13 @@ describe.each(variants)('the example for %s', (variant) => {
       await violations({ variant, interventions: ['partition n2 | n1,n3 at 100ms', 'heal at 2500ms'] }),
     ).not.toEqual([])
   })
+})
 
-  test('earns little in the graded exercise', async () => {
-    const { out: program } = await runCommand(`exercises blank-page --variant ${variant}`)
-    const { mark, error } = await grade({ exercise: variant, program })
-    expect(error).toBeNull()
-    expect(mark).toBeLessThanOrEqual(0.2)
-  })
+test.each(sample(variants))('the example for %s earns little in the graded exercise', async (variant) => {
+  const { out: program } = await runCommand(`exercises blank-page --variant ${variant}`)
+  const { mark, error } = await grade({ exercise: variant, program })
+  expect(error).toBeNull()
+  expect(mark).toBeLessThanOrEqual(0.2)
 })
 
 test('the hints are printed only on request', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkObjective } from '../../../tests/crosscheck/objectives.ts'
+import { isExhaustive, sampleSize } from '../../../tests/tools/level.ts'
 import { tryCase } from '../../../tests/tools/weakPoints.ts'
 import { randomInterventions } from '../../sim/check/randomInterventions.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
@@ -104,7 +105,7 @@ describe('replication', () => {
       'delay',
     ]
     const seen = new Set<string>()
-    for (let seed = 1; seed <= Number(process.env.DESIGN_RUNS ?? 60); seed++) {
+    for (let seed = 1; seed <= Number(process.env.DESIGN_RUNS ?? sampleSize(20, 60)); seed++) {
       const random = randomStream(seed, 'failover')
       const [lagMs, idempotencyKey] = [pick(random, [undefined, 200]), random.chance(50)]
       const database = { replicas: random.int(2, 3), lagMs, failover: { detectMs: 1000, promoteMs: 300 } }
@@ -123,6 +124,6 @@ describe('replication', () => {
       if (idempotencyKey) expect(run.verdicts['no-duplicate-write'], description).toBe('held')
       expect(successPercent(run, 10_000), description).toBe(100)
     }
-    expect(seen.size).toBe(6)
+    if (isExhaustive()) expect(seen.size).toBe(6)
   })
 })

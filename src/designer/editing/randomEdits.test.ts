@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest'
+import { sample } from '../../../tests/tools/level.ts'
 import { simulateSpec } from '../../pattern-parts/testing/simulate.ts'
 import { pick, type Random, randomStream } from '../../sim/random.ts'
 import { eventsOfType } from '../../sim/testing.ts'
@@ -71,27 +72,30 @@ function liveConnections(design: Design): string[] {
   return design.connections.filter(isLive).map(({ from, to }) => `${from}>${to}`)
 }
 
-test.each(SEEDS)('random edits give designs that read back, and whose connections carry requests (seed %i)', (seed) => {
-  const random = randomStream(seed, 'edits')
-  let design = emptyDesign()
-  for (let count = 0; count < EDITS; count++) {
-    const result = checkEdit(editAtRandom(design, random))
-    if ('why' in result) throw new Error(result.why.en)
-    design = result.design
-    const visited = allVisits(design).map(({ from, to }) => `${from}>${to}`)
-    expect(liveConnections(design).filter((line) => !visited.includes(line))).toEqual([])
-  }
-  expect(checkEdit(design)).toEqual({ design })
-  expect(simulate(design).at(-1)?.type).not.toBe('limit')
+test.each(sample(SEEDS, 20))(
+  'random edits give designs that read back, and whose connections carry requests (seed %i)',
+  (seed) => {
+    const random = randomStream(seed, 'edits')
+    let design = emptyDesign()
+    for (let count = 0; count < EDITS; count++) {
+      const result = checkEdit(editAtRandom(design, random))
+      if ('why' in result) throw new Error(result.why.en)
+      design = result.design
+      const visited = allVisits(design).map(({ from, to }) => `${from}>${to}`)
+      expect(liveConnections(design).filter((line) => !visited.includes(line))).toEqual([])
+    }
+    expect(checkEdit(design)).toEqual({ design })
+    expect(simulate(design).at(-1)?.type).not.toBe('limit')
 
-  const finished = withNothingInTheWay(design)
-  const calls = eventsOfType(simulate(finished), 'message.sent').filter(
-    ({ message }) => message.type === 'request' || message.type === 'delivery',
-  )
-  const owners = componentsByNode(finished)
-  const used = new Set(calls.map(({ from, to }) => `${owners.get(from)?.id}>${owners.get(to)?.id}`))
-  expect(liveConnections(finished).filter((line) => !used.has(line))).toEqual([])
-})
+    const finished = withNothingInTheWay(design)
+    const calls = eventsOfType(simulate(finished), 'message.sent').filter(
+      ({ message }) => message.type === 'request' || message.type === 'delivery',
+    )
+    const owners = componentsByNode(finished)
+    const used = new Set(calls.map(({ from, to }) => `${owners.get(from)?.id}>${owners.get(to)?.id}`))
+    expect(liveConnections(finished).filter((line) => !used.has(line))).toEqual([])
+  },
+)
 
 const simulate = (design: Design) => simulateSpec(compileDesign(design), { untilMs: 2000 }).trace
 
