@@ -1,7 +1,7 @@
 // What faults do to a chain: the servers that the master removes, and the gaps that block every later write.
 import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
 import { explainNoRetry, explainStoppedClient } from '../../../pattern-parts/impact/failedRequests.ts'
-import { causeAnd, causeBut, isHarmless, isOnly, OUTAGES, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { causeAnd, causeBut, isHarmless, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import {
   type Copies,
   copiesFold,
@@ -113,7 +113,7 @@ function explainChain(
   const isSilent = (server: string) => !moment.canTalk('master', server) || run.nodes[server]?.state === 'out'
   const isAboutReads = badRequests.findLast(({ invoked }) => invoked > repairedAt)?.operation.type === 'get'
   const isReadingRemoved = removed.length > 0 && variant !== 'tail' && !chain.some(isSilent)
-  if (isReadingRemoved && (effect.isAboutWork ? kind === 'behind' : isAboutReads && isOnly(effect, ...OUTAGES)))
+  if (isReadingRemoved && (effect.isAboutWork ? kind === 'behind' : isAboutReads && strikes(effect, ...removed)))
     return {
       en: `@master removed ${en} from the chain, but @reader still picks any of the ${SERVERS.length} servers.`,
       fr: `@master a retiré ${fr} de la chaîne, mais @reader choisit toujours parmi les ${SERVERS.length} serveurs.`,

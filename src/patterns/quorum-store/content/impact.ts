@@ -78,7 +78,9 @@ export function impact(settings: QuorumSettings): ImpactRules<State, QuorumTrace
     why: (effect) =>
       effect.isAboutWork || isHarmless(effect)
         ? explainReplicas(effect, settings)
-        : (explainStoppedClient(effect, clientIds(settings)) ?? explainRequests(effect, settings)),
+        : (explainStoppedClient(effect, clientIds(settings)) ??
+          explainRequests(effect, settings) ??
+          explainFailures(effect)),
   }
 }
 
@@ -164,5 +166,14 @@ function explainRequests(effect: StoreEffect, settings: QuorumSettings): Localiz
   return causeSo(effect, {
     en: `requests with @${struck} as their coordinator ${failed}, but the others reached a quorum without it`,
     fr: `les requêtes dont @${struck} était le coordinateur ont ${echoue}, mais les autres ont atteint leur quorum`,
+  })
+}
+
+/** For a mix of faults, which no single rule explains. */
+function explainFailures(effect: StoreEffect): LocalizedText | undefined {
+  if (!isAboutFailures(effect) || !isOnly(effect, 'drop', 'traffic', ...OUTAGES)) return undefined
+  return causeAnd(effect, {
+    en: 'a request fails if either its coordinator or its quorum does not answer',
+    fr: 'une requête échoue dès que son coordinateur ou son quorum ne répond pas',
   })
 }
