@@ -35,6 +35,11 @@ describe('kinds', () => {
     expect(at(1999)).toBeNull()
   })
 
+  test('the playhead can go back to before the only request', async () => {
+    const at = await watch('paxos', ['crash a1 at 1s', 'ask p1 propose at 2s'])
+    expect([at(5000)?.kind, at(1500)?.kind]).toEqual(['unnoticed', 'untouched'])
+  })
+
   test('a fault that affects no message has tested nothing', async () => {
     const at = await watch('paxos', ['pause a3 from 1s to 3s'])
     expect(at()).toMatchObject({ kind: 'untouched', what: expect.stringContaining('nothing has been tested') })

@@ -47,7 +47,7 @@ export function createObserver(first: Run, pattern: Pattern, fold: TraceFold<unk
   }
   /** The run's history is read once, as far as the last of these. The others are where a replay can start. */
   const saved = [start]
-  /** Every request in that history, by id. It is replaced on an edit, so that earlier observations stay true. */
+  /** Every request in that history, oldest first. It is replaced on an edit, so that earlier observations stay true. */
   let requests: OperationSnapshot[] = []
   let { interventions, until } = first
   let current = start
@@ -113,10 +113,11 @@ const lastOf = (states: readonly Folded[]) => states.at(-1) as Folded
 function logRequest(requests: OperationSnapshot[], event: TraceEvent): void {
   if (event.type === 'operation.invoked') {
     const { id, client, operation, t } = event
-    requests[id] = { id, client, operation, invoked: t }
+    requests.push({ id, client, operation, invoked: t })
   } else if (event.type === 'operation.completed') {
     const { id, t, outcome, value } = event
-    requests[id] = { ...(requests[id] as OperationSnapshot), completed: { t, outcome, value } }
+    // The kernel numbers requests from 1.
+    requests[id - 1] = { ...(requests[id - 1] as OperationSnapshot), completed: { t, outcome, value } }
   }
 }
 

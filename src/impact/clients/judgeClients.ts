@@ -61,7 +61,8 @@ function findFailures(
   const bad = [...(hasMoreFailures ? failed : []), ...lost, ...unsent]
   if (bad.length === 0) return undefined
   const size = bad.length - (hasMoreFailures ? expected : 0)
-  return { kind: 'some-failed', what: texts.someFailed(requests, control, faultCount), size, at: middleOf(bad) }
+  const what = texts.someFailed(hasMoreFailures ? requests : { ...requests, failed: [] }, control, faultCount)
+  return { kind: 'some-failed', what, size, at: middleOf(bad) }
 }
 
 function findSlowdown(
