@@ -6,6 +6,7 @@ import { pluralize } from '../../text/pluralize.ts'
 import { withDecimalComma } from '../../text/punctuation.ts'
 
 export const LATENCY_MS = 10
+export const CLIENT_TIMEOUT_MS = 10_000
 
 export const serviceParameters = serverParameters({ serviceTimeMs: 50, workers: 2, queue: 20 })
 

@@ -9,6 +9,7 @@ import { SERVERS } from './claims/work.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -53,6 +54,7 @@ export default definePattern({
   situations,
   walkthroughs: [wastedWork],
   claims,
+  impact,
   remedies,
   untilMs: 15_000,
   speed: 0.5,

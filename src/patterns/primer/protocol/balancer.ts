@@ -12,7 +12,7 @@ import type { PrimerSettings } from '../parameters.ts'
 import { CLIENT, serversOf } from './shop.ts'
 import { type BalancerTimer, type Reply, type Request, send, startTimer } from './trace.ts'
 
-const REMOVAL_MS = 5000
+export const REMOVAL_MS = 5000
 
 interface Balancer extends OpenCalls<{ readonly server: string; readonly attempt: number }> {
   readonly settings: PrimerSettings

@@ -3,14 +3,14 @@
 import { defineRole, type Role } from '../../../pattern-api/role.ts'
 import { createClientRole } from '../../../pattern-parts/roles/client.ts'
 import { createServerRole } from '../../../pattern-parts/roles/server.ts'
-import { type RateLimiterSettings, serviceParameters } from '../parameters.ts'
+import { CLIENT_TIMEOUT_MS, type RateLimiterSettings, serviceParameters } from '../parameters.ts'
 import { limiterFields, limiterMachine } from '../protocol/limiter.ts'
 import type { RateLimiterTrace } from '../protocol/trace.ts'
 
 const client = createClientRole<RateLimiterSettings, RateLimiterTrace>({
   buildRequest: () => ({ to: 'limiter', message: { type: 'request' } }),
   outcomes: { response: 'ok', error: 'fail', rejected: 'fail' },
-  timeoutMs: () => 10_000,
+  timeoutMs: () => CLIENT_TIMEOUT_MS,
 })
 
 const limiter = defineRole({

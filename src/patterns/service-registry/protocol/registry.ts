@@ -28,7 +28,7 @@ import {
 import { type Lookup, type Registration, type RegistryTimer, send, startTimer } from './trace.ts'
 
 /** How long Eureka ignores lookups after a restart: a tenth of `waitTimeInMsWhenSyncEmpty`. */
-const WARM_UP_MS = 30_000
+export const WARM_UP_MS = 30_000
 
 /** The disk key under which Consul stores the ids of its instances. */
 const TABLE_KEY = 'servers'

@@ -1,0 +1,64 @@
+// What a missing or slow service does to the page, and a missing shop to the offer.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import { type CallLog, callLogFold, incidentsOf } from '../../../pattern-parts/impact/callLog.ts'
+import { explainCalls, explainCutOff, formatMs, isHurt } from '../../../pattern-parts/impact/calls.ts'
+import { explainDeadline, findPartialResponses } from '../../../pattern-parts/impact/partialResponses.ts'
+import { causeAnd, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import type { CompositionSettings } from '../parameters.ts'
+import { responseTimeoutMs } from '../protocol/client.ts'
+import { gathererOf, partsOf, serviceOf } from '../protocol/composers.ts'
+import type { CompositionTrace } from '../protocol/trace.ts'
+
+export function impact(settings: CompositionSettings, variant: string): ImpactRules<CallLog, CompositionTrace> {
+  const gatherer = gathererOf(variant)
+  const parts = partsOf(settings, variant)
+  const sources = parts.map(serviceOf)
+  const timeouts = [
+    { timer: 'deadline', ms: settings.deadline },
+    { timer: 'patience', ms: responseTimeoutMs(settings) },
+  ]
+  const chain = { required: [gatherer], timeouts }
+  return {
+    fold: callLogFold({ timeouts }),
+    work(runs) {
+      const { canTalk } = runs.momentAt(runs.t)
+      return findPartialResponses(runs, {
+        isPartial: ({ completed }) => (completed?.value?.parts ?? 0) < parts.length,
+        isSourceMissing: canTalk('client', gatherer) && sources.some((source) => !canTalk(gatherer, source)),
+      })
+    },
+    why: (effect) =>
+      explainCutOff(effect, chain) ??
+      (strikesOnly(effect, ...sources) ? explainSources(effect, settings, variant, sources) : undefined) ??
+      explainDeadline(effect, gatherer, settings) ??
+      explainCalls(effect, chain),
+  }
+}
+
+function explainSources(
+  effect: Effect<CallLog>,
+  settings: CompositionSettings,
+  variant: string,
+  sources: readonly string[],
+): LocalizedText | undefined {
+  const { run, since, kind } = effect
+  const hasExpired = incidentsOf(run, 'timeout', since).some(({ node }) => node !== 'client')
+  if (variant === 'sequential' && hasExpired && isHurt(effect) && !strikesOnly(effect, ...sources.slice(-1))) {
+    const { en, fr } = formatMs(settings.deadline)
+    return causeAnd(effect, {
+      en: `one unanswered call holds up all the later ones, until the deadline of ${en}`,
+      fr: `un appel sans réponse bloque tous les suivants, jusqu’à la deadline de ${fr}`,
+    })
+  }
+  if (kind !== 'slower' || hasExpired) return undefined
+  return causeAnd(
+    effect,
+    variant === 'sequential'
+      ? { en: 'the latencies of sequential calls add up', fr: 'les latences des appels séquentiels s’additionnent' }
+      : {
+          en: 'a response has to wait for the slowest of its calls',
+          fr: 'une réponse doit attendre le plus lent de ses appels',
+        },
+  )
+}

@@ -1,0 +1,131 @@
+// Which of the gateway's filters and safeguards dealt with a fault, and which routes it reached.
+import type { Effect, ImpactRules, RequestGroups } from '../../../pattern-api/impact.ts'
+import {
+  type CallLog,
+  callLogFold,
+  countBad,
+  countSaved,
+  having,
+  type Incident,
+  incidentsOf,
+  isMost,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  BLOCKING,
+  causesOf,
+  countRequests,
+  explainCalls,
+  explainCutOff,
+  findOverload,
+  isHurt,
+} from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import type { GatewaySettings } from '../parameters.ts'
+import { baseId, CLIENTS, instanceIds, SERVICES } from '../protocol/nodes.ts'
+import { requestFieldsOf, serviceOf } from '../protocol/requests.ts'
+import { type GatewayTrace, isRequest, statusOf } from '../protocol/trace.ts'
+import { NAMES } from './topology.ts'
+
+type Kind = 'throttled' | 'unavailable' | 'busy' | 'retried'
+type Log = CallLog<Kind>
+type GatewayEffect = Effect<Log, GatewayTrace>
+
+function incidentOf(event: TraceEvent<GatewayTrace>): Incident<Kind> | false {
+  if (event.type !== 'message.sent') return false
+  const { message, from: node } = event
+  const { call, attempt = 1 } = message
+  if (isRequest(message)) return attempt > 1 && { kind: 'retried', node, call }
+  if (message.type === 'busy') return { kind: 'busy', node, call }
+  if (statusOf(message) === 429) return { kind: 'throttled', node, call }
+  return statusOf(message) === 503 && { kind: 'unavailable', node, call }
+}
+
+const byService: RequestGroups<GatewayTrace> = {
+  keyOf: ({ operation, client }) => serviceOf(requestFieldsOf(operation, client).path),
+  name: (services) => ({
+    en: `request for the ${services.map((id) => NAMES[id]?.en).join(' or ')} service`,
+    fr: `requête pour le service ${services.map((id) => NAMES[id]?.fr).join(' ou ')}`,
+  }),
+}
+
+export function impact(settings: GatewaySettings, variant: string): ImpactRules<Log, GatewayTrace> {
+  const hasGateway = variant === 'gateway'
+  const timeouts = hasGateway ? [{ timer: 'callTimeout', ms: settings.callTimeout }] : []
+  const required = hasGateway && settings.gateways === 1 ? ['gateway'] : []
+  const chain = { clients: CLIENTS, required, timeouts, hasRetries: hasGateway && settings.retry }
+  return {
+    fold: callLogFold({ timeouts, overflow: { size: settings.queue, reply: 'busy' }, incidentOf }),
+    groups: byService,
+    why: (effect) =>
+      explainCutOff(effect, chain) ??
+      explainThrottling(effect) ??
+      (hasGateway ? explainGateway(effect, settings) : undefined) ??
+      explainRoutes(effect) ??
+      explainCalls(effect, chain),
+  }
+}
+
+function explainThrottling(effect: GatewayEffect): LocalizedText | undefined {
+  const { run, control, since } = effect
+  const throttled = having(run.requests, incidentsOf(run, 'throttled', since))
+  const usual = incidentsOf(control, 'throttled', since).length
+  if (causesOf(effect, 'traffic').length === 0 || !isMost(effect, throttled.length - usual)) return undefined
+  const { en, fr } = countRequests(throttled.length)
+  const fromBot = throttled.filter(({ client }) => client === 'bot').length
+  const share =
+    fromBot === throttled.length ? { en: 'all', fr: 'toutes' } : { en: `${fromBot} of them`, fr: `dont ${fromBot}` }
+  return causeSo(effect, {
+    en: `the rate limit rejected ${en} instead of ${usual}, ${share.en} from @bot`,
+    fr: `le rate limiting a rejeté ${fr} au lieu de ${usual}, ${share.fr} de @bot`,
+  })
+}
+
+function explainGateway(effect: GatewayEffect, { gateways, retry }: GatewaySettings): LocalizedText | undefined {
+  const { run, since, kind } = effect
+  const entry = gateways > 1 ? 'a gateway' : '@gateway'
+  const passerelle = gateways > 1 ? 'une passerelle' : '@gateway'
+  if (
+    isHurt(effect) &&
+    gateways > 1 &&
+    isOnly(effect, ...BLOCKING) &&
+    strikesOnly(effect, ...instanceIds('gateway', gateways))
+  )
+    return causeBut(effect, {
+      en: `clients still take the ${gateways} gateways in turn, and do not retry`,
+      fr: `les clients utilisent toujours les ${gateways} passerelles à tour de rôle, sans retry`,
+    })
+  // A 503 comes from a service that is full, or else from an open breaker.
+  const busy = new Set(incidentsOf(run, 'busy', since).map(({ call }) => call))
+  const refused = incidentsOf(run, 'unavailable', since).filter(({ call }) => !busy.has(call)).length
+  if (isHurt(effect) && refused > 0 && (isMost(effect, refused) || !strikes(effect, ...CLIENTS, 'gateway')))
+    return causeSo(effect, {
+      en: `a circuit breaker opened, and ${entry} answered ${countRequests(refused).en} with a 503 instead of waiting`,
+      fr: `un disjoncteur s’est ouvert, et ${passerelle} a répondu 503 à ${countRequests(refused).fr} au lieu d’attendre`,
+    })
+  const saved = countSaved(effect, 'retried')
+  if ((kind === 'slower' || kind === 'unnoticed') && saved > countSaved({ ...effect, run: effect.control }, 'retried'))
+    return causeBut(effect, {
+      en: `${entry} saved ${countRequests(saved).en} by retrying`,
+      fr: `${passerelle} a sauvé ${countRequests(saved).fr} grâce à un retry`,
+    })
+  if (retry && isHurt(effect) && isOnly(effect, 'drop') && isMost(effect, countBad(effect, 'lost')))
+    return causeAnd(effect, {
+      en: `${entry} retries only reads, only once, and never a message lost on the client’s side`,
+      fr: `${passerelle} ne réessaie que les lectures, une seule fois, et jamais un message perdu côté client`,
+    })
+  return undefined
+}
+
+/** Applies if the faults struck some of the services, and nothing else. */
+function explainRoutes(effect: GatewayEffect): LocalizedText | undefined {
+  const struck = new Set(effect.causes.flatMap(({ nodes }) => nodes.map(baseId)))
+  const isContained = [...struck].every((id) => SERVICES.includes(id)) && struck.size < SERVICES.length
+  if (!isHurt(effect) || !isContained || effect.causes.some(({ nodes }) => nodes.length === 0) || findOverload(effect))
+    return undefined
+  return causeBut(effect, {
+    en: 'a request needs only the service behind its own route',
+    fr: 'une requête ne dépend que du service de sa propre route',
+  })
+}

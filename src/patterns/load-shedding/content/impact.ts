@@ -1,0 +1,82 @@
+// What an overloaded server shed, and whether the requests that it kept were served in time.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import {
+  type CallLog,
+  callLogFold,
+  having,
+  incidentsOf,
+  isMost,
+  sentBadRequests,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  causesOf,
+  countRequests,
+  describeOverload,
+  explainCalls,
+  isHurt,
+  LOADING,
+} from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeSo } from '../../../pattern-parts/impact/reasons.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import type { SheddingSettings } from '../parameters.ts'
+import { serverFields } from '../protocol/server.ts'
+import type { SheddingTrace } from '../protocol/trace.ts'
+
+type Log = CallLog<'refused'>
+
+export function impact(settings: SheddingSettings, variant: string): ImpactRules<Log, SheddingTrace> {
+  const chain = {
+    clients: ['critical', 'sheddable'],
+    required: ['server'],
+    timeouts: [{ timer: 'patience', ms: settings.callTimeout }],
+  }
+  return {
+    fold: callLogFold<'refused', SheddingTrace>({
+      timeouts: chain.timeouts,
+      queueOf: (event) => serverFields.changedBy(event).waiting,
+      incidentOf: (event) =>
+        event.type === 'message.sent' &&
+        event.message.type === 'refusal' && { kind: 'refused', node: event.from, call: event.message.call },
+    }),
+    why: (effect) => explainShedding(effect, settings, variant) ?? explainCalls(effect, chain),
+  }
+}
+
+function explainShedding(effect: Effect<Log>, settings: SheddingSettings, variant: string): LocalizedText | undefined {
+  if (!isHurt(effect) || causesOf(effect, ...LOADING).length === 0) return undefined
+  const { run, since } = effect
+  if (!settings.shedding) {
+    const overload = describeOverload(effect)
+    return (
+      overload && causeAnd(effect, { en: `without shedding, ${overload.en}`, fr: `sans délestage, ${overload.fr}` })
+    )
+  }
+  const bad = sentBadRequests(effect)
+  const refused = having(bad, incidentsOf(run, 'refused', since))
+  const others = new Set([...refused, ...having(bad, incidentsOf(run, 'lost', since))])
+  const late = having(bad, incidentsOf(run, 'timeout', since)).filter((request) => !others.has(request)).length
+  if (refused.length === 0 || !isMost(effect, refused.length + late)) return undefined
+  const shed = countRequests(refused.length)
+  if (late > 0)
+    return causeSo(effect, {
+      en: `@server shed ${shed.en}, but ${late} that it accepted still timed out`,
+      fr: `@server a refusé ${shed.fr}, mais en a quand même laissé expirer ${late}`,
+    })
+  if (variant === 'priority' && refused.every(({ client }) => client === 'sheddable'))
+    return causeSo(effect, {
+      en: `@server shed ${shed.en}, but no critical one, since those have priority`,
+      fr: `@server a refusé ${shed.fr}, mais aucune requête critique, car celles-ci sont prioritaires`,
+    })
+  return causeSo(
+    effect,
+    variant === 'codel'
+      ? {
+          en: `@server shed ${shed.en} that had waited too long, to serve the others in time`,
+          fr: `@server a refusé ${shed.fr} après une attente trop longue, pour servir les autres à temps`,
+        }
+      : {
+          en: `the queue filled up, and @server shed ${shed.en} to serve the others in time`,
+          fr: `la file s’est remplie, et @server a refusé ${shed.fr} pour servir les autres à temps`,
+        },
+  )
+}

@@ -1,0 +1,114 @@
+// What a fault does to the ticket shop at each stage of its growth, and how far its replica falls behind.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import { backlogFold, findBacklog } from '../../../pattern-parts/impact/backlog.ts'
+import {
+  type CallLogWithBacklog,
+  callLogFold,
+  type Incident,
+  incidentsOf,
+  withBacklog,
+} from '../../../pattern-parts/impact/callLog.ts'
+import { BLOCKING, explainCalls, explainCutOff, formatMs, isHurt } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { ids } from '../../../pattern-parts/topologies.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import type { PrimerSettings } from '../parameters.ts'
+import { balancerFields, REMOVAL_MS } from '../protocol/balancer.ts'
+import { QUEUE_SIZE } from '../protocol/server.ts'
+import { BALANCER, DATABASE, hasBalancer, hasDatabase, hasReplica, REPLICA, serversOf } from '../protocol/shop.ts'
+import type { PrimerTrace } from '../protocol/trace.ts'
+
+/** `removed` lists the servers that the load balancer leaves out from then on. */
+type Log = CallLogWithBacklog<'removed'>
+
+const salesIn = (type: 'update' | 'updated') => (event: TraceEvent<PrimerTrace>) =>
+  event.type === 'message.sent' && event.message.type === type && 'sold' in event.message && ids('', event.message.sold)
+
+function incidentOf(event: TraceEvent<PrimerTrace>): Incident<'removed'> | false {
+  const { removed } = balancerFields.changedBy(event)
+  return removed !== undefined && { kind: 'removed', node: BALANCER, nodes: removed }
+}
+
+export function impact(settings: PrimerSettings, variant: string): ImpactRules<Log, PrimerTrace> {
+  const servers = serversOf(settings, variant)
+  const readsReplica = hasReplica(variant) && settings.readFromReplica
+  const timeouts = [
+    { timer: 'patience', ms: settings.callTimeout },
+    ...(hasBalancer(variant) ? [{ timer: 'serverTimeout', ms: settings.serverTimeout }] : []),
+  ]
+  const required = [
+    ...(hasBalancer(variant) ? [BALANCER] : []),
+    ...(servers.length === 1 ? servers : []),
+    ...(hasDatabase(variant) && !readsReplica ? [DATABASE] : []),
+  ]
+  const chain = { required, timeouts, hasRetries: settings.maxAttempts > 1 }
+  return {
+    fold: withBacklog(
+      callLogFold({ timeouts, overflow: { size: QUEUE_SIZE, reply: 'error' }, incidentOf }),
+      backlogFold({ begunBy: salesIn('update'), finishedBy: salesIn('updated') }),
+    ),
+    work: ({ t, run, control }) =>
+      findBacklog(t, run.state.backlog, control.state.backlog, {
+        behind: (count) =>
+          counted(
+            count,
+            ['# sale has not reached @replica', '# sales have not reached @replica'],
+            ['# vente n’est pas arrivée à @replica', '# ventes ne sont pas arrivées à @replica'],
+          ),
+        caughtUp: (duration) => ({
+          en: `a sale took ${formatDuration(duration).en} to reach @replica`,
+          fr: `une vente a mis ${formatDuration(duration).fr} pour arriver à @replica`,
+        }),
+      }),
+    why: (effect) =>
+      explainReplica(effect, readsReplica) ??
+      explainCutOff(effect, chain) ??
+      explainServers(effect, servers, settings) ??
+      explainCalls(effect, chain),
+  }
+}
+
+function explainReplica(effect: Effect<Log>, readsReplica: boolean): LocalizedText | undefined {
+  if (effect.isAboutWork)
+    return causeAnd(effect, {
+      en: '@db confirms a sale without waiting for @replica',
+      fr: '@db confirme une vente sans attendre @replica',
+    })
+  if (!readsReplica || effect.kind === 'untouched' || !isOnly(effect, ...BLOCKING)) return undefined
+  if (strikesOnly(effect, DATABASE))
+    return causeBut(effect, {
+      en: 'only purchases need it, since pages are read from @replica',
+      fr: 'seuls les achats en ont besoin, car les pages sont lues sur @replica',
+    })
+  if (!strikesOnly(effect, REPLICA) || !isHurt(effect)) return undefined
+  return causeAnd(effect, {
+    en: 'the servers read every page from it, without falling back on @db',
+    fr: 'les serveurs y lisent toutes les pages, sans se rabattre sur @db',
+  })
+}
+
+function explainServers(
+  effect: Effect<Log>,
+  servers: readonly string[],
+  { detectFailures, serverTimeout }: PrimerSettings,
+): LocalizedText | undefined {
+  const struck = servers.filter((server) => strikes(effect, server))
+  if (!isHurt(effect) || struck.length === servers.length || !strikesOnly(effect, ...struck)) return undefined
+  const { run, since } = effect
+  if (!incidentsOf(run, 'timeout', since).some(({ node }) => node === BALANCER)) return undefined
+  if (!detectFailures)
+    return causeAnd(effect, {
+      en: 'without failure detection, @balancer still gives every server its turn',
+      fr: 'sans détection des pannes, @balancer donne toujours son tour à chaque serveur',
+    })
+  const lists = incidentsOf(run, 'removed', since)
+  if (!struck.every((server) => lists.some(({ nodes }) => nodes?.includes(server)))) return undefined
+  const [timeout, removal] = [formatMs(serverTimeout), formatMs(REMOVAL_MS)]
+  return causeAnd(effect, {
+    en: `@balancer only notices when a request times out after ${timeout.en}, then skips that server for ${removal.en}`,
+    fr: `@balancer ne s’en aperçoit qu’après un timeout de ${timeout.fr}, puis évite ce serveur pendant ${removal.fr}`,
+  })
+}

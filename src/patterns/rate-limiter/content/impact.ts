@@ -1,0 +1,62 @@
+// What the limiter did about a fault: the excess that it rejected or delayed, and the overload that it could not see.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import { type CallLog, callLogFold, type Incident, incidentsOf, isMost } from '../../../pattern-parts/impact/callLog.ts'
+import { causesOf, countRequests, describeOverload, explainCalls, isHurt } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { CLIENT_TIMEOUT_MS, type RateLimiterSettings } from '../parameters.ts'
+import { type RateLimiterTrace, timers } from '../protocol/trace.ts'
+
+type Kind = 'rejected' | 'delayed'
+type Log = CallLog<Kind>
+
+function incidentOf(event: TraceEvent<RateLimiterTrace>): Incident<Kind> | false {
+  if (event.type === 'timer.set') return timers.hasType(event.timer, 'wait') && { kind: 'delayed', node: event.node }
+  if (event.type !== 'message.sent' || event.message.type !== 'rejected') return false
+  return { kind: 'rejected', node: event.from, call: event.message.call }
+}
+
+export function impact(settings: RateLimiterSettings): ImpactRules<Log, RateLimiterTrace> {
+  const timeouts = [{ timer: 'patience', ms: CLIENT_TIMEOUT_MS }]
+  return {
+    fold: callLogFold({ timeouts, overflow: { size: settings.queue, reply: 'error' }, incidentOf }),
+    why: (effect) =>
+      explainLimit(effect, settings) ?? explainCalls(effect, { required: ['limiter', 'service'], timeouts }),
+  }
+}
+
+function explainLimit(effect: Effect<Log>, { limiter, rate }: RateLimiterSettings): LocalizedText | undefined {
+  const { run, control, since, kind } = effect
+  const [rejected, delayed] = [incidentsOf(run, 'rejected', since).length, incidentsOf(run, 'delayed', since).length]
+  const hasMoreTraffic = causesOf(effect, 'traffic').length > 0
+  const isThrottled = rejected > incidentsOf(control, 'rejected', since).length && isMost(effect, rejected)
+  if (isThrottled && isHurt(effect) && hasMoreTraffic)
+    return causeSo(effect, {
+      en: `@limiter rejected ${countRequests(rejected).en} to keep to its limit of ${rate} per second`,
+      fr: `@limiter a rejeté ${countRequests(rejected).fr} pour tenir sa limite de ${rate} par seconde`,
+    })
+  if (isThrottled && isHurt(effect) && isOnly(effect, 'pause') && strikesOnly(effect, 'client', 'limiter'))
+    return causeSo(effect, {
+      en: `the requests then came in a burst, and @limiter rejected ${rejected} of them`,
+      fr: `les requêtes sont ensuite arrivées en rafale, et @limiter en a rejeté ${rejected}`,
+    })
+  if (kind === 'slower' && hasMoreTraffic && delayed > incidentsOf(control, 'delayed', since).length)
+    return causeSo(effect, {
+      en: `@limiter delayed ${countRequests(delayed).en} to keep to its limit of ${rate} per second`,
+      fr: `@limiter a retardé ${countRequests(delayed).fr} pour tenir sa limite de ${rate} par seconde`,
+    })
+  if (kind === 'unnoticed' && limiter && isOnly(effect, 'traffic') && rejected + delayed === 0)
+    return causeBut(effect, {
+      en: 'the extra requests fit within what @limiter allows',
+      fr: 'le surplus tient dans ce que @limiter autorise',
+    })
+  const overload = isHurt(effect) ? describeOverload(effect) : undefined
+  if (!overload || (limiter && hasMoreTraffic)) return undefined
+  return limiter
+    ? causeAnd(effect, {
+        en: `a rate limit cannot see that, so ${overload.en}`,
+        fr: `@limiter l’ignore, si bien que ${overload.fr}`,
+      })
+    : causeAnd(effect, { en: `with no limit, ${overload.en}`, fr: `sans limite, ${overload.fr}` })
+}

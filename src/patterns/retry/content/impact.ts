@@ -1,0 +1,134 @@
+// What retries did about a fault: the requests that they saved, the limit that stopped them, or the load that they added.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import {
+  type CallLog,
+  callLogFold,
+  countBad,
+  countSaved,
+  having,
+  type Incident,
+  incidentsOf,
+  isMost,
+  sentBadRequests,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  causesOf,
+  countRequests,
+  explainCalls,
+  findOverload,
+  isHurt,
+  LOADING,
+} from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import { capacityOf, queueDelayUs, type RetrySettings } from '../parameters.ts'
+import { isPermanentError, type RetryTrace } from '../protocol/trace.ts'
+
+type Kind = 'retry' | 'permanent'
+type Log = CallLog<Kind>
+
+function incidentOf(event: TraceEvent<RetryTrace>): Incident<Kind> | false {
+  if (event.type !== 'message.sent') return false
+  const { message, from: node } = event
+  const { type, call, attempt = 1 } = message
+  if (isPermanentError(message)) return { kind: 'permanent', node, call }
+  return type === 'request' && attempt > 1 && { kind: 'retry', node, call, size: attempt }
+}
+
+export function impact(settings: RetrySettings): ImpactRules<Log, RetryTrace> {
+  const timeouts = [{ timer: 'patience', ms: settings.callTimeout }]
+  return {
+    fold: callLogFold({ timeouts, overflow: { size: settings.queue, reply: 'error' }, incidentOf }),
+    why: (effect) =>
+      explainPermanentErrors(effect) ??
+      explainBacklog(effect, settings) ??
+      explainRetries(effect, settings) ??
+      explainCalls(effect, { required: ['service'], timeouts, hasRetries: settings.maxAttempts > 1 }),
+  }
+}
+
+const countRetries = (count: number) => counted(count, ['# retry', '# retries'], ['# retry', '# retries'])
+
+function explainPermanentErrors(effect: Effect<Log>): LocalizedText | undefined {
+  if (!isMost(effect, countBad(effect, 'permanent'))) return undefined
+  return {
+    en: '@service returns a permanent error, which no retry can fix.',
+    fr: '@service renvoie une erreur permanente, qu’aucun retry ne peut corriger.',
+  }
+}
+
+function explainBacklog(effect: Effect<Log>, settings: RetrySettings): LocalizedText | undefined {
+  const { run, since, kind, causes, moment } = effect
+  const queued = serverFields.of(run.nodes.service).queue ?? 0
+  const isTooLong = (queue: number) =>
+    !settings.dropExpired && queueDelayUs(settings, queue) > settings.callTimeout * US_PER_MS
+  if (
+    kind === 'down' &&
+    isTooLong(queued) &&
+    moment.canTalk('client', 'service') &&
+    !causes.some(({ isActive }) => isActive)
+  )
+    return causeAnd(effect, describeLastingQueue(queued, settings))
+  const longest = incidentsOf(run, 'queued', since).reduce((max, { size = 0 }) => Math.max(max, size), 0)
+  if (isOnly(effect, 'pause') && isMost(effect, countBad(effect, 'timeout')) && isTooLong(longest))
+    return causeSo(effect, {
+      en: `${longest} attempts piled up, and @service then wasted time on those that had already timed out`,
+      fr: `${longest} tentatives se sont accumulées, et @service a ensuite perdu du temps sur celles déjà expirées`,
+    })
+  const overload = findOverload(effect)
+  if (!overload || !isHurt(effect)) return undefined
+  const retries = incidentsOf(run, 'retry', since).length
+  if (retries === 0 || !isOnly(effect, ...LOADING)) return undefined
+  return causeSo(effect, {
+    en: `the queue grew to ${overload.size} attempts, and @client added ${countRetries(retries).en} to the load`,
+    fr: `la file a atteint ${overload.size} tentatives, et @client a ajouté ${countRetries(retries).fr} à la charge`,
+  })
+}
+
+/** Without a budget, retries alone can offer more load than the service can take, and the queue then never drains. */
+function describeLastingQueue(queued: number, settings: RetrySettings): LocalizedText {
+  const { retryBudget, maxAttempts, requestRate } = settings
+  if (!retryBudget && maxAttempts > 1 && requestRate * maxAttempts > capacityOf(settings))
+    return {
+      en: `although that is over, a retry storm keeps ${queued} attempts queued, and they time out before their turn`,
+      fr: `même si c’est terminé, une tempête de retries maintient en file ${queued} tentatives, qui expirent avant leur tour`,
+    }
+  return {
+    en: `although that is over, ${queued} attempts are still queued, so new ones time out before their turn`,
+    fr: `même si c’est terminé, ${queued} tentatives sont encore en file, et les nouvelles expirent avant leur tour`,
+  }
+}
+
+function explainRetries(effect: Effect<Log>, { maxAttempts, retryBudget }: RetrySettings): LocalizedText | undefined {
+  const { run, since } = effect
+  const isClientStopped = causesOf(effect, 'crash', 'kill', 'pause').some(({ nodes }) => nodes.includes('client'))
+  if (maxAttempts === 1 || isClientStopped) return undefined
+  const retries = incidentsOf(run, 'retry', since)
+  const saved = countSaved(effect, 'retry')
+  const failed = sentBadRequests(effect).filter(({ completed }) => completed)
+  if (failed.length === 0 && saved > countSaved({ ...effect, run: effect.control }, 'retry'))
+    return causeBut(effect, {
+      en: `${countRequests(saved).en} succeeded on a retry`,
+      fr: `les retries ont sauvé ${countRequests(saved).fr}`,
+    })
+  if (failed.length === 0 || !isHurt(effect)) return undefined
+  const { length: exhausted } = having(
+    failed,
+    retries.filter(({ size }) => size === maxAttempts),
+  )
+  if (2 * exhausted >= failed.length)
+    return causeAnd(effect, {
+      en: `${countRequests(exhausted).en} failed on all ${maxAttempts} attempts`,
+      fr: `les ${maxAttempts} tentatives ont toutes échoué pour ${countRequests(exhausted).fr}`,
+    })
+  if (!retryBudget) return undefined
+  const allowed = countRetries(retries.length)
+  return causeAnd(effect, {
+    en: `the retry budget allowed only ${allowed.en}${saved > 0 ? `, which saved ${countRequests(saved).en}` : ''}`,
+    fr: `le budget de retries n’en a autorisé que ${retries.length}${saved > 0 ? `, de quoi sauver ${countRequests(saved).fr}` : ''}`,
+  })
+}

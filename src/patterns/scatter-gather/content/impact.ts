@@ -1,0 +1,112 @@
+// How the root made up for a late leaf: by asking another, by needing fewer parts, or with a partial result.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import {
+  type CallLog,
+  callLogFold,
+  having,
+  incidentsOf,
+  isMost,
+  sentBadRequests,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  causesOf,
+  explainCalls,
+  explainCutOff,
+  formatMs,
+  isHurt,
+  LOADING,
+} from '../../../pattern-parts/impact/calls.ts'
+import { explainDeadline, findPartialResponses } from '../../../pattern-parts/impact/partialResponses.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { clientTimeoutMs } from '../../../pattern-parts/roles/partialResults.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import type { ScatterGatherSettings } from '../parameters.ts'
+import { leavesOf } from '../protocol/root.ts'
+import type { ScatterGatherTrace } from '../protocol/trace.ts'
+
+type Log = CallLog<'askedAgain'>
+
+export function impact(settings: ScatterGatherSettings, variant: string): ImpactRules<Log, ScatterGatherTrace> {
+  const needed = variant === 'quorum' ? Math.min(settings.needed, settings.leaves) : settings.leaves
+  const timeouts = [
+    { timer: 'deadline', ms: settings.deadline },
+    { timer: 'patience', ms: clientTimeoutMs(settings), node: 'client' },
+  ]
+  const chain = { required: ['root'], timeouts }
+  return {
+    fold: callLogFold<'askedAgain', ScatterGatherTrace>({
+      timeouts,
+      incidentOf: (event) =>
+        event.type === 'message.sent' &&
+        event.message.type === 'part' &&
+        event.message.attempt > 1 && { kind: 'askedAgain', node: event.to, call: event.message.call },
+    }),
+    work: (runs) =>
+      findPartialResponses(runs, { isPartial: ({ completed }) => (completed?.value?.parts ?? 0) < needed }),
+    why: (effect) =>
+      explainCutOff(effect, chain) ??
+      explainDeadline(effect, 'root', settings) ??
+      explainLateParts(effect, settings, variant, needed) ??
+      explainLostRequests(effect) ??
+      explainCalls(effect, { ...chain, hasRetries: true }),
+  }
+}
+
+function explainLateParts(
+  effect: Effect<Log>,
+  settings: ScatterGatherSettings,
+  variant: string,
+  needed: number,
+): LocalizedText | undefined {
+  const { run, control, since, kind } = effect
+  if (kind !== 'slower' && kind !== 'unnoticed' && sentBadRequests(effect).some(({ completed }) => completed))
+    return undefined
+  if (effect.isAboutWork || kind === 'untouched' || isOnly(effect, 'traffic')) return undefined
+  const isAboutLeaves = strikesOnly(effect, ...leavesOf(settings))
+  const count = incidentsOf(run, 'askedAgain', since).length
+  if (needed < settings.leaves && kind === 'unnoticed' && count === 0 && (isAboutLeaves || isOnly(effect, 'drop')))
+    return causeBut(effect, {
+      en: `@root needs only the first ${needed} of the ${settings.leaves} parts`,
+      fr: `@root se contente de ${needed} parties sur ${settings.leaves}, les premières arrivées`,
+    })
+  if (count > incidentsOf(control, 'askedAgain', since).length && (isAboutLeaves || !isOnly(effect, ...LOADING))) {
+    const parts = counted(count, ['# part', '# parts'], ['# partie', '# parties'])
+    const wait = formatMs(variant === 'hedged' ? settings.hedgingDelay : settings.partTimeout)
+    // An error is passed on to another leaf without waiting.
+    const isImmediate = causesOf(effect, 'fail').length > 0
+    return (kind === 'unnoticed' ? causeBut : causeSo)(effect, {
+      en: `@root requested ${parts.en} from another leaf${isImmediate ? '' : `, after waiting ${wait.en}`}`,
+      fr: `@root a redemandé ${parts.fr} à une autre feuille${isImmediate ? '' : `, après ${wait.fr} d’attente`}`,
+    })
+  }
+  return isAboutLeaves && isHurt(effect) ? explainWait(effect, settings, needed) : undefined
+}
+
+function explainWait(effect: Effect, settings: ScatterGatherSettings, needed: number): LocalizedText | undefined {
+  const { leaves } = settings
+  if (needed === leaves)
+    return causeAnd(effect, {
+      en: `@root needs all ${leaves} parts, so it waits for the slowest`,
+      fr: `@root, qui a besoin des ${leaves} parties, attend la plus lente`,
+    })
+  const struck = leavesOf(settings).filter((leaf) => strikes(effect, leaf))
+  if (struck.length < leaves - needed) return undefined
+  return causeAnd(effect, {
+    en: `@root needs ${needed} of the ${leaves} parts, so it can no longer do without another slow leaf`,
+    fr: `@root, qui a besoin de ${needed} parties sur ${leaves}, ne peut plus se passer d’une autre feuille lente`,
+  })
+}
+
+function explainLostRequests(effect: Effect<Log>): LocalizedText | undefined {
+  const bad = sentBadRequests(effect)
+  const unanswered = having(
+    bad,
+    incidentsOf(effect.run, 'timeout', effect.since).filter(({ node }) => node === 'client'),
+  )
+  if (!isOnly(effect, 'drop') || !isMost(effect, unanswered.length)) return undefined
+  return causeAnd(effect, {
+    en: 'nothing resends a message that is lost between @client and @root',
+    fr: 'rien ne renvoie un message perdu entre @client et @root',
+  })
+}

@@ -1,0 +1,170 @@
+// Where log lines wait when they cannot be shipped, and what the proxy does about the calls that fail.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import { backlogFold, findBacklog } from '../../../pattern-parts/impact/backlog.ts'
+import {
+  type CallLogWithBacklog,
+  callLogFold,
+  countBad,
+  countSaved,
+  having,
+  type Incident,
+  incidentsOf,
+  isMost,
+  sentBadRequests,
+  withBacklog,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  causesOf,
+  countCalls,
+  explainCalls,
+  explainCutOff,
+  explainOverload,
+  formatMs,
+  isHurt,
+} from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import type { SidecarSettings } from '../parameters.ts'
+import { maxResponseMs, RADIX } from '../protocol/forwarding.ts'
+import type { SidecarTrace } from '../protocol/trace.ts'
+
+/** `refused` is an error that the sidecar returns, and `ready` the end of its start-up. */
+type Kind = 'full' | 'forwarded' | 'retried' | 'refused' | 'ready'
+type Log = CallLogWithBacklog<Kind>
+
+function incidentOf(event: TraceEvent<SidecarTrace>): Incident<Kind> | false {
+  if (event.type === 'node.state')
+    return event.node === 'sidecar' && event.state === 'ready' && { kind: 'ready', node: event.node }
+  if (event.type !== 'message.sent') return false
+  const { message, from: node } = event
+  if (message.type === 'full') return { kind: 'full', node, call: message.call }
+  if (node !== 'sidecar') return false
+  if (message.type === 'error') return { kind: 'refused', node, call: message.call }
+  if (message.type !== 'request') return false
+  return { kind: (message.attempt ?? 1) % RADIX > 1 ? 'retried' : 'forwarded', node, call: message.call }
+}
+
+const unshippedLines = backlogFold<SidecarTrace>({
+  begunBy: (event) => event.type === 'message.sent' && event.message.type === 'written' && [String(event.message.call)],
+  finishedBy: (event) =>
+    event.type === 'message.sent' && event.message.type === 'stored' && event.message.lines.map(String),
+})
+
+export function impact(settings: SidecarSettings, variant: string): ImpactRules<Log, SidecarTrace> {
+  const isProxy = variant === 'proxy'
+  const timeouts = [
+    { timer: 'patience', ms: maxResponseMs(settings), node: 'client' },
+    ...(isProxy ? [{ timer: 'patience', ms: settings.callTimeout, node: 'sidecar' }] : []),
+  ]
+  const required = isProxy ? ['app', 'sidecar', 'sidecar2', 'service'] : ['app', 'volume']
+  const chain = { required, timeouts, hasRetries: isProxy && settings.proxyRetries + settings.appRetries > 0 }
+  return {
+    fold: withBacklog(
+      callLogFold({ timeouts, overflow: { size: settings.queue, reply: 'error' }, incidentOf }),
+      unshippedLines,
+    ),
+    work: ({ t, run, control }) =>
+      findBacklog(t, run.state.backlog, control.state.backlog, {
+        behind: (count) =>
+          counted(
+            count,
+            ['# log line has not reached @collector', '# log lines have not reached @collector'],
+            ['# ligne de log n’est pas arrivée à @collector', '# lignes de log ne sont pas arrivées à @collector'],
+          ),
+        caughtUp: (duration) => ({
+          en: `log lines took up to ${formatDuration(duration).en} to reach @collector`,
+          fr: `des lignes de log ont mis jusqu’à ${formatDuration(duration).fr} pour arriver à @collector`,
+        }),
+      }),
+    why: (effect) =>
+      (isProxy ? explainProxy(effect, settings) : explainShipping(effect, settings)) ??
+      explainSlowPod(effect) ??
+      explainCalls(effect, chain),
+  }
+}
+
+/** A slowdown strikes a whole pod, whichever of its containers the fault names. */
+function explainSlowPod(effect: Effect<Log>): LocalizedText | undefined {
+  const server = ['app', 'service'].find((node) => strikes(effect, node))
+  if (!server || !isHurt(effect) || effect.isAboutWork || !isOnly(effect, 'slow')) return undefined
+  const isNamed = effect.causes.some(({ fault }) => 'node' in fault && fault.node === server)
+  if (!isNamed)
+    return causeAnd(effect, {
+      en: `the containers of a pod share one processor, so that slows down @${server} too`,
+      fr: `les conteneurs d’un pod partagent un processeur, ce qui ralentit aussi @${server}`,
+    })
+  return (
+    explainOverload(effect) ??
+    causeAnd(effect, {
+      en: 'that slows down every container in its pod',
+      fr: 'cela ralentit tous les conteneurs de son pod',
+    })
+  )
+}
+
+function explainShipping(effect: Effect<Log>, { keepEveryLine, diskSize }: SidecarSettings): LocalizedText | undefined {
+  const { run, isAboutWork, isNow, kind } = effect
+  if (isHurt(effect) && keepEveryLine && isMost(effect, countBad(effect, 'full')))
+    return causeSo(effect, {
+      en: '@volume filled up, and @app rejected the orders that it could not log',
+      fr: '@volume s’est rempli, et @app a rejeté les commandes qu’elle ne pouvait pas journaliser',
+    })
+  const isOffPath = strikesOnly(effect, 'sidecar', 'collector')
+  if (isAboutWork && !keepEveryLine && run.nodes.volume?.state === 'full')
+    return causeSo(effect, {
+      en: `@volume is full at ${diskSize} lines, and each new line erases the oldest`,
+      fr: `@volume est plein, avec ${diskSize} lignes, et chaque nouvelle ligne efface la plus ancienne`,
+    })
+  if (isAboutWork && (isOffPath || isOnly(effect, 'drop')) && (keepEveryLine || kind === 'slower'))
+    return causeBut(effect, {
+      en: `@app only writes to @volume, where lines ${isNow ? 'wait' : 'waited'} to be shipped`,
+      fr: `@app ne fait qu’écrire sur @volume, où les lignes ${isNow ? 'attendent' : 'ont attendu'} leur envoi`,
+    })
+  if (!isOffPath || (isHurt(effect) && !isAboutWork)) return undefined
+  return causeBut(effect, {
+    en: '@app only writes to @volume, and never waits for its logs to be shipped',
+    fr: '@app ne fait qu’écrire sur @volume, et n’attend jamais l’envoi de ses logs',
+  })
+}
+
+function explainProxy(effect: Effect<Log>, { breaker, proxyStart }: SidecarSettings): LocalizedText | undefined {
+  const { run, since, kind } = effect
+  const bad = sentBadRequests(effect)
+  const forwarded = new Set(incidentsOf(run, 'forwarded', 0).map(({ call }) => call))
+  const refusals = incidentsOf(run, 'refused', since).filter(({ call }) => !forwarded.has(call))
+  const hasRestarted = causesOf(effect, 'crash', 'kill').some(
+    ({ nodes, isActive }) => !isActive && nodes.includes('sidecar'),
+  )
+  if (isHurt(effect) && hasRestarted && refusals.length > 0 && strikesOnly(effect, 'sidecar'))
+    return causeAnd(effect, {
+      en: `all calls go through it, even during the ${formatMs(proxyStart).en} that it needs to start again`,
+      fr: `tous les appels passent par lui, même pendant les ${formatMs(proxyStart).fr} de son redémarrage`,
+    })
+  const cutOff = explainCutOff(effect, { required: ['app', 'sidecar'] })
+  if (cutOff) return cutOff
+  // A proxy that is not ready refuses calls too.
+  const readyAt = incidentsOf(run, 'ready', 0).at(-1)?.t ?? Number.POSITIVE_INFINITY
+  const { length: refused } = having(
+    bad,
+    refusals.filter(({ t }) => t > readyAt),
+  )
+  if (isHurt(effect) && breaker && refused > 0 && run.nodes.sidecar?.state === 'ready')
+    return causeSo(effect, {
+      en: `the circuit breaker in @sidecar opened, and failed ${countCalls(refused).en} immediately`,
+      fr: `le disjoncteur de @sidecar s’est ouvert, et a rejeté ${countCalls(refused).fr} immédiatement`,
+    })
+  const saved = countSaved(effect, 'retried')
+  if (saved > 0 && (kind === 'slower' || kind === 'unnoticed'))
+    return causeBut(effect, {
+      en: `@sidecar saved ${countCalls(saved).en} by retrying, without @app knowing`,
+      fr: `@sidecar a sauvé ${countCalls(saved).fr} par des retries, à l’insu de @app`,
+    })
+  if (saved === 0 || !isOnly(effect, 'drop')) return undefined
+  return causeAnd(effect, {
+    en: `the retries of @sidecar saved ${countCalls(saved).en}, but not all`,
+    fr: `les retries de @sidecar ont sauvé ${countCalls(saved).fr}, mais pas tous`,
+  })
+}

@@ -1,0 +1,106 @@
+// How long the chain of servers held on to the calls that a fault delayed or lost.
+import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
+import {
+  type CallLog,
+  callLogFold,
+  countBad,
+  having,
+  type Incident,
+  incidentsOf,
+  isMost,
+  sentBadRequests,
+} from '../../../pattern-parts/impact/callLog.ts'
+import {
+  countCalls,
+  explainCalls,
+  explainCutOff,
+  formatMs,
+  isHurt,
+  LOADING,
+} from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeSo, isOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import type { TimeoutSettings } from '../parameters.ts'
+import { chainFields } from '../protocol/server.ts'
+import { type TimeoutTrace, timers } from '../protocol/trace.ts'
+
+type Kind = 'charged' | 'cancelled'
+type Log = CallLog<Kind>
+
+function incidentOf(event: TraceEvent<TimeoutTrace>): Incident<Kind> | false {
+  if (event.type === 'message.sent')
+    return (
+      event.from === 'bank' &&
+      event.message.type === 'response' && { kind: 'charged', node: 'bank', call: event.message.call }
+    )
+  if (event.type !== 'timer.fired') return false
+  const call = timers.about(event.timer, 'deadline')
+  return call !== undefined && { kind: 'cancelled', node: event.node, call }
+}
+
+export function impact(settings: TimeoutSettings): ImpactRules<Log, TimeoutTrace> {
+  const client = { timer: 'patience', ms: settings.callTimeout }
+  const chain = { required: ['shop', 'payment', 'bank'], timeouts: settings.timeouts ? [client] : [] }
+  return {
+    fold: callLogFold({
+      timeouts: [client, { timer: 'callTimeout', ms: settings.serverTimeout }],
+      queueOf: (event) => chainFields.changedBy(event).queue?.length,
+      incidentOf,
+    }),
+    why: (effect) => explainWaiting(effect, settings) ?? explainCalls(effect, chain),
+  }
+}
+
+function explainWaiting(effect: Effect<Log>, settings: TimeoutSettings): LocalizedText | undefined {
+  if (!isHurt(effect)) return undefined
+  if (!settings.timeouts) return explainEndlessWait(effect)
+  return explainCutOff(effect, { required: ['shop'] }) ?? explainAbandoned(effect, settings)
+}
+
+function explainEndlessWait(effect: Effect<Log>): LocalizedText | undefined {
+  const shop = effect.run.nodes.shop
+  const waiting = sentBadRequests(effect).filter(({ completed }) => !completed)
+  const { calls: held = [] } = chainFields.of(shop)
+  const stuck = waiting.find(({ id }) => held.includes(id))
+  if (stuck && shop?.state === 'waiting' && shop.status === 'up' && !isOnly(effect, ...LOADING))
+    return causeAnd(effect, {
+      en: `without a timeout, a worker of @shop is still waiting for the response to call ${stuck.id}`,
+      fr: `sans timeout, un worker de @shop attend toujours la réponse à l’appel ${stuck.id}`,
+    })
+  const { length: lost } = having(waiting, incidentsOf(effect.run, 'lost', effect.since))
+  if (!isMost(effect, lost)) return undefined
+  return causeAnd(effect, {
+    en: `without a timeout, @client will wait forever for ${countCalls(lost).en} whose messages were lost`,
+    fr: `sans timeout, @client attendra indéfiniment ${countCalls(lost).fr} dont un message s’est perdu`,
+  })
+}
+
+function explainAbandoned(
+  effect: Effect<Log>,
+  { callTimeout, serverTimeout }: TimeoutSettings,
+): LocalizedText | undefined {
+  const { run, since } = effect
+  const timeouts = incidentsOf(run, 'timeout', since)
+  const gaveUpAt = new Map(timeouts.filter(({ node }) => node === 'client').map(({ call, t }) => [call, t]))
+  if (!isMost(effect, gaveUpAt.size)) return undefined
+  const [patience, hold] = [formatMs(callTimeout), formatMs(serverTimeout)]
+  const cancelled = countBad(effect, 'cancelled')
+  if (isMost(effect, cancelled))
+    return causeSo(effect, {
+      en: `the deadline of ${patience.en} expired on ${countCalls(cancelled).en}, and the servers stopped waiting along with @client`,
+      fr: `la deadline de ${patience.fr} a expiré pour ${countCalls(cancelled).fr}, et les serveurs ont abandonné comme @client`,
+    })
+  const wasted = incidentsOf(run, 'charged', since).filter(({ call, t }) => t > (gaveUpAt.get(call) ?? t)).length
+  if (wasted > 0)
+    return causeSo(effect, {
+      en: `@client gave up after ${patience.en}, yet @bank went on to complete ${countCalls(wasted).en} for nothing`,
+      fr: `@client a abandonné après ${patience.fr}, mais @bank a ensuite terminé ${countCalls(wasted).fr} pour rien`,
+    })
+  const holder = timeouts.find(({ node, call }) => node !== 'client' && gaveUpAt.has(call))
+  if (!holder || serverTimeout <= callTimeout) return undefined
+  return causeSo(effect, {
+    en: `@client gave up after ${patience.en}, while @${holder.node} kept a worker waiting for its own timeout of ${hold.en}`,
+    fr: `@client a abandonné après ${patience.fr}, alors que @${holder.node} a bloqué un worker jusqu’à son propre timeout de ${hold.fr}`,
+  })
+}
