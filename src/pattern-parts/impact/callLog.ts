@@ -17,7 +17,7 @@ export interface Incident<Kind extends string = string> {
   readonly nodes?: readonly string[]
 }
 
-export interface LoggedIncident<Kind extends string = string> extends Incident<Kind> {
+interface LoggedIncident<Kind extends string = string> extends Incident<Kind> {
   /** In µs. */
   readonly t: number
   readonly previous: LoggedIncident<Kind> | null

@@ -18,7 +18,7 @@ import {
 } from './callLog.ts'
 import { causeAnd, causeBut, causeSo, isOnly, strikesOnly } from './reasons.ts'
 
-export interface CallChain {
+interface CallChain {
   /** By default, the node `client`. */
   readonly clients?: readonly string[]
   /** The nodes without which no request can succeed. */
@@ -179,6 +179,12 @@ function explainTimeouts(effect: Effect<CallLog>): Reason {
     )
     if (!isMost(effect, count)) continue
     const { en, fr } = formatMs(ms)
+    // An outage is reported with its own counts.
+    if (effect.kind === 'down')
+      return causeSo(effect, {
+        en: `requests run into the timeout of ${en}`,
+        fr: `les requêtes dépassent le timeout de ${fr}`,
+      })
     return causeSo(
       effect,
       counted(

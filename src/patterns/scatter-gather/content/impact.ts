@@ -93,8 +93,8 @@ function explainWait(effect: Effect, settings: ScatterGatherSettings, needed: nu
   const struck = leavesOf(settings).filter((leaf) => strikes(effect, leaf))
   if (struck.length < leaves - needed) return undefined
   return causeAnd(effect, {
-    en: `@root needs ${needed} of the ${leaves} parts, so it can no longer do without another slow leaf`,
-    fr: `@root, qui a besoin de ${needed} parties sur ${leaves}, ne peut plus se passer d’une autre feuille lente`,
+    en: `@root needs ${needed} of the ${leaves} parts, so it has to wait whenever another leaf is slow`,
+    fr: `@root, qui a besoin de ${needed} parties sur ${leaves}, doit attendre dès qu’une autre feuille est lente`,
   })
 }
 
