@@ -9,6 +9,8 @@ export interface Quorum {
   readonly noun: LocalizedText
   /** What needs them: "a commit", « un commit ». */
   readonly purpose: LocalizedText
+  /** What each of them gives, in the plural, if the sentence should name it: "votes", « voix ». */
+  readonly unit?: LocalizedText
 }
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1
@@ -27,13 +29,13 @@ export function explainLostQuorum(
   quorum: Quorum,
   remaining = largestGroup(moment, quorum.nodes),
 ): LocalizedText | undefined {
-  const { needed, purpose } = quorum
+  const { needed, purpose, unit } = quorum
   if (remaining.length >= needed) return undefined
   const { en, fr } = describeRemaining({ moment, isNow }, quorum, remaining.length)
   const [onlyEn, onlyFr] = remaining.length === 0 ? ['', ''] : ['Only ', remaining.length > 1 ? 'Seuls ' : 'Seul ']
   return {
-    en: `${onlyEn}${en}, and ${purpose.en} needs ${needed}.`,
-    fr: `${onlyFr}${fr}, et il en faut ${needed} pour ${purpose.fr}.`,
+    en: `${onlyEn}${en}, and ${purpose.en} needs ${unit ? `${needed} ${unit.en}` : needed}.`,
+    fr: `${onlyFr}${fr}, et il ${unit ? `faut ${needed} ${unit.fr}` : `en faut ${needed}`} pour ${purpose.fr}.`,
   }
 }
 

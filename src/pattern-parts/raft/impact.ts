@@ -1,74 +1,178 @@
 // Why a Raft cluster stopped, stalled or carried on: the majority that it has left, and the elections that it held.
-import { type Effect, type ImpactRules, isWorse } from '../../pattern-api/impact.ts'
-import { startTime } from '../../sim/intervention.ts'
+import { type Effect, type Finding, type ImpactRules, isWorse, type RunPair } from '../../pattern-api/impact.ts'
+import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { explainKeptQuorum, explainLostQuorum, largestGroup, majorityOf } from '../impact/majority.ts'
-import { causeBut, causeSo, strikes } from '../impact/reasons.ts'
+import { toSentence } from '../../text/sentences.ts'
+import {
+  explainElections,
+  explainStrandedClient,
+  extraElections,
+  findFailover,
+  findLeadership,
+  leadersAt,
+  runningLeaders,
+  type Tenures,
+  tenuresFold,
+} from '../impact/leaders.ts'
+import { explainKeptQuorum, explainLostQuorum, largestGroup, majorityOf, type Quorum } from '../impact/majority.ts'
+import { causeAnd, causeBut, isOnly, strikes, strikesOnly } from '../impact/reasons.ts'
+import { withKey } from '../node/records.ts'
+import { membershipFields } from './trace.ts'
 
-interface Election {
-  readonly t: number
-  readonly node: string
+interface RaftHistory {
+  readonly tenures: Tenures
+  /** The configuration in each server's log. */
+  readonly members: Readonly<Record<string, readonly string[]>>
+  /** The configurations that the latest leaders have used, oldest first, and since when (µs). */
+  readonly configurations: readonly { readonly t: number; readonly members: readonly string[] }[]
 }
 
-const ELECTIONS_MAX = 50
-
-/** The latest elections, oldest first. It suits any protocol whose winner enters the state `leader`. */
-export const electionsFold: TraceFold<readonly Election[]> = {
-  start: [],
-  next: (elections, event) =>
-    event.type === 'node.state' && event.state === 'leader'
-      ? [...elections.slice(1 - ELECTIONS_MAX), { t: event.t, node: event.node }]
-      : elections,
+const historyFold: TraceFold<RaftHistory> = {
+  start: { tenures: [], members: {}, configurations: [] },
+  next(before, event, id) {
+    const tenures = tenuresFold.next(before.tenures, event, id)
+    const changed = membershipFields.changedBy(event).members
+    const members = changed && 'node' in event && event.node ? withKey(before.members, event.node, changed) : undefined
+    if (!members && tenures === before.tenures) return before
+    const after = { ...before, tenures, members: members ?? before.members }
+    const used = after.members[leadersAt(tenures, event.t).at(-1) ?? '']
+    if (!used || String(used) === String(before.configurations.at(-1)?.members)) return after
+    return { ...after, configurations: [...before.configurations, { t: event.t, members: used }] }
+  },
 }
 
-/** `noun` is what the pattern calls its nodes, in the plural. */
-export function raftImpact(noun: LocalizedText): ImpactRules<readonly Election[]> {
-  return { fold: electionsFold, why: (effect) => explainRaft(effect, noun) }
+interface RaftOptions {
+  /** What the pattern calls its nodes, in the plural. */
+  readonly noun: LocalizedText
+  readonly requestRate: number
+  readonly randomizedTimeouts: boolean
+  /** The index of the last entry in a node's log. */
+  lastIndexOf(node: NodeSnapshot): number
 }
 
-function explainRaft(effect: Effect<readonly Election[]>, noun: LocalizedText): LocalizedText | undefined {
-  const { topology, moment, kind } = effect
-  const members = topology.nodes.filter(({ id, role }) => role !== 'client' && moment.statusOf(id) !== 'away')
-  const nodes = members.map(({ id }) => id)
-  const quorum = { nodes, needed: majorityOf(nodes.length), noun, purpose: { en: 'a commit', fr: 'un commit' } }
-  const lost = explainLostQuorum(effect, quorum)
-  if (lost) return lost
-  const majority = largestGroup(moment, nodes)
-  const clients = [...new Set(effect.badRequests.map(({ client }) => client))]
-  const stranded = clients.find((client) => !majority.some((node) => moment.canTalk(client, node)))
-  if (stranded && moment.statusOf(stranded) === 'up')
-    return causeSo(effect, {
-      en: `@${stranded} ${effect.isNow ? 'cannot' : 'could not'} reach the majority`,
-      fr: `@${stranded} ${effect.isNow ? 'ne peut pas' : 'ne pouvait pas'} joindre la majorité`,
-    })
-  if (stranded) return undefined
-  const failover = explainFailover(effect)
-  if (failover || isWorse(kind, 'unnoticed')) return failover
+export function raftImpact(options: RaftOptions): ImpactRules<RaftHistory> {
+  return {
+    fold: historyFold,
+    work: (runs) => findLag(runs, options) ?? (options.requestRate === 0 ? findLeadership(runs) : undefined),
+    why: (effect) => explainRaft(effect, options),
+  }
+}
+
+function membersAt({ topology, run, momentAt }: RunPair<RaftHistory>, t: number): readonly string[] {
+  const { statusOf } = momentAt(t)
+  const present = topology.nodes.filter(({ id, role }) => role !== 'client' && statusOf(id) !== 'away')
+  return run.state.configurations.findLast((used) => used.t <= t)?.members ?? present.map(({ id }) => id)
+}
+
+/** A smaller gap can be entries that are on their way. */
+const LAG_MIN = 4
+
+/** A follower that is behind harms nobody, since clients only use the leader. */
+function findLag(runs: RunPair<RaftHistory>, { lastIndexOf }: RaftOptions): Finding | undefined {
+  const { t, run, momentAt } = runs
+  const leader = run.nodes[runningLeaders(run.state.tenures, momentAt(t)).at(-1) ?? '']
+  if (!leader) return undefined
+  const [last] = membersAt(runs, t)
+    .flatMap((id) => run.nodes[id] ?? [])
+    .filter(({ status }) => status === 'up' || status === 'paused')
+    .sort((a, b) => lastIndexOf(a) - lastIndexOf(b))
+  const lag = last ? lastIndexOf(leader) - lastIndexOf(last) : 0
+  if (!last || lag < LAG_MIN) return undefined
+  const what = {
+    en: `the log of @${last.id} is ${lag} entries behind`,
+    fr: `le journal de @${last.id} a ${lag} entrées de retard`,
+  }
+  return { kind: 'unnoticed', what, size: lag }
+}
+
+const COMMIT = { purpose: { en: 'a commit', fr: 'un commit' } }
+const ELECTION = { purpose: { en: 'an election', fr: 'gagner une élection' }, unit: { en: 'votes', fr: 'voix' } }
+
+function explainRaft(effect: Effect<RaftHistory>, options: RaftOptions): LocalizedText | undefined {
+  const { run, moment, kind, isNow } = effect
+  const nodes = membersAt(effect, moment.t)
+  const quorum = { nodes, needed: majorityOf(nodes.length), noun: options.noun, ...COMMIT }
+  const group = largestGroup(moment, nodes)
+  const leader = runningLeaders(run.state.tenures, moment).findLast((node) => group.includes(node))
+  const isTrouble = isWorse(kind, 'unnoticed')
+  if (group.length < quorum.needed)
+    return isTrouble || isNow ? explainLostQuorum(effect, leader ? quorum : { ...quorum, ...ELECTION }) : undefined
+  const noLeader = isNow && !leader ? explainNoLeader(effect, group, quorum.needed, options) : undefined
+  if (!isTrouble)
+    return noLeader ?? explainFailover(effect) ?? (leader ? explainSurvival(effect, quorum, leader) : undefined)
+  if (effect.badRequests.some(({ client }) => moment.statusOf(client) !== 'up')) return undefined
   return (
-    explainKeptQuorum(effect, quorum) ??
-    causeBut(effect, {
-      en: `a commit waits only for the fastest ${quorum.needed} of ${nodes.length} ${noun.en}`,
-      fr: `un commit n’attend que les ${quorum.needed} ${noun.fr} les plus rapides sur ${nodes.length}`,
-    })
+    explainStrandedClient(effect, group, { en: 'the majority', fr: 'la majorité' }) ??
+    (leader
+      ? explainStrandedClient(effect, [leader], { en: `the leader, @${leader}`, fr: `le leader, @${leader}` })
+      : undefined) ??
+    noLeader ??
+    (isWorse(kind, 'interrupted') ? undefined : explainFailover(effect)) ??
+    explainElections(effect) ??
+    explainDelay(effect, leader)
   )
 }
 
-/** Tells the election that followed a fault on the leader. */
-export function explainFailover(effect: Effect<readonly Election[]>): LocalizedText | undefined {
-  const { run, causes, kind } = effect
-  for (const cause of causes) {
-    const start = startTime(cause.fault)
-    const leader = run.state.findLast(({ t }) => t < start)?.node
-    const next = run.state.find(({ t }) => t >= start)
-    if (!leader || !next || next.node === leader || !strikes({ ...effect, causes: [cause] }, leader)) continue
-    if (isWorse(kind, 'interrupted')) return undefined
-    const { en, fr } = formatDuration(next.t - start)
+/** One failover does not account for a long series of elections. */
+function explainFailover(effect: Effect<RaftHistory>): LocalizedText | undefined {
+  const failover = findFailover(effect)
+  if (!failover || extraElections(effect).length > effect.causes.length + 1) return undefined
+  const { loss, next, delay } = failover
+  return toSentence({
+    en: `${loss.en}, and ${delay.en} later a majority elected @${next.node}`,
+    fr: `${loss.fr}, et ${delay.fr} plus tard une majorité a élu @${next.node}`,
+  })
+}
+
+function explainNoLeader(
+  effect: Effect,
+  group: readonly string[],
+  needed: number,
+  { randomizedTimeouts }: RaftOptions,
+): LocalizedText | undefined {
+  const candidates = group.filter((node) => effect.run.nodes[node]?.state === 'candidate')
+  if (!randomizedTimeouts && candidates.length > 1)
     return {
-      en: `The fault struck the leader, @${leader}, and @${next.node} was elected in its place ${en} later.`,
-      fr: `La panne a touché le leader, @${leader}, et @${next.node} a gagné l’élection ${fr} plus tard.`,
+      en: `Without randomized timeouts, ${candidates.length} nodes are candidates at once and split the vote, so none gets ${needed} votes.`,
+      fr: `Sans timeouts aléatoires, ${candidates.length} candidats se partagent les voix, et aucun n’en obtient ${needed}.`,
     }
-  }
-  return undefined
+  return causeAnd(effect, {
+    en: `no new leader has won ${needed} votes yet`,
+    fr: `aucun nouveau leader n’a encore obtenu ${needed} voix`,
+  })
+}
+
+function explainDelay(effect: Effect, leader: string | undefined): LocalizedText | undefined {
+  if (isOnly(effect, 'drop'))
+    return causeAnd(effect, {
+      en: 'a lost message is only sent again after a timeout or with the next heartbeat',
+      fr: 'un message perdu n’est renvoyé qu’après un timeout ou au heartbeat suivant',
+    })
+  if (!leader || !strikes(effect, leader)) return undefined
+  return causeAnd(effect, {
+    en: `every request goes through the leader, @${leader}`,
+    fr: `toutes les requêtes passent par le leader, @${leader}`,
+  })
+}
+
+function explainSurvival(effect: Effect<RaftHistory>, quorum: Quorum, leader: string): LocalizedText | undefined {
+  const { nodes, needed, noun } = quorum
+  const kept = explainElections(effect) ?? explainKeptQuorum(effect, quorum)
+  if (kept) return kept
+  if (strikesOnly(effect, ...nodes.filter((node) => node !== leader)))
+    return causeBut(effect, {
+      en: `a commit waits only for the fastest ${needed} of ${nodes.length} ${noun.en}`,
+      fr: `un commit n’attend que les ${needed} ${noun.fr} les plus rapides sur ${nodes.length}`,
+    })
+  if (isOnly(effect, 'traffic'))
+    return causeBut(effect, {
+      en: 'the leader sends each new entry without waiting for the previous commit',
+      fr: 'le leader envoie chaque entrée sans attendre le commit précédent',
+    })
+  if (!strikes(effect, leader) && !isOnly(effect, 'drop')) return undefined
+  return causeBut(effect, {
+    en: `@${leader} remained the leader, and a commit needs only ${needed} of ${nodes.length} ${noun.en}`,
+    fr: `@${leader} a gardé son rôle de leader, et ${needed} ${noun.fr} sur ${nodes.length} suffisent pour un commit`,
+  })
 }

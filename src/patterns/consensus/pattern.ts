@@ -1,7 +1,6 @@
 // Consensus: a key-value store whose servers agree on a replicated log, using Raft.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
-import { raftImpact } from '../../pattern-parts/raft/impact.ts'
 import { CLIENT_NAME, ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -9,6 +8,7 @@ import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { client, server } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -49,7 +49,7 @@ export default definePattern({
   remedies,
   describeChange,
   captions,
-  impact: () => raftImpact({ en: 'servers', fr: 'serveurs' }),
+  impact,
   charts: () => [entriesChart],
   metrics,
   untilMs: 10_000,

@@ -1,7 +1,6 @@
 // Leader election: a cluster elects a leader with Raft, the bully algorithm or a ring, and a client sends it writes.
 
 import { definePattern, type Variant } from '../../pattern-api/definePattern.ts'
-import { raftImpact } from '../../pattern-parts/raft/impact.ts'
 import { ids, linkFactory } from '../../pattern-parts/topologies.ts'
 import type { Topology } from '../../sim/model.ts'
 import { randomStream, shuffle } from '../../sim/random.ts'
@@ -9,6 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -92,5 +92,5 @@ export default definePattern({
   metrics,
   charts,
   captions,
-  impact: (_, variant) => (variant === 'raft' ? raftImpact({ en: 'nodes', fr: 'nœuds' }) : {}),
+  impact,
 })

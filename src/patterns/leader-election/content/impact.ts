@@ -1,0 +1,98 @@
+// Who leads after a fault. Raft has shared rules. The bully and ring algorithms need no majority, and choose by rank.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import {
+  explainElections,
+  explainStrandedClient,
+  extraElections,
+  findFailover,
+  findLeadership,
+  runningLeaders,
+  type Tenures,
+  tenuresFold,
+} from '../../../pattern-parts/impact/leaders.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikes } from '../../../pattern-parts/impact/reasons.ts'
+import { raftImpact } from '../../../pattern-parts/raft/impact.ts'
+import { ids } from '../../../pattern-parts/topologies.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
+import { toSentence } from '../../../text/sentences.ts'
+import type { ElectionSettings } from '../parameters.ts'
+import { raftFields } from '../protocol/raft.ts'
+
+interface History {
+  readonly tenures: Tenures
+}
+
+export function impact(settings: ElectionSettings, variant: string): ImpactRules {
+  if (variant !== 'raft') return rankedImpact(settings)
+  return raftImpact({
+    ...settings,
+    noun: { en: 'nodes', fr: 'nœuds' },
+    lastIndexOf: (node) => raftFields.of(node).lastLogIndex ?? 0,
+  })
+}
+
+function rankedImpact({ nodes, requestRate }: ElectionSettings): ImpactRules<History> {
+  return {
+    fold: {
+      start: { tenures: [] },
+      next(history, event, id) {
+        const tenures = tenuresFold.next(history.tenures, event, id)
+        return tenures === history.tenures ? history : { tenures }
+      },
+    },
+    work: (runs) => (requestRate === 0 ? findLeadership(runs) : undefined),
+    why: (effect) => explainRanked(effect, ids('n', nodes)),
+  }
+}
+
+/** `nodes` go from the lowest rank to the highest. */
+function explainRanked(effect: Effect<History>, nodes: readonly string[]): LocalizedText | undefined {
+  const { run, moment, kind, isNow } = effect
+  if (effect.badRequests.some(({ client }) => moment.statusOf(client) !== 'up')) return undefined
+  const leaders = runningLeaders(run.state.tenures, moment)
+  const [leader, rival] = leaders
+  if (leader && rival && !moment.canTalk(leader, rival)) {
+    const { en, fr } = mentionAll(leaders)
+    return causeSo(effect, {
+      en: `${en} ${isNow ? 'act' : 'acted'} as leaders at the same time, since no majority is required`,
+      fr: `${fr} ${isNow ? 'sont' : 'étaient'} leaders en même temps, car aucune majorité n’est exigée`,
+    })
+  }
+  const stranded = explainStrandedClient(effect, leader ? leaders : nodes, { en: 'a leader', fr: 'un leader' })
+  const election = isWorse(kind, 'interrupted') ? undefined : explainFailover(effect, nodes)
+  const reason = stranded ?? election ?? explainElections(effect)
+  if (reason) return reason
+  if (!leader)
+    return isNow && nodes.some((node) => moment.statusOf(node) === 'up')
+      ? causeAnd(effect, { en: 'no other node has taken over yet', fr: 'aucun autre nœud n’a encore pris le relais' })
+      : undefined
+  if (!isWorse(kind, 'unnoticed'))
+    return causeBut(effect, {
+      en: `@${leader} remained the leader, and it accepts writes without consulting the other nodes`,
+      fr: `@${leader} a gardé son rôle de leader, et accepte les écritures sans consulter les autres nœuds`,
+    })
+  if (isOnly(effect, 'drop'))
+    return causeAnd(effect, {
+      en: 'the client only sends a lost request again after a timeout',
+      fr: 'le client ne renvoie une requête perdue qu’après un timeout',
+    })
+  if (!strikes(effect, leader)) return undefined
+  return causeAnd(effect, {
+    en: `every write goes through the leader, @${leader}`,
+    fr: `toutes les écritures passent par le leader, @${leader}`,
+  })
+}
+
+function explainFailover(effect: Effect<History>, nodes: readonly string[]): LocalizedText | undefined {
+  const failover = findFailover(effect)
+  // A fault can bring two elections, since a higher rank takes over again when it comes back.
+  if (!failover || extraElections(effect).length > 2 * effect.causes.length) return undefined
+  const { loss, next, delay } = failover
+  const { canTalk } = effect.momentAt(next.from)
+  const isHighest = nodes.findLast((node) => canTalk(next.node, node)) === next.node
+  return toSentence({
+    en: `${loss.en}, and @${next.node} took over ${delay.en} later${isHighest ? ' as the highest-ranked node left' : ''}`,
+    fr: `${loss.fr}, et @${next.node}${isHighest ? ', le plus haut rang restant,' : ''} a pris le relais ${delay.fr} plus tard`,
+  })
+}
