@@ -1,0 +1,174 @@
+// What faults do to the lock queue: a znode that stays at its head for too long, and the sessions that expire.
+import { type Effect, type Finding, type ImpactRules, isWorse, type RunPair } from '../../../pattern-api/impact.ts'
+import { explainStrandedClient } from '../../../pattern-parts/impact/leaders.ts'
+import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import { type LockSettings, roundTripMs } from '../parameters.ts'
+import { clientFields } from '../protocol/client.ts'
+import { serviceFields, type Znode } from '../protocol/service.ts'
+import { CLIENTS, SERVICE } from '../protocol/trace.ts'
+
+/** The time that a znode spends at the head of the queue, in µs. */
+interface Turn {
+  readonly znode: Znode
+  readonly from: number
+}
+
+interface Queue {
+  readonly turn: Turn | null
+  /** The longest turn that ended with the expiry of its session. */
+  readonly expiredTurn: (Turn & { readonly duration: number }) | null
+  readonly sessions: readonly string[]
+  readonly expiries: number
+  readonly reconnections: number
+}
+
+const queueFold: TraceFold<Queue> = {
+  start: { turn: null, expiredTurn: null, sessions: [], expiries: 0, reconnections: 0 },
+  next(queue, event) {
+    if (event.type === 'node.state' && event.state === 'connecting' && event.previous && event.previous !== 'crashed')
+      return { ...queue, reconnections: queue.reconnections + 1 }
+    if (event.type !== 'node.context' || event.node !== SERVICE) return queue
+    const changes = serviceFields.changedBy(event)
+    const sessions = changes.sessions?.map(({ id }) => id) ?? queue.sessions
+    const expired = queue.sessions.filter((id) => !sessions.includes(id))
+    const after = { ...queue, sessions, expiries: queue.expiries + expired.length }
+    const { turn } = queue
+    const [znode] = changes.znodes ?? []
+    if (!changes.znodes || znode?.number === turn?.znode.number) return after
+    const duration = turn && expired.includes(turn.znode.owner ?? '') ? event.t - turn.from : 0
+    const expiredTurn =
+      turn && duration > (queue.expiredTurn?.duration ?? 0) ? { ...turn, duration } : queue.expiredTurn
+    return { ...after, expiredTurn, turn: znode ? { znode, from: event.t } : null }
+  },
+}
+
+export function impact(settings: LockSettings): ImpactRules<Queue> {
+  // A turn is the work, and a few round trips to learn of it and to end it.
+  const longestTurn = (1.5 * settings.holdTime + 5 * roundTripMs(settings)) * US_PER_MS
+  return {
+    fold: queueFold,
+    work: (runs) => findBlockedQueue(runs, longestTurn) ?? findExpiries(runs),
+    why: (effect) =>
+      isWorse(effect.kind, 'unnoticed')
+        ? explainTrouble(effect, settings, longestTurn)
+        : explainSurvival(effect, settings),
+  }
+}
+
+function findBlockedQueue({ t, run }: RunPair<Queue>, longestTurn: number): Finding | undefined {
+  const { turn } = run.state
+  const { znodes = [] } = serviceFields.of(run.nodes[SERVICE])
+  if (!turn || t - turn.from <= longestTurn || znodes.length < 2) return undefined
+  const { en, fr } = formatDuration(t - turn.from)
+  const what = {
+    en: `the znode of @${turn.znode.client} has blocked the queue for ${en}`,
+    fr: `le znode de @${turn.znode.client} bloque la file depuis ${fr}`,
+  }
+  return { kind: 'behind', what, size: t - turn.from }
+}
+
+function findExpiries({ run, control }: RunPair<Queue>): Finding | undefined {
+  const { expiries } = run.state
+  if (expiries <= control.state.expiries) return undefined
+  const what = counted(
+    expiries,
+    ['# session has expired', '# sessions have expired'],
+    ['# session a expiré', '# sessions ont expiré'],
+  )
+  return { kind: 'unnoticed', what, size: expiries }
+}
+
+/** True if the first znode in the queue belongs to a client that a fault keeps away from the service. */
+function isHeadAbsent(effect: Effect<Queue>): boolean {
+  const client = effect.run.state.turn?.znode.client
+  return client !== undefined && strikes(effect, client) && !effect.momentAt(effect.t).canTalk(client, SERVICE)
+}
+
+function explainTrouble(effect: Effect<Queue>, settings: LockSettings, longestTurn: number): LocalizedText | undefined {
+  const { run, control, moment, kind } = effect
+  if (strikes(effect, SERVICE) && !CLIENTS.some((client) => moment.canTalk(client, SERVICE)))
+    return causeAnd(effect, NO_SERVICE)
+  if (isHeadAbsent(effect) || findBlockedQueue(effect, longestTurn)) return explainBlockedQueue(effect, settings)
+  const { expiredTurn, reconnections } = run.state
+  if (expiredTurn && expiredTurn.duration > longestTurn && strikes(effect, expiredTurn.znode.client)) {
+    const { en, fr } = formatDuration(expiredTurn.duration)
+    return causeSo(effect, {
+      en: `the znode of @${expiredTurn.znode.client} stayed first in the queue for ${en}, until its session expired`,
+      fr: `le znode de @${expiredTurn.znode.client} est resté en tête de file pendant ${fr}, jusqu’à l’expiration de sa session`,
+    })
+  }
+  const stranded = explainStrandedClient(effect, [SERVICE], { en: `@${SERVICE}`, fr: `@${SERVICE}` })
+  if (stranded) return stranded
+  if (kind !== 'slower' && isOnly(effect, 'crash', 'kill') && strikesOnly(effect, ...CLIENTS))
+    return causeBut(effect, QUEUE_MOVES)
+  if (isOnly(effect, 'traffic')) return causeAnd(effect, ONE_AT_A_TIME)
+  if (reconnections > 0 && control.state.reconnections === 0 && isOnly(effect, 'drop', 'cut', 'partition'))
+    return causeSo(effect, {
+      en: `${reconnections === 1 ? 'a connection' : `${reconnections} connections`} to @zk timed out`,
+      fr: reconnections === 1 ? 'une connexion à @zk a expiré' : `${reconnections} connexions à @zk ont expiré`,
+    })
+  if (strikesOnly(effect, SERVICE)) return causeAnd(effect, NO_SERVICE)
+  return strikesOnly(effect, ...CLIENTS) && kind === 'slower' ? causeAnd(effect, IN_TURN) : undefined
+}
+
+const NO_SERVICE = {
+  en: 'the lock can only be taken or released through the service',
+  fr: 'il faut passer par le service pour prendre ou libérer le verrou',
+}
+const QUEUE_MOVES = {
+  en: 'no znode is holding up the queue for the other clients',
+  fr: 'aucun znode ne bloque la file pour les autres clients',
+}
+const ONE_AT_A_TIME = {
+  en: 'the lock serves only one client at a time',
+  fr: 'le verrou ne sert qu’un client à la fois',
+}
+const IN_TURN = {
+  en: 'each client must wait for all those before it in the queue',
+  fr: 'chaque client doit attendre tous ceux qui le précèdent dans la file',
+}
+
+function explainBlockedQueue(
+  effect: Effect<Queue>,
+  { sessionTimeout, recheck }: LockSettings,
+): LocalizedText | undefined {
+  const { run, t, momentAt } = effect
+  const znode = run.state.turn?.znode
+  if (!znode) return undefined
+  const { client, owner } = znode
+  const node = run.nodes[client]
+  const { session, znode: own } = clientFields.of(node)
+  const isConnected = momentAt(t).canTalk(client, SERVICE) && own === znode.number
+  if (isConnected && !recheck && node?.state === 'waiting')
+    return {
+      en: `@${client} is first in the queue, but it still waits for a notification about a znode that is gone.`,
+      fr: `@${client} est en tête de file, mais attend encore une notification au sujet d’un znode disparu.`,
+    }
+  if (isConnected && (owner === null || owner === session)) return undefined
+  if (owner === null)
+    return causeAnd(effect, {
+      en: 'a znode that is not ephemeral stays until its creator deletes it',
+      fr: 'un znode qui n’est pas éphémère reste en place tant que son créateur ne le supprime pas',
+    })
+  const { en, fr } = formatDuration(sessionTimeout * US_PER_MS)
+  return causeAnd(effect, {
+    en: `@zk only deletes an ephemeral znode after ${en} of silence, when its session expires`,
+    fr: `@zk ne supprime un znode éphémère qu’à l’expiration de sa session, après ${fr} de silence`,
+  })
+}
+
+function explainSurvival(effect: Effect<Queue>, settings: LockSettings): LocalizedText | undefined {
+  if (isHeadAbsent(effect)) return explainBlockedQueue(effect, settings)
+  if (isOnly(effect, 'traffic')) return causeAnd(effect, ONE_AT_A_TIME)
+  if (effect.run.state.expiries > 0) return effect.run.state.expiredTurn ? undefined : causeBut(effect, QUEUE_MOVES)
+  const { en, fr } = formatDuration(settings.sessionTimeout * US_PER_MS)
+  return causeBut(effect, {
+    en: `no session has reached its timeout of ${en}`,
+    fr: `aucune session n’a atteint son timeout de ${fr}`,
+  })
+}
