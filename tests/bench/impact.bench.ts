@@ -78,7 +78,7 @@ async function measureLongRun(id: string): Promise<object> {
   return {
     id,
     'one simulation from the start': await timeOf(() => {
-      while (!simulation.advance(at, BATCH_SIZE).done) simulation.discardTrace()
+      while (!simulation.advance(healthy.until, BATCH_SIZE).done) simulation.discardTrace()
     }),
     'following the playhead, in all': await timeOf(() => runImpactJob({ run: healthy, t: at })),
     'the first answer after the edit': await timeOf(() => runImpactJob({ run: crashed, t: at })),
