@@ -1,19 +1,26 @@
 // Measures work that goes on after a client has its response, such as an event on its way to a consumer. Times are in µs.
-import type { Finding } from '../../pattern-api/impact.ts'
-import { EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from '../../sim/persistentMap.ts'
+import type { Finding, RunPair } from '../../pattern-api/impact.ts'
+import { countIn, EMPTY, entriesIn, lookUp, type PersistentMap, put, without } from '../../sim/persistentMap.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { joinPhrases } from '../../text/sentences.ts'
 
 export interface Backlog {
   /** When each unfinished item began. */
   readonly open: PersistentMap<number>
   /** An item that is finished stays so, even if a duplicate arrives. */
   readonly finished: PersistentMap<true>
-  /** The finished item that took longest. */
-  readonly slowest: { readonly began: number; readonly duration: number }
+  /** The finished item that took longest, and the one that finished last. */
+  readonly slowest: FinishedItem
+  readonly latest: FinishedItem
+}
+
+interface FinishedItem {
+  readonly began: number
+  readonly duration: number
 }
 
 /** Each function returns the keys of the items that the event begins or finishes, if any. */
@@ -22,19 +29,24 @@ interface BacklogEvents<T extends TraceTypes> {
   finishedBy(event: TraceEvent<T>): readonly string[] | undefined | false
 }
 
-export const NO_BACKLOG: Backlog = { open: EMPTY, finished: EMPTY, slowest: { began: 0, duration: 0 } }
+const NO_ITEM: FinishedItem = { began: 0, duration: 0 }
+export const NO_BACKLOG: Backlog = { open: EMPTY, finished: EMPTY, slowest: NO_ITEM, latest: NO_ITEM }
 
 export function beginItem(backlog: Backlog, key: string, t: number): Backlog {
   const isKnown = lookUp(backlog.open, key) !== undefined || lookUp(backlog.finished, key)
   return isKnown ? backlog : { ...backlog, open: put(backlog.open, key, t) }
 }
 
-export function finishItem({ open, finished, slowest }: Backlog, key: string, t: number): Backlog {
-  const began = lookUp(open, key) ?? t
+export function finishItem(backlog: Backlog, key: string, t: number): Backlog {
+  const { open, finished, slowest, latest } = backlog
+  if (lookUp(finished, key)) return backlog
+  const began = lookUp(open, key)
+  const item = began === undefined ? latest : { began, duration: t - began }
   return {
     open: without(open, key),
     finished: put(finished, key, true),
-    slowest: t - began > slowest.duration ? { began, duration: t - began } : slowest,
+    slowest: item.duration > slowest.duration ? item : slowest,
+    latest: item,
   }
 }
 
@@ -61,20 +73,52 @@ export interface BacklogTexts {
 /** An item is late once it has taken this much longer than any item of the control run. */
 const LATE_RATIO = 1.5
 const LATE_MARGIN = 300 * US_PER_MS
+/** Items are piling up once this many more are unfinished than in the control run. */
+const PILE_MARGIN = 3
 
 export const lateAfter = (usual: number): number => usual * LATE_RATIO + LATE_MARGIN
 
-/** `behind` while an item is late, and `slower` once the late ones are finished. Otherwise, returns nothing. */
+/** `behind` when an item is first late or items pile up, and `slower` once the late ones are finished. Otherwise, returns nothing. */
 export function findBacklog(t: number, run: Backlog, control: Backlog, texts: BacklogTexts): Finding | undefined {
   const waits = (backlog: Backlog) => entriesIn(backlog.open).map(([, began]) => t - began)
   const usual = waits(control).reduce((a, b) => Math.max(a, b), control.slowest.duration)
   const limit = lateAfter(usual)
   const open = waits(run)
-  if (open.some((wait) => wait > limit)) return { kind: 'behind', what: texts.behind(open.length), size: open.length }
+  const oldest = open.reduce((a, b) => Math.max(a, b), 0)
   const { began, duration } = run.slowest
+  // Once items have finished late, one more like them is no news. Otherwise, the kind would change with each item.
+  const isPiledUp = oldest > usual && open.length > countIn(control.open) + PILE_MARGIN
+  const isBehind = duration > limit ? isPiledUp || oldest > duration * LATE_RATIO : oldest > limit
+  if (isBehind) return { kind: 'behind', what: texts.behind(open.length), size: open.length }
   if (duration <= limit) return undefined
   const { en, fr } = texts.caughtUp(duration)
   const before = formatDuration(control.slowest.duration)
   const what = { en: `${en} instead of ${before.en}`, fr: `${fr} au lieu de ${before.fr}` }
   return { kind: 'slower', what, size: duration, at: began + duration / 2 }
+}
+
+/** The lost items of a backlog, and what remains without them. */
+export function splitLosses(backlog: Backlog, isLost: (key: string) => boolean) {
+  const lost = entriesIn(backlog.open).filter(([key]) => isLost(key))
+  const rest: Backlog = { ...backlog, open: lost.reduce((open, [key]) => without(open, key), backlog.open) }
+  return { rest, count: lost.length, at: lost.reduce((latest, [, began]) => Math.max(latest, began), 0) }
+}
+
+/** Adds to a loss the backlog that is building up beside it, if there is one. */
+export function withBacklog(loss: Finding, backlog: Finding | undefined): Finding {
+  if (backlog?.kind !== 'behind') return loss
+  return { ...loss, what: joinPhrases([loss.what, backlog.what]) }
+}
+
+/** Like `findBacklog`, but it is `some-failed` if items are lost. `isLost` is asked about the unfinished items of each run. */
+export function findBacklogOrLoss<State extends { readonly backlog: Backlog }>(
+  { t, run, control }: RunPair<State>,
+  texts: BacklogTexts & { lost(count: number): LocalizedText },
+  isLost: (state: State, key: string) => boolean,
+): Finding | undefined {
+  const split = (state: State) => splitLosses(state.backlog, (key) => isLost(state, key))
+  const [{ rest, count, at }, usual] = [split(run.state), split(control.state)]
+  const backlog = findBacklog(t, rest, usual.rest, texts)
+  if (count <= usual.count) return backlog
+  return withBacklog({ kind: 'some-failed', what: texts.lost(count), size: count - usual.count, at }, backlog)
 }

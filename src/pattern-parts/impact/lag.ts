@@ -1,0 +1,85 @@
+// Measures how far the readers of a stream are behind, when each of them must get every item.
+import { type Finding, isWorse, type RunPair } from '../../pattern-api/impact.ts'
+import { formatDuration } from '../../text/durations.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { mentionAll } from '../../text/mentions.ts'
+import { counted } from '../../text/sentences.ts'
+import { withKey } from '../node/records.ts'
+import { type Backlog, beginItem, findBacklog, finishItem, NO_BACKLOG, splitLosses, withBacklog } from './backlog.ts'
+
+/** By reader. */
+export type Backlogs = Readonly<Record<string, Backlog>>
+
+export function beginFor(backlogs: Backlogs, readers: readonly string[], key: string, t: number): Backlogs {
+  return readers.reduce((all, reader) => withKey(all, reader, beginItem(all[reader] ?? NO_BACKLOG, key, t)), backlogs)
+}
+
+export function finishFor(backlogs: Backlogs, reader: string, keys: readonly string[], t: number): Backlogs {
+  const backlog = keys.reduce((rest, key) => finishItem(rest, key, t), backlogs[reader] ?? NO_BACKLOG)
+  return withKey(backlogs, reader, backlog)
+}
+
+export interface Stream<State> {
+  /** What the items are called. */
+  readonly noun: Readonly<Record<keyof LocalizedText, readonly [singular: string, plural: string]>>
+  /** By default, readers are nodes. */
+  name?(readers: readonly string[]): LocalizedText
+  /** True if the reader will never get this item. */
+  isLost?(state: State, reader: string, key: string): boolean
+}
+
+export interface Lag extends Finding {
+  /** The readers that it is about. */
+  readonly readers: readonly string[]
+}
+
+/** Describes the readers that are the worst off, as `findBacklogOrLoss` describes one backlog. */
+export function findLag<State extends { readonly backlogs: Backlogs }>(
+  runs: RunPair<State>,
+  stream: Stream<State>,
+): Lag | undefined {
+  const found = Object.keys(runs.run.state.backlogs).flatMap((reader) => {
+    const finding = findReaderLag(runs, stream, reader, [reader])
+    return finding ? [{ ...finding, reader }] : []
+  })
+  const peers = found.filter(({ kind }) => !found.some((other) => isWorse(other.kind, kind)))
+  const [worst] = peers.toSorted((a, b) => b.size - a.size)
+  const readers = peers.map(({ reader }) => reader).sort()
+  const finding = worst && findReaderLag(runs, stream, worst.reader, readers)
+  return finding && { ...finding, size: peers.reduce((sum, { size }) => sum + size, 0), readers }
+}
+
+/** Measures `reader`, and words the result as the maximum over the `named` ones. */
+function findReaderLag<State extends { readonly backlogs: Backlogs }>(
+  { t, run, control }: RunPair<State>,
+  { noun, name = mentionAll, isLost }: Stream<State>,
+  reader: string,
+  named: readonly string[],
+): Finding | undefined {
+  const split = (state: State) =>
+    splitLosses(state.backlogs[reader] ?? NO_BACKLOG, (key) => isLost?.(state, reader, key) ?? false)
+  const [{ rest, count, at }, usual] = [split(run.state), split(control.state)]
+  const who = name(named)
+  const isOne = named.length === 1
+  const [is, has, a] = isOne ? ['is', 'has', 'a'] : ['are', 'have', 'ont']
+  const items = (total: number) => {
+    const { en, fr } = counted(total, noun.en, noun.fr)
+    return isOne || total === 1
+      ? { en: `${total} ${en}`, fr: `${total} ${fr}` }
+      : { en: `up to ${total} ${en}`, fr: `jusqu’à ${total} ${fr}` }
+  }
+  const hasLost = count > usual.count
+  const backlog = findBacklog(t, rest, usual.rest, {
+    behind: (total) => ({
+      en: `${hasLost ? '' : `${who.en} `}${is} ${items(total).en} behind`,
+      fr: `${hasLost ? '' : `${who.fr} `}${a} ${items(total).fr} de retard`,
+    }),
+    caughtUp: (duration) => ({
+      en: `${who.en} lagged by up to ${formatDuration(duration).en}`,
+      fr: `${who.fr} ${a} eu jusqu’à ${formatDuration(duration).fr} de retard`,
+    }),
+  })
+  if (!hasLost) return backlog
+  const what = { en: `${who.en} ${has} missed ${items(count).en}`, fr: `${who.fr} ${a} manqué ${items(count).fr}` }
+  return withBacklog({ kind: 'some-failed', what, size: count - usual.count, at }, backlog)
+}
