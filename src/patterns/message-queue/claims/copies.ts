@@ -46,11 +46,16 @@ function update(state: State, message: number, change: Change): State {
   }
 }
 
-/** The evidence that an accepted message has no copy left after trace event `id`, or null. */
-function findLoss({ messages }: State, message: number, id: number): readonly number[] | null {
+/** True if the message has not been processed, and no copy of it is left. */
+export function hasNoCopy({ messages }: State, message: number): boolean {
   const copies = messages.get(message)
-  if (!copies || copies.accepted === null) return null
-  return copies.queue || copies.inFlight > 0 || copies.consumers.length > 0 ? null : [copies.accepted, id]
+  return !!copies && !copies.queue && copies.inFlight <= 0 && copies.consumers.length === 0
+}
+
+/** The evidence that an accepted message has no copy left after trace event `id`, or null. */
+function findLoss(state: State, message: number, id: number): readonly number[] | null {
+  const accepted = state.messages.get(message)?.accepted ?? null
+  return accepted !== null && hasNoCopy(state, message) ? [accepted, id] : null
 }
 
 function destroy(before: State, messages: readonly number[], id: number, change: Change): State {

@@ -1,59 +1,188 @@
-// What faults do to the events of the orders that were accepted, and where those events wait.
-import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
-import { type Backlog, backlogFold, findBacklog } from '../../../pattern-parts/impact/backlog.ts'
-import { causeSo, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+// What faults do to the events of the orders that were accepted: where they wait, and how they are lost or repeated.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { type Backlog, backlogFold, findBacklogOrLoss } from '../../../pattern-parts/impact/backlog.ts'
+import { explainLostRequests } from '../../../pattern-parts/impact/lostRequests.ts'
+import { causeSo, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  combineFolds,
+  countDueToFaults,
+  keysSince,
+  type Tally,
+  tallyFold,
+} from '../../../pattern-parts/impact/tally.ts'
+import { isBlocked, isLossy, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { countIn, lookUp } from '../../../sim/persistentMap.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
-import { recordsOf } from '../claims/orders.ts'
-import type { OutboxSettings } from '../parameters.ts'
+import { type Orders, ordersFold, recordsOf } from '../claims/orders.ts'
+import { cursorOf, type OutboxSettings } from '../parameters.ts'
 import type { OutboxTrace } from '../protocol/trace.ts'
+
+interface State {
+  readonly backlog: Backlog
+  readonly orders: Orders
+  readonly tally: Tally<'ignored' | 'lostResults' | 'crashes'>
+}
+
+type Setup = OutboxSettings & { readonly variant: string }
 
 const storedIn = (table: string) => (event: TraceEvent<OutboxTrace>) =>
   recordsOf(event).flatMap((record) => (record.table === table ? [record.id] : []))
 
-export function impact({ awaitAck }: OutboxSettings, variant: string): ImpactRules<Backlog, OutboxTrace> {
+const fold = combineFolds<State, OutboxTrace>({
+  backlog: backlogFold({ begunBy: storedIn('order'), finishedBy: storedIn('applied') }),
+  orders: ordersFold,
+  tally: tallyFold({
+    ignored: (event) =>
+      event.type === 'message.sent' && event.message.type === 'DeliverAck' && event.message.ignored && event.id,
+    lostResults: (event) =>
+      event.type === 'message.dropped' && event.message.type === 'TransactionResult' && event.message.id,
+    crashes: (event) => event.type === 'node.crashed' && event.node,
+  }),
+})
+
+const TEXTS = {
+  behind: (count: number) =>
+    counted(
+      count,
+      ['# event has not reached @consumer', '# events have not reached @consumer'],
+      ['# événement n’est pas arrivé à @consumer', '# événements ne sont pas arrivés à @consumer'],
+    ),
+  caughtUp: (duration: number) => ({
+    en: `events took up to ${formatDuration(duration).en} to reach @consumer`,
+    fr: `des événements ont mis jusqu’à ${formatDuration(duration).fr} pour arriver à @consumer`,
+  }),
+  lost: (count: number) =>
+    counted(
+      count,
+      ['# saved order has lost its event', '# saved orders have lost their event'],
+      ['# commande enregistrée a perdu son événement', '# commandes enregistrées ont perdu leur événement'],
+    ),
+}
+
+export function impact(settings: OutboxSettings, variant: string): ImpactRules<State, OutboxTrace> {
+  const setup = { ...settings, variant }
   return {
-    fold: backlogFold({ begunBy: storedIn('order'), finishedBy: storedIn('applied') }),
-    work: ({ t, run, control }) =>
-      findBacklog(t, run.state, control.state, {
-        behind: (count) =>
-          counted(
-            count,
-            ['# event has not reached @consumer', '# events have not reached @consumer'],
-            ['# événement n’est pas arrivé à @consumer', '# événements ne sont pas arrivés à @consumer'],
-          ),
-        caughtUp: (duration) => ({
-          en: `events took up to ${formatDuration(duration).en} to reach @consumer`,
-          fr: `des événements ont mis jusqu’à ${formatDuration(duration).fr} pour arriver à @consumer`,
-        }),
-      }),
-    why: (effect) => (effect.isAboutWork ? explainEvents(effect, awaitAck, variant) : explainOrders(effect)),
+    fold,
+    work: (runs) => findBacklogOrLoss(runs, TEXTS, (state, id) => lossOf(state, id, setup) !== undefined),
+    why: (effect) => {
+      const isAboutOrders = !effect.isAboutWork && isWorse(effect.kind, 'unnoticed')
+      const reason = isAboutOrders ? explainOrders(effect) : explainEvents(effect, setup)
+      return reason && causeSo(effect, reason)
+    },
   }
 }
 
-function explainEvents(effect: Effect, awaitAck: boolean, variant: string): LocalizedText | undefined {
-  const [wait, attendent] = effect.isNow ? ['wait', 'attendent'] : ['waited', 'ont attendu']
-  const waitIn = ({ en, fr }: LocalizedText) =>
-    causeSo(effect, { en: `the events ${wait} in ${en}`, fr: `les événements ${attendent} dans ${fr}` })
-  if (strikesOnly(effect, 'consumer')) return waitIn({ en: '@broker', fr: '@broker' })
-  // Without acknowledgements, an event that misses the broker is lost instead.
-  if (!awaitAck) return undefined
-  if (variant !== 'dualWrite')
-    return strikesOnly(effect, 'relay', 'broker') ? waitIn({ en: 'the outbox', fr: 'l’outbox' }) : undefined
-  return strikesOnly(effect, 'broker')
-    ? waitIn({
-        en: 'the memory of @service, where a crash would lose them',
-        fr: 'la mémoire de @service, où un crash les ferait disparaître',
-      })
-    : undefined
+const LOSSES = {
+  unacknowledged: {
+    en: 'events missed @broker, and without acknowledgements they are not resent',
+    fr: 'des événements n’ont pas atteint @broker, et sans acquittement ils ne sont pas renvoyés',
+  },
+  unconfirmed: {
+    en: '@service never learned of a commit, and there is no outbox to publish its event',
+    fr: '@service n’a jamais eu confirmation d’un commit, et aucune outbox ne publie son événement',
+  },
+  forgotten: {
+    en: 'the events in the memory of @service are gone, and there is no outbox to recover them from',
+    fr: 'les événements en mémoire dans @service ont disparu, et aucune outbox ne permet de les retrouver',
+  },
+}
+
+/** Why the order's event will never be published, if that is so. */
+function lossOf({ orders, tally }: State, id: string, setup: Setup): LocalizedText | undefined {
+  const order = lookUp(orders.byId, id)
+  if (!order?.commit || order.publication) return undefined
+  const isDualWrite = setup.variant === 'dualWrite'
+  const countsAsSent = isDualWrite || order.isMarked || cursorOf(setup, setup.variant) !== null
+  if (!setup.awaitAck && order.loss !== undefined && countsAsSent) return LOSSES.unacknowledged
+  if (!isDualWrite || (order.wasSent && !setup.awaitAck)) return undefined
+  if (keysSince(tally.crashes, order.commit.t).includes('service')) return LOSSES.forgotten
+  return setup.publishAfterCommit && lookUp(tally.lostResults, id) !== undefined ? LOSSES.unconfirmed : undefined
+}
+
+function explainEvents(effect: Effect<State>, setup: Setup): LocalizedText | undefined {
+  const { kind, run } = effect
+  if (kind === 'some-failed')
+    return [...run.state.orders.unpublished].map(([, { order }]) => lossOf(run.state, order, setup)).find(Boolean)
+  if (!isWorse(kind, 'unnoticed'))
+    return setup.variant === 'dualWrite' && strikesOnly(effect, 'relay')
+      ? {
+          en: 'nothing changes, since a dual write has no use for it',
+          fr: 'rien ne change, car une double écriture ne s’en sert pas',
+        }
+      : explainDuplicates(effect)
+  const place = findWaitingPlace(effect, setup)
+  const tense = tenseOf(effect)
+  if (place)
+    return {
+      en: `the events ${tense('wait', 'waited')} in ${place.en}`,
+      fr: `les événements ${tense('attendent', 'ont attendu')} dans ${place.fr}`,
+    }
+  const isResent =
+    isLossy(effect, 'broker', 'consumer') || (setup.awaitAck && isLossy(effect, 'broker', publisherOf(setup)))
+  const resent = {
+    en: `an unacknowledged event ${tense('holds', 'held')} up the next ones until it ${tense('is', 'was')} resent`,
+    fr: `un événement non acquitté ${tense('bloque', 'bloquait')} les suivants jusqu’à son renvoi`,
+  }
+  return explainDuplicates(effect) ?? (isResent ? resent : undefined)
+}
+
+const publisherOf = ({ variant }: Setup) => (variant === 'dualWrite' ? 'service' : 'relay')
+
+function findWaitingPlace(effect: Effect, setup: Setup): LocalizedText | undefined {
+  const cannotPublish = setup.awaitAck && isBlocked(effect, publisherOf(setup), 'broker')
+  if (setup.variant !== 'dualWrite' && (cannotPublish || isBlocked(effect, 'db', 'relay')))
+    return { en: 'the outbox', fr: 'l’outbox' }
+  if (cannotPublish)
+    return {
+      en: 'the memory of @service, where a crash would lose them',
+      fr: 'la mémoire de @service, où un crash les ferait disparaître',
+    }
+  return isBlocked(effect, 'broker', 'consumer') ? { en: '@broker', fr: '@broker' } : undefined
+}
+
+function explainDuplicates(effect: Effect<State>): LocalizedText | undefined {
+  const repeatsIn = ({ orders, backlog }: State) => orders.totals.applied - countIn(backlog.finished)
+  const repeats = repeatsIn(effect.run.state)
+  if (repeats > repeatsIn(effect.control.state))
+    return counted(
+      repeats,
+      [
+        'an event was resent, and @consumer processed it again',
+        'events were resent, and @consumer processed # duplicates',
+      ],
+      [
+        'un événement a été renvoyé, et @consumer l’a retraité',
+        'des événements ont été renvoyés, et @consumer a traité # doublons',
+      ],
+    )
+  const ignored = countDueToFaults(effect, 'ignored')
+  if (ignored === 0) return undefined
+  return counted(
+    ignored,
+    [
+      'an event was resent, and @consumer ignored the duplicate',
+      'events were resent, and @consumer ignored # duplicates',
+    ],
+    [
+      'un événement a été renvoyé, et @consumer a ignoré le doublon',
+      'des événements ont été renvoyés, et @consumer a ignoré # doublons',
+    ],
+  )
 }
 
 function explainOrders(effect: Effect): LocalizedText | undefined {
-  if (effect.badRequests.length === 0 || !strikes(effect, 'db')) return undefined
-  return causeSo(effect, {
-    en: `@service ${effect.isNow ? 'cannot' : 'could not'} commit orders`,
-    fr: `@service ${effect.isNow ? 'ne peut pas' : 'n’a pas pu'} enregistrer les commandes`,
-  })
+  const tense = tenseOf(effect)
+  if (isBlocked(effect, 'client', 'service'))
+    return {
+      en: `no new order ${tense('reaches', 'reached')} @db`,
+      fr: `aucune nouvelle commande ${tense('n’arrive', 'n’arrivait')} à @db`,
+    }
+  if (!isBlocked(effect, 'service', 'db')) return explainLostRequests(effect, ['client', 'service', 'db'])
+  return {
+    en: `@service ${tense('cannot', 'could not')} commit orders`,
+    fr: `@service ${tense('ne peut pas', 'ne pouvait pas')} enregistrer les commandes`,
+  }
 }

@@ -1,0 +1,167 @@
+// What faults do to each side: the orders, the queries, and the projections that follow the store.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { NO_BACKLOG } from '../../../pattern-parts/impact/backlog.ts'
+import { type Backlogs, beginFor, findLag, finishFor, type Stream } from '../../../pattern-parts/impact/lag.ts'
+import { explainLostRequests } from '../../../pattern-parts/impact/lostRequests.ts'
+import { causeBut, causeSo, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { combineFolds, countDueToFaults, type Tally, tallyFold } from '../../../pattern-parts/impact/tally.ts'
+import { hasCause, isBlocked, isLossy, isSlow, isStopped, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { entriesIn, lookUp } from '../../../sim/persistentMap.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import { type CqrsSettings, SERVICES } from '../parameters.ts'
+import { queriesFields } from '../protocol/queries.ts'
+import { type CqrsTrace, missesOwnWrite } from '../protocol/trace.ts'
+
+interface State {
+  readonly backlogs: Backlogs
+  readonly tally: Tally<'stale' | 'conflicts'>
+}
+
+/** `feeder` carries the changes to the projections (`readers`), and `server` answers the queries. */
+type Setup = CqrsSettings & { readonly feeder: string; readonly readers: readonly string[]; readonly server: string }
+
+function backlogsFold(readers: readonly string[]): TraceFold<Backlogs, CqrsTrace> {
+  return {
+    start: {},
+    next(backlogs, event) {
+      if (event.type === 'message.sent' && event.message.type === 'news')
+        return beginFor(backlogs, readers, String(event.message.at), event.t)
+      if (event.type !== 'node.context') return backlogs
+      const { counted: ranges } = queriesFields.changedBy(event)
+      const open = backlogs[event.node]?.open
+      if (!ranges || !open) return backlogs
+      const versions = entriesIn(open).map(([key]) => Number(key))
+      const applied = versions.filter((version) => ranges.some(([from, to]) => from <= version && version <= to))
+      return finishFor(backlogs, event.node, applied.sort((a, b) => a - b).map(String), event.t)
+    },
+  }
+}
+
+const counters = tallyFold<'stale' | 'conflicts', CqrsTrace>({
+  stale: (event) => event.type === 'message.sent' && missesOwnWrite(event.message) && event.id,
+  conflicts: (event) => event.type === 'message.sent' && event.message.type === 'conflict' && event.message.call,
+})
+
+const CHANGES: Stream<State> = {
+  noun: { en: ['order', 'orders'], fr: ['achat', 'achats'] },
+  // A projection applies the changes in order, so it has skipped any that is older than its latest.
+  isLost({ backlogs }, node, key) {
+    const { open, latest } = backlogs[node] ?? NO_BACKLOG
+    return (lookUp(open, key) ?? 0) < latest.began
+  },
+}
+
+export function impact(settings: CqrsSettings, variant: string): ImpactRules<State, CqrsTrace> {
+  const setup: Setup =
+    variant === 'eventSourcing'
+      ? { ...settings, feeder: 'broker', readers: SERVICES, server: 'commands' }
+      : { ...settings, feeder: 'projector', readers: ['queries'], server: 'queries' }
+  return {
+    fold: combineFolds({ backlogs: backlogsFold(setup.readers), tally: counters }),
+    work: (runs) => findLag(runs, CHANGES),
+    why(effect) {
+      if (!isWorse(effect.kind, 'unnoticed')) return explainSurvival(effect, setup)
+      const reason = effect.isAboutWork
+        ? explainProjections(effect, setup)
+        : (explainOutage(effect, setup) ??
+          explainLatency(effect, setup) ??
+          explainLostRequests(effect, ['client', 'commands']) ??
+          explainLostRequests(effect, ['client', setup.server]))
+      return reason && causeSo(effect, reason)
+    },
+  }
+}
+
+function explainSurvival(effect: Effect, { feeder, readers }: Setup): LocalizedText | undefined {
+  if (effect.kind === 'untouched' || !strikesOnly(effect, feeder, ...readers)) return undefined
+  return causeBut(effect, {
+    en: 'an order never waits for a projection',
+    fr: 'un achat n’attend jamais une projection',
+  })
+}
+
+const isFeedBlocked = (effect: Effect, { feeder, readers }: Setup) =>
+  ['store', ...readers].some((id) => isBlocked(effect, feeder, id))
+
+function explainProjections(effect: Effect<State>, setup: Setup): LocalizedText | undefined {
+  const { feeder, readers, catchUp, seeOwnOrders } = setup
+  const tense = tenseOf(effect)
+  if (effect.kind === 'some-failed')
+    return catchUp
+      ? undefined
+      : {
+          en: `events were missed, and without catching up @${feeder} only delivers new ones`,
+          fr: `des événements ont été manqués, et sans rattrapage @${feeder} ne livre que les nouveaux`,
+        }
+  const stale = countDueToFaults(effect, 'stale')
+  if (stale > 0 && setup.server === 'queries') {
+    const { en, fr } = counted(stale, ['# query', '# queries'], ['# lecture', '# lectures'])
+    return {
+      en: `@queries answered ${en} with stale data${seeOwnOrders ? ', after waiting a second for the client’s own order' : ''}`,
+      fr: `@queries a répondu à ${fr} avec des données périmées${seeOwnOrders ? ', après une seconde d’attente' : ''}`,
+    }
+  }
+  if (isFeedBlocked(effect, setup))
+    return {
+      en: `the changes ${tense('wait', 'waited')} in @store, which accepts orders without the projections`,
+      fr: `les changements ${tense('attendent', 'ont attendu')} dans @store, qui accepte les achats sans les projections`,
+    }
+  if (!catchUp || !['store', ...readers].some((id) => isLossy(effect, feeder, id))) return undefined
+  return {
+    en: `@${feeder} ${tense('has', 'had')} to fetch the missed changes again from @store`,
+    fr: `@${feeder} ${tense('doit', 'a dû')} redemander à @store les changements manqués`,
+  }
+}
+
+function explainOutage(effect: Effect<State, CqrsTrace>, { server }: Setup): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  if (isStopped(effect, 'client')) return undefined
+  const cannotWrite = isBlocked(effect, 'client', 'commands') || isBlocked(effect, 'commands', 'store')
+  if (cannotWrite && server === 'commands')
+    return {
+      en: `neither orders nor queries ${tense('can', 'could')} be served, since both replay events from @store`,
+      fr: `ni les achats ni les lectures ${tense('n’aboutissent', 'n’aboutissaient')}, car tous rejouent les événements de @store`,
+    }
+  const cannotRead = isBlocked(effect, 'client', server)
+  const isSpared = (isQuery: boolean) =>
+    effect.badRequests.every(({ operation }) => (operation.type === 'get') !== isQuery)
+  if (cannotWrite && !cannotRead && isSpared(true))
+    return {
+      en: `no order ${tense('can', 'could')} be stored, but @queries ${tense('answers', 'answered')} queries from its own copy`,
+      fr: `aucun achat ${tense('n’est', 'n’était')} enregistré, mais @queries ${tense('répond', 'répondait')} aux lectures avec sa propre copie`,
+    }
+  if (!cannotRead || cannotWrite || !isSpared(false)) return undefined
+  return {
+    en: `queries ${tense('get', 'got')} no answer, but orders take another path, through @commands`,
+    fr: `les lectures ${tense('restent', 'restaient')} sans réponse, mais les achats suivent un autre chemin, par @commands`,
+  }
+}
+
+/** Fewer conflicts than this do not account for a slowdown. */
+const CONFLICTS_MIN = 5
+
+function explainLatency(effect: Effect<State>, { server }: Setup): LocalizedText | undefined {
+  const conflicts = countDueToFaults(effect, 'conflicts')
+  const isBusy = isSlow(effect, 'store') || hasCause(effect, 'traffic')
+  if (isBusy && conflicts >= CONFLICTS_MIN) {
+    const { en, fr } = counted(conflicts, ['# order', '# orders'], ['# achat', '# achats'])
+    return {
+      en: `orders overlapped, and ${en} had to be checked again after a version conflict`,
+      fr: `des achats se sont chevauchés, et il a fallu revérifier ${fr} après un conflit de version`,
+    }
+  }
+  const tense = tenseOf(effect)
+  if (effect.kind !== 'slower' || server !== 'queries' || !isOnly(effect, 'slow')) return undefined
+  if (strikesOnly(effect, 'commands', 'store'))
+    return {
+      en: `orders ${tense('take', 'took')} longer, but @queries answers queries from its own copy`,
+      fr: `les achats ${tense('sont', 'étaient')} plus lents, mais @queries répond aux lectures avec sa propre copie`,
+    }
+  if (!strikesOnly(effect, server)) return undefined
+  return {
+    en: `queries ${tense('take', 'took')} longer, but orders do not go through it`,
+    fr: `les lectures ${tense('sont', 'étaient')} plus lentes, mais les achats ne passent pas par lui`,
+  }
+}

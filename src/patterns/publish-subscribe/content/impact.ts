@@ -1,0 +1,188 @@
+// What faults do to each subscriber's copy of the messages, and whether its session and its QoS keep that copy.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { type Backlogs, beginFor, findLag, finishFor, type Stream } from '../../../pattern-parts/impact/lag.ts'
+import { causeBut, causeSo, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { type Tally, tallyFold } from '../../../pattern-parts/impact/tally.ts'
+import { hasCause, isBlocked, isLossy, isSlow, isStopped, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { lookUp } from '../../../sim/persistentMap.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
+import { counted } from '../../../text/sentences.ts'
+import { type Deliveries, deliveriesFold, receiverOf } from '../claims/deliveries.ts'
+import type { PubSubSettings } from '../parameters.ts'
+import { isClean, subscriberFields } from '../protocol/clientHandlers.ts'
+import type { PubSubTrace } from '../protocol/trace.ts'
+import { HANDLERS, publisherOf, receiversOf } from './topology.ts'
+
+interface State {
+  readonly deliveries: Deliveries
+  readonly backlogs: Backlogs
+  /** The newest message that the broker has forwarded to anyone. */
+  readonly forwarded: number
+  readonly tally: Tally<'sent' | 'dropped'>
+}
+
+type Setup = PubSubSettings & {
+  readonly broker: string
+  readonly publisher: string
+  readonly subscribers: readonly string[]
+}
+
+const copyIn = (type: 'message.sent' | 'message.dropped') => (event: TraceEvent<PubSubTrace>) =>
+  event.type === type && event.message.type === 'PUBLISH' && `${event.to} ${event.message.value}`
+
+const counters = tallyFold({ sent: copyIn('message.sent'), dropped: copyIn('message.dropped') })
+
+function foldOf({ broker, subscribers }: Setup, variant: string): TraceFold<State, PubSubTrace> {
+  const { start, next } = deliveriesFold(variant)
+  return {
+    start: { deliveries: start, backlogs: {}, forwarded: 0, tally: counters.start },
+    next(before, event, id) {
+      const deliveries = next(before.deliveries, event, id)
+      const state = { ...before, deliveries, tally: counters.next(before.tally, event, id) }
+      // A message is owed once its publisher believes that it is published, or the broker forwards it.
+      const begin = (value: number) => {
+        const readers = subscribers.filter((node) => receiverOf(deliveries, node).isSubscribed)
+        return beginFor(state.backlogs, readers, String(value), event.t)
+      }
+      if (event.type === 'operation.completed' && event.outcome === 'ok' && event.id > state.forwarded)
+        return { ...state, backlogs: begin(event.id) }
+      if (event.type === 'message.sent' && event.from === broker && event.message.type === 'PUBLISH') {
+        const { value } = event.message
+        return value > state.forwarded ? { ...state, forwarded: value, backlogs: begin(value) } : state
+      }
+      if (event.type !== 'node.context' || !subscriberFields.changedBy(event).got) return state
+      const { value } = receiverOf(deliveries, event.node).shown
+      return { ...state, backlogs: finishFor(state.backlogs, event.node, [String(value)], event.t) }
+    },
+  }
+}
+
+const isQos0 = ({ qos, subscribedQos }: Setup) => qos === '0' || subscribedQos === '0'
+
+function streamOf(setup: Setup): Stream<State> {
+  return {
+    noun: { en: ['message', 'messages'], fr: ['message', 'messages'] },
+    isLost({ deliveries, forwarded, tally }, node, key) {
+      // Messages arrive in order, so one that has been overtaken will not come.
+      if (Number(key) < receiverOf(deliveries, node).newest) return true
+      if (setup.qos === '0' && lookUp(tally.dropped, `${setup.broker} ${key}`) !== undefined) return true
+      const copy = `${node} ${key}`
+      const hasNoCopy = lookUp(tally.sent, copy) === undefined || lookUp(tally.dropped, copy) !== undefined
+      return (isClean(node, setup) || isQos0(setup)) && Number(key) <= forwarded && hasNoCopy
+    },
+  }
+}
+
+export function impact(settings: PubSubSettings, variant: string): ImpactRules<State, PubSubTrace> {
+  if (variant === 'inTurn') return { why: explainDirectCalls }
+  const broker = variant === 'mqtt' ? 'broker' : 'bus'
+  const setup = { ...settings, broker, publisher: publisherOf(variant), subscribers: receiversOf(variant) }
+  const stream = streamOf(setup)
+  return {
+    fold: foldOf(setup, variant),
+    work: (runs) => findLag(runs, stream),
+    why(effect) {
+      if (!isWorse(effect.kind, 'unnoticed')) return explainSurvival(effect, setup)
+      const readers = effect.isAboutWork ? (findLag(effect, stream)?.readers ?? []) : []
+      const explain = effect.kind === 'some-failed' ? explainLoss : explainLag
+      const reason =
+        (readers.length > 0 ? explain(effect, setup, readers) : undefined) ?? explainConnection(effect, setup, readers)
+      return reason && causeSo(effect, reason)
+    },
+  }
+}
+
+function explainSurvival(effect: Effect<State>, { broker, publisher, subscribers }: Setup): LocalizedText | undefined {
+  const repeatsIn = ({ deliveries }: State) =>
+    subscribers.reduce((sum, id) => sum + receiverOf(deliveries, id).repeated, 0)
+  const repeats = repeatsIn(effect.run.state)
+  if (repeats > repeatsIn(effect.control.state)) {
+    const { en, fr } = counted(repeats, ['# duplicate', '# duplicates'], ['# doublon', '# doublons'])
+    return causeSo(effect, {
+      en: `unacknowledged messages were resent, and the subscribers processed ${en}`,
+      fr: `des messages non acquittés ont été renvoyés, et les abonnés ont traité ${fr}`,
+    })
+  }
+  if (effect.kind === 'untouched' || !strikesOnly(effect, ...subscribers)) return undefined
+  return causeBut(effect, {
+    en: `@${publisher} only waits for @${broker}, never for a subscriber`,
+    fr: `@${publisher} n’attend que @${broker}, jamais un abonné`,
+  })
+}
+
+function explainLoss(effect: Effect, setup: Setup, readers: readonly string[]): LocalizedText | undefined {
+  if (isQos0(setup))
+    return {
+      en: 'messages went undelivered, and QoS 0 neither keeps nor resends them',
+      fr: 'des messages n’ont pas été livrés, et la QoS 0 ne prévoit ni conservation ni renvoi',
+    }
+  if (!setup.persistence && hasCause(effect, 'crash', setup.broker))
+    return {
+      en: `@${setup.broker} lost the subscriptions and queues that it kept only in memory`,
+      fr: `@${setup.broker} a perdu les abonnements et les files qu’il ne gardait qu’en mémoire`,
+    }
+  if (!readers.every((id) => isClean(id, setup))) return undefined
+  return {
+    en: `a connection broke, and without a persistent session @${setup.broker} keeps no messages for later`,
+    fr: `une connexion a été rompue, et sans session persistante @${setup.broker} ne met aucun message de côté`,
+  }
+}
+
+function explainLag(effect: Effect, setup: Setup, readers: readonly string[]): LocalizedText | undefined {
+  const { broker, publisher } = setup
+  const tense = tenseOf(effect)
+  const isKept = (id: string) => isBlocked(effect, broker, id) && !isClean(id, setup) && !isQos0(setup)
+  if (isBlocked(effect, publisher, broker)) return undefined
+  if (readers.every(isKept))
+    return {
+      en: `@${broker} ${tense('keeps', 'kept')} the undelivered messages in ${broker === 'bus' ? 'a queue for each service' : 'a persistent session'}`,
+      fr: `@${broker} ${tense('garde', 'a gardé')} les messages non livrés dans ${broker === 'bus' ? 'une file par service' : 'une session persistante'}`,
+    }
+  if (!readers.every((id) => isSlow(effect, id) || hasCause(effect, 'pause', id))) return undefined
+  return {
+    en: `messages ${tense('wait', 'waited')} for ${mentionAll(readers).en}, without delaying @${publisher}`,
+    fr: `des messages ${tense('attendent', 'ont attendu')} ${mentionAll(readers).fr}, sans retarder @${publisher}`,
+  }
+}
+
+function explainConnection(effect: Effect, setup: Setup, readers: readonly string[]): LocalizedText | undefined {
+  const { broker, publisher, qos } = setup
+  const tense = tenseOf(effect)
+  const isPublisherUp = !isStopped(effect, publisher)
+  if (isPublisherUp && isBlocked(effect, publisher, broker))
+    return qos === '0'
+      ? {
+          en: `no message ${tense('gets', 'got')} through, since they all go via @${broker}`,
+          fr: `aucun message ne ${tense('passe', 'passait')}, car tous transitent par @${broker}`,
+        }
+      : {
+          en: `@${publisher} ${tense('keeps', 'kept')} its messages until @${broker} ${tense('acknowledges', 'acknowledged')} them`,
+          fr: `@${publisher} ${tense('garde', 'a gardé')} ses messages jusqu’à leur acquittement par @${broker}`,
+        }
+  if (![publisher, ...readers].some((id) => isLossy(effect, broker, id))) return undefined
+  return {
+    en: `a lost packet ${tense('breaks', 'broke')} the connection, and messages ${tense('have', 'had')} to wait for the next one`,
+    fr: `un paquet perdu ${tense('rompt', 'rompait')} la connexion, et les messages ${tense('doivent', 'devaient')} attendre la suivante`,
+  }
+}
+
+function explainDirectCalls(effect: Effect): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  if (!isWorse(effect.kind, 'unnoticed') || isStopped(effect, 'users')) return undefined
+  const index = HANDLERS.findIndex((id) => isBlocked(effect, 'users', id))
+  const skipped = mentionAll(HANDLERS.slice(index + 1))
+  if (index >= 0 && index < HANDLERS.length - 1 && effect.badRequests.length > 0)
+    return causeSo(effect, {
+      en: `each sign-up ${tense('fails', 'failed')} at @${HANDLERS[index]}, before it ${tense('reaches', 'reached')} ${skipped.en}`,
+      fr: `chaque inscription ${tense('échoue', 'échouait')} sur @${HANDLERS[index]}, sans atteindre ${skipped.fr}`,
+    })
+  if (!HANDLERS.some((id) => isBlocked(effect, 'users', id) || isLossy(effect, 'users', id) || isSlow(effect, id)))
+    return undefined
+  return causeSo(effect, {
+    en: `sign-ups ${effect.badRequests.length > 0 ? tense('fail', 'failed') : tense('take longer', 'took longer')}, since each waits for every handler in turn`,
+    fr: `des inscriptions ${effect.badRequests.length > 0 ? tense('échouent', 'ont échoué') : tense('prennent du retard', 'ont pris du retard')}, car chacune attend tous les gestionnaires tour à tour`,
+  })
+}
