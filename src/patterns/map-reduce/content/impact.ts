@@ -1,0 +1,152 @@
+// What faults do to the latest job: how long it takes, which tasks run again, and what it waits for.
+import { type Effect, type Finding, type ImpactRules, isWorse, type RunPair } from '../../../pattern-api/impact.ts'
+import { causeBut, causeSo, strikes } from '../../../pattern-parts/impact/reasons.ts'
+import { hasCause, isBlocked, isSlow, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import { joinWithAnd } from '../../../text/grammar.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { inBoth } from '../../../text/sentences.ts'
+import { isFinished, type Progress, progressFold } from '../claims/progress.ts'
+import type { MapReduceSettings } from '../parameters.ts'
+import { isLost, keptAttempt, mapsOf, REDUCES } from '../protocol/attempts.ts'
+import { isMap, type MapReduceTrace, WORKERS } from '../protocol/trace.ts'
+
+/** A smaller delay can be chance (µs). */
+const MARGIN = 200 * US_PER_MS
+
+export function impact(settings: MapReduceSettings): ImpactRules<Progress, MapReduceTrace> {
+  return {
+    fold: progressFold,
+    // A request is a job, which `work` describes in more detail.
+    countsRequest: () => false,
+    work: (runs) => (runs.run.state.end ? describeEnd(runs, runs.run.state.end) : describeProgress(runs)),
+    why(effect) {
+      if (effect.kind === 'untouched') return undefined
+      const reason = explainStall(effect, settings) ?? explainReruns(effect) ?? explainWait(effect, settings)
+      if (reason) return causeSo(effect, reason)
+      if (isWorse(effect.kind, 'unnoticed') || !isFinished(effect.run.state)) return undefined
+      return causeBut(effect, { en: 'no task had to run again', fr: 'aucune tâche n’a dû être relancée' })
+    },
+  }
+}
+
+function describeEnd({ run, control, since }: RunPair<Progress>, end: NonNullable<Progress['end']>): Finding {
+  if (end.isAborted) {
+    const kind = run.nodes.coordinator?.status === 'crashed' ? 'down' : 'some-failed'
+    return { kind, what: { en: 'the job was aborted', fr: 'le job a été abandonné' }, size: 1 }
+  }
+  if (end.t < since)
+    return {
+      kind: 'untouched',
+      what: { en: 'the job had finished before the first fault', fr: 'le job était terminé avant la première panne' },
+      size: 0,
+    }
+  const took = formatDuration(end.t - run.state.start.t)
+  const what = { en: `the job finished in ${took.en}`, fr: `le job s’est terminé en ${took.fr}` }
+  const usualEnd = control.state.end?.t ?? end.t
+  if (end.t <= usualEnd + MARGIN) return { kind: 'unnoticed', what, size: 0 }
+  const usual = formatDuration(usualEnd - control.state.start.t)
+  return {
+    kind: 'slower',
+    what: { en: `${what.en} instead of ${usual.en}`, fr: `${what.fr} au lieu de ${usual.fr}` },
+    size: end.t - usualEnd,
+    at: since,
+  }
+}
+
+const completionTimes = ({ attempts }: Progress) =>
+  attempts.flatMap(({ status, to }) => (status === 'kept' ? [to ?? 0] : [])).sort((a, b) => a - b)
+
+function describeProgress({ t, run, control, momentAt }: RunPair<Progress>): Finding {
+  const times = completionTimes(run.state)
+  const total = mapsOf(run.state.job).length + REDUCES.length
+  const what = {
+    en: `the job has completed ${times.length} of its ${total} tasks`,
+    fr: `le job a terminé ${times.length} de ses ${total} tâches`,
+  }
+  const usualTimes = completionTimes(control.state)
+  const isLate = usualTimes.some((usual, index) => (times[index] ?? t) > usual + MARGIN)
+  if (!isLate) return { kind: 'unnoticed', what, size: 0 }
+  const { canTalk } = momentAt(t)
+  const canFinish = WORKERS.some((id) => canTalk(id, 'coordinator') && canTalk(id, 'store'))
+  const usual = control.state.end && formatDuration(control.state.end.t - control.state.start.t)
+  const elapsed = formatDuration(t - run.state.start.t)
+  return {
+    kind: canFinish || !usual ? 'behind' : 'down',
+    what: usual
+      ? {
+          en: `${what.en} after ${elapsed.en}, whereas it normally takes ${usual.en}`,
+          fr: `${what.fr} après ${elapsed.fr}, alors qu’il dure normalement ${usual.fr}`,
+        }
+      : { en: `${what.en}, and is running late`, fr: `${what.fr}, et prend du retard` },
+    size: total - times.length,
+  }
+}
+
+/** The reasons why a job cannot finish. */
+function explainStall(effect: Effect<Progress>, { rerunLostMaps }: MapReduceSettings): LocalizedText | undefined {
+  const { run, kind } = effect
+  const tense = tenseOf(effect)
+  if (run.state.end?.isAborted)
+    return {
+      en: 'the job is lost, since @coordinator kept its state only in memory',
+      fr: 'le job est perdu, car @coordinator n’en gardait l’état qu’en mémoire',
+    }
+  if (!isWorse(kind, 'unnoticed')) return undefined
+  if (WORKERS.every((id) => isBlocked(effect, id, 'coordinator')))
+    return {
+      en: `no task ${tense('can', 'could')} be assigned or recorded as complete`,
+      fr: `aucune tâche ne ${tense('peut', 'pouvait')} être attribuée ni déclarée terminée`,
+    }
+  const isReducing = run.state.attempts.some(({ task }) => !isMap(task))
+  if (isReducing && WORKERS.every((id) => isBlocked(effect, id, 'store')))
+    return {
+      en: `the reduce tasks ${tense('cannot', 'could not')} write their output`,
+      fr: `les tâches reduce ne ${tense('peuvent', 'pouvaient')} pas écrire leur résultat`,
+    }
+  const isShuffling = WORKERS.some((id) => run.nodes[id]?.state === 'shuffling')
+  const gone = run.state.attempts.find(
+    ({ status, task, worker }) => status === 'kept' && isMap(task) && isBlocked(effect, worker, 'coordinator'),
+  )
+  if (rerunLostMaps || run.state.end || !isShuffling || !gone) return undefined
+  return {
+    en: `the reduce tasks wait for the output of ${gone.task} on @${gone.worker}, and lost map tasks are not rerun`,
+    fr: `les tâches reduce attendent le résultat de ${gone.task} sur @${gone.worker}, et les tâches map perdues ne sont pas relancées`,
+  }
+}
+
+function explainReruns({ run: { state } }: Effect<Progress>): LocalizedText | undefined {
+  const { attempts } = state
+  const rescue = attempts.find(({ isBackup, status }) => isBackup && status === 'kept')
+  const isRerun = (task: string, after: number) =>
+    attempts.some((other) => other.task === task && other.id > after && !other.isBackup)
+  const tasks = [
+    ...new Set(attempts.filter((one) => isLost(one) && isRerun(one.task, one.id)).map(({ task }) => task)),
+  ].sort()
+  const { en, fr } = inBoth((lang) => joinWithAnd(tasks, lang))
+  if (tasks.length > 0) return { en: `@coordinator had to run ${en} again`, fr: `@coordinator a dû relancer ${fr}` }
+  if (!rescue) return undefined
+  return {
+    en: `@coordinator started a backup of ${rescue.task} on @${rescue.worker}, which finished first`,
+    fr: `@coordinator a lancé une copie de secours de ${rescue.task} sur @${rescue.worker}, qui a fini en premier`,
+  }
+}
+
+function explainWait(effect: Effect<Progress>, { backupTasks }: MapReduceSettings): LocalizedText | undefined {
+  const { attempts, end } = effect.run.state
+  if (!isWorse(effect.kind, 'unnoticed')) return undefined
+  const isHeldUp = (worker: string) =>
+    isSlow(effect, worker) || hasCause(effect, 'pause', worker) || (!end && strikes(effect, worker))
+  const straggler = attempts.findLast(
+    ({ status, task, worker, to }) =>
+      isHeldUp(worker) &&
+      (end ? status === 'kept' && (to ?? 0) > effect.since : status === 'running' && !keptAttempt(attempts, task)),
+  )
+  if (!straggler) return undefined
+  const { task, worker } = straggler
+  return {
+    en: `the job ${end ? 'waited' : 'is waiting'} for ${task} on @${worker}${backupTasks ? '' : ', with no backup task to replace it'}`,
+    fr: `le job ${end ? 'a attendu' : 'attend'} ${task} sur @${worker}${backupTasks ? '' : ', sans tâche de secours pour prendre le relais'}`,
+  }
+}

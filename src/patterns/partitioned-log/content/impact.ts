@@ -1,0 +1,212 @@
+// What faults do to the writes of each partition and to the lag of each group, and which rule of Kafka decided it.
+import { type Effect, type ImpactRules, isWorse, type RequestGroups } from '../../../pattern-api/impact.ts'
+import { findLag, type Stream } from '../../../pattern-parts/impact/lag.ts'
+import { causeBut, causeSo, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { keysSince } from '../../../pattern-parts/impact/tally.ts'
+import { hasCause, isBlocked, isOngoing, isSlow, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { ids } from '../../../pattern-parts/topologies.ts'
+import { startTime } from '../../../sim/intervention.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import { joinWithAnd } from '../../../text/grammar.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
+import { joinPhrases } from '../../../text/sentences.ts'
+import type { LogSettings } from '../parameters.ts'
+import { CONTROLLER, configOf, DATABASE, groupOf } from '../protocol/config.ts'
+import { partitionOfKey } from '../protocol/producer/partitioner.ts'
+import type { LogTrace } from '../protocol/trace.ts'
+import { impactFold, isSkipped, type LogImpact } from './impactFold.ts'
+import { groupLetter } from './names.ts'
+
+const TOPIC: Stream<LogImpact> = {
+  noun: { en: ['record', 'records'], fr: ['message', 'messages'] },
+  name: (groups) =>
+    joinPhrases(groups.map(groupLetter).map((letter) => ({ en: `Group ${letter}`, fr: `le groupe ${letter}` }))),
+  isLost: isSkipped,
+}
+
+function namePartitions(partitions: readonly string[]): LocalizedText {
+  const sorted = partitions.toSorted((a, b) => Number(a) - Number(b))
+  const [en, fr] = sorted.length > 1 ? ['partitions', 'les partitions'] : ['partition', 'la partition']
+  return { en: `${en} ${joinWithAnd(sorted, 'en')}`, fr: `${fr} ${joinWithAnd(sorted, 'fr')}` }
+}
+
+function byPartition({ partitions, partitioner }: LogSettings): RequestGroups<LogTrace> {
+  return {
+    keyOf: ({ operation: { key } }) =>
+      typeof key === 'string' && partitioner !== 'roundRobin' ? String(partitionOfKey(key, partitions)) : undefined,
+    name: (keys) => ({ en: `write to ${namePartitions(keys).en}`, fr: `écriture dans ${namePartitions(keys).fr}` }),
+  }
+}
+
+const brokersOf = ({ brokers }: LogSettings) => ids('b', brokers)
+const consumersOf = ({ groups, consumers }: LogSettings) => ids('c', groups * consumers)
+
+export function impact(settings: LogSettings): ImpactRules<LogImpact, LogTrace> {
+  return {
+    fold: impactFold(settings),
+    groups: byPartition(settings),
+    work: (runs) => findLag(runs, TOPIC),
+    why(effect) {
+      if (!isWorse(effect.kind, 'unnoticed')) return explainSurvival(effect, settings)
+      const isLoss = effect.isAboutWork && effect.kind === 'some-failed'
+      const reason = isLoss
+        ? explainLoss(effect, settings)
+        : ((effect.isAboutWork ? explainGroups(effect, settings) : explainProducers(effect, settings)) ??
+          explainBrokers(effect, settings))
+      return reason && causeSo(effect, reason)
+    },
+  }
+}
+
+function explainSurvival(effect: Effect<LogImpact>, settings: LogSettings): LocalizedText | undefined {
+  if (effect.kind === 'untouched') return undefined
+  const { leaders, tally } = effect.run.state
+  const hasMoved =
+    Object.values(leaders).some(({ since }) => since > effect.since) ||
+    keysSince(tally.assigned, effect.since).length > 0
+  if (strikesOnly(effect, CONTROLLER) && !hasMoved)
+    return causeBut(effect, {
+      en: 'records do not go through it, and leaders and consumers keep their partitions',
+      fr: 'les messages ne passent pas par lui, et leaders et consommateurs gardent leurs partitions',
+    })
+  if (!strikesOnly(effect, DATABASE, ...consumersOf(settings))) return undefined
+  return causeBut(effect, {
+    en: 'producers never wait for consumers, which read the log at their own pace',
+    fr: 'les producteurs n’attendent jamais les consommateurs, qui lisent le journal à leur rythme',
+  })
+}
+
+function explainLoss(effect: Effect, settings: LogSettings): LocalizedText | undefined {
+  const { acks, commit } = settings
+  if (commit === 'before' && strikesOnly(effect, DATABASE, ...consumersOf(settings)))
+    return {
+      en: 'records were skipped, since their offset was committed before they were processed',
+      fr: 'des messages ont été sautés, car leur offset était validé avant leur traitement',
+    }
+  if (acks === '0' && commit !== 'before')
+    return {
+      en: 'records were lost, and with acks=0 their producer never finds out',
+      fr: 'des messages ont été perdus, et avec acks=0 leur producteur n’en sait rien',
+    }
+  if (acks !== '1' || commit === 'before' || !strikes(effect, ...brokersOf(settings))) return undefined
+  return {
+    en: 'records were lost that a leader had acknowledged before any follower had them (acks=1)',
+    fr: 'des messages qu’un leader avait acquittés avant leur réplication ont été perdus (acks=1)',
+  }
+}
+
+function explainProducers(effect: Effect, settings: LogSettings): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  const brokers = brokersOf(settings)
+  const isCutOff = (id: string) => strikes(effect, id) && brokers.some((broker) => isBlocked(effect, id, broker))
+  const producers = ids('p', settings.producers).filter(isCutOff)
+  if (producers.length === 0) return undefined
+  const names = mentionAll(producers, 'de')
+  return producers.every((id) => brokers.every((broker) => isBlocked(effect, id, broker)))
+    ? {
+        en: `the records of ${names.en} ${tense('reach', 'reached')} no broker`,
+        fr: `les messages ${names.fr} ${tense('n’atteignent', 'n’atteignaient')} aucun broker`,
+      }
+    : {
+        en: `the records of ${names.en} ${tense('cannot', 'could not')} reach the leaders on the other side`,
+        fr: `les messages ${names.fr} ${tense('n’atteignent', 'n’atteignaient')} pas les leaders situés de l’autre côté`,
+      }
+}
+
+function explainGroups(effect: Effect<LogImpact>, settings: LogSettings): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  const groups = findLag(effect, TOPIC)?.readers ?? []
+  const members = consumersOf(settings).filter((id) => groups.includes(groupOf(id, settings)))
+  const wait = {
+    en: `records ${tense('wait', 'waited')} in the log`,
+    fr: `les messages ${tense('attendent', 'ont attendu')} dans le journal`,
+  }
+  if (members.every((id) => isBlocked(effect, id, DATABASE)))
+    return {
+      en: `${wait.en} until the consumers ${tense('can', 'could')} save them`,
+      fr: `${wait.fr} que les consommateurs puissent les enregistrer`,
+    }
+  if (settings.commit === 'before' && members.every((id) => isBlocked(effect, id, CONTROLLER)))
+    return {
+      en: `${wait.en}, since a consumer commits its offset before it processes them`,
+      fr: `${wait.fr}, car un consommateur valide son offset avant de les traiter`,
+    }
+  const absent = members.find((id) => brokersOf(settings).every((broker) => isBlocked(effect, id, broker)))
+  if (absent) {
+    const assigned = keysSince(effect.run.state.tally.assigned, effect.since)
+    const hasRebalanced = assigned.some((id) => id !== absent && groupOf(id, settings) === groupOf(absent, settings))
+    return hasRebalanced
+      ? {
+          en: `the partitions of @${absent} went unread until its group rebalanced`,
+          fr: `les partitions de @${absent} n’ont pas été lues avant le rééquilibrage de son groupe`,
+        }
+      : {
+          en: `${wait.en}, since only @${absent} reads its partitions for its group`,
+          fr: `${wait.fr}, car dans son groupe @${absent} est seul à lire ses partitions`,
+        }
+  }
+  if (![DATABASE, ...members].some((id) => isSlow(effect, id)) && !hasCause(effect, 'traffic')) return undefined
+  return {
+    en: `${wait.en}, which lets each consumer read at its own pace`,
+    fr: `${wait.fr}, que chaque consommateur lit à son rythme`,
+  }
+}
+
+function explainBrokers(effect: Effect<LogImpact>, settings: LogSettings): LocalizedText | undefined {
+  const { t, run, kind, causes } = effect
+  const since = Math.min(t, ...causes.map(({ fault }) => startTime(fault)))
+  const tense = tenseOf(effect)
+  const { acks, minIsr, requestMs } = configOf(settings)
+  const brokers = brokersOf(settings)
+  const leaders = Object.entries(run.state.leaders)
+  const orphans = leaders.flatMap(([partition, { leader }]) => (leader === null ? [partition] : []))
+  if (orphans.length > 0 && effect.isNow)
+    return {
+      en: `no in-sync replica is left to lead ${namePartitions(orphans).en}`,
+      fr: `il ne reste aucun réplica synchronisé pour diriger ${namePartitions(orphans).fr}`,
+    }
+  const rejectedSince = isOngoing(effect) ? t - 2 * requestMs * US_PER_MS : since
+  if (keysSince(run.state.tally.rejected, rejectedSince).length > 0)
+    return {
+      en: `fewer than ${minIsr} replicas ${tense('are', 'were')} in sync, and the leader ${tense('rejects', 'rejected')} writes`,
+      fr: `moins de ${minIsr} réplicas ${tense('sont', 'étaient')} synchronisés, et le leader ${tense('refuse', 'refusait')} les écritures`,
+    }
+  const missing = brokers.filter(
+    (id) => strikes(effect, id) && brokers.some((other) => other !== id && isBlocked(effect, id, other)),
+  )
+  const elections = leaders.filter(([, state]) => state.since > since && state.leader !== null)
+  const winners = [...new Set(elections.map(([, { leader }]) => leader))]
+  if (missing.length > 0 && elections.length > 0 && !isWorse(kind, 'interrupted')) {
+    const { en, fr } = namePartitions(elections.map(([partition]) => partition))
+    return winners.length === 1
+      ? {
+          en: `@controller had to elect @${winners[0]} as leader of ${en}`,
+          fr: `@controller a dû élire @${winners[0]} leader pour ${fr}`,
+        }
+      : {
+          en: `@controller had to elect new leaders for ${en}`,
+          fr: `@controller a dû élire de nouveaux leaders pour ${fr}`,
+        }
+  }
+  if (
+    missing.length > 0 &&
+    strikes(effect, CONTROLLER) &&
+    brokers.some((id) => !missing.includes(id) && isBlocked(effect, id, CONTROLLER))
+  )
+    return {
+      en: `no leader ${tense('can', 'could')} be replaced, and no replica removed from the in-sync set`,
+      fr: `aucun leader ne ${tense('peut', 'pouvait')} être remplacé, ni aucun réplica retiré de l’ISR`,
+    }
+  const laggards = [...missing, ...brokers.filter((id) => isSlow(effect, id))]
+  if (laggards.length > 0 && acks === 'all' && elections.length === 0)
+    return {
+      en: `writes ${tense('are', 'were')} held up, since acks=all waits for every in-sync replica`,
+      fr: `les écritures ${tense('sont', 'ont été')} retardées, car acks=all attend tous les réplicas synchronisés`,
+    }
+  if (!hasCause(effect, 'drop')) return undefined
+  return {
+    en: `each lost request or response ${tense('costs', 'cost')} a timeout and a retry`,
+    fr: `chaque requête ou réponse perdue ${tense('coûte', 'a coûté')} un timeout et un retry`,
+  }
+}

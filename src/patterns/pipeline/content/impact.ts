@@ -1,0 +1,227 @@
+// What faults do to the orders inside the pipeline: the stage that holds them up, and those that are lost or locked.
+import { type Effect, type ImpactRules, isWorse } from '../../../pattern-api/impact.ts'
+import { type Backlog, backlogFold, findBacklogOrLoss } from '../../../pattern-parts/impact/backlog.ts'
+import { explainLostRequests } from '../../../pattern-parts/impact/lostRequests.ts'
+import { causeBut, causeSo, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  combineFolds,
+  countDueToFaults,
+  keysSince,
+  type Tally,
+  tallyFold,
+} from '../../../pattern-parts/impact/tally.ts'
+import { hasCause, isBlocked, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
+import { withKey } from '../../../pattern-parts/node/records.ts'
+import { lookUp } from '../../../sim/persistentMap.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { US_PER_MS } from '../../../sim/time.ts'
+import type { TraceEvent } from '../../../sim/trace.ts'
+import { formatDuration } from '../../../text/durations.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import { type Flow, finishedOrder, flowFold } from '../claims/flow.ts'
+import type { PipelineSettings } from '../parameters.ts'
+import { queueFields } from '../protocol/queue.ts'
+import { nextStage, queueBefore, resendMs, STAGES, type Stage, workersOf } from '../protocol/stages.ts'
+import { type PipelineTrace, timers } from '../protocol/trace.ts'
+import { STAGE_NAMES } from './names.ts'
+
+interface State {
+  readonly backlog: Backlog
+  readonly flow: Flow
+  /** By queue, its greatest length so far. */
+  readonly peaks: Readonly<Record<string, number>>
+  readonly tally: Tally<'dropped' | 'expired' | 'lockHolders' | 'missingData'>
+}
+
+const FIRST_QUEUE = queueBefore('address')
+
+const peaksFold: TraceFold<State['peaks'], PipelineTrace> = {
+  start: {},
+  next(peaks, event) {
+    if (event.type !== 'node.context' || event.node === 'client' || event.node === 'store') return peaks
+    const { waiting = 0 } = queueFields.changedBy(event)
+    return waiting > (peaks[event.node] ?? 0) ? withKey(peaks, event.node, waiting) : peaks
+  },
+}
+
+const refusalIn = (event: TraceEvent<PipelineTrace>) =>
+  event.type === 'message.sent' && event.message.type === 'state' && !event.message.isFree ? event.message : undefined
+
+const fold = combineFolds<State, PipelineTrace>({
+  backlog: backlogFold({
+    begunBy: (event) => event.type === 'disk.synced' && event.node === FIRST_QUEUE && event.keys,
+    finishedBy: (event) => finishedOrder(event) !== null && [String(finishedOrder(event))],
+  }),
+  flow: flowFold,
+  peaks: peaksFold,
+  tally: tallyFold({
+    dropped: (event) => event.type === 'message.dropped' && event.message.type === 'order' && event.message.call,
+    expired: (event) => event.type === 'timer.fired' && timers.about(event.timer, 'visibility'),
+    lockHolders: (event) => refusalIn(event)?.by ?? undefined,
+    missingData: (event) => refusalIn(event)?.by === null && refusalIn(event)?.call,
+  }),
+})
+
+const TEXTS = {
+  behind: (count: number) =>
+    counted(
+      count,
+      ['# order is still in the pipeline', '# orders are still in the pipeline'],
+      ['# commande est encore dans le pipeline', '# commandes sont encore dans le pipeline'],
+    ),
+  caughtUp: (duration: number) => ({
+    en: `orders took up to ${formatDuration(duration).en} to go through the pipeline`,
+    fr: `des commandes ont mis jusqu’à ${formatDuration(duration).fr} à traverser le pipeline`,
+  }),
+  lost: (count: number) =>
+    counted(count, ['# order is lost', '# orders are lost'], ['# commande est perdue', '# commandes sont perdues']),
+}
+
+const stageName = (stage: Stage) => ({
+  en: `the ${STAGE_NAMES[stage].en} stage`,
+  fr: `l’étape ${STAGE_NAMES[stage].fr}`,
+})
+
+export function impact(settings: PipelineSettings): ImpactRules<State, PipelineTrace> {
+  const isLost = ({ flow, tally }: State, key: string) =>
+    !settings.keepUntilDone &&
+    (lookUp(tally.dropped, key) !== undefined || flow.interrupted.some(({ call }) => call === Number(key)))
+  return {
+    fold,
+    work: (runs) => findBacklogOrLoss(runs, TEXTS, isLost),
+    why(effect) {
+      if (!isWorse(effect.kind, 'unnoticed')) return explainSurvival(effect)
+      const reason = effect.isAboutWork ? explainOrders(effect, settings) : explainEntry(effect)
+      return reason && causeSo(effect, reason)
+    },
+  }
+}
+
+const presentWorkers = ({ run }: Effect, stage: Stage) =>
+  workersOf(stage).filter((id) => run.nodes[id]?.status !== 'away')
+
+function explainSurvival(effect: Effect): LocalizedText | undefined {
+  const stage = STAGES.find((one) => strikesOnly(effect, ...presentWorkers(effect, one)))
+  if (!stage || effect.kind === 'untouched') return undefined
+  return causeBut(effect, {
+    en: `orders can wait in @${queueBefore(stage)} until a worker is free`,
+    fr: `les commandes peuvent attendre dans @${queueBefore(stage)} qu’un worker se libère`,
+  })
+}
+
+function explainEntry(effect: Effect): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  if (!isBlocked(effect, 'client', FIRST_QUEUE)) return explainLostRequests(effect, ['client', FIRST_QUEUE])
+  return {
+    en: `no order ${tense('can', 'could')} enter the pipeline`,
+    fr: `aucune commande ne ${tense('peut', 'pouvait')} entrer dans le pipeline`,
+  }
+}
+
+function explainOrders(effect: Effect<State>, settings: PipelineSettings): LocalizedText | undefined {
+  if (effect.kind === 'some-failed')
+    return {
+      en: 'the only copy of an order disappeared, since a queue deletes it on delivery',
+      fr: 'l’unique copie d’une commande a disparu, car une file la supprime dès sa livraison',
+    }
+  return (
+    explainRefusals(effect, settings) ??
+    explainStore(effect) ??
+    STAGES.map((stage) => explainStoppedStage(effect, stage)).find(Boolean) ??
+    explainDelay(effect)
+  )
+}
+
+function explainStore(effect: Effect): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  const workers = STAGES.flatMap((stage) => presentWorkers(effect, stage))
+  if (!effect.run.nodes.store || !workers.every((id) => isBlocked(effect, id, 'store'))) return undefined
+  return {
+    en: `every stage ${tense('stops', 'stopped')}, since workers read and save each order in @store`,
+    fr: `toutes les étapes ${tense('s’arrêtent', 'se sont arrêtées')}, car les workers lisent et enregistrent chaque commande dans @store`,
+  }
+}
+
+/** A worker that the store refuses asks again after each timeout. */
+function explainRefusals(effect: Effect<State>, settings: PipelineSettings): LocalizedText | undefined {
+  const { t, run, kind } = effect
+  const recently = t - 2 * resendMs(settings) * US_PER_MS
+  if (kind !== 'behind') return undefined
+  if (hasCause(effect, 'crash', 'store') && keysSince(run.state.tally.missingData, recently).length > 0)
+    return {
+      en: 'workers are still waiting for order data that @store kept only in memory',
+      fr: 'des workers attendent toujours des données que @store ne gardait qu’en mémoire',
+    }
+  const holder = keysSince(run.state.tally.lockHolders, recently).find((id) =>
+    effect.causes.some(({ nodes }) => nodes.includes(id)),
+  )
+  if (!holder) return undefined
+  return {
+    en: `an order stays locked by @${holder}, and blocks each worker that takes it`,
+    fr: `une commande reste verrouillée par @${holder}, et bloque chaque worker qui la reprend`,
+  }
+}
+
+function explainStoppedStage(effect: Effect, stage: Stage): LocalizedText | undefined {
+  const tense = tenseOf(effect)
+  const { en, fr } = stageName(stage)
+  const [input, next] = [queueBefore(stage), nextStage(stage)]
+  const isCutOffFrom = (queue: string) => presentWorkers(effect, stage).every((id) => isBlocked(effect, id, queue))
+  const wait = {
+    en: `${tense('wait', 'waited')} in @${input}`,
+    fr: `${tense('attendent', 'ont attendu')} dans @${input}`,
+  }
+  if (isCutOffFrom(input))
+    return {
+      en: `orders ${wait.en}, with no worker available for ${en}`,
+      fr: `les commandes ${wait.fr}, faute de worker disponible pour ${fr}`,
+    }
+  if (!next || !isCutOffFrom(queueBefore(next))) return undefined
+  return {
+    en: `${en} ${tense('cannot', 'could not')} pass its orders on, and new ones ${wait.en}`,
+    fr: `${fr} ne ${tense('peut', 'pouvait')} plus transmettre ses commandes, et les suivantes ${wait.fr}`,
+  }
+}
+
+/** A queue that is this much longer than it ever is in the control run is piling up. */
+const PILE_MARGIN = 3
+
+function explainDelay(effect: Effect<State>): LocalizedText | undefined {
+  const { run, control, kind } = effect
+  const tense = tenseOf(effect)
+  if (hasCause(effect, 'drop'))
+    return {
+      en: `each lost message ${tense('stalls', 'stalled')} a worker until it ${tense('resends', 'resent')} its request`,
+      fr: `chaque message perdu ${tense('bloque', 'a bloqué')} un worker jusqu’au renvoi de sa requête`,
+    }
+  const lengthOf = (queue: string) =>
+    (kind === 'behind' ? queueFields.of(run.nodes[queue]).waiting : run.state.peaks[queue]) ?? 0
+  const [stage = 'price'] = STAGES.toSorted((a, b) => lengthOf(queueBefore(b)) - lengthOf(queueBefore(a)))
+  const queue = queueBefore(stage)
+  const length = lengthOf(queue)
+  const { en, fr } = stageName(stage)
+  if (length >= (control.state.peaks[queue] ?? 0) + PILE_MARGIN)
+    return kind === 'behind'
+      ? {
+          en: `${length} orders have piled up in @${queue}, before ${en}`,
+          fr: `${length} commandes se sont accumulées dans @${queue}, avant ${fr}`,
+        }
+      : {
+          en: `up to ${length} orders piled up in @${queue}, before ${en}`,
+          fr: `jusqu’à ${length} commandes se sont accumulées dans @${queue}, avant ${fr}`,
+        }
+  const expired = countDueToFaults(effect, 'expired')
+  if (expired === 0) return undefined
+  return counted(
+    expired,
+    [
+      '# order went back to its queue after the visibility timeout',
+      '# orders went back to their queue after the visibility timeout',
+    ],
+    [
+      '# commande est retournée dans sa file après le délai de visibilité',
+      '# commandes sont retournées dans leur file après le délai de visibilité',
+    ],
+  )
+}
