@@ -3,13 +3,14 @@ import { describeSetting, quote } from '../runs/why/texts.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { renameNodes } from '../sim/interventions/renameNodes.ts'
 import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
+import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
-import { US_PER_MS } from '../sim/time.ts'
 import { capitalize, uncapitalize, withDe } from '../text/grammar.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { mention, mentionAll, resolveMentions } from '../text/mentions.ts'
 import { inBoth, joinPhrases } from '../text/sentences.ts'
-import type { Comparer, Difference } from './comparer.ts'
+import type { Comparer } from './comparer.ts'
+import { faultsUntil } from './faults.ts'
 import { findRepair, type Repair } from './repair.ts'
 import { findLuck, findSafeguard, type Safeguard } from './safeguard.ts'
 
@@ -29,38 +30,44 @@ export type NextStep = StepTexts &
     | { readonly kind: 'search'; readonly claim: string }
   )
 
-/** The step for the impact at `t` (µs). A repair takes place in the next millisecond. It can take a few seconds. */
-export async function findNextStep(comparer: Comparer, run: Run, t: number): Promise<NextStep | null> {
-  const { pattern, topology } = comparer
+/**
+ * The step for the impact at `t` (µs). A repair takes place in the next millisecond. It can take a few seconds, most of
+ * them in `findSafetyStep`, so a caller that asks about several instants passes a version that remembers its result.
+ */
+export async function findNextStep(
+  comparer: Comparer,
+  run: Run,
+  t: number,
+  findSafety = findSafetyStep,
+): Promise<NextStep | null> {
   const difference = comparer.compare(run, t)
   if (!difference) return null
-  const withNames = <Step extends NextStep>(step: Step): Step => ({
-    ...step,
-    label: resolveMentions(step.label, topology),
-    says: resolveMentions(step.says, topology),
-  })
   const repair = findRepair(comparer, run, difference)
-  if (repair) return withNames({ kind: 'repair', run: repair.run, ...describeRepair(repair) })
-  // After a violation, the next step is its explanation. Designs and learners' programs have no safeguard to switch.
-  if (difference.violated.length > 0 || run.program !== undefined || run.design) return null
+  if (repair) return { kind: 'repair', run: repair.run, ...describeRepair(repair, comparer.topology) }
+  // After a violation, the next step is its explanation.
+  return difference.violated.length > 0 ? null : findSafety(comparer, run)
+}
+
+/** The safeguard that saves the whole run, or else the search if it is only lucky. */
+export async function findSafetyStep({ pattern }: Comparer, run: Run): Promise<NextStep | null> {
+  // Designs and learners' programs have no safeguard to switch.
+  if (run.program !== undefined || run.design) return null
   const safeguard = findSafeguard(run, pattern)
   if (safeguard) {
     const { claim, at } = safeguard
-    return { kind: 'safeguard', run: safeguard.run, claim: claim.id, at, ...describeSafeguard(safeguard, difference) }
+    const texts = describeSafeguard(safeguard, faultsUntil(run, pattern, at).length)
+    return { kind: 'safeguard', run: safeguard.run, claim: claim.id, at, ...texts }
   }
-  const eventsPerMs = difference.eventCount / Math.max(1, difference.runs.t / US_PER_MS)
-  const claim = await findLuck(run, pattern, Math.max(1, eventsPerMs * pattern.untilMs))
+  const claim = await findLuck(run, pattern)
   return claim ? { kind: 'search', claim: claim.id, ...describeLuck(claim.title) } : null
 }
 
-function describeRepair({ faults, wasDown }: Repair): StepTexts {
+function describeRepair({ faults, wasDown }: Repair, topology: Topology): StepTexts {
   const crashed = faults.flatMap((fault) => (fault.kind === 'crash' || fault.kind === 'kill' ? [fault.node] : []))
   const nodes = mentionAll(crashed)
   const others = faults.filter(({ kind }) => kind !== 'crash' && kind !== 'kill')
-  const action = joinPhrases([
-    crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` },
-    ...others.map(describeEnding),
-  ])
+  const restart = crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` }
+  const action = resolveMentions(joinPhrases([restart, ...others.map(describeEnding)]), topology)
   const result = wasDown
     ? { en: 'the system recovers', fr: 'le service reprenne' }
     : { en: 'the system catches up', fr: 'le retard se résorbe' }
@@ -78,18 +85,18 @@ function describeEnding(fault: Intervention): LocalizedText {
   return wordingOfKind(named).repair?.(named) as LocalizedText
 }
 
-function describeSafeguard({ parameter, value, claim }: Safeguard, { faults }: Difference): StepTexts {
-  const label = describeSetting(parameter, value)
+function describeSafeguard({ parameter, value, claim }: Safeguard, faultCount: number): StepTexts {
+  const change = describeSetting(parameter, value)
   const title = quote(claim.title)
   const [en, fr] =
-    faults.length > 1
+    faultCount > 1
       ? ['the same faults violate', 'les mêmes pannes violent']
       : ['the same fault violates', 'la même panne viole']
   return {
-    label,
+    label: { en: 'Try without this safeguard', fr: 'Essayer sans cette protection' },
     says: {
-      en: `If you ${uncapitalize(label.en)}, ${en} the claim ${title.en}.`,
-      fr: `Il suffit ${withDe(uncapitalize(label.fr))} pour que ${fr} la propriété ${title.fr}.`,
+      en: `If you ${uncapitalize(change.en)}, ${en} the claim ${title.en}.`,
+      fr: `Il suffit ${withDe(uncapitalize(change.fr))} pour que ${fr} la propriété ${title.fr}.`,
     },
   }
 }

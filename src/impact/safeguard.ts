@@ -71,17 +71,19 @@ function listOffValues(run: Run, pattern: Pattern): (readonly [Parameter, Parame
 
 /**
  * Returns a claim that the settings do not guarantee, and that the search violates. The page's search tries the same runs
- * in the same order, so it finds that violation too. `eventsPerRun` is an estimate, which sets the budget.
+ * in the same order, so it finds that violation too.
  */
-export async function findLuck(run: Run, pattern: Pattern, eventsPerRun: number): Promise<Claim | undefined> {
+export async function findLuck(run: Run, pattern: Pattern): Promise<Claim | undefined> {
   const isGuaranteed = (version: Run, claim: Claim) =>
     assumptionsHoldIn({ ...version, interventions: [] }, pattern, claim)
   const exposed = claimsOf(run, pattern).filter((claim) => !isGuaranteed(run, claim))
   // A claim that the user's own settings have exposed is more interesting than one that the variant never guarantees.
   const claim = exposed.find((candidate) => isGuaranteed({ ...run, parameters: {} }, candidate)) ?? exposed[0]
-  const budget = Math.min(SEARCH_RUNS_MAX, Math.floor(EVENTS_MAX / eventsPerRun))
-  if (!claim || budget === 0) return undefined
+  if (!claim) return undefined
   const target = { run: withoutFaults(run, pattern, claim), claim: claim.id, allFaults: false }
+  const trial = createReplayer(pattern, claim.id, EVENTS_MAX).replay(target.run)
+  if (!trial) return undefined
+  const budget = Math.min(SEARCH_RUNS_MAX, Math.ceil(EVENTS_MAX / trial.trace.length))
   const { counterexample } = await search(target, { budget, simulate: runAttempt, skipsShrinking: true })
   return counterexample ? claim : undefined
 }

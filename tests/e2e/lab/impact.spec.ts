@@ -74,7 +74,7 @@ test('a dead cluster is explained, and its repair is an edit at the playhead tha
 
 test('turning off the safeguard that saved a run leads to the violation, which takes precedence', async ({ page }) => {
   const lab = await visit(page, BROKER_OUTAGE)
-  await lab.card.getByRole('button', { name: /^Turn off/ }).click()
+  await lab.card.getByRole('button', { name: 'Try without this safeguard' }).click()
   await expect(lab.panel.getByRole('checkbox', { name: /acknowledgement/ })).not.toBeChecked()
   await expect(lab.claimsChip).toHaveAccessibleName('1 claim violated')
   await expect(lab.card).toContainText('1 claim violated')
