@@ -31,7 +31,11 @@ export function findCauses(comparer: Comparer, run: Run, difference: Difference)
 }
 
 /** Of two faults that each suffice, the one that is still active is named, or else the earlier one. */
-function findNeededFaults({ compare, pattern, topology }: Comparer, run: Run, difference: Difference): readonly Intervention[] {
+function findNeededFaults(
+  { compare, pattern, topology }: Comparer,
+  run: Run,
+  difference: Difference,
+): readonly Intervention[] {
   const { faults, worst, work, runs, eventCount } = difference
   if (faults.length === 1 || !worst || !isWorse(worst.kind, 'unnoticed')) return faults
   if (faults.length > FAULTS_MAX || faults.length * eventCount > EVENTS_MAX) return []

@@ -139,5 +139,8 @@ test('a learner’s program gets the facts, without the reasons of the built-in 
   const at = await watchFile({ pattern: 'circuit-breaker', exercise: 'circuit-breaker', program }, [
     'crash service at 2s',
   ])
-  expect(at()).toMatchObject({ kind: 'down', why: expect.stringMatching(/is down, so \d+ network messages were lost\.$/) })
+  expect(at()).toMatchObject({
+    kind: 'down',
+    why: expect.stringMatching(/is down, so \d+ network messages were lost\.$/),
+  })
 })

@@ -33,7 +33,9 @@ test('a cluster without a majority needs one restart, after which requests succe
   expect(last?.t).toBeGreaterThan(9000 * US_PER_MS)
 })
 
-test('a repair ends two faults if one is not enough, and leaves alone a fault that does not matter', { tags: 'long' }, async () => {
+test('a repair ends two faults if one is not enough, and leaves alone a fault that does not matter', {
+  tags: 'long',
+}, async () => {
   const two = await stepAfter('consensus', crashes('s1', 's2', 's3', 's4'), 4000)
   expect(two.step?.label.en).toBe('Restart s1 and s2')
   const one = await stepAfter('transactional-outbox', ['slow service x2 from 1s', 'pause broker from 2s'], 6000)

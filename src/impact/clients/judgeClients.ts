@@ -35,7 +35,8 @@ export function judgeClients(evidence: ClientEvidence): ClientImpact {
   const sinceFault = (all: readonly Request[]) => all.filter((request) => endOfRequest(request) >= since)
   const requests = sortRequests(sinceFault(evidence.requests), evidence.unsent, t, patience)
   const control = sortRequests(sinceFault(evidence.control), [], t, patience)
-  if (requests.succeeded.length + badRequestsOf(requests).length === 0) return { finding: null, requests, resumedAt: null }
+  if (requests.succeeded.length + badRequestsOf(requests).length === 0)
+    return { finding: null, requests, resumedAt: null }
   const { finding: outage, resumedAt } = judgeOutages(requests, evidence)
   const finding =
     outage ??

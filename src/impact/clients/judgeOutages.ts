@@ -93,7 +93,9 @@ function summarizeDown({ name, groups }: Grouping, evidence: ClientEvidence) {
 
 /** True if the group's latest request that has ended or is overdue did not succeed. */
 function isFailing({ evidence: { requests, unsent } }: Group, { t, patience, failAnyway }: ClientEvidence): boolean {
-  const latest = requests.findLast((request) => (request.completed || t - request.invoked > patience) && !failAnyway.has(request.client))
+  const latest = requests.findLast(
+    (request) => (request.completed || t - request.invoked > patience) && !failAnyway.has(request.client),
+  )
   return (latest !== undefined && !isSuccess(latest)) || unsent.some(({ invoked }) => invoked > (latest?.invoked ?? 0))
 }
 

@@ -95,7 +95,9 @@ const RECOVERY_SERIES = 3
 /** A single success can be luck. Requests from before the outage's end do not count, since they may time out later. */
 export function isBackAfter({ to }: Outage, { requests, unsent, patience, failAnyway }: OutageEvidence): boolean {
   if (to === null) return false
-  const latest = requests.filter((request) => request.completed && request.invoked >= to - patience && !failAnyway.has(request.client))
+  const latest = requests.filter(
+    (request) => request.completed && request.invoked >= to - patience && !failAnyway.has(request.client),
+  )
   const lastUnsent = unsent.at(-1)?.invoked ?? 0
   return latest.slice(-RECOVERY_SERIES).every(isSuccess) && lastUnsent <= (latest.at(-1)?.invoked ?? to)
 }

@@ -1,5 +1,5 @@
 // The reasons that any chain of calls shares: a single point of failure, a queue, a lost message, a timeout, or room to spare.
-import { type Cause, type Effect, isWorse } from '../../pattern-api/impact.ts'
+import type { Cause, Effect } from '../../pattern-api/impact.ts'
 import { type InterventionKind, startTime } from '../../sim/intervention.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatDuration } from '../../text/durations.ts'
@@ -16,7 +16,7 @@ import {
   sentBadRequests,
   type Timeout,
 } from './callLog.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikesOnly } from './reasons.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly, OUTAGES, strikesOnly } from './reasons.ts'
 
 interface CallChain {
   /** By default, the node `client`. */
@@ -30,11 +30,8 @@ interface CallChain {
 
 type Reason = LocalizedText | undefined
 
-/** The faults that stop a node or its messages, and those that leave it with more work than usual for its speed. */
-export const BLOCKING: readonly InterventionKind[] = ['crash', 'kill', 'pause', 'partition', 'cut']
+/** The faults that leave a node with more work than usual for its speed. */
 export const LOADING: readonly InterventionKind[] = ['slow', 'slowCall', 'traffic']
-
-export const isHurt = ({ kind }: Effect): boolean => isWorse(kind, 'unnoticed')
 
 export function causesOf({ causes }: Effect, ...kinds: readonly InterventionKind[]): Cause[] {
   return causes.filter(({ fault }) => kinds.includes(fault.kind))
@@ -50,7 +47,7 @@ export const countCalls = (count: number): LocalizedText =>
 
 /** A pattern calls this when none of its own rules applies. */
 export function explainCalls(effect: Effect<CallLog>, chain: CallChain): Reason {
-  if (!isHurt(effect)) return effect.kind === 'unnoticed' ? explainMargin(effect, chain) : undefined
+  if (isHarmless(effect)) return effect.kind === 'unnoticed' ? explainMargin(effect, chain) : undefined
   return (
     explainBurst(effect) ??
     explainCutOff(effect, chain) ??
@@ -63,8 +60,8 @@ export function explainCalls(effect: Effect<CallLog>, chain: CallChain): Reason 
 
 /** Applies if a client, or a node that every request needs, was stopped or isolated. */
 export function explainCutOff(effect: Effect, { clients = ['client'], required }: Omit<CallChain, 'timeouts'>): Reason {
-  if (!isHurt(effect)) return undefined
-  const blocking = causesOf(effect, ...BLOCKING)
+  if (isHarmless(effect)) return undefined
+  const blocking = causesOf(effect, ...OUTAGES)
   const separates = ({ fault }: Cause, client: string, node: string) =>
     !effect.momentAt(startTime(fault)).canTalk(client, node)
   const missing = required.filter((node) =>
@@ -160,7 +157,7 @@ function explainBurst(effect: Effect<CallLog>): Reason {
 }
 
 function explainLoss(effect: Effect<CallLog>): Reason {
-  const isLossy = causesOf(effect, 'drop', 'dropMessage').length > 0 && causesOf(effect, ...BLOCKING).length === 0
+  const isLossy = causesOf(effect, 'drop', 'dropMessage').length > 0 && causesOf(effect, ...OUTAGES).length === 0
   if (!isLossy || !isMost(effect, countBad(effect, 'lost'))) return undefined
   return causeAnd(effect, {
     en: 'without retries, one lost message is enough to lose a request',

@@ -1,9 +1,9 @@
 // What a missing or slow service does to the page, and a missing shop to the offer.
 import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold, incidentsOf } from '../../../pattern-parts/impact/callLog.ts'
-import { explainCalls, explainCutOff, formatMs, isHurt } from '../../../pattern-parts/impact/calls.ts'
+import { explainCalls, explainCutOff, formatMs } from '../../../pattern-parts/impact/calls.ts'
 import { explainDeadline, findPartialResponses } from '../../../pattern-parts/impact/partialResponses.ts'
-import { causeAnd, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { causeAnd, isHarmless, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { responseTimeoutMs } from '../protocol/client.ts'
@@ -44,7 +44,7 @@ function explainSources(
 ): LocalizedText | undefined {
   const { run, since, kind } = effect
   const hasExpired = incidentsOf(run, 'timeout', since).some(({ node }) => node !== 'client')
-  if (variant === 'sequential' && hasExpired && isHurt(effect) && !strikesOnly(effect, ...sources.slice(-1))) {
+  if (variant === 'sequential' && hasExpired && !isHarmless(effect) && !strikesOnly(effect, ...sources.slice(-1))) {
     const { en, fr } = formatMs(settings.deadline)
     return causeAnd(effect, {
       en: `one unanswered call holds up all the later ones, until the deadline of ${en}`,

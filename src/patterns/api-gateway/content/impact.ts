@@ -11,15 +11,22 @@ import {
   isMost,
 } from '../../../pattern-parts/impact/callLog.ts'
 import {
-  BLOCKING,
   causesOf,
   countRequests,
   explainCalls,
   explainCutOff,
   findOverload,
-  isHurt,
 } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { GatewaySettings } from '../parameters.ts'
@@ -87,9 +94,9 @@ function explainGateway(effect: GatewayEffect, { gateways, retry }: GatewaySetti
   const entry = gateways > 1 ? 'a gateway' : '@gateway'
   const passerelle = gateways > 1 ? 'une passerelle' : '@gateway'
   if (
-    isHurt(effect) &&
+    !isHarmless(effect) &&
     gateways > 1 &&
-    isOnly(effect, ...BLOCKING) &&
+    isOnly(effect, ...OUTAGES) &&
     strikesOnly(effect, ...instanceIds('gateway', gateways))
   )
     return causeBut(effect, {
@@ -99,7 +106,7 @@ function explainGateway(effect: GatewayEffect, { gateways, retry }: GatewaySetti
   // A 503 comes from a service that is full, or else from an open breaker.
   const busy = new Set(incidentsOf(run, 'busy', since).map(({ call }) => call))
   const refused = incidentsOf(run, 'unavailable', since).filter(({ call }) => !busy.has(call)).length
-  if (isHurt(effect) && refused > 0 && (isMost(effect, refused) || !strikes(effect, ...CLIENTS, 'gateway')))
+  if (!isHarmless(effect) && refused > 0 && (isMost(effect, refused) || !strikes(effect, ...CLIENTS, 'gateway')))
     return causeSo(effect, {
       en: `a circuit breaker opened, and ${entry} answered ${countRequests(refused).en} with a 503 instead of waiting`,
       fr: `un disjoncteur s’est ouvert, et ${passerelle} a répondu 503 à ${countRequests(refused).fr} au lieu d’attendre`,
@@ -110,7 +117,7 @@ function explainGateway(effect: GatewayEffect, { gateways, retry }: GatewaySetti
       en: `${entry} saved ${countRequests(saved).en} by retrying`,
       fr: `${passerelle} a sauvé ${countRequests(saved).fr} grâce à un retry`,
     })
-  if (retry && isHurt(effect) && isOnly(effect, 'drop') && isMost(effect, countBad(effect, 'lost')))
+  if (retry && !isHarmless(effect) && isOnly(effect, 'drop') && isMost(effect, countBad(effect, 'lost')))
     return causeAnd(effect, {
       en: `${entry} retries only reads, only once, and never a message lost on the client’s side`,
       fr: `${passerelle} ne réessaie que les lectures, une seule fois, et jamais un message perdu côté client`,
@@ -122,7 +129,12 @@ function explainGateway(effect: GatewayEffect, { gateways, retry }: GatewaySetti
 function explainRoutes(effect: GatewayEffect): LocalizedText | undefined {
   const struck = new Set(effect.causes.flatMap(({ nodes }) => nodes.map(baseId)))
   const isContained = [...struck].every((id) => SERVICES.includes(id)) && struck.size < SERVICES.length
-  if (!isHurt(effect) || !isContained || effect.causes.some(({ nodes }) => nodes.length === 0) || findOverload(effect))
+  if (
+    isHarmless(effect) ||
+    !isContained ||
+    effect.causes.some(({ nodes }) => nodes.length === 0) ||
+    findOverload(effect)
+  )
     return undefined
   return causeBut(effect, {
     en: 'a request needs only the service behind its own route',

@@ -1,9 +1,17 @@
 // Which clients a fault on a backend reaches, and what their screens show without a price.
 import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold, countBad, isMost } from '../../../pattern-parts/impact/callLog.ts'
-import { explainCalls, explainCutOff, isHurt } from '../../../pattern-parts/impact/calls.ts'
+import { explainCalls, explainCutOff } from '../../../pattern-parts/impact/calls.ts'
 import { findPartialResponses } from '../../../pattern-parts/impact/partialResponses.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -56,12 +64,12 @@ function explainPrice(effect: Effect<Log>, { oneRule }: BffSettings): LocalizedT
       en: 'the price is nullable, so a screen loads even if its price does not arrive',
       fr: 'le prix est nullable, si bien qu’un écran se charge même si son prix n’arrive pas',
     })
-  if (isHurt(effect) && isMost(effect, countBad(effect, 'unpriced')))
+  if (!isHarmless(effect) && isMost(effect, countBad(effect, 'unpriced')))
     return causeAnd(effect, {
       en: 'the price is not nullable, so a missing price fails the whole screen',
       fr: 'le prix n’est pas nullable, si bien que son absence fait échouer tout l’écran',
     })
-  if (oneRule || isHurt(effect) || !strikesOnly(effect, 'prices')) return undefined
+  if (oneRule || !isHarmless(effect) || !strikesOnly(effect, 'prices')) return undefined
   return causeBut(effect, {
     en: 'nothing calls it, since a backend uses its own copy of the pricing rule',
     fr: 'rien ne l’appelle, car un backend utilise sa propre copie de la règle de prix',
@@ -72,7 +80,7 @@ function explainOwnBackend(effect: Effect<Log>): LocalizedText | undefined {
   const struck = DEVICES.filter((device) => strikes(effect, backendOf(device, 'bff'), device))
   const own = struck.flatMap((device) => [device, backendOf(device, 'bff')])
   const isContained = effect.badRequests.every(({ client }) => own.includes(client))
-  if (!isHurt(effect) || struck.length === DEVICES.length || !strikesOnly(effect, ...own) || !isContained)
+  if (isHarmless(effect) || struck.length === DEVICES.length || !strikesOnly(effect, ...own) || !isContained)
     return undefined
   const { en, fr } = mentionAll(struck)
   return causeBut(effect, {
@@ -83,7 +91,7 @@ function explainOwnBackend(effect: Effect<Log>): LocalizedText | undefined {
 
 /** The backends handle any number of requests at once, so extra traffic can only wait on the mobile network. */
 function explainBandwidth(effect: Effect<Log>, { bandwidth }: BffSettings): LocalizedText | undefined {
-  if (!isHurt(effect) || !isOnly(effect, 'traffic')) return undefined
+  if (isHarmless(effect) || !isOnly(effect, 'traffic')) return undefined
   return causeSo(effect, {
     en: `responses piled up on the mobile network, which carries only ${bandwidth} kB per second`,
     fr: `les réponses se sont accumulées sur le réseau mobile, limité à ${bandwidth} ko par seconde`,

@@ -1,15 +1,8 @@
 // Whether a fault on one service stayed in its own pool, or spread to the calls for the other.
 import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold, incidentsOf, isMost } from '../../../pattern-parts/impact/callLog.ts'
-import {
-  countCalls,
-  explainCalls,
-  explainCutOff,
-  formatMs,
-  isHurt,
-  LOADING,
-} from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { countCalls, explainCalls, explainCutOff, formatMs, LOADING } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
 import { hasBulkheads, SERVICES, serviceOf } from '../protocol/app.ts'
@@ -51,7 +44,7 @@ function explainIsolation(effect: BulkheadEffect, isSplit: boolean): LocalizedTe
   const { run, control, badRequests } = effect
   const struck = SERVICES.find((service) => strikesOnly(effect, service))
   const other = SERVICES.find((service) => service !== struck)
-  if (!struck || !other || !isHurt(effect)) return undefined
+  if (!struck || !other || isHarmless(effect)) return undefined
   const spread = countRejected(run, other)
   if (!isSplit && spread > countRejected(control, other))
     return causeSo(effect, {
@@ -81,7 +74,7 @@ function explainIsolation(effect: BulkheadEffect, isSplit: boolean): LocalizedTe
 
 function explainFullPool(effect: BulkheadEffect, { callTimeout }: BulkheadSettings): LocalizedText | undefined {
   const count = countRejected(effect.run)
-  if (!isHurt(effect) || count <= countRejected(effect.control) || !isMost(effect, count)) return undefined
+  if (isHarmless(effect) || count <= countRejected(effect.control) || !isMost(effect, count)) return undefined
   const [rejected, timeout] = [countCalls(count), formatMs(callTimeout)]
   if (incidentsOf(effect.run, 'lost', effect.since).length === 0 || isOnly(effect, ...LOADING))
     return causeSo(effect, {

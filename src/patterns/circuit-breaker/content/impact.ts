@@ -1,8 +1,8 @@
 // What the breaker did about a fault: whether it opened, what it rejected, and why it is still open or closed.
 import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold, incidentsOf } from '../../../pattern-parts/impact/callLog.ts'
-import { countCalls, explainCalls, explainCutOff, formatMs, isHurt } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { countCalls, explainCalls, explainCutOff, formatMs } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import { QUEUE_PER_WORKER } from '../protocol/service.ts'
@@ -33,7 +33,7 @@ function countFallbacks({ run }: Effect<Log, BreakerTrace>, why: FallbackCause):
 
 function explainOpen(effect: Effect<Log, BreakerTrace>, settings: BreakerSettings): LocalizedText | undefined {
   const { run, since, causes, isNow } = effect
-  if (!isHurt(effect) || incidentsOf(run, 'opened', since).length === 0) return undefined
+  if (isHarmless(effect) || incidentsOf(run, 'opened', since).length === 0) return undefined
   if (isNow && run.nodes.breaker?.state === 'open' && !causes.some(({ isActive }) => isActive)) {
     const wait = formatMs(settings.waitDurationInOpenState)
     return causeAnd(effect, {
@@ -53,7 +53,7 @@ function explainOpen(effect: Effect<Log, BreakerTrace>, settings: BreakerSetting
 function explainClosed(effect: Effect<Log, BreakerTrace>, variant: string): LocalizedText | undefined {
   const { run, since, kind } = effect
   const state = run.nodes.breaker?.state
-  if (!isHurt(effect) || incidentsOf(run, 'opened', since).length > 0 || strikes(effect, 'client')) return undefined
+  if (isHarmless(effect) || incidentsOf(run, 'opened', since).length > 0 || strikes(effect, 'client')) return undefined
   const failed = countFallbacks(effect, 'timeout') + countFallbacks(effect, 'error')
   const starved = countFallbacks(effect, 'pool')
   if (starved > failed)

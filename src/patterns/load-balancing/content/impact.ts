@@ -9,15 +9,17 @@ import {
   isMost,
   sentBadRequests,
 } from '../../../pattern-parts/impact/callLog.ts'
+import { causesOf, explainCalls, explainCutOff, findOverload } from '../../../pattern-parts/impact/calls.ts'
 import {
-  BLOCKING,
-  causesOf,
-  explainCalls,
-  explainCutOff,
-  findOverload,
-  isHurt,
-} from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -71,8 +73,8 @@ export function impact(settings: LoadBalancingSettings): ImpactRules<Log, LoadBa
 
 function explainBalancer(effect: Effect<Log>): LocalizedText | undefined {
   const { run, since } = effect
-  if (!isHurt(effect)) return undefined
-  const [cause] = causesOf(effect, ...BLOCKING).filter(({ nodes }) => nodes.includes(PRIMARY))
+  if (isHarmless(effect)) return undefined
+  const [cause] = causesOf(effect, ...OUTAGES).filter(({ nodes }) => nodes.includes(PRIMARY))
   const [takeover] = cause ? incidentsOf(run, 'takeover', startTime(cause.fault)) : []
   if (cause && takeover && effect.kind !== 'down') {
     const { en, fr } = formatDuration(takeover.t - startTime(cause.fault))
@@ -102,7 +104,7 @@ function explainServers(effect: Effect<Log>, settings: LoadBalancingSettings): L
   })
   if (delays.length === 0 && isOnly(effect, 'slow') && strikesOnly(effect, ...struck) && !findOverload(effect))
     return explainShare(effect, struck)
-  if (!isHurt(effect) || !isMost(effect, lost)) return undefined
+  if (isHarmless(effect) || !isMost(effect, lost)) return undefined
   const [servers, toServers] = [mentionAll(struck), mentionAll(struck, 'à')]
   const isAlone = strikesOnly(effect, ...struck)
   const them = isAlone ? (struck.length > 1 ? 'them' : 'it') : servers.en

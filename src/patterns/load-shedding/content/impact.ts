@@ -13,10 +13,9 @@ import {
   countRequests,
   describeOverload,
   explainCalls,
-  isHurt,
   LOADING,
 } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeSo } from '../../../pattern-parts/impact/reasons.ts'
+import { causeAnd, causeSo, isHarmless } from '../../../pattern-parts/impact/reasons.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { SheddingSettings } from '../parameters.ts'
 import { serverFields } from '../protocol/server.ts'
@@ -43,7 +42,7 @@ export function impact(settings: SheddingSettings, variant: string): ImpactRules
 }
 
 function explainShedding(effect: Effect<Log>, settings: SheddingSettings, variant: string): LocalizedText | undefined {
-  if (!isHurt(effect) || causesOf(effect, ...LOADING).length === 0) return undefined
+  if (isHarmless(effect) || causesOf(effect, ...LOADING).length === 0) return undefined
   const { run, since } = effect
   if (!settings.shedding) {
     const overload = describeOverload(effect)

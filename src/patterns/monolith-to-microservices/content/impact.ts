@@ -1,8 +1,16 @@
 // How far a fault reaches in each architecture: every page, one replica's share, or only what the cache does not hold.
 import type { Effect, ImpactRules, RequestGroups } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold } from '../../../pattern-parts/impact/callLog.ts'
-import { BLOCKING, explainCalls, findOverload, isHurt } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { explainCalls, findOverload } from '../../../pattern-parts/impact/calls.ts'
+import {
+  causeAnd,
+  causeBut,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
@@ -43,7 +51,7 @@ export function impact(settings: ShopSettings, variant: string): ImpactRules<Cal
 
 function explainArchitecture(effect: ShopEffect, settings: ShopSettings, variant: string): LocalizedText | undefined {
   if (variant === 'migration') return explainMigration(effect, settings)
-  const isBlocked = isHurt(effect) && isOnly(effect, ...BLOCKING)
+  const isBlocked = !isHarmless(effect) && isOnly(effect, ...OUTAGES)
   if (isBlocked && variant === 'monolith' && strikesOnly(effect, 'shop'))
     return causeAnd(effect, {
       en: 'the whole shop runs in this one process',
@@ -55,7 +63,7 @@ function explainArchitecture(effect: ShopEffect, settings: ShopSettings, variant
       fr: 'chaque page a besoin des deux services, si bien que le découpage ne limite pas la panne',
     })
   if (
-    isHurt(effect) &&
+    !isHarmless(effect) &&
     hasReplicas(variant) &&
     strikesOnly(effect, ...ids('p', settings.copies)) &&
     !findOverload(effect)
@@ -73,16 +81,16 @@ function explainCache(effect: ShopEffect): LocalizedText | undefined {
   const arePublicPagesServed = badRequests.every(({ operation }) => userOf(operation) !== VISITOR)
   if (hits === 0 || kind === 'untouched' || !arePublicPagesServed || strikes(effect, 'cache', 'client'))
     return undefined
-  if (isOnly(effect, 'traffic') && isHurt(effect)) return undefined
+  if (isOnly(effect, 'traffic') && !isHarmless(effect)) return undefined
   const pages = counted(hits, ['# public page', '# public pages'], ['# page publique', '# pages publiques'])
   return causeBut(effect, {
-    en: `@cache has served ${pages.en} on its own${isHurt(effect) ? ', which it cannot do for signed-in users' : ''}`,
-    fr: `@cache a servi seul ${pages.fr}${isHurt(effect) ? ', ce qu’il ne peut pas faire pour un utilisateur connecté' : ''}`,
+    en: `@cache has served ${pages.en} on its own${!isHarmless(effect) ? ', which it cannot do for signed-in users' : ''}`,
+    fr: `@cache a servi seul ${pages.fr}${!isHarmless(effect) ? ', ce qu’il ne peut pas faire pour un utilisateur connecté' : ''}`,
   })
 }
 
 function explainMigration(effect: ShopEffect, { orderData }: ShopSettings): LocalizedText | undefined {
-  if (!isHurt(effect) || !isOnly(effect, ...BLOCKING)) return undefined
+  if (isHarmless(effect) || !isOnly(effect, ...OUTAGES)) return undefined
   if (orderData === 'oneOwner' && strikesOnly(effect, 'users'))
     return causeAnd(effect, {
       en: 'it owns all the orders, so even the pages of @shop need it',

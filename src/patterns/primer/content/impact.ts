@@ -8,8 +8,16 @@ import {
   incidentsOf,
   withBacklog,
 } from '../../../pattern-parts/impact/callLog.ts'
-import { BLOCKING, explainCalls, explainCutOff, formatMs, isHurt } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { explainCalls, explainCutOff, formatMs } from '../../../pattern-parts/impact/calls.ts'
+import {
+  causeAnd,
+  causeBut,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -77,13 +85,13 @@ function explainReplica(effect: Effect<Log>, readsReplica: boolean): LocalizedTe
       en: '@db confirms a sale without waiting for @replica',
       fr: '@db confirme une vente sans attendre @replica',
     })
-  if (!readsReplica || effect.kind === 'untouched' || !isOnly(effect, ...BLOCKING)) return undefined
+  if (!readsReplica || effect.kind === 'untouched' || !isOnly(effect, ...OUTAGES)) return undefined
   if (strikesOnly(effect, DATABASE))
     return causeBut(effect, {
       en: 'only purchases need it, since pages are read from @replica',
       fr: 'seuls les achats en ont besoin, car les pages sont lues sur @replica',
     })
-  if (!strikesOnly(effect, REPLICA) || !isHurt(effect)) return undefined
+  if (!strikesOnly(effect, REPLICA) || isHarmless(effect)) return undefined
   return causeAnd(effect, {
     en: 'the servers read every page from it, without falling back on @db',
     fr: 'les serveurs y lisent toutes les pages, sans se rabattre sur @db',
@@ -96,7 +104,7 @@ function explainServers(
   { detectFailures, serverTimeout }: PrimerSettings,
 ): LocalizedText | undefined {
   const struck = servers.filter((server) => strikes(effect, server))
-  if (!isHurt(effect) || struck.length === servers.length || !strikesOnly(effect, ...struck)) return undefined
+  if (isHarmless(effect) || struck.length === servers.length || !strikesOnly(effect, ...struck)) return undefined
   const { run, since } = effect
   if (!incidentsOf(run, 'timeout', since).some(({ node }) => node === BALANCER)) return undefined
   if (!detectFailures)

@@ -1,8 +1,8 @@
 // What the limiter did about a fault: the excess that it rejected or delayed, and the overload that it could not see.
 import type { Effect, ImpactRules } from '../../../pattern-api/impact.ts'
 import { type CallLog, callLogFold, type Incident, incidentsOf, isMost } from '../../../pattern-parts/impact/callLog.ts'
-import { causesOf, countRequests, describeOverload, explainCalls, isHurt } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { causesOf, countRequests, describeOverload, explainCalls } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { CLIENT_TIMEOUT_MS, type RateLimiterSettings } from '../parameters.ts'
@@ -31,12 +31,12 @@ function explainLimit(effect: Effect<Log>, { limiter, rate }: RateLimiterSetting
   const [rejected, delayed] = [incidentsOf(run, 'rejected', since).length, incidentsOf(run, 'delayed', since).length]
   const hasMoreTraffic = causesOf(effect, 'traffic').length > 0
   const isThrottled = rejected > incidentsOf(control, 'rejected', since).length && isMost(effect, rejected)
-  if (isThrottled && isHurt(effect) && hasMoreTraffic)
+  if (isThrottled && !isHarmless(effect) && hasMoreTraffic)
     return causeSo(effect, {
       en: `@limiter rejected ${countRequests(rejected).en} to keep to its limit of ${rate} per second`,
       fr: `@limiter a rejeté ${countRequests(rejected).fr} pour tenir sa limite de ${rate} par seconde`,
     })
-  if (isThrottled && isHurt(effect) && isOnly(effect, 'pause') && strikesOnly(effect, 'client', 'limiter'))
+  if (isThrottled && !isHarmless(effect) && isOnly(effect, 'pause') && strikesOnly(effect, 'client', 'limiter'))
     return causeSo(effect, {
       en: `the requests then came in a burst, and @limiter rejected ${rejected} of them`,
       fr: `les requêtes sont ensuite arrivées en rafale, et @limiter en a rejeté ${rejected}`,
@@ -51,7 +51,7 @@ function explainLimit(effect: Effect<Log>, { limiter, rate }: RateLimiterSetting
       en: 'the extra requests fit within what @limiter allows',
       fr: 'le surplus tient dans ce que @limiter autorise',
     })
-  const overload = isHurt(effect) ? describeOverload(effect) : undefined
+  const overload = !isHarmless(effect) ? describeOverload(effect) : undefined
   if (!overload || (limiter && hasMoreTraffic)) return undefined
   return limiter
     ? causeAnd(effect, {

@@ -11,15 +11,8 @@ import {
   isMost,
   sentBadRequests,
 } from '../../../pattern-parts/impact/callLog.ts'
-import {
-  causesOf,
-  countRequests,
-  explainCalls,
-  findOverload,
-  isHurt,
-  LOADING,
-} from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { causesOf, countRequests, explainCalls, findOverload, LOADING } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeBut, causeSo, isHarmless, isOnly } from '../../../pattern-parts/impact/reasons.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
@@ -80,7 +73,7 @@ function explainBacklog(effect: Effect<Log>, settings: RetrySettings): Localized
       fr: `${longest} tentatives se sont accumulées, et @service a ensuite perdu du temps sur celles déjà expirées`,
     })
   const overload = findOverload(effect)
-  if (!overload || !isHurt(effect)) return undefined
+  if (!overload || isHarmless(effect)) return undefined
   const retries = incidentsOf(run, 'retry', since).length
   if (retries === 0 || !isOnly(effect, ...LOADING)) return undefined
   return causeSo(effect, {
@@ -115,7 +108,7 @@ function explainRetries(effect: Effect<Log>, { maxAttempts, retryBudget }: Retry
       en: `${countRequests(saved).en} succeeded on a retry`,
       fr: `les retries ont sauvé ${countRequests(saved).fr}`,
     })
-  if (failed.length === 0 || !isHurt(effect)) return undefined
+  if (failed.length === 0 || isHarmless(effect)) return undefined
   const { length: exhausted } = having(
     failed,
     retries.filter(({ size }) => size === maxAttempts),

@@ -8,16 +8,17 @@ import {
   isMost,
   sentBadRequests,
 } from '../../../pattern-parts/impact/callLog.ts'
-import {
-  causesOf,
-  explainCalls,
-  explainCutOff,
-  formatMs,
-  isHurt,
-  LOADING,
-} from '../../../pattern-parts/impact/calls.ts'
+import { causesOf, explainCalls, explainCutOff, formatMs, LOADING } from '../../../pattern-parts/impact/calls.ts'
 import { explainDeadline, findPartialResponses } from '../../../pattern-parts/impact/partialResponses.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import { clientTimeoutMs } from '../../../pattern-parts/roles/partialResults.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -80,7 +81,7 @@ function explainLateParts(
       fr: `@root a redemandé ${parts.fr} à une autre feuille${isImmediate ? '' : `, après ${wait.fr} d’attente`}`,
     })
   }
-  return isAboutLeaves && isHurt(effect) ? explainWait(effect, settings, needed) : undefined
+  return isAboutLeaves && !isHarmless(effect) ? explainWait(effect, settings, needed) : undefined
 }
 
 function explainWait(effect: Effect, settings: ScatterGatherSettings, needed: number): LocalizedText | undefined {

@@ -9,15 +9,16 @@ import {
   isMost,
   sentBadRequests,
 } from '../../../pattern-parts/impact/callLog.ts'
+import { causesOf, explainCalls, explainCutOff, formatMs } from '../../../pattern-parts/impact/calls.ts'
 import {
-  BLOCKING,
-  causesOf,
-  explainCalls,
-  explainCutOff,
-  formatMs,
-  isHurt,
-} from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+  causeAnd,
+  causeBut,
+  isHarmless,
+  isOnly,
+  OUTAGES,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -69,10 +70,10 @@ function isWarmingUp({ run, t }: Effect<Log>, settings: RegistrySettings): boole
 
 function explainInstances(effect: Effect<Log>, caller: string, settings: RegistrySettings): LocalizedText | undefined {
   const { run, since, t, topology } = effect
-  const blocking = causesOf(effect, ...BLOCKING)
+  const blocking = causesOf(effect, ...OUTAGES)
   const struck = idsOf(topology.nodes, 'server').filter((id) => blocking.some(({ nodes }) => nodes.includes(id)))
   const sent = incidentsOf(run, 'sent', since).filter(({ node }) => struck.includes(node))
-  if (!isHurt(effect) || strikes(effect, caller) || !isMost(effect, having(sentBadRequests(effect), sent).length))
+  if (isHarmless(effect) || strikes(effect, caller) || !isMost(effect, having(sentBadRequests(effect), sent).length))
     return undefined
   const instances = mentionAll(struck)
   const [them, their, les] =
@@ -111,7 +112,7 @@ function explainInstances(effect: Effect<Log>, caller: string, settings: Registr
 
 function explainLookups(effect: Effect<Log>, caller: string, settings: RegistrySettings): LocalizedText | undefined {
   const { run, kind } = effect
-  if (!isHurt(effect))
+  if (isHarmless(effect))
     return settings.clientCache && strikesOnly(effect, 'registry')
       ? causeBut(effect, {
           en: `@${caller} picks instances from its cached list, so no request waits for a lookup`,

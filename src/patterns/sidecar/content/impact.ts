@@ -20,9 +20,16 @@ import {
   explainCutOff,
   explainOverload,
   formatMs,
-  isHurt,
 } from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import {
+  causeAnd,
+  causeBut,
+  causeSo,
+  isHarmless,
+  isOnly,
+  strikes,
+  strikesOnly,
+} from '../../../pattern-parts/impact/reasons.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -89,7 +96,7 @@ export function impact(settings: SidecarSettings, variant: string): ImpactRules<
 /** A slowdown strikes a whole pod, whichever of its containers the fault names. */
 function explainSlowPod(effect: Effect<Log>): LocalizedText | undefined {
   const server = ['app', 'service'].find((node) => strikes(effect, node))
-  if (!server || !isHurt(effect) || effect.isAboutWork || !isOnly(effect, 'slow')) return undefined
+  if (!server || isHarmless(effect) || effect.isAboutWork || !isOnly(effect, 'slow')) return undefined
   const isNamed = effect.causes.some(({ fault }) => 'node' in fault && fault.node === server)
   if (!isNamed)
     return causeAnd(effect, {
@@ -107,7 +114,7 @@ function explainSlowPod(effect: Effect<Log>): LocalizedText | undefined {
 
 function explainShipping(effect: Effect<Log>, { keepEveryLine, diskSize }: SidecarSettings): LocalizedText | undefined {
   const { run, isAboutWork, isNow, kind } = effect
-  if (isHurt(effect) && keepEveryLine && isMost(effect, countBad(effect, 'full')))
+  if (!isHarmless(effect) && keepEveryLine && isMost(effect, countBad(effect, 'full')))
     return causeSo(effect, {
       en: '@volume filled up, and @app rejected the orders that it could not log',
       fr: '@volume s’est rempli, et @app a rejeté les commandes qu’elle ne pouvait pas journaliser',
@@ -123,7 +130,7 @@ function explainShipping(effect: Effect<Log>, { keepEveryLine, diskSize }: Sidec
       en: `@app only writes to @volume, where lines ${isNow ? 'wait' : 'waited'} to be shipped`,
       fr: `@app ne fait qu’écrire sur @volume, où les lignes ${isNow ? 'attendent' : 'ont attendu'} leur envoi`,
     })
-  if (!isOffPath || (isHurt(effect) && !isAboutWork)) return undefined
+  if (!isOffPath || (!isHarmless(effect) && !isAboutWork)) return undefined
   return causeBut(effect, {
     en: '@app only writes to @volume, and never waits for its logs to be shipped',
     fr: '@app ne fait qu’écrire sur @volume, et n’attend jamais l’envoi de ses logs',
@@ -138,7 +145,7 @@ function explainProxy(effect: Effect<Log>, { breaker, proxyStart }: SidecarSetti
   const hasRestarted = causesOf(effect, 'crash', 'kill').some(
     ({ nodes, isActive }) => !isActive && nodes.includes('sidecar'),
   )
-  if (isHurt(effect) && hasRestarted && refusals.length > 0 && strikesOnly(effect, 'sidecar'))
+  if (!isHarmless(effect) && hasRestarted && refusals.length > 0 && strikesOnly(effect, 'sidecar'))
     return causeAnd(effect, {
       en: `all calls go through it, even during the ${formatMs(proxyStart).en} that it needs to start again`,
       fr: `tous les appels passent par lui, même pendant les ${formatMs(proxyStart).fr} de son redémarrage`,
@@ -151,7 +158,7 @@ function explainProxy(effect: Effect<Log>, { breaker, proxyStart }: SidecarSetti
     bad,
     refusals.filter(({ t }) => t > readyAt),
   )
-  if (isHurt(effect) && breaker && refused > 0 && run.nodes.sidecar?.state === 'ready')
+  if (!isHarmless(effect) && breaker && refused > 0 && run.nodes.sidecar?.state === 'ready')
     return causeSo(effect, {
       en: `the circuit breaker in @sidecar opened, and failed ${countCalls(refused).en} immediately`,
       fr: `le disjoncteur de @sidecar s’est ouvert, et a rejeté ${countCalls(refused).fr} immédiatement`,

@@ -10,15 +10,8 @@ import {
   isMost,
   sentBadRequests,
 } from '../../../pattern-parts/impact/callLog.ts'
-import {
-  countCalls,
-  explainCalls,
-  explainCutOff,
-  formatMs,
-  isHurt,
-  LOADING,
-} from '../../../pattern-parts/impact/calls.ts'
-import { causeAnd, causeSo, isOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { countCalls, explainCalls, explainCutOff, formatMs, LOADING } from '../../../pattern-parts/impact/calls.ts'
+import { causeAnd, causeSo, isHarmless, isOnly } from '../../../pattern-parts/impact/reasons.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { TimeoutSettings } from '../parameters.ts'
@@ -53,7 +46,7 @@ export function impact(settings: TimeoutSettings): ImpactRules<Log, TimeoutTrace
 }
 
 function explainWaiting(effect: Effect<Log>, settings: TimeoutSettings): LocalizedText | undefined {
-  if (!isHurt(effect)) return undefined
+  if (isHarmless(effect)) return undefined
   if (!settings.timeouts) return explainEndlessWait(effect)
   return explainCutOff(effect, { required: ['shop'] }) ?? explainAbandoned(effect, settings)
 }
