@@ -515,6 +515,22 @@ describe('a run', () => {
     )
   })
 
+  it('matches a fresh run after an edit at the very instant of a checkpoint', () => {
+    const busy = { requestRate: 200 }
+    const hashOf = (script: readonly string[]) => traceHash(simulateLines(script, busy))
+    // The second checkpoint is taken about a thousand events into the run.
+    const aroundCheckpoint = simulateLines([], busy).slice(1000, 1060)
+    expect(aroundCheckpoint).toHaveLength(60)
+    for (const t of new Set(aroundCheckpoint.map((event) => event.t))) {
+      const script = [`crash n1 at ${t}us`]
+      const simulation = createSimulation(toyRun([]), toyModel, { ...toySettings, ...busy })
+      simulation.advance(1_000_000)
+      simulation.edit(toyRun(script).interventions, 1_000_000)
+      simulation.advance(1_000_000)
+      expect(traceHash(simulation.trace), script[0]).toBe(hashOf(script))
+    }
+  })
+
   it('applies every intervention of an instant, even if advance stopped there just before an edit', () => {
     const simultaneousCrashes = ['crash n1 at 300ms', 'crash n2 at 300ms', 'crash client at 300ms']
     for (let slice = 1; slice < 8; slice++) {

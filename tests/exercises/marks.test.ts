@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import type { LoadedExercise } from '../../src/exercises/exercise.ts'
 import { loadExercise } from '../../src/exercises/registry.ts'
 import { explainGrade } from '../../src/marking/explainGrade.ts'
+import type { Check, CheckFailure } from '../../src/runs/grading/answer.ts'
 import { grade } from '../../src/runs/grading/grade.ts'
 import { describeGrade } from '../../src/runs/grading/gradeResult.ts'
 import { markChecks } from '../../src/runs/grading/mark.ts'
@@ -26,6 +27,25 @@ test('a slip is not counted again under a fault that plays no part in it', { tag
 test('a second slip, which needs that fault, costs its own points, and caps the mark since it breaks the limit', async () => {
   const program = wrongRetryAfter.replaceAll('node.elapsed', 'node.now')
   expect(await markOf(program)).toEqual({ mark: 0.6, uncappedMark: 0.8, unmet: ['retry-after', 'time-of-day'] })
+})
+
+test.each([
+  [1, true],
+  [2, false],
+])('if %i of a fault rule’s four claims fail without the fault, the rule is met: %s', async (count, isMet) => {
+  const loaded = (await loadExercise(exercise)) as LoadedExercise
+  const claims = ['rejects-without-token', 'within-limit', 'admits-with-token', 'accurate-retry-after']
+  const failures = claims.slice(0, count).map((claim) => ({ claim }) as CheckFailure)
+  const check: Check = {
+    id: 'burst',
+    title: loaded.title,
+    failure: failures[0] ?? null,
+    broken: { limit: failures },
+    excused: {},
+    confirmed: { 'time-of-day': claims.slice(count) },
+  }
+  const { requirements } = markChecks(loaded, [check])
+  expect(requirements.find(({ requirement }) => requirement.id === 'time-of-day')?.met).toBe(isMet)
 })
 
 test('an error in some runs costs a fifth of the points', async () => {

@@ -45,6 +45,17 @@ describe('a failover', () => {
     expect(successPercent(run, 7000)).toBe(100)
   })
 
+  test.each([
+    ['db-2', 'db-3'],
+    ['db-3', 'db-2'],
+  ])('promotes %s if it has more of the writes than %s', (ahead, behind) => {
+    const run = play(store({ replicas: 3, lagMs: 100 }), [
+      `drop 100% on db-1--${behind} from 2500ms`,
+      'crash db-1 at 3s',
+    ])
+    expect(run.sent('written').at(-1)?.from).toBe(ahead)
+  })
+
   test('does not happen if the primary is back in time', () => {
     const run = play(store(), ['crash db-1 at 3s', 'restart db-1 at 4s'])
     expect(run.sent('written').filter(({ from }) => from === 'db-2')).toEqual([])

@@ -40,6 +40,20 @@ test.describe('on desktop screens, in French', () => {
       }
     })
   }
+
+  test('the button that returns to a story leaves room for the pattern’s title', async ({ page }) => {
+    const { labels } = labOf(page, 'fr')
+    await page.goto('./#/consensus?story=how-raft-works&step=candidate')
+    await page.getByRole('button', { name: labels.walkthrough.takeControl }).click()
+    const resume = page.getByRole('button', { name: labels.walkthrough.resume })
+    const title = page.getByRole('heading', { level: 1 })
+    const isTitleCutOff = () => title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1)
+    for (const [width, height] of DESKTOP_SIZES) {
+      await page.setViewportSize({ width, height })
+      await expect(resume).toBeInViewport({ ratio: 0.99 })
+      await expect.poll(isTitleCutOff, `${width} × ${height}`).toBe(false)
+    }
+  })
 })
 
 test.describe('nine Raft nodes at 1280 × 720, in French', () => {
