@@ -62,7 +62,7 @@ describe('kinds', () => {
       'interrupted',
     ])
     expect(at(5900)?.why).toMatch(/^s1, s2 and s3 are down, so \d+ network messages were lost\.$/)
-    expect(at()?.what).toMatch(/but service is back although a fault goes on\.$/)
+    expect(at()?.what).toMatch(/but service is back even though a fault is still active\.$/)
   })
 
   test('one side of a partition can be served while the other is not', async () => {
@@ -111,9 +111,27 @@ test('of several faults, only the one that matters is named', async () => {
   expect(at()?.why).toMatch(/^The database is down, so/)
 })
 
-test('of two faults that each suffice, the one that goes on is named', async () => {
+test('of two faults that each suffice, the one that goes on comes first', async () => {
   const at = await watch('timeout', ['crash payment at 1s', 'restart payment at 9s', 'crash shop at 1s'])
   expect(at()?.why).toMatch(/^The shop is down/)
+})
+
+test('two faults that hide each other are both named', async () => {
+  const at = await watch('transactional-outbox', [
+    'crash db at 2s',
+    'partition service | client,db,relay,broker,consumer at 3s',
+  ])
+  expect(at()?.why).toMatch(/^The database is down and a partition isolates the service, so/)
+})
+
+test('service is not back while a fault still fails many requests', { tags: 'long' }, async () => {
+  const at = await watch('load-balancing', ['drop 20% on * from 1s', 'pause balancer from 3s to 6s'])
+  expect(at(12_000)).toMatchObject({ kind: 'some-failed', why: expect.stringContaining('drops 20% of messages') })
+})
+
+test('message loss that has dropped nothing says so', async () => {
+  const at = await watch('distributed-snapshot', ['drop 10% on * from 1s to 3s'], {}, 'naive')
+  expect(at()?.why).toBe('As it happens, the network has not dropped a single message.')
 })
 
 test('nothing suggests that all is well beside a violation', async () => {

@@ -8,7 +8,8 @@ import type { LocalizedText } from '../text/localizedText.ts'
 import { resolveMentions } from '../text/mentions.ts'
 import { NNBSP } from '../text/punctuation.ts'
 import { toSentence } from '../text/sentences.ts'
-import { describeCauses, describeDamage, findCauses } from './causes.ts'
+import { findCauses } from './causes.ts'
+import { describeCauses, describeDamage, describeMiss } from './causeTexts.ts'
 import { badRequestsOf } from './clients/requests.ts'
 import type { Comparer, Difference } from './comparer.ts'
 import { endOf } from './faults.ts'
@@ -58,7 +59,11 @@ const NO_REQUEST = {
 }
 const NOTHING_TOUCHED = {
   en: 'no message or request has been affected, so nothing has been tested',
-  fr: `aucun message ni aucune requête n’a été touché${NNBSP}: rien n’a donc été mis à l’épreuve`,
+  fr: 'tout se passe comme sans panne, donc rien n’a été mis à l’épreuve',
+}
+const NOTHING_DROPPED = {
+  en: 'As it happens, the network has not dropped a single message.',
+  fr: 'Par hasard, le réseau n’a perdu aucun message.',
 }
 
 /** What happened, as a clause. */
@@ -93,6 +98,8 @@ function explain(comparer: Comparer, run: Run, difference: Difference, kind: Imp
   const { runs, clients, work, worst, damage, newlyViolated } = difference
   // The violation has an explanation of its own, and the pattern's reason would be why the system survived.
   if (!isWorse(kind, 'unnoticed') && newlyViolated.length > 0) return null
+  if (!isWorse(kind, 'unnoticed') && difference.faults.every((fault) => fault.kind === 'drop') && !damage.lost.loss)
+    return NOTHING_DROPPED
   const causes = findCauses(comparer, run, difference)
   const cause = describeCauses(causes, comparer)
   const at = isWorse(kind, 'unnoticed') ? (worst?.at ?? runs.t) : duringLatestFault(comparer, run, difference)
@@ -107,7 +114,11 @@ function explain(comparer: Comparer, run: Run, difference: Difference, kind: Imp
     cause,
   }
   const reason = comparer.rules.why?.(effect)
-  if (reason || kind === 'untouched' || !cause) return reason ?? null
+  if (reason || !cause) return reason ?? null
+  if (kind === 'untouched') {
+    const miss = describeMiss(causes)
+    return miss && toSentence(join(cause, BUT, miss))
+  }
   const facts = describeDamage(causes, damage)
   if (facts) return toSentence(join(cause, SO, facts))
   if (kind !== 'unnoticed') return toSentence(cause)

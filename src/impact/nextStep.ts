@@ -5,10 +5,11 @@ import { renameNodes } from '../sim/interventions/renameNodes.ts'
 import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
-import { capitalize, uncapitalize, withDe } from '../text/grammar.ts'
+import { capitalize, joinWithAnd, uncapitalize, withDe } from '../text/grammar.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { mention, mentionAll, resolveMentions } from '../text/mentions.ts'
-import { inBoth, joinPhrases } from '../text/sentences.ts'
+import { NNBSP } from '../text/punctuation.ts'
+import { joinPhrases } from '../text/sentences.ts'
 import type { Comparer } from './comparer.ts'
 import { faultsUntil } from './faults.ts'
 import { findRepair, type Repair } from './repair.ts'
@@ -55,7 +56,7 @@ export async function findSafetyStep({ pattern }: Comparer, run: Run): Promise<N
   const safeguard = findSafeguard(run, pattern)
   if (safeguard) {
     const { claim, at } = safeguard
-    const texts = describeSafeguard(safeguard, faultsUntil(run, pattern, at).length)
+    const texts = describeSafeguard(safeguard, faultsUntil(run, pattern, run.until).length)
     return { kind: 'safeguard', run: safeguard.run, claim: claim.id, at, ...texts }
   }
   const claim = await findLuck(run, pattern)
@@ -67,16 +68,20 @@ function describeRepair({ faults, wasDown }: Repair, topology: Topology): StepTe
   const nodes = mentionAll(crashed)
   const others = faults.filter(({ kind }) => kind !== 'crash' && kind !== 'kill')
   const restart = crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` }
-  const action = resolveMentions(joinPhrases([restart, ...others.map(describeEnding)]), topology)
+  const actions = [restart, ...others.map(describeEnding)].flatMap((action) =>
+    action ? resolveMentions(action, topology) : [],
+  )
+  const { en, fr } = joinPhrases(actions)
   const result = wasDown
-    ? { en: 'the system recovers', fr: 'le service reprenne' }
+    ? { en: 'the system recovers', fr: 'le système reparte' }
     : { en: 'the system catches up', fr: 'le retard se résorbe' }
+  const frenchActions = joinWithAnd(
+    actions.map((action) => withDe(action.fr)),
+    'fr',
+  )
   return {
-    label: inBoth((lang) => capitalize(action[lang])),
-    says: {
-      en: `If you ${action.en}, ${result.en}.`,
-      fr: `Il suffit ${withDe(action.fr)} pour que ${result.fr}.`,
-    },
+    label: { en: capitalize(en), fr: capitalize(fr) },
+    says: { en: `If you ${en}, ${result.en}.`, fr: `Il suffit ${frenchActions} pour que ${result.fr}.` },
   }
 }
 
@@ -96,7 +101,7 @@ function describeSafeguard({ parameter, value, claim }: Safeguard, faultCount: n
     label: { en: 'Try without this safeguard', fr: 'Essayer sans cette protection' },
     says: {
       en: `If you ${uncapitalize(change.en)}, ${en} the claim ${title.en}.`,
-      fr: `Il suffit ${withDe(uncapitalize(change.fr))} pour que ${fr} la propriété ${title.fr}.`,
+      fr: `Essayez ${withDe(uncapitalize(change.fr))}${NNBSP}: ${fr} alors la propriété ${title.fr}.`,
     },
   }
 }
@@ -107,7 +112,7 @@ function describeLuck(claimTitle: LocalizedText): StepTexts {
     label: { en: 'Search for a violation', fr: 'Chercher une violation' },
     says: {
       en: `These settings do not guarantee the claim ${en}, and the search finds a run that violates it.`,
-      fr: `Ces réglages ne garantissent pas la propriété ${fr}, et la recherche trouve une exécution qui la viole.`,
+      fr: `Ces réglages ne garantissent pas la propriété ${fr}, et la recherche de pannes trouve une exécution qui la viole.`,
     },
   }
 }

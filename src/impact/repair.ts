@@ -1,5 +1,5 @@
 // Finds the smallest repair that brings a system back, by simulating each one. Times are in µs.
-import type { ImpactKind } from '../pattern-api/impact.ts'
+import { type ImpactKind, isOngoingKind } from '../pattern-api/impact.ts'
 import { UNTIL_MAX_US } from '../runs/checkRun.ts'
 import { withValidInterventions } from '../runs/validInterventions.ts'
 import type { Intervention } from '../sim/intervention.ts'
@@ -18,8 +18,6 @@ export interface Repair {
   readonly run: Run
 }
 
-/** The kinds that describe the present, and so can be repaired. */
-const ONGOING: readonly ImpactKind[] = ['behind', 'partly-down', 'down']
 /** How long a repair may take to work, as a share of the pattern's default run. */
 const HORIZON_SHARE = 0.5
 /** The instants at which the repaired run is looked at, evenly spaced up to that horizon. */
@@ -61,7 +59,7 @@ export function findRepair(comparer: Comparer, run: Run, difference: Difference)
 }
 
 function troublesOf({ clients, work }: Difference): ImpactKind[] {
-  return [clients.finding, work].flatMap((finding) => (finding && ONGOING.includes(finding.kind) ? [finding.kind] : []))
+  return [clients.finding, work].flatMap((finding) => (finding && isOngoingKind(finding.kind) ? [finding.kind] : []))
 }
 
 const isRepairable = (fault: Intervention) => 'from' in fault || ['crash', 'kill', 'partition'].includes(fault.kind)

@@ -25,6 +25,9 @@ export type ImpactKind = (typeof IMPACT_KINDS)[number]
 
 export const isWorse = (a: ImpactKind, b: ImpactKind): boolean => IMPACT_KINDS.indexOf(a) > IMPACT_KINDS.indexOf(b)
 
+/** True for the kinds that describe the present, and so can be repaired. */
+export const isOngoingKind = (kind: ImpactKind): boolean => ['behind', 'partly-down', 'down'].includes(kind)
+
 /** One of the two runs, up to the instant that is being described. */
 export interface ObservedRun<State = unknown, T extends TraceTypes = TraceTypes> {
   readonly nodes: Readonly<Record<string, NodeSnapshot>>
@@ -67,7 +70,7 @@ export interface Finding {
   readonly at?: number
 }
 
-/** A fault without which the impact would be milder. If the impact is `unnoticed`, every fault so far is listed. */
+/** A fault that accounts for much of the impact. If the impact is `unnoticed`, every fault so far is listed. */
 export interface Cause {
   readonly fault: Intervention
   /** The nodes that it strikes: its target, the named ends of its link, or the smallest side of its partition. */

@@ -60,7 +60,7 @@ const CASES: readonly [subject: string, script: string, kind: ImpactKind, says: 
   ],
   ['leader-follower async', 'crash leader at 3s; crash f1 at 3s', 'partly-down', 'a failover needs 2'],
   ['leader-follower async', 'cut leader--f1 from 3s', 'some-failed', 'could not forward its reads'],
-  ['chain-replication tail', 'crash s2 at 4s', 'partly-down', 'did not resend', { parameters: { resend: false } }],
+  ['chain-replication tail', 'crash s2 at 4s', 'partly-down', 'were not resent', { parameters: { resend: false } }],
   ['chain-replication tail', 'cut s1--s2 from 4s', 'partly-down', 'still receives every heartbeat'],
   ['chain-replication tail', 'pause s3 from 4s to 9s', 'some-failed', 'although there was no crash'],
   ['multi-leader allToAll', 'cut lyon--oslo from 3s to 7s', 'slower', 'anti-entropy to close the gap'],

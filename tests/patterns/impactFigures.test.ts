@@ -61,13 +61,13 @@ function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t:
     )
   const median = (sorted: number[]) => sorted[Math.ceil(sorted.length / 2) - 1]
   const durations = (...values: (number | undefined)[]) => values.map((us) => formatDuration(us ?? Number.NaN).en)
-  const successes = [0, ...all.ended.filter(({ isOk }) => isOk).map((request) => request.t)]
+  const successes = [since, ...ended.filter(({ isOk }) => isOk).map((request) => request.t)]
   const gaps = durations(...successes.slice(1).map((time, index) => time - (successes[index] as number)))
   const D = '([\\d.]+ m?s)'
   const checks: [string, (found: string[]) => unknown[]][] = [
     ['(\\d+) of (\\d+) requests ha(?:s|ve) failed', () => [failed, ended.length]],
     ['all (\\d+) requests since', () => [failed === 0 && ended.length]],
-    ['and (\\d+) requests? failed, but service is back', () => [failed]],
+    ['and (\\d+) requests? failed in all(?: \\(.+\\))?, but service is back', () => [failed]],
     [`no request has succeeded for ${D}`, () => durations(t - (successes.at(-1) as number))],
     [`no request succeeded for ${D}`, ([gap]) => gaps.filter((other) => other === gap).slice(0, 1)],
     [`median latency is ${D} instead of ${D}`, () => durations(median(latencies(ended)), median(usual()))],

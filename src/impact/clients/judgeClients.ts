@@ -22,6 +22,8 @@ export interface ClientImpact {
   readonly finding: ClientFinding | null
   /** The requests since the first fault. */
   readonly requests: SortedRequests
+  /** How many more of them went bad than in the control run. */
+  readonly extraBadCount: number
   /** The first success after the latest outage of the whole service. */
   readonly resumedAt: number | null
 }
@@ -36,14 +38,14 @@ export function judgeClients(evidence: ClientEvidence): ClientImpact {
   const requests = sortRequests(sinceFault(evidence.requests), evidence.unsent, t, patience)
   const control = sortRequests(sinceFault(evidence.control), [], t, patience)
   if (requests.succeeded.length + badRequestsOf(requests).length === 0)
-    return { finding: null, requests, resumedAt: null }
-  const { finding: outage, resumedAt } = judgeOutages(requests, evidence)
+    return { finding: null, requests, extraBadCount: 0, resumedAt: null }
+  const { finding: outage, resumedAt } = judgeOutages(requests, control, evidence)
   const finding =
     outage ??
     findFailures(requests, control, evidence) ??
     findSlowdown(requests, control, evidence) ??
     describeNormalService(requests, control, evidence)
-  return { finding, requests, resumedAt }
+  return { finding, requests, extraBadCount: badRequestsOf(requests).length - control.failed.length, resumedAt }
 }
 
 function findFailures(

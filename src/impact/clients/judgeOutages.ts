@@ -4,7 +4,15 @@ import { US_PER_S } from '../../sim/time.ts'
 import type { ClientEvidence, ClientFinding } from './evidence.ts'
 import { REQUEST } from './groups.ts'
 import { findOutages, isBackAfter, type Outage, type OutageEvidence } from './outages.ts'
-import { isSuccess, longest, middleOf, type Request, type SortedRequests, sortRequests } from './requests.ts'
+import {
+  endOfRequest,
+  isSuccess,
+  longest,
+  middleOf,
+  type Request,
+  type SortedRequests,
+  sortRequests,
+} from './requests.ts'
 import * as texts from './texts.ts'
 
 /** The fewest bad requests that make an outage of the whole service, and of one group of requests. */
@@ -19,10 +27,14 @@ interface OutageJudgement {
   readonly resumedAt: number | null
 }
 
-export function judgeOutages(requests: SortedRequests, evidence: ClientEvidence): OutageJudgement {
+export function judgeOutages(
+  requests: SortedRequests,
+  control: SortedRequests,
+  evidence: ClientEvidence,
+): OutageJudgement {
   const groupings = groupOutages(evidence)
   return {
-    finding: findDown(groupings, evidence) ?? findInterruption(groupings, requests, evidence),
+    finding: findDown(groupings, evidence) ?? findInterruption(groupings, requests, control, evidence),
     resumedAt: groupings[0]?.groups[0]?.outages.at(-1)?.to ?? null,
   }
 }
@@ -62,32 +74,34 @@ function findDown(groupings: readonly Grouping[], evidence: ClientEvidence): Cli
     // While nothing succeeds, the service is only partly down if some group is merely between two requests.
     .filter(({ served }) => !whole?.bad.length || served.some((group) => !isFailing(group, evidence)))
     .sort((a, b) => b.bad.length - a.bad.length)
-  if (part)
-    return { kind: 'partly-down', what: part.what, detail: texts.withOthersServed(part.what), size: part.bad.length }
-  if (!whole?.bad.length) return undefined
-  const { what, bad } = whole
-  const notSent = new Set(evidence.unsent)
-  const sent = bad.filter((request) => !notSent.has(request))
-  const unsent = bad.filter((request) => notSent.has(request))
-  return {
-    kind: 'down',
-    what,
-    detail: texts.withCounts(what, sortRequests(sent, unsent, evidence.t, 0)),
-    size: bad.length,
+  if (part) {
+    const { what, bad, start } = part
+    return { kind: 'partly-down', what, detail: texts.withOthersServed(what), size: bad.length, outageStart: start }
   }
+  if (!whole?.bad.length) return undefined
+  const { what, bad, start } = whole
+  const during = evidence.requests.filter((request) => endOfRequest(request) > start || request.invoked >= start)
+  const unsent = evidence.unsent.filter(({ invoked }) => invoked >= start)
+  const detail = texts.withCounts(what, sortRequests(during, unsent, evidence.t, -1))
+  return { kind: 'down', what, detail, size: bad.length, outageStart: start }
 }
 
 /** `bad` has the requests of the groups that are down, and `served` the groups that have had a success meanwhile. */
 function summarizeDown({ name, groups }: Grouping, evidence: ClientEvidence) {
-  const down = groups.flatMap(({ key, outages }) =>
-    outages.filter((outage) => goesOn(outage, evidence)).map((outage) => ({ key, ...outage })),
-  )
-  const lastSuccess = longest(down.map(({ from }) => from))
-  const noticedAt = longest(down.map((outage) => outage.noticedAt))
+  const ongoing = (group: Group) => group.outages.filter((outage) => goesOn(outage, evidence))
+  const outages = groups.flatMap(ongoing)
+  const start = longest(outages.map(({ from }) => from))
+  const noticedAt = longest(outages.map((outage) => outage.noticedAt))
+  const successesOf = (group: Group) => group.evidence.requests.filter(isSuccess)
+  // A group with few requests is not enough to prove an outage, but it is named along with one that does.
+  const isDown = (group: Group) =>
+    ongoing(group).length > 0 ||
+    (isFailing(group, evidence) && successesOf(group).every((request) => endOfRequest(request) <= start))
   return {
-    what: texts.down(name(down.map(({ key }) => key)), lastSuccess > 0 ? evidence.t - lastSuccess : null),
-    bad: down.flatMap(({ requests }) => requests),
-    served: groups.filter((group) => group.evidence.requests.some((one) => isSuccess(one) && one.invoked >= noticedAt)),
+    start,
+    what: texts.down(name(groups.filter(isDown).map(({ key }) => key)), evidence.t - start),
+    bad: outages.flatMap(({ requests }) => requests),
+    served: groups.filter((group) => successesOf(group).some(({ invoked }) => invoked >= noticedAt)),
   }
 }
 
@@ -109,6 +123,7 @@ function goesOn({ to, requests }: Outage, { faultsEndAt, t }: ClientEvidence): b
 function findInterruption(
   groupings: readonly Grouping[],
   requests: SortedRequests,
+  control: SortedRequests,
   evidence: ClientEvidence,
 ): ClientFinding | undefined {
   const isFaultActive = evidence.faultsEndAt > evidence.t
@@ -122,6 +137,6 @@ function findInterruption(
   const { name, group, outage } = found
   const duration = (outage.to ?? 0) - outage.from
   const what = texts.interrupted(name([group.key]), duration)
-  const detail = texts.withRecovery(what, requests, isFaultActive)
+  const detail = texts.withRecovery(what, requests, control, isFaultActive)
   return { kind: 'interrupted', what, detail, size: duration, at: middleOf(outage.requests) }
 }

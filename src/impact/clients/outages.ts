@@ -4,7 +4,7 @@ import { US_PER_S } from '../../sim/time.ts'
 import { endOfRequest, isSuccess, type Request } from './requests.ts'
 
 export interface Outage {
-  /** The last success before it, or the start of the run. */
+  /** The last success before it, or the start of the first fault if that is later. */
   readonly from: number
   /** The first success after it, or null if it goes on. */
   readonly to: number | null
@@ -32,7 +32,7 @@ const DURATION_MIN = US_PER_S
 /** A series of bad requests is an outage if chance alone would produce it in fewer than this share of runs. */
 const CHANCE_MAX = 0.05
 /** So many bad requests in a row are an outage, however often requests fail. */
-const SERIES_MAX = 12
+const SERIES_MAX = 20
 
 /** `seriesMin` is the fewest bad requests that make an outage. */
 export function findOutages(evidence: OutageEvidence, seriesMin: number): Outage[] {
@@ -47,7 +47,7 @@ export function findOutages(evidence: OutageEvidence, seriesMin: number): Outage
   for (let odds = Math.max(1, successCount); odds >= CHANCE_MAX && needed < SERIES_MAX; odds *= chance) needed += 1
   needed = Math.max(needed, seriesMin)
   return gaps.filter(({ from, to, requests: bad }) => {
-    const expected = countUntil(controlSuccesses, to ?? t) - countUntil(controlSuccesses, Math.max(from, since))
+    const expected = countUntil(controlSuccesses, to ?? t) - countUntil(controlSuccesses, from)
     return (to ?? t) - from >= DURATION_MIN && bad.length >= needed && expected >= needed
   })
 }
@@ -69,7 +69,7 @@ function findGaps({ requests, unsent, since, t, patience }: OutageEvidence, succ
   for (const { request, at } of bad) {
     const next = countUntil(successes, at)
     const gap = gaps.get(next) ?? {
-      from: successes[next - 1] ?? 0,
+      from: Math.max(since, successes[next - 1] ?? 0),
       to: successes[next] ?? null,
       noticedAt: at,
       requests: [],
@@ -91,6 +91,8 @@ const countUntil = (times: readonly number[], t: number) =>
 
 /** How many of the latest requests must have succeeded for the service to count as back. */
 const RECOVERY_SERIES = 3
+/** Nor is it back if more than this share of a longer series has failed. */
+const RELAPSE = { series: 30, share: 0.15 }
 
 /** A single success can be luck. Requests from before the outage's end do not count, since they may time out later. */
 export function isBackAfter({ to }: Outage, { requests, unsent, patience, failAnyway }: OutageEvidence): boolean {
@@ -99,5 +101,8 @@ export function isBackAfter({ to }: Outage, { requests, unsent, patience, failAn
     (request) => request.completed && request.invoked >= to - patience && !failAnyway.has(request.client),
   )
   const lastUnsent = unsent.at(-1)?.invoked ?? 0
+  const series = latest.filter(({ invoked }) => invoked >= to).slice(-RELAPSE.series)
+  const failures = series.filter((request) => !isSuccess(request)).length
+  if (failures >= RECOVERY_SERIES && failures > series.length * RELAPSE.share) return false
   return latest.slice(-RECOVERY_SERIES).every(isSuccess) && lastUnsent <= (latest.at(-1)?.invoked ?? to)
 }

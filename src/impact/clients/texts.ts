@@ -45,9 +45,10 @@ export function unnoticed(requests: SortedRequests, control: SortedRequests, fau
     return { en: `${en}, which is no worse than usual`, fr: `${fr}, ce qui n’est pas pire que d’habitude` }
   }
   const { en, fr } = sinceFault(faultCount)
+  const all = requests.succeeded.length === 2 ? 'both' : 'all #'
   return counted(
     requests.succeeded.length,
-    [`the only request ${en} has succeeded`, `all # requests ${en} have succeeded`],
+    [`the only request ${en} has succeeded`, `${all} requests ${en} have succeeded`],
     [`la seule requête traitée ${fr} a abouti`, `les # requêtes traitées ${fr} ont abouti`],
   )
 }
@@ -74,9 +75,7 @@ export function someFailed(requests: SortedRequests, control: SortedRequests, fa
   return joinPhrases([unanswered, unsent.length > 0 && neverSent(unsent.length)])
 }
 
-/** `duration` is null if there has been no success at all. */
-export function down(noun: LocalizedText, duration: number | null): LocalizedText {
-  if (duration === null) return { en: `no ${noun.en} has succeeded yet`, fr: `aucune ${noun.fr} n’a encore abouti` }
+export function down(noun: LocalizedText, duration: number): LocalizedText {
   const { en, fr } = formatDuration(duration)
   return { en: `no ${noun.en} has succeeded for ${en}`, fr: `aucune ${noun.fr} n’a abouti depuis ${fr}` }
 }
@@ -91,7 +90,7 @@ export function withCounts(what: LocalizedText, { failed, waiting, unsent }: Sor
 }
 
 export function withOthersServed({ en, fr }: LocalizedText): LocalizedText {
-  return { en: `${en}, but other requests still succeed`, fr: `${fr}, mais d’autres requêtes aboutissent encore` }
+  return { en: `${en}, but other requests still succeed`, fr: `${fr}, mais d’autres requêtes aboutissent` }
 }
 
 export function interrupted(noun: LocalizedText, duration: number): LocalizedText {
@@ -99,20 +98,22 @@ export function interrupted(noun: LocalizedText, duration: number): LocalizedTex
   return { en: `no ${noun.en} succeeded for ${en}`, fr: `aucune ${noun.fr} n’a abouti pendant ${fr}` }
 }
 
-export function withRecovery(what: LocalizedText, { failed }: SortedRequests, isFaultActive: boolean): LocalizedText {
-  const { en, fr } = joinPhrases([
-    what,
-    failed.length > 0 &&
-      counted(
-        failed.length,
-        ['# request failed', '# requests failed'],
-        ['# requête a échoué', '# requêtes ont échoué'],
-      ),
-  ])
+export function withRecovery(
+  what: LocalizedText,
+  { failed }: SortedRequests,
+  control: SortedRequests,
+  isFaultActive: boolean,
+): LocalizedText {
+  const failures = counted(
+    failed.length,
+    ['# request failed in all', '# requests failed in all'],
+    ['# requête a échoué en tout', '# requêtes ont échoué en tout'],
+  )
+  const { en, fr } = joinPhrases([what, failed.length > 0 && against(failures, control)])
   return isFaultActive
     ? {
-        en: `${en}, but service is back although a fault goes on`,
-        fr: `${fr}, mais le service a repris alors qu’une panne dure encore`,
+        en: `${en}, but service is back even though a fault is still active`,
+        fr: `${fr}, mais le service a repris bien qu’une panne soit toujours en cours`,
       }
     : { en: `${en}, but service is back`, fr: `${fr}, mais le service a repris` }
 }

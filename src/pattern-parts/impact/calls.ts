@@ -179,14 +179,14 @@ function explainTimeouts(effect: Effect<CallLog>): Reason {
     // An outage is reported with its own counts.
     if (effect.kind === 'down')
       return causeSo(effect, {
-        en: `requests run into the timeout of ${en}`,
+        en: `requests time out after ${en}`,
         fr: `les requêtes dépassent le timeout de ${fr}`,
       })
     return causeSo(
       effect,
       counted(
         count,
-        [`# request ran into the timeout of ${en}`, `# requests ran into the timeout of ${en}`],
+        [`# request timed out after ${en}`, `# requests timed out after ${en}`],
         [`# requête a dépassé le timeout de ${fr}`, `# requêtes ont dépassé le timeout de ${fr}`],
       ),
     )

@@ -58,7 +58,7 @@ function describeRemaining({ moment, isNow }: Situation, { nodes, noun }: Quorum
   const isCutOff = count < nodes.filter((node) => moment.statusOf(node) === 'up').length
   const state = isCutOff
     ? { en: 'reachable', fr: count > 1 ? 'joignables' : 'joignable' }
-    : { en: 'running', fr: 'en marche' }
+    : { en: 'running', fr: 'en service' }
   const [are, sont] =
     count > 1 ? [isNow ? 'are' : 'were', isNow ? 'sont' : 'étaient'] : [isNow ? 'is' : 'was', isNow ? 'est' : 'était']
   if (count === 0)

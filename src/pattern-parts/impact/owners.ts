@@ -22,6 +22,8 @@ export function explainSinglePath(effect: Effect, client: string, node: string):
   if (isHarmless(effect) || moment.statusOf(client) !== 'up') return undefined
   const isSlow = isOnly(effect, 'slow') && strikesOnly(effect, node)
   if (!isSlow && moment.canTalk(client, node)) return undefined
+  if (strikesOnly(effect, node) && isOnly(effect, 'crash', 'pause', 'slow', 'partition'))
+    return causeAnd(effect, { en: 'every request has to go through it', fr: 'toutes les requêtes doivent y passer' })
   return causeAnd(effect, {
     en: `every request has to go through @${node}`,
     fr: `toutes les requêtes doivent passer par @${node}`,

@@ -6,7 +6,7 @@ import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mentionAll } from '../../text/mentions.ts'
-import { counted } from '../../text/sentences.ts'
+import { counted, joinPhrases } from '../../text/sentences.ts'
 import { ownValue, withKey, withoutKey } from '../node/records.ts'
 import { lateAfter } from './backlog.ts'
 import { causeAnd, causeBut, causeSo, isHarmless, isOnly } from './reasons.ts'
@@ -139,10 +139,13 @@ export function findStaleCopies(runs: CopyPair, { en, fr } = WRITE, stale = stal
       nodes.length > NAMES_MAX
         ? { en: `${nodes.length} replicas`, fr: `à ${nodes.length} réplicas` }
         : mentionAll(nodes, 'à')
-    const what = {
-      en: `${names.en} ${nodes.length > 1 ? 'are each' : 'is'} missing ${upTo}${writes.en}`,
-      fr: `il manque ${jusqua}${writes.fr} ${names.fr}`,
-    }
+    const isUneven = upTo !== '' && nodes.length <= NAMES_MAX
+    const what = isUneven
+      ? describeEach(stale, { en, fr })
+      : {
+          en: `${names.en} ${nodes.length > 1 ? 'are each' : 'is'} missing ${upTo}${writes.en}`,
+          fr: `il manque ${jusqua}${writes.fr} ${names.fr}`,
+        }
     return { kind: 'behind', what, size: counts.reduce((a, b) => a + b) }
   }
   const { slowest } = runs.run.state
@@ -151,9 +154,22 @@ export function findStaleCopies(runs: CopyPair, { en, fr } = WRITE, stale = stal
   const lag = formatDuration(duration)
   const what = {
     en: `@${node} fell ${lag.en} behind before catching up`,
-    fr: `@${node} a pris ${lag.fr} de retard avant de le rattraper`,
+    fr: `@${node} a pris ${lag.fr} de retard, puis l’a rattrapé`,
   }
   return { kind: 'slower', what, size: duration, at: began + duration / 2 }
+}
+
+/** "@a is missing 6 writes, @b is missing 5 and @c is missing 12". */
+function describeEach([first, ...others]: ReturnType<typeof staleReplicas>, { en, fr }: LocalizedText): LocalizedText {
+  const { node = '', count = 0 } = first ?? {}
+  const writes = counted(count, [`# ${en}`, `# ${en}s`], [`# ${fr}`, `# ${fr}s`])
+  return joinPhrases([
+    { en: `@${node} is missing ${writes.en}`, fr: `il manque ${writes.fr} à @${node}` },
+    ...others.map((other) => ({
+      en: `@${other.node} is missing ${other.count}`,
+      fr: `${other.count} à @${other.node}`,
+    })),
+  ])
 }
 
 /** Clauses that state the rules of a pattern's replication. */

@@ -54,7 +54,7 @@ function explainIsolation(effect: BulkheadEffect, isSplit: boolean): LocalizedTe
   const isOtherWell = !badRequests.some(({ operation }) => serviceOf(operation) === other)
   if (isSplit && countRejected(run, struck) > countRejected(control, struck))
     return causeSo(effect, {
-      en: `its calls filled its bulkhead, which rejected ${countRejected(run, struck)} more, but @${other} has its own pool`,
+      en: `its calls filled its bulkhead, which rejected ${countRejected(run, struck)} of them, but @${other} has its own pool`,
       fr: `ses appels ont rempli son bulkhead, qui en a rejeté ${countRejected(run, struck)} autres, mais @${other} a son propre pool`,
     })
   if (!isOtherWell || countRejected(run) > 0) return undefined

@@ -94,8 +94,8 @@ function explainGap(effect: Effect<ChainHistory>): LocalizedText | undefined {
       }
     if (version < (state.first[link] ?? 0) - 1)
       return {
-        en: `After the repair, @${from} did not resend the writes that @${to} lacks, and that gap blocks every later write.`,
-        fr: `Après la réparation, @${from} n’a pas renvoyé les écritures qui manquent à @${to}, et ce trou bloque toutes les suivantes.`,
+        en: `@master removed a silent server and linked @${from} to @${to}, but the writes that @${to} lacks were not resent, which blocks all later ones.`,
+        fr: `@master a retiré un serveur muet et relié @${from} à @${to}, mais les écritures qui manquent à @${to} n’ont pas été renvoyées, ce qui bloque les suivantes.`,
       }
   }
   return undefined

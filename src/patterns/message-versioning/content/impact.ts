@@ -63,6 +63,6 @@ function explainPublishing(effect: Effect): LocalizedText | undefined {
   if (!PRODUCERS.some((id) => effect.moment.statusOf(id) === 'up' && isCutOff(id) && hasFailed(id))) return undefined
   return {
     en: `orders ${tense('get', 'got')} no acknowledgement from @topic, and a producer never resends`,
-    fr: `des commandes ${tense('restent', 'sont restées')} sans acquittement de @topic, et un producteur ne renvoie jamais rien`,
+    fr: `des commandes ${tense('restent', 'sont restées')} sans acquittement de @topic, et un producteur ne réémet jamais un message`,
   }
 }

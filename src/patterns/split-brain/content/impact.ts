@@ -132,7 +132,7 @@ function explainSales(effect: SaleEffect): LocalizedText | undefined {
   const leader = leadersAt(run.state.tenures, moment.t).at(-1)
   const isFollowerOut = (server: string) =>
     !moment.canTalk('client', server) || !moment.canTalk(server, leader ?? server)
-  if (contacted.length > 0 && contacted.every(isFollowerOut))
+  if (contacted.some(isFollowerOut))
     return causeAnd(effect, {
       en: 'the client never sends an unanswered request to another server',
       fr: 'le client ne renvoie jamais à un autre serveur une requête restée sans réponse',

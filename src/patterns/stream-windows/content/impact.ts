@@ -179,7 +179,7 @@ function explainOutage(effect: Effect): LocalizedText | undefined {
   if (SOURCES.every((id) => isBlocked(effect, id, OPERATOR)))
     return {
       en: `no event ${tense('reaches', 'reached')} @op, and the sources never resend`,
-      fr: `aucun événement ${tense('n’arrive', 'n’arrivait')} à @op, et les sources ne renvoient jamais rien`,
+      fr: `aucun événement ${tense('n’arrive', 'n’arrivait')} à @op, et les sources ne réémettent jamais un événement`,
     }
   if (!isBlocked(effect, OPERATOR, SINK)) return undefined
   return {

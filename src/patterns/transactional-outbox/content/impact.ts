@@ -131,10 +131,14 @@ function explainEvents(effect: Effect<State>, setup: Setup): LocalizedText | und
 
 const publisherOf = ({ variant }: Setup) => (variant === 'dualWrite' ? 'service' : 'relay')
 
-function findWaitingPlace(effect: Effect, setup: Setup): LocalizedText | undefined {
+function findWaitingPlace(effect: Effect<State>, setup: Setup): LocalizedText | undefined {
   const cannotPublish = setup.awaitAck && isBlocked(effect, publisherOf(setup), 'broker')
+  const { backlog, orders } = effect.run.state
+  const isInBrokerToo = countIn(backlog.open) > orders.unpublished.size && isBlocked(effect, 'broker', 'consumer')
   if (setup.variant !== 'dualWrite' && (cannotPublish || isBlocked(effect, 'db', 'relay')))
-    return { en: 'the outbox', fr: 'l’outbox' }
+    return isInBrokerToo
+      ? { en: 'the outbox and in @broker', fr: 'l’outbox et dans @broker' }
+      : { en: 'the outbox', fr: 'l’outbox' }
   if (cannotPublish)
     return {
       en: 'the memory of @service, where a crash would lose them',

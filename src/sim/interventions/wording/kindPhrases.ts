@@ -129,3 +129,17 @@ export function restoreLink({ link }: { readonly link: LinkSelector }): Localize
 export function repairDisk({ node }: { readonly node: string }): LocalizedText {
   return { en: `repair the disk on ${node}`, fr: `réparer le disque de ${node}` }
 }
+
+export function partitionClause({ groups }: Extract<Intervention, { kind: 'partition' }>, tense: Tense): LocalizedText {
+  const side = smallestSide(groups)
+  const [en, fr] = [joinWithAnd(side, 'en'), joinWithAnd(side, 'fr')]
+  if (side.length === 1)
+    return {
+      en: `a partition ${tense('isolates', 'isolated')} ${en}`,
+      fr: `une partition ${tense('isole', 'isolait')} ${fr}`,
+    }
+  return {
+    en: `a partition ${tense('separates', 'separated')} ${en} from the other nodes`,
+    fr: `une partition ${tense('sépare', 'séparait')} ${fr} des autres nœuds`,
+  }
+}

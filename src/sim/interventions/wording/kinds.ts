@@ -1,7 +1,7 @@
 // The wording of each kind of intervention, one row per kind. Nodes arrive as names, or as mentions (`@n1`). French
 // avoids agreeing with a node's name, whose gender is unknown.
 import { formatDuration, formatExactDuration } from '../../../text/durations.ts'
-import { joinWithAnd, withDe } from '../../../text/grammar.ts'
+import { withDe } from '../../../text/grammar.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { NNBSP, withDecimalComma } from '../../../text/punctuation.ts'
@@ -19,11 +19,11 @@ import {
   linkSubject,
   NORMAL_TRAFFIC,
   nodeRecovers,
+  partitionClause,
   partitionSentence,
   repairDisk,
   restoreLink,
   sentenceAbout,
-  smallestSide,
   type Tense,
   trafficClause,
   trafficSentence,
@@ -116,10 +116,10 @@ export const KIND_WORDING: KindWording = {
     hasCaption: true,
     end: nodeRecovers,
     cause: ({ node, factor }, tense) => ({
-      en: `${node} ${tense('runs', 'ran')} ${factor} times slower`,
+      en: `${node} ${tense('runs', 'ran')} ${factor === 2 ? 'at half speed' : `${factor} times slower`}`,
       fr: `${node} ${tense('tourne', 'tournait')} ${withDecimalComma(factor)} fois plus lentement`,
     }),
-    repair: ({ node }) => ({ en: `end the slowdown of ${node}`, fr: `mettre fin au ralentissement de ${node}` }),
+    repair: ({ node }) => ({ en: `bring ${node} back to normal speed`, fr: `rendre sa vitesse normale à ${node}` }),
   },
   slowCall: {
     name: { en: 'slow call', fr: 'appel lent' },
@@ -147,10 +147,7 @@ export const KIND_WORDING: KindWording = {
     },
     start: partitionSentence,
     hasCaption: true,
-    cause: ({ groups }, tense) => ({
-      en: `a partition ${tense('isolates', 'isolated')} ${joinWithAnd(smallestSide(groups), 'en')}`,
-      fr: `une partition ${tense('isole', 'isolait')} ${joinWithAnd(smallestSide(groups), 'fr')}`,
-    }),
+    cause: partitionClause,
     repair: () => ({ en: 'heal the network', fr: 'rétablir le réseau' }),
   },
   heal: {
@@ -197,7 +194,7 @@ export const KIND_WORDING: KindWording = {
         en: `${tense('drops', 'dropped')} ${percent}% of messages`,
         fr: `${tense('perd', 'perdait')} ${frenchPercent(percent)} des messages`,
       }),
-    repair: restoreLink,
+    repair: () => ({ en: 'stop the message loss', fr: 'mettre fin aux pertes de messages' }),
   },
   duplicate: {
     name: { en: 'message duplication', fr: 'duplication de messages' },
