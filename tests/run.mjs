@@ -164,7 +164,10 @@ async function selectStages([first, ...others]) {
 async function stagesOfSubject(words) {
   const { findSubject, findTests } = await tsImport('./tools/subjects.ts', import.meta.url)
   try {
-    return subjectStages(findTests(findSubject(words)))
+    const tests = findTests(findSubject(words))
+    const { own, shared, browser } = tests
+    console.log(`Running ${own.length} test files, part of ${shared.length} more, and ${browser.length} in Chromium.`)
+    return subjectStages(tests)
   } catch (error) {
     exitWithError(error.message)
   }

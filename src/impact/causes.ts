@@ -23,35 +23,34 @@ export function findCauses(comparer: Comparer, run: Run, difference: Difference)
 }
 
 function selectFaults({ compare, pattern, topology }: Comparer, run: Run, difference: Difference): Intervention[] {
-  const { faults, worst, work, clients, runs, eventCount, damage } = difference
+  const { faults, lead, work, clients, runs, eventCount, damage } = difference
   if (faults.length === 1) return [...faults]
-  if (!worst || !isWorse(worst.kind, 'unnoticed'))
-    return faults.filter(({ kind }) => kind !== 'drop' || damage.lost.loss)
+  if (!lead || !isWorse(lead.kind, 'unnoticed')) return faults.filter(({ kind }) => kind !== 'drop' || damage.lost.loss)
   if (faults.length > FAULTS_MAX || faults.length * eventCount > EVENTS_MAX) return []
 
   const endsAt = (fault: Intervention) => endOf(fault, run, topology.nodes)
   const isActive = (fault: Intervention) => endsAt(fault) > runs.t
-  const findingIn = (other: Difference | null) => (worst === work ? other?.work : other?.clients.finding)
+  const findingIn = (other: Difference | null) => (lead === work ? other?.work : other?.clients.finding)
   const compareWithout = (removed: readonly Intervention[], slot: number) =>
     compare(withValidInterventions(withoutLines(run, removed), pattern), runs.t, slot)
   // Failures can be compared across kinds. Whether they come in a row, and so make an outage, is partly chance.
-  const isAboutFailures = worst !== work && clients.extraBadCount > 0 && isWorse(worst.kind, 'behind')
+  const isAboutFailures = lead !== work && clients.extraBadCount > 0 && isWorse(lead.kind, 'behind')
   const failureShare = (other: Difference | null) => (other?.clients.extraBadCount ?? 0) / clients.extraBadCount
 
   function remainsWithout(fault: Intervention, other: Difference | null): boolean {
     const isOverAndHarmless = !isActive(fault) && isAboutFailures && failureShare(other) > 1 - SHARE_MIN / 2
-    return isOverAndHarmless || shareOf(findingIn(other), worst as Finding) > 1 - SHARE_MIN
+    return isOverAndHarmless || shareOf(findingIn(other), lead as Finding) > 1 - SHARE_MIN
   }
 
   /** Two faults can hide each other: without either one, the other does the same harm. */
   function harmsAlone(fault: Intervention, slot: number): boolean {
-    const troubleStart = (worst !== work && clients.finding?.outageStart) || runs.t
-    if (isOngoingKind((worst as Finding).kind) && endsAt(fault) <= troubleStart) return false
+    const troubleStart = (lead !== work && clients.finding?.outageStart) || runs.t
+    if (isOngoingKind((lead as Finding).kind) && endsAt(fault) <= troubleStart) return false
     const alone = compareWithout(
       faults.filter((other) => other !== fault),
       slot,
     )
-    return (isAboutFailures ? failureShare(alone) : shareOf(findingIn(alone), worst as Finding)) >= SHARE_MIN
+    return (isAboutFailures ? failureShare(alone) : shareOf(findingIn(alone), lead as Finding)) >= SHARE_MIN
   }
 
   // The faults that are over are tried first, and otherwise the latest.

@@ -1,15 +1,23 @@
 // Compares a run with its control at an instant, and finds what differs. Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import { type Finding, type ImpactRules, isWorse, type Moment, type RunPair } from '../pattern-api/impact.ts'
+import {
+  type Finding,
+  type ImpactRules,
+  isOngoingKind,
+  isWorse,
+  type Moment,
+  type RunPair,
+} from '../pattern-api/impact.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { faultsAt, findBarrier } from '../sim/interventions/activeFaults.ts'
 import { expandAllHosts } from '../sim/interventions/hosts.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
+import { US_PER_S } from '../sim/time.ts'
 import { BY_CLIENT, byKind } from './clients/groups.ts'
 import { type ClientImpact, judgeClients } from './clients/judgeClients.ts'
-import { clientsThatFailAnyway, endOfRequest, patienceOf, type Request } from './clients/requests.ts'
+import { badRequestsOf, clientsThatFailAnyway, endOfRequest, patienceOf, type Request } from './clients/requests.ts'
 import { type Damage, statusAt } from './damage.ts'
 import { controlOf, endOf, faultsUntil } from './faults.ts'
 import { createObserver, type Observation, type Observer } from './observer.ts'
@@ -22,6 +30,8 @@ export interface Difference {
   readonly work: Finding | undefined
   /** The worse of the two findings, if there is one. */
   readonly worst: Finding | undefined
+  /** The one to explain. It is the worst, unless that is the past effect of one fault and another holds up work now. */
+  readonly lead: Finding | undefined
   readonly damage: Damage
   /** True if the two runs have had the same messages and the same responses, at the same times. */
   readonly isIdentical: boolean
@@ -45,6 +55,9 @@ export interface Comparer {
 
 /** The faults that strike some requests and spare others. */
 const RANDOM_KINDS: readonly Intervention['kind'][] = ['drop', 'fail', 'slow', 'traffic']
+
+/** The trouble of the clients is over if no request has gone bad for this long. */
+const OVER_AFTER = US_PER_S
 
 export function createComparer(first: Run, pattern: Pattern): Comparer {
   const settings = resolveSettings(pattern, first.variant, first.parameters)
@@ -95,12 +108,19 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
     })
     const work = rules.work?.(runs)
     const isAboutClients = clients.finding && (!work || isWorse(clients.finding.kind, work.kind))
+    const worst = (isAboutClients && clients.finding) || work
+    const hasPastFault = faults.length > 1 && faults.some((fault) => endOf(fault, run, topology.nodes) <= t)
+    const isWorstOver =
+      worst &&
+      !isOngoingKind(worst.kind) &&
+      badRequestsOf(clients.requests).every(({ invoked }) => invoked < t - OVER_AFTER)
     return {
       runs,
       faults,
       clients,
       work,
-      worst: (isAboutClients && clients.finding) || work,
+      worst,
+      lead: work?.kind === 'behind' && hasPastFault && isWorstOver ? work : worst,
       damage,
       isIdentical: observed.checksum === control.checksum,
       violated: violatedIn(observed),

@@ -72,7 +72,7 @@ describe('kinds', () => {
 
   test('a crashed client fails no request, but the service is down all the same', async () => {
     const at = await watch('retry', ['crash client at 2s'])
-    expect(at()).toMatchObject({ kind: 'down', what: expect.stringMatching(/\d+ were never sent\.$/) })
+    expect(at()).toMatchObject({ kind: 'down', what: expect.stringMatching(/\d+ could not be sent\.$/) })
   })
 
   test('requests that the control run refuses too are not blamed on the fault', async () => {
@@ -137,6 +137,22 @@ test('message loss that has dropped nothing says so', async () => {
 test('nothing suggests that all is well beside a violation', async () => {
   const at = await watch('physical-clocks', ['crash server at 1s'])
   expect(at()).toMatchObject({ what: 'The claim “Clock accuracy” is violated.', why: undefined })
+})
+
+test('a crashed client does not make the service down for a client that is idle', async () => {
+  const at = await watch(
+    'cap',
+    ['crash b at 1s', 'ask a deposit amount=1 at 2s', ...[3, 4, 5].map((s) => `ask b balance at ${s}s`)],
+    { requestRate: 0 },
+  )
+  expect(at()).toMatchObject({ kind: 'partly-down', what: expect.stringMatching(/^No request from Brest/) })
+})
+
+test('work that is held up now is explained before failures that are over', async () => {
+  const pattern = (await loadPattern('transactional-outbox')) as Pattern
+  const interventions = ['crash service at 1s', 'restart service at 2s', 'crash relay at 3s']
+  const at = watchRun(simulateSpec(pattern, { interventions, untilMs: 10_000 }).run, pattern)
+  expect(at()?.why).toBe('The relay is down, so the events wait in the outbox.')
 })
 
 async function watchFile(file: object, lines: readonly string[]) {

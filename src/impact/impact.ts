@@ -20,7 +20,7 @@ export interface Impact {
   /** One sentence each. `why` is null if the reason is unknown. */
   readonly what: LocalizedText
   readonly why: LocalizedText | null
-  /** True just after a fault, when a mild impact proves nothing yet, and while clients are coming back after an outage. */
+  /** True just after a fault, when a mild impact proves nothing yet, and while a system may be coming back after a repair. */
   readonly isTooEarly: boolean
 }
 
@@ -34,7 +34,7 @@ export function impactAt(comparer: Comparer, run: Run, t: number): Impact | null
     kind,
     what: resolveMentions(toSentence(describe(comparer, difference, kind)), comparer.topology),
     why: why && resolveMentions(why, comparer.topology),
-    isTooEarly: isTooEarly(comparer, difference, kind),
+    isTooEarly: isTooEarly(comparer, run, difference, kind),
   }
 }
 
@@ -95,18 +95,18 @@ function describe(
 }
 
 function explain(comparer: Comparer, run: Run, difference: Difference, kind: ImpactKind): LocalizedText | null {
-  const { runs, clients, work, worst, damage, newlyViolated } = difference
+  const { runs, clients, work, lead, damage, newlyViolated } = difference
   // The violation has an explanation of its own, and the pattern's reason would be why the system survived.
   if (!isWorse(kind, 'unnoticed') && newlyViolated.length > 0) return null
   if (!isWorse(kind, 'unnoticed') && difference.faults.every((fault) => fault.kind === 'drop') && !damage.lost.loss)
     return NOTHING_DROPPED
   const causes = findCauses(comparer, run, difference)
   const cause = describeCauses(causes, comparer)
-  const at = isWorse(kind, 'unnoticed') ? (worst?.at ?? runs.t) : duringLatestFault(comparer, run, difference)
+  const at = isWorse(kind, 'unnoticed') ? (lead?.at ?? runs.t) : duringLatestFault(comparer, run, difference)
   const effect: Effect = {
     ...runs,
-    kind,
-    isAboutWork: work !== undefined && worst === work,
+    kind: lead && isWorse(kind, 'unnoticed') ? lead.kind : kind,
+    isAboutWork: work !== undefined && lead === work,
     moment: runs.momentAt(Math.min(runs.t, Math.max(at, runs.since))),
     isNow: at >= runs.t,
     badRequests: badRequestsOf(clients.requests),
@@ -136,10 +136,20 @@ const WATCH_MAX_MS = 1500
 /** If no new request has succeeded either, an outage may be starting, so the watch is this many times longer. */
 const SILENCE_FACTOR = 3
 
-function isTooEarly({ pattern }: Comparer, { faults, runs, clients }: Difference, kind: ImpactKind): boolean {
+function isTooEarly(
+  { pattern, topology }: Comparer,
+  run: Run,
+  { faults, runs, clients }: Difference,
+  kind: ImpactKind,
+): boolean {
   const latest = startTime(faults.at(-1) as Intervention)
   const watchUs = Math.min(pattern.untilMs * WATCH_SHARE, WATCH_MAX_MS) * US_PER_MS
   if (runs.t - latest < watchUs && !isWorse(kind, 'unnoticed')) return true
+  const isJustRepaired = faults.some((fault) => {
+    const end = endOf(fault, run, topology.nodes)
+    return end > startTime(fault) && end <= runs.t && runs.t - end < watchUs / 2
+  })
+  if (isJustRepaired && (kind === 'down' || kind === 'partly-down')) return true
   const isResuming = clients.resumedAt !== null && runs.t - clients.resumedAt < watchUs
   if (isResuming && (kind === 'partly-down' || kind === 'some-failed')) return true
   const isNew = ({ invoked }: { readonly invoked: number }) => invoked >= latest

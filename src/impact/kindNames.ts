@@ -7,7 +7,7 @@ export const IMPACT_NAMES: Readonly<Record<ImpactKind, LocalizedText>> = {
   unnoticed: { en: 'No outage', fr: 'Sans interruption' },
   slower: { en: 'Slower', fr: 'Plus lent' },
   behind: { en: 'Behind', fr: 'En retard' },
-  'some-failed': { en: 'Some failures', fr: 'Des échecs' },
+  'some-failed': { en: 'Some failures', fr: 'Échecs partiels' },
   interrupted: { en: 'Interrupted', fr: 'Interruption' },
   'partly-down': { en: 'Partly down', fr: 'Panne partielle' },
   down: { en: 'Down', fr: 'Hors service' },

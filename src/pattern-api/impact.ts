@@ -78,7 +78,7 @@ export interface Cause {
   readonly isActive: boolean
 }
 
-/** The worse of what happened to the clients and to the work, which the pattern is asked to explain. */
+/** What the pattern is asked to explain: normally the worse of what happened to the clients and to the work. */
 export interface Effect<State = unknown, T extends TraceTypes = TraceTypes> extends RunPair<State, T> {
   readonly kind: ImpactKind
   /** True if the pattern's `work` found it, which wins a tie. */

@@ -2,7 +2,7 @@
 import type { RequestGroups } from '../../pattern-api/impact.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { ClientEvidence, ClientFinding } from './evidence.ts'
-import { REQUEST } from './groups.ts'
+import { BY_CLIENT, REQUEST } from './groups.ts'
 import { findOutages, isBackAfter, type Outage, type OutageEvidence } from './outages.ts'
 import {
   endOfRequest,
@@ -69,6 +69,15 @@ function groupOutages(evidence: ClientEvidence): Grouping[] {
 /** If several groupings have groups that are down, the one that accounts for the most requests is reported. */
 function findDown(groupings: readonly Grouping[], evidence: ClientEvidence): ClientFinding | undefined {
   const [whole, ...parts] = groupings.map((grouping) => summarizeDown(grouping, evidence))
+  const notSent = new Set(evidence.unsent)
+  // If a crashed client is all that is wrong, the other clients need not prove that they are still served.
+  const isOnlyUnsent =
+    whole?.bad.length && whole.bad.every((request) => notSent.has(request)) && groupings.at(-1)?.name === BY_CLIENT.name
+  const crashedClients = isOnlyUnsent ? parts.at(-1) : undefined
+  if (crashedClients?.bad.length && crashedClients.served.length === 0 && !crashedClients.isWhole) {
+    const { what, bad, start } = crashedClients
+    return { kind: 'partly-down', what, size: bad.length, outageStart: start }
+  }
   const [part] = parts
     .filter(({ bad, served }) => bad.length > 0 && served.length > 0)
     // While nothing succeeds, the service is only partly down if some group is merely between two requests.
@@ -100,6 +109,7 @@ function summarizeDown({ name, groups }: Grouping, evidence: ClientEvidence) {
   return {
     start,
     what: texts.down(name(groups.filter(isDown).map(({ key }) => key)), evidence.t - start),
+    isWhole: groups.every(isDown),
     bad: outages.flatMap(({ requests }) => requests),
     served: groups.filter((group) => successesOf(group).some(({ invoked }) => invoked >= noticedAt)),
   }

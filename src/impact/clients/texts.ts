@@ -11,7 +11,11 @@ const stillWaiting = (count: number) =>
   counted(count, ['# is still waiting', '# are still waiting'], ['# attend toujours', '# attendent toujours'])
 
 const neverSent = (count: number) =>
-  counted(count, ['# was never sent', '# were never sent'], ['# n’a pas été envoyée', '# n’ont pas été envoyées'])
+  counted(
+    count,
+    ['# could not be sent', '# could not be sent'],
+    ['# n’a pas pu être envoyée', '# n’ont pas pu être envoyées'],
+  )
 
 /** The requests are counted from the first fault, not from the start of the run. */
 const sinceFault = (faultCount: number): LocalizedText =>
@@ -64,8 +68,8 @@ export function someFailed(requests: SortedRequests, control: SortedRequests, fa
   if (waiting.length === 0)
     return counted(
       unsent.length,
-      ['# request was never sent', '# requests were never sent'],
-      ['# requête n’a pas été envoyée', '# requêtes n’ont pas été envoyées'],
+      ['a crashed client could not send # request', 'a crashed client could not send # requests'],
+      ['un client en panne n’a pas pu envoyer # requête', 'un client en panne n’a pas pu envoyer # requêtes'],
     )
   const unanswered = counted(
     waiting.length,

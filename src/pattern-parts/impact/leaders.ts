@@ -114,7 +114,8 @@ export function extraElections({ run, control, causes }: LeaderEffect): Tenures 
 /** "The network drops 50% of messages, so the cluster has had to elect a leader 4 times." */
 export function explainElections(effect: LeaderEffect): LocalizedText | undefined {
   const [first, ...others] = extraElections(effect)
-  if (!first) return undefined
+  // An election that was won does not explain why the cluster is down.
+  if (!first || effect.kind === 'down') return undefined
   const count = others.length + 1
   const times = count < TENURES_MAX ? { en: count, fr: count } : { en: `at least ${count}`, fr: `au moins ${count}` }
   return causeSo(
@@ -125,7 +126,7 @@ export function explainElections(effect: LeaderEffect): LocalizedText | undefine
           fr: `une nouvelle élection a eu lieu, et @${first.node} l’a gagnée`,
         }
       : {
-          en: `the cluster has had to elect a leader ${times.en} times`,
+          en: `the cluster has had to elect a leader ${count === 2 ? 'twice' : `${times.en} times`}`,
           fr: `le cluster a dû élire un leader ${times.fr} fois`,
         },
   )

@@ -29,6 +29,8 @@ export function ImpactCard({ layout, violation, onStep }: Props) {
   const { icon, tone } = lookOf(status, violation !== undefined)
   // A strip has no room for the violation, which is beside the headline anyway.
   const showsViolation = violation !== undefined && layout === 'panel'
+  // A violation is answer enough, so nothing says that it is too early to tell.
+  const showsStatus = !showsViolation || !isWait(status) || hasFailed
   const sentence = (text: LocalizedText) => keepUnitsWithNumbers(text[language])
   return (
     <div
@@ -43,12 +45,14 @@ export function ImpactCard({ layout, violation, onStep }: Props) {
           {violation}
         </p>
       )}
-      <h3 className={css.kind}>
-        <Icon name={icon} size={16} />
-        {nameOf(status, language)}
-      </h3>
+      {showsStatus && (
+        <h3 className={css.kind}>
+          <Icon name={icon} size={16} />
+          {nameOf(status, language)}
+        </h3>
+      )}
       <div className={css.sentences} tabIndex={layout === 'strip' ? 0 : undefined}>
-        {isWait(status) && <p className={css.note}>{texts.waits[status].says}</p>}
+        {showsStatus && isWait(status) && <p className={css.note}>{texts.waits[status].says}</p>}
         {impact && <p>{sentence(impact.what)}</p>}
         {impact?.why && <p>{sentence(impact.why)}</p>}
         {impact?.isTooEarly && <p className={css.note}>{texts.endsTooSoon}</p>}

@@ -2,6 +2,7 @@
 // The next step can take seconds, so it has a worker of its own. Times of the run are in µs.
 import type { Impact } from '../../../impact/impact.ts'
 import type { NextStep } from '../../../impact/nextStep.ts'
+import { isOngoingKind } from '../../../pattern-api/impact.ts'
 import type { Runner } from '../../../runs/workerPool.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { categoryOf } from '../../../sim/interventionCategory.ts'
@@ -119,8 +120,8 @@ export function createImpactWatcher({ impactRunner, stepRunner, publish }: Deps)
     const begun = run.interventions.filter((line) => categoryOf(line) !== 'request' && startTime(line) <= t)
     const key = `${impact.kind} ${begun.length} ${isViolated}`
     if (key === known.stepKey) return
-    // A safeguard or a search stays meanwhile, because it is likely to be found again.
-    if (known.step?.kind === 'repair' || isViolated) known.step = null
+    // A safeguard or a search stays meanwhile, unless a repair is likely to take its place.
+    if (known.step?.kind === 'repair' || isViolated || isOngoingKind(impact.kind)) known.step = null
     if (steps.job()) return
     known.stepKey = key
     startStepJob({ run, t })
