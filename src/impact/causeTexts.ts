@@ -80,8 +80,9 @@ export function describeDamage(causes: readonly Cause[], { lost, missed, held }:
 /** Why faults of these kinds changed no message at all. */
 export function describeMiss(causes: readonly Cause[]): LocalizedText | null {
   const areAll = (...kinds: Intervention['kind'][]) => causes.every(({ fault }) => kinds.includes(fault.kind))
-  if (causes.length === 1 && areAll('crash', 'kill', 'pause', 'slow'))
-    return { en: 'no other node had to wait for it', fr: 'aucun autre nœud n’a eu à l’attendre' }
+  const [them, les] = causes.length > 1 ? ['them', 'les '] : ['it', 'l’']
+  if (areAll('crash', 'kill', 'pause', 'slow'))
+    return { en: `no other node had to wait for ${them}`, fr: `aucun autre nœud n’a eu à ${les}attendre` }
   if (areAll('partition', 'cut', 'delay'))
     return { en: 'no message came that way', fr: 'aucun message n’est passé par là' }
   return null

@@ -37,19 +37,29 @@ function selectFaults({ compare, pattern, topology }: Comparer, run: Run, differ
   const isAboutFailures = lead !== work && clients.extraBadCount > 0 && isWorse(lead.kind, 'behind')
   const failureShare = (other: Difference | null) => (other?.clients.extraBadCount ?? 0) / clients.extraBadCount
 
+  const outageStart = lead === work ? undefined : clients.finding?.outageStart
+  /** An interruption is due to the faults that cause it, and not to those that cause another one. */
+  const isAnotherOutage = (other: Difference | null) =>
+    lead.kind === 'interrupted' &&
+    outageStart !== undefined &&
+    Math.abs((other?.clients.finding?.outageStart ?? Number.POSITIVE_INFINITY) - outageStart) >= lead.size
+
   function remainsWithout(fault: Intervention, other: Difference | null): boolean {
+    if (isAnotherOutage(other)) return false
+    // More traffic multiplies the failures that another fault causes, without being their cause.
+    if (fault.kind === 'traffic' && findingIn(other)?.kind === lead?.kind) return true
     const isOverAndHarmless = !isActive(fault) && isAboutFailures && failureShare(other) > 1 - SHARE_MIN / 2
     return isOverAndHarmless || shareOf(findingIn(other), lead as Finding) > 1 - SHARE_MIN
   }
 
   /** Two faults can hide each other: without either one, the other does the same harm. */
   function harmsAlone(fault: Intervention, slot: number): boolean {
-    const troubleStart = (lead !== work && clients.finding?.outageStart) || runs.t
-    if (isOngoingKind((lead as Finding).kind) && endsAt(fault) <= troubleStart) return false
+    if (isOngoingKind((lead as Finding).kind) && endsAt(fault) <= (outageStart ?? runs.t)) return false
     const alone = compareWithout(
       faults.filter((other) => other !== fault),
       slot,
     )
+    if (isAnotherOutage(alone)) return false
     return (isAboutFailures ? failureShare(alone) : shareOf(findingIn(alone), lead as Finding)) >= SHARE_MIN
   }
 

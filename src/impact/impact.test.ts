@@ -116,6 +116,29 @@ test('of two faults that each suffice, the one that goes on comes first', async 
   expect(at()?.why).toMatch(/^The shop is down/)
 })
 
+test('of two outages, the one that is told gets its own cause', { tags: 'long' }, async () => {
+  const at = await watch(
+    'bulkhead',
+    ['crash app at 1s', 'restart app at 4s', 'partition b | client,app,a at 7s', 'heal at 9s'],
+    {},
+    'shared',
+  )
+  expect(at(15_000)).toMatchObject({
+    kind: 'interrupted',
+    why: expect.stringMatching(/^A partition isolated the Search service, so/),
+  })
+})
+
+test('traffic that only exposes more requests to a loss is not named', async () => {
+  const at = await watch('api-composition', ['traffic x5 from 2s to 4s', 'drop 20% on * from 2s to 4s'], {}, 'parallel')
+  expect(at()?.why).toMatch(/^Every link dropped 20% of messages, so/)
+})
+
+test('a few failures in a row, among many scattered ones, are not an interruption', async () => {
+  const at = await watch('two-phase-commit', ['partition p1 | client,coordinator,p2,p3 at 2s', 'heal at 7s'])
+  expect(at()?.kind).toBe('some-failed')
+})
+
 test('two faults that hide each other are both named', async () => {
   const at = await watch('transactional-outbox', [
     'crash db at 2s',

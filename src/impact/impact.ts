@@ -59,7 +59,7 @@ const NO_REQUEST = {
 }
 const NOTHING_TOUCHED = {
   en: 'no message or request has been affected, so nothing has been tested',
-  fr: 'tout se passe comme sans panne, donc rien n’a été mis à l’épreuve',
+  fr: 'ni les messages ni les requêtes ne sont touchés, donc rien n’a été mis à l’épreuve',
 }
 const NOTHING_DROPPED = {
   en: 'As it happens, the network has not dropped a single message.',

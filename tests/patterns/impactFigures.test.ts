@@ -59,6 +59,7 @@ function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t:
         t,
       ).ended,
     )
+  const countAbove = (limit: number) => latencies(ended).filter((latency) => latency > limit).length
   const median = (sorted: number[]) => sorted[Math.ceil(sorted.length / 2) - 1]
   const durations = (...values: (number | undefined)[]) => values.map((us) => formatDuration(us ?? Number.NaN).en)
   const successes = [since, ...ended.filter(({ isOk }) => isOk).map((request) => request.t)]
@@ -71,6 +72,7 @@ function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t:
     [`no request has succeeded for ${D}`, () => durations(t - (successes.at(-1) as number))],
     [`no request succeeded for ${D}`, ([gap]) => gaps.filter((other) => other === gap).slice(0, 1)],
     [`median latency is ${D} instead of ${D}`, () => durations(median(latencies(ended)), median(usual()))],
+    ['(\\d+) requests? took .+, instead of at most', () => [countAbove(usual().at(-1) ?? 0)]],
     [`took (?:up to )?${D}, instead of at most ${D}`, () => durations(latencies(ended).at(-1), usual().at(-1))],
   ]
   for (const [source, expected] of checks) {

@@ -6,7 +6,7 @@ import type { OutageEvidence } from './outages.ts'
 export interface ClientFinding extends Finding {
   /** A longer clause, for when nothing else is reported. */
   readonly detail?: LocalizedText
-  /** For an outage that goes on: when it began. */
+  /** For an outage: when it began. */
   readonly outageStart?: number
   /** If clients noticed nothing: a clause with the latency of both runs. */
   readonly latency?: LocalizedText | undefined

@@ -65,7 +65,11 @@ function findFailures(
   if (bad.length === 0) return undefined
   const size = bad.length - (hasMoreFailures ? expected : 0)
   const what = texts.someFailed(hasMoreFailures ? requests : { ...requests, failed: [] }, control, faultCount)
-  return { kind: 'some-failed', what, size, at: middleOf(bad) }
+  // A few failures must not hide that every request is much slower.
+  const [latency = 0, usual = 0] = [succeeded, control.succeeded].map((all) => at(sortedLatencies(all), 50))
+  const isMuchSlower = succeeded.length >= 5 && usual > 0 && latency > 2 * withMargin(usual)
+  const detail = isMuchSlower ? texts.withSlowdown(what, latency, usual) : what
+  return { kind: 'some-failed', what, detail, size, at: middleOf(bad) }
 }
 
 function findSlowdown(
@@ -92,7 +96,7 @@ function findSlowdown(
   if (isSlowerAt(50, 5) && mean(latencies) > mean(usual) * MEAN_RATIO)
     return slower(texts.medianSlower(at(latencies, 50), at(usual, 50)), slowerThan(at(latencies, 50)))
   if (late.length > 0 && usual.length > 0)
-    return slower(texts.someSlower(late.length, at(latencies, 100), at(usual, 100)), late)
+    return slower(texts.someSlower(slowerThan(at(usual, 100) + 1).length, at(latencies, 100), at(usual, 100)), late)
   if (isSlowerAt(90, 50))
     return slower(texts.tailSlower(at(latencies, 90), at(usual, 90)), slowerThan(at(latencies, 90)))
   if (waiting.length === 0) return undefined

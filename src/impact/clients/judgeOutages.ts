@@ -145,8 +145,11 @@ function findInterruption(
   const isBack = (group: Group) => group.outages.slice(-1).every((outage) => isBackAfter(outage, group.evidence))
   if (!found || !isBack(found.group) || !groupings[0]?.groups.every(isBack)) return undefined
   const { name, group, outage } = found
+  // If most failures were outside the outages, those were only the unlucky stretches of a longer trouble.
+  const struckCount = group.outages.reduce((sum, { requests: struck }) => sum + struck.length, 0)
+  if (2 * struckCount < requests.failed.length - control.failed.length) return undefined
   const duration = (outage.to ?? 0) - outage.from
   const what = texts.interrupted(name([group.key]), duration)
   const detail = texts.withRecovery(what, requests, control, isFaultActive)
-  return { kind: 'interrupted', what, detail, size: duration, at: middleOf(outage.requests) }
+  return { kind: 'interrupted', what, detail, size: duration, outageStart: outage.from, at: middleOf(outage.requests) }
 }

@@ -62,7 +62,12 @@ export function someFailed(requests: SortedRequests, control: SortedRequests, fa
   if (failed.length > 0)
     return joinPhrases([
       against(failedOf(requests, faultCount), control),
-      waiting.length > 0 && stillWaiting(waiting.length),
+      waiting.length > 0 &&
+        counted(
+          waiting.length,
+          ['another is still waiting', '# others are still waiting'],
+          ['une autre attend toujours', '# autres attendent toujours'],
+        ),
       unsent.length > 0 && neverSent(unsent.length),
     ])
   if (waiting.length === 0)
@@ -130,6 +135,11 @@ export function medianSlower(latency: number, usual: number): LocalizedText {
   }
 }
 
+export function withSlowdown(what: LocalizedText, latency: number, usual: number): LocalizedText {
+  const { en, fr } = medianSlower(latency, usual)
+  return { en: `${what.en}, and ${en}`, fr: `${what.fr}, et ${fr}` }
+}
+
 export function usualLatency(latency: number, usual: number): LocalizedText {
   const [now, before] = [formatDuration(latency), formatDuration(usual)]
   if (now.en === before.en)
@@ -152,8 +162,8 @@ export function someSlower(count: number, slowest: number, usual: number): Local
   const [now, before] = [formatDuration(slowest), formatDuration(usual)]
   const { en, fr } = counted(
     count,
-    [`1 request took ${now.en}`, `# requests were slow and took up to ${now.en}`],
-    [`1 requête a pris ${now.fr}`, `# requêtes ont été lentes, jusqu’à ${now.fr}`],
+    [`1 request took ${now.en}`, `# requests took up to ${now.en}`],
+    [`1 requête a pris ${now.fr}`, `# requêtes ont pris jusqu’à ${now.fr}`],
   )
   if (usual === 0)
     return { en: `${en}, instead of being immediate`, fr: `${fr}, alors que la réponse est normalement immédiate` }

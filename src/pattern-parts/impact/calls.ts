@@ -161,7 +161,7 @@ function explainLoss(effect: Effect<CallLog>): Reason {
   if (!isLossy || !isMost(effect, countBad(effect, 'lost'))) return undefined
   return causeAnd(effect, {
     en: 'without retries, one lost message is enough to lose a request',
-    fr: 'sans retry, un seul message perdu suffit à perdre une requête',
+    fr: 'sans retry, un seul message perdu fait échouer une requête',
   })
 }
 

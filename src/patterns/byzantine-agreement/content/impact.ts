@@ -112,8 +112,8 @@ function findPastTrouble({ run, control }: RunPair<Decisions>, order: Order): Fi
   if (wrong && size > control.state.wrongCount) {
     const { en, fr } = counted(
       size,
-      ['# loyal decision has', '# loyal decisions have'],
-      ['# décision loyale a', '# décisions loyales ont'],
+      ['# decision by a loyal general has', '# decisions by loyal generals have'],
+      ['# décision d’un général loyal a', '# décisions de généraux loyaux ont'],
     )
     const what = traitors.includes(COMMANDER)
       ? {
@@ -191,7 +191,7 @@ function explainWrongDecision(
     const { length } = Object.keys(votes)
     return causeAnd(effect, {
       en: `a missing message counts as “retreat”${length > 1 ? `: @${node} lacked ${silent.length} of ${length} votes` : ''}`,
-      fr: `un message manquant vaut retraite${length > 1 ? ` (${silent.length} sur ${length} pour @${node})` : ''}`,
+      fr: `un message manquant vaut retraite${length > 1 ? `, et il manquait à @${node} ${silent.length} des ${length} votes` : ''}`,
     })
   }
   if (!relay)

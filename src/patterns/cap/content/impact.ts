@@ -80,7 +80,7 @@ function explainVotes(effect: Effect, settings: CapSettings, variant: string): L
   if (blocked && variant === 'ca')
     return causeAnd(effect, {
       en: `this design assumes that @${primary}, which decides every request, is always reachable`,
-      fr: `cette architecture suppose qu’on peut toujours joindre @${primary}, qui décide de chaque requête`,
+      fr: `cette architecture suppose qu’on peut toujours joindre @${primary}, qui traite toutes les requêtes`,
     })
   if (!settings.majority && (blocked || (effect.isAboutWork && isOnly(effect, 'partition', 'cut')))) {
     const { en, fr } = formatDuration(settings.patience * US_PER_MS)

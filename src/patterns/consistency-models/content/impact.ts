@@ -40,7 +40,7 @@ export function impact(
       explainCopies(effect, {
         independence: {
           en: 'each replica answers from its own copy',
-          fr: 'chaque réplica répond d’après sa propre copie',
+          fr: 'chaque réplica répond à partir de sa propre copie',
         },
         repair: antiEntropyRule(settings.antiEntropy ? settings.syncInterval * US_PER_MS : 0),
         catchUps: { sync: ANTI_ENTROPY, update: LATER_WRITE },

@@ -182,7 +182,7 @@ function explainProcessing(
     const hasRepeats = run.state.repeats > control.state.repeats
     return {
       en: `@queue redelivered ${en}${hasRepeats ? twice.en : ''}`,
-      fr: `@queue a relivré ${fr}${hasRepeats ? twice.fr : ''}`,
+      fr: `@queue a livré de nouveau ${fr}${hasRepeats ? twice.fr : ''}`,
     }
   }
   if (countDueToFaults(effect, 'lostPolls') > 0 && hasCause(effect, 'drop'))

@@ -164,8 +164,8 @@ function explainRequests(effect: StoreEffect, settings: QuorumSettings): Localiz
   if (another || (effect.kind === 'slower' && !isOnly(effect, 'slow', 'pause'))) return causeAnd(effect, AFTER_TIMEOUT)
   const [failed, echoue] = isAboutFailures(effect) ? ['failed', 'échoué'] : ['were slow', 'été lentes']
   return causeSo(effect, {
-    en: `requests with @${struck} as their coordinator ${failed}, but the others reached a quorum without it`,
-    fr: `les requêtes dont @${struck} était le coordinateur ont ${echoue}, mais les autres ont atteint leur quorum`,
+    en: `requests with @${struck} as their coordinator ${failed}, although a quorum does not need it`,
+    fr: `les requêtes dont @${struck} était le coordinateur ont ${echoue}, alors qu’un quorum peut s’en passer`,
   })
 }
 

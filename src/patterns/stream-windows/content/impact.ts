@@ -102,8 +102,8 @@ const TEXTS = {
   overdue: (count: number) =>
     counted(
       count,
-      ['the result of # window is overdue', 'the results of # windows are overdue'],
-      ['le résultat de # fenêtre se fait attendre', 'les résultats de # fenêtres se font attendre'],
+      ['the result of # window has not arrived', 'the results of # windows have not arrived'],
+      ['le résultat de # fenêtre n’est pas arrivé', 'les résultats de # fenêtres ne sont pas arrivés'],
     ),
   missing: (count: number) =>
     counted(
