@@ -19,6 +19,8 @@ import { covers } from '../patterns/outline.ts'
 import { finalSample } from '../patterns/pictures.ts'
 
 const [DESKTOP, , PHONE] = STAGES as [Area, Area, Area]
+/** A queue's tube has all its places here, however wide the labels around it are. */
+const WIDE: Area = { ...DESKTOP, width: 1500 }
 const HALF_WIDTH: Area = { width: 560, height: 480, maxScale: 1 }
 
 function play(written: TestDesign, interventions: string[] = [], untilMs = 4100) {
@@ -74,7 +76,7 @@ describe('the figure', () => {
 })
 
 test('a slow database stands out, and its queue fills', () => {
-  const drawing = play(shop(), ['slow db x20 from 0s']).draw()
+  const drawing = play(shop(), ['slow db x20 from 0s']).draw(WIDE)
   expect(shapesOf(drawing, /^backlog db/).length).toBeGreaterThanOrEqual(5)
   expect(shapesOf(drawing, /body$/).flatMap(({ key, fill }) => (fill?.includes('warning') ? key : []))).toEqual([
     'node db/body',
@@ -97,7 +99,7 @@ describe('a message queue', () => {
 
   test('fills long before its capacity, and its delay replaces the share of successes', () => {
     const { draw, picture, sample } = play(orders({ workers: 1, timeMs: 400, shape: 'fixed' }))
-    expect(shapesOf(draw(), /^backlog orders/).length).toBeGreaterThan(5)
+    expect(shapesOf(draw(WIDE), /^backlog orders/).length).toBeGreaterThan(5)
     expect(textsOf(draw()).join()).toMatch(/4\ss,message delay/)
     expect(findDrawingProblems(picture, [sample]).filter((problem) => !isAboutSize(problem))).toEqual([])
     expect(textsOf(play(orders()).draw())).toContain('100%')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkObjective } from '../../../tests/crosscheck/objectives.ts'
-import { isExhaustive, sampleSize } from '../../../tests/tools/level.ts'
+import { isExhaustive, sample, sampleSize } from '../../../tests/tools/level.ts'
 import { tryCase } from '../../../tests/tools/weakPoints.ts'
 import { randomInterventions } from '../../sim/check/randomInterventions.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
@@ -64,7 +64,7 @@ describe('a failover', () => {
 
   test('loses the writes of the lag, and says which', { tags: 'long' }, async () => {
     const counts: number[] = []
-    for (const lagMs of [500, 1500]) {
+    for (const lagMs of sample([500, 1500])) {
       const design = { faultlineDesign: 1, ...store({ lagMs }), objectives: [{ kind: 'no-lost-write' }] }
       const { violations, summary, remedies } = await tryCase(design, { component: 'db', kind: 'crash' })
       const run = play(store({ lagMs }), ['crash db-1 at 2s'])

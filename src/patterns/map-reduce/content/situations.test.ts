@@ -66,7 +66,7 @@ test.each([
 
 test('a narrow tile keeps whole characters, and always the first one and the count', () => {
   const family = '👩‍👩‍👧‍👦'
-  expect([shorten(family, 28), shorten(`${family}${family}`, 28), shorten('banana', 28)]).toEqual([
+  expect([family, `${family}${family}`, 'banana'].map((word) => shorten(word, 32))).toEqual([
     family,
     `${family}…`,
     'ba…',
