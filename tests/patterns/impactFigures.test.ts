@@ -72,8 +72,11 @@ function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t:
     [`no request has succeeded for ${D}`, () => durations(t - (successes.at(-1) as number))],
     [`no request succeeded for ${D}`, ([gap]) => gaps.filter((other) => other === gap).slice(0, 1)],
     [`median latency is ${D} instead of ${D}`, () => durations(median(latencies(ended)), median(usual()))],
-    ['(\\d+) requests? took .+, instead of at most', () => [countAbove(usual().at(-1) ?? 0)]],
-    [`took (?:up to )?${D}, instead of at most ${D}`, () => durations(latencies(ended).at(-1), usual().at(-1))],
+    ['(\\d+) requests? took .+, instead of at most', () => [countAbove((usual().at(-1) ?? 0) * 1.15)]],
+    [
+      `took (?:[\\d.]+ m?s to )?${D}, instead of at most ${D}`,
+      () => durations(latencies(ended).at(-1), usual().at(-1)),
+    ],
   ]
   for (const [source, expected] of checks) {
     const found = new RegExp(source, 'i').exec(what.en)?.slice(1)

@@ -30,7 +30,8 @@ export interface ClientImpact {
 
 /** A request that has waited this long, and longer than any that succeeded, counts as lost. */
 const LOST_AFTER = 2 * US_PER_S
-const MEAN_RATIO = 1.15
+/** A latency that is higher by less than this is put down to chance. */
+const NOISE_RATIO = 1.15
 
 export function judgeClients(evidence: ClientEvidence): ClientImpact {
   const { since, t, patience } = evidence
@@ -93,10 +94,12 @@ function findSlowdown(
   const slowerThan = (latency: number) => succeeded.filter((request) => latencyOf(request) >= latency)
   // If some kinds of request are slower than others, the median can jump from one kind to another by chance.
   const mean = (values: Float64Array) => values.reduce((sum, value) => sum + value, 0) / values.length
-  if (isSlowerAt(50, 5) && mean(latencies) > mean(usual) * MEAN_RATIO)
+  if (isSlowerAt(50, 5) && mean(latencies) > mean(usual) * NOISE_RATIO)
     return slower(texts.medianSlower(at(latencies, 50), at(usual, 50)), slowerThan(at(latencies, 50)))
-  if (late.length > 0 && usual.length > 0)
-    return slower(texts.someSlower(slowerThan(at(usual, 100) + 1).length, at(latencies, 100), at(usual, 100)), late)
+  if (late.length > 0 && usual.length > 0) {
+    const slow = latencies.filter((latency) => latency > at(usual, 100) * NOISE_RATIO)
+    return slower(texts.someSlower(slow, at(usual, 100)), late)
+  }
   if (isSlowerAt(90, 50))
     return slower(texts.tailSlower(at(latencies, 90), at(usual, 90)), slowerThan(at(latencies, 90)))
   if (waiting.length === 0) return undefined

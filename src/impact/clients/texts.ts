@@ -158,12 +158,15 @@ export function tailSlower(latency: number, usual: number): LocalizedText {
   }
 }
 
-export function someSlower(count: number, slowest: number, usual: number): LocalizedText {
-  const [now, before] = [formatDuration(slowest), formatDuration(usual)]
+/** `latencies` are those of the slow requests, in order. */
+export function someSlower(latencies: ArrayLike<number>, usual: number): LocalizedText {
+  const [least, most] = [formatDuration(latencies[0] ?? 0), formatDuration(latencies[latencies.length - 1] ?? 0)]
+  const before = formatDuration(usual)
+  const time = least.en === most.en ? most : { en: `${least.en} to ${most.en}`, fr: `de ${least.fr} à ${most.fr}` }
   const { en, fr } = counted(
-    count,
-    [`1 request took ${now.en}`, `# requests took up to ${now.en}`],
-    [`1 requête a pris ${now.fr}`, `# requêtes ont pris jusqu’à ${now.fr}`],
+    latencies.length,
+    [`# request took ${time.en}`, `# requests took ${time.en}`],
+    [`# requête a pris ${time.fr}`, `# requêtes ont pris ${time.fr}`],
   )
   if (usual === 0)
     return { en: `${en}, instead of being immediate`, fr: `${fr}, alors que la réponse est normalement immédiate` }
