@@ -118,6 +118,14 @@ test('the service is down from the crashes until the first success after the res
   expect(over?.to).toBeLessThan(8_000_000)
 })
 
+test('a request that was in flight does not pass for the answer to a crash', async () => {
+  const at = await watch('sharding', ['crash client at 2s'])
+  const kinds = Array.from({ length: 100 }, (_, index) => at(2000 + 20 * index)).map((impact) =>
+    impact?.isTooEarly ? 'watching' : impact?.kind,
+  )
+  expect(kinds.filter((kind, index) => kind !== kinds[index - 1])).toEqual(['watching', 'down'])
+})
+
 test('trouble that is over does not pass for the answer to a new fault', async () => {
   const at = await watch('consensus', [...THREE_CRASHES, 'restart s1 at 4s', 'crash s4 at 12s'])
   expect([at(11_900)?.isTooEarly, at(12_200)?.isTooEarly]).toEqual([false, true])

@@ -152,7 +152,7 @@ const SILENCE_FACTOR = 3
 function isTooEarly(
   { pattern, topology }: Comparer,
   run: Run,
-  { faults, runs, clients, lead }: Difference,
+  { faults, runs, clients, work, lead }: Difference,
   kind: ImpactKind,
 ): boolean {
   const latest = startTime(faults.at(-1) as Intervention)
@@ -168,6 +168,8 @@ function isTooEarly(
   const isResuming = clients.resumedAt !== null && runs.t - clients.resumedAt < watchUs
   if (isResuming && (kind === 'partly-down' || kind === 'some-failed')) return true
   const isNew = ({ invoked }: { readonly invoked: number }) => invoked >= latest
-  const isSilent = runs.control.requests.some(isNew) && !clients.requests.succeeded.some(isNew)
+  // The requests that were in flight say little about those that will follow.
+  const awaitsRequests = runs.control.requests.some(isNew) || (lead !== work && isWorse(kind, 'unnoticed'))
+  const isSilent = awaitsRequests && !clients.requests.succeeded.some(isNew)
   return runs.t - latest < SILENCE_FACTOR * watchUs && isSilent && !isWorse(kind, 'some-failed')
 }

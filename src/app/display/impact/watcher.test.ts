@@ -172,6 +172,22 @@ describe('showing', () => {
     expect(report().status).toBe('down')
   })
 
+  test('goes back to watching only for a new fault, or when the playhead goes back', async () => {
+    const run: Run = { ...RUN, interventions: [CRASH, { ...CRASH, node: 'n2', at: 500 }] }
+    const { impacts, advance, report } = start({ run })
+    await impacts.answer(impactOf('behind'))
+    const statusAt = async (t: number, isTooEarly: boolean) => {
+      await wait(HOLD_MS)
+      await advance(t, impactOf('behind', isTooEarly))
+      return report().status
+    }
+    expect(await statusAt(300, true)).toBe('behind')
+    expect(await statusAt(400, true)).toBe('behind')
+    expect(await statusAt(500, true)).toBe('watching')
+    expect(await statusAt(700, false)).toBe('behind')
+    expect(await statusAt(600, true)).toBe('watching')
+  })
+
   test('says why it has no answer yet, and gives what it has when the run ends', async () => {
     const { impacts, advance, change, report } = start({ playback: 'paused' })
     expect(report().status).toBe('comparing')

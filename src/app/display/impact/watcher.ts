@@ -95,7 +95,7 @@ export function createImpactWatcher({ impactRunner, stepRunner, publish }: Deps)
     const asked = known
     if (impacts.job() || asked.restTimer || asked.hasImpactFailed || asked.latest?.t === t) return
     const onResult = (impact: Impact | null) => {
-      asked.latest = { t, impact }
+      asked.latest = withoutRelapse({ t, impact }, asked.shown, run)
       if (asked === known) startTimer('restTimer', REST_MS)
       refresh()
     }
@@ -117,8 +117,7 @@ export function createImpactWatcher({ impactRunner, stepRunner, publish }: Deps)
     if (!impact || !known.shown || !current.offersStep || known.hasStepFailed || known.endTest) return
     const { run, isViolated } = current
     const { t } = known.shown
-    const begun = run.interventions.filter((line) => categoryOf(line) !== 'request' && startTime(line) <= t)
-    const key = `${impact.kind} ${begun.length} ${isViolated}`
+    const key = `${impact.kind} ${countChanges(run, t)} ${isViolated}`
     if (key === known.stepKey) return
     // A safeguard or a search stays meanwhile, unless a repair is likely to take its place.
     if (known.step?.kind === 'repair' || isViolated || isOngoingKind(impact.kind)) known.step = null
@@ -167,6 +166,18 @@ export function createImpactWatcher({ impactRunner, stepRunner, publish }: Deps)
       refresh()
     },
   }
+}
+
+/** The number of faults, repairs and operator actions that have begun by `t`. */
+function countChanges({ interventions }: Run, t: number): number {
+  return interventions.filter((line) => categoryOf(line) !== 'request' && startTime(line) <= t).length
+}
+
+/** Once a fault has an answer, later doubts do not take it back. Only the next fault or repair is watched again. */
+function withoutRelapse(next: Answer, shown: Answer | undefined, run: Run): Answer {
+  const isAnswered =
+    shown?.impact?.isTooEarly === false && shown.t <= next.t && countChanges(run, shown.t) === countChanges(run, next.t)
+  return isAnswered && next.impact?.isTooEarly ? { ...next, impact: { ...next.impact, isTooEarly: false } } : next
 }
 
 function headingOf(answer: Answer | undefined): string | undefined {
