@@ -8,7 +8,7 @@ import type { ImpactKind } from '../../src/pattern-api/impact.ts'
 type Case = readonly [
   pattern: string,
   variant: string,
-  parameters: Readonly<Record<string, string | boolean>>,
+  parameters: Readonly<Record<string, string | number | boolean>>,
   faults: string,
   kind: ImpactKind,
   says: RegExp,
@@ -55,6 +55,14 @@ const CASES: readonly Case[] = [
     'crash sub2 at 6s',
     'behind',
     /24 messages behind.*in a persistent session/,
+  ],
+  [
+    'partitioned-log',
+    'kafka',
+    { brokers: 1, replicationFactor: 1, minInsyncReplicas: 1, producers: 1 },
+    'crash b1 at 3s; restart b1 at 4s',
+    'interrupted',
+    /missed up to 3 records.*before flushing them to disk/,
   ],
   ['pipeline', 'stateful', {}, 'crash price1 at 4s', 'behind', /stays locked by Pricing 1/],
   ['map-reduce', 'wordCount', {}, 'crash w2 at 3s', 'slower', /8\.6 s instead of 5\.9 s.*M2, M6 and R2 again/],

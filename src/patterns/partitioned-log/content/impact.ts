@@ -1,7 +1,7 @@
 // What faults do to the writes of each partition and to the lag of each group, and which rule of Kafka decided it.
 import { type Effect, type ImpactRules, isWorse, type RequestGroups } from '../../../pattern-api/impact.ts'
 import { findLag, type Stream } from '../../../pattern-parts/impact/lag.ts'
-import { causeBut, causeSo, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
+import { causeBut, causeSo, isOnly, strikes, strikesOnly } from '../../../pattern-parts/impact/reasons.ts'
 import { keysSince } from '../../../pattern-parts/impact/tally.ts'
 import { hasCause, isBlocked, isOngoing, isSlow, tenseOf } from '../../../pattern-parts/impact/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
@@ -49,14 +49,21 @@ export function impact(settings: LogSettings): ImpactRules<LogImpact, LogTrace> 
     work: (runs) => findLag(runs, TOPIC),
     why(effect) {
       if (!isWorse(effect.kind, 'unnoticed')) return explainSurvival(effect, settings)
-      const isLoss = effect.isAboutWork && effect.kind === 'some-failed'
-      const reason = isLoss
-        ? explainLoss(effect, settings)
-        : ((effect.isAboutWork ? explainGroups(effect, settings) : explainProducers(effect, settings)) ??
-          explainBrokers(effect, settings))
+      const reason = explainHarm(effect, settings)
       return reason && causeSo(effect, reason)
     },
   }
+}
+
+function explainHarm(effect: Effect<LogImpact>, settings: LogSettings): LocalizedText | undefined {
+  if (effect.isAboutWork && effect.kind === 'some-failed') return explainLoss(effect, settings)
+  // Records that are lost for good matter more than an interruption that is over.
+  const hasAlsoLost = effect.kind === 'interrupted' && findLag(effect, TOPIC)?.kind === 'some-failed'
+  return (
+    (hasAlsoLost ? explainLoss(effect, settings) : undefined) ??
+    (effect.isAboutWork ? explainGroups(effect, settings) : explainProducers(effect, settings)) ??
+    explainBrokers(effect, settings)
+  )
 }
 
 function explainSurvival(effect: Effect<LogImpact>, settings: LogSettings): LocalizedText | undefined {
@@ -89,7 +96,13 @@ function explainLoss(effect: Effect, settings: LogSettings): LocalizedText | und
       en: 'records were lost, and with acks=0 their producer never finds out',
       fr: 'des messages ont été perdus, et avec acks=0 leur producteur n’en sait rien',
     }
-  if (acks !== '1' || commit === 'before' || !strikes(effect, ...brokersOf(settings))) return undefined
+  if (commit === 'before' || !strikes(effect, ...brokersOf(settings))) return undefined
+  if (settings.replicationFactor === 1 && settings.flushInterval > 0 && isOnly(effect, 'crash'))
+    return {
+      en: 'records were lost that their only replica had acknowledged before flushing them to disk',
+      fr: 'des messages que leur unique réplica avait acquittés avant de les écrire sur disque ont été perdus',
+    }
+  if (acks !== '1') return undefined
   return {
     en: 'records were lost that a leader had acknowledged before any follower had them (acks=1)',
     fr: 'des messages qu’un leader avait acquittés avant leur réplication ont été perdus (acks=1)',
