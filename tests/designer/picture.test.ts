@@ -201,6 +201,18 @@ test('it keeps the arrangement of the layout, and turns it on a phone', () => {
   expect(direction(draw(PHONE), 'users', 'api')).toEqual([0, 1])
 })
 
+test('a long name is shortened, so that it does not shrink the whole picture', () => {
+  const name = 'Customer notification preferences and history'
+  const { draw } = play({
+    components: [
+      { id: 'users', kind: 'client' },
+      { id: 'api', kind: 'service', name },
+    ],
+    connections: [{ from: 'users', to: 'api' }],
+  })
+  expect(textsOf(draw(PHONE))).toContainEqual(expect.stringMatching(/^Customer.*…/))
+})
+
 test('an unfinished design is drawn', () => {
   const { picture, sample } = play({
     components: [

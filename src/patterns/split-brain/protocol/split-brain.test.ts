@@ -53,6 +53,24 @@ test('the lease is valid at 9.99 s, but the write arrives at 10.04 s and only fe
   expect(writeOutcomes(trace)).toEqual(['10040 n1 33 refused'])
 })
 
+test('a late write from a leader’s own earlier term is stale too', () => {
+  const { trace, verdicts } = simulateSpec(pattern, {
+    variant: 'manual',
+    parameters: { ...NO_WORKLOAD, fencing: false },
+    interventions: [
+      'reorder on n1->storage from 2s',
+      'delay +3s on n1->storage from 2s to 2500ms',
+      'ask client sell to=n1 at 2s',
+      'crash n1 at 2500ms',
+      'restart n1 at 2600ms',
+      'do n1 takeOver at 3s',
+    ],
+    untilMs: 6000,
+  })
+  expect(writeOutcomes(trace)).toEqual([expect.stringMatching(/^5\d+ n1 \d+ written$/)])
+  expect(verdicts['no-stale-write-accepted']).toBe('violated')
+})
+
 test('a fenced server rejects sales until it learns who leads, and then forwards them', () => {
   const sales = [6600, 7500, 10_000].map((ms) => `ask client sell to=n1 at ${ms}ms`)
   const interventions = ['partition n1 | n2,n3 at 3s', 'heal at 8s', ...sales]
