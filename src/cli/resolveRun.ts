@@ -201,13 +201,13 @@ function twinNotRunWarning(run: Run, comparison: Comparison): LocalizedText {
   const variant = twinVariantOf(run, comparison)
   if (design)
     return {
-      en: 'This is a comparison of two designs, and only run A is simulated.',
-      fr: 'Il s’agit d’une comparaison de deux architectures, dont seule l’exécution A est simulée.',
+      en: 'This is a comparison of two designs, and only the first is simulated.',
+      fr: 'Il s’agit d’une comparaison de deux architectures, dont seule la première est simulée.',
     }
   const setOptions = Object.entries(parameters).map(([id, value]) => `--set ${id}=${printParameter(value)}`)
   const options = [...(variant === undefined ? [] : [`--variant ${variant}`]), ...setOptions].join(' ')
   return {
-    en: `This is a comparison, and only run A is simulated. To simulate run B, add “${options}”.`,
-    fr: `Il s’agit d’une comparaison, dont seule l’exécution A est simulée. Pour simuler l’exécution B, ajoutez « ${options} ».`,
+    en: `This is a comparison, and only its first run is simulated. To simulate the other, add “${options}”.`,
+    fr: `Il s’agit d’une comparaison, dont seule la première exécution est simulée. Pour simuler l’autre, ajoutez « ${options} ».`,
   }
 }

@@ -12,6 +12,7 @@ import type { Token } from './canvas/token.ts'
 import type { TokenSize } from './layout/form.ts'
 import type { Form, Part } from './layout/part.ts'
 import type { SceneProps } from './moment.ts'
+import type { Reading } from './reading.ts'
 import type { Region } from './regions.ts'
 
 /** A pattern's picture/picture.tsx exports this as `picture`. */
@@ -22,6 +23,11 @@ export interface Picture<State = undefined, S extends Settings = Settings, T ext
   scene(props: SceneProps<State, S, T> & Form): Scene<T>
   /** A text alternative, for screen readers. */
   describe(props: SceneProps<State, S, T>): string
+  /**
+   * The numbers on the picture that tell two runs apart, with what the pattern is for first. Two runs' readings are
+   * matched by position, so one that these settings do not show is `false`.
+   */
+  readings?(props: SceneProps<State, S, T>): readonly (Reading | false)[]
   /** The named parts that get a toggle button in the lab. The picture receives the choice as `selectedPart`. */
   selectableParts?(props: SceneProps<State, S, T>): readonly SelectablePart[]
   /** The buttons with which users act on the run in the lab. */

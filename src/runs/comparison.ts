@@ -172,8 +172,8 @@ function readTwinDesign(
   if ('design' in result) return { comparison: { parameters: {}, design: result.design } }
   return {
     why: {
-      en: `In the design of run B: ${result.why.en}`,
-      fr: `Dans l’architecture de l’exécution B : ${result.why.fr}`,
+      en: `In the compared design: ${result.why.en}`,
+      fr: `Dans l’architecture comparée : ${result.why.fr}`,
     },
   }
 }

@@ -57,7 +57,7 @@ test.each([
   [{ faultline: 1, design: { faultlineDesign: 2 } }, 'uses format 2'],
   [{ faultline: 1, design, interventions: ['crash api-3 at 1s'] }, 'api-3'],
   [{ faultline: 1, design, compare: ['workers 4'] }, 'one other design'],
-  [{ faultline: 1, design, compare: ['design {"faultlineDesign": 1}'] }, 'In the design of run B: components:'],
+  [{ faultline: 1, design, compare: ['design {"faultlineDesign": 1}'] }, 'In the compared design: components:'],
 ])('refuses %j', async (file, message) => {
   expect(await readRunFile(JSON.stringify(file))).toMatchObject({ why: { en: expect.stringContaining(message) } })
 })

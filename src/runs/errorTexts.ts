@@ -160,8 +160,8 @@ export function notAllowedInPackedLink(name: string): LocalizedText {
 export function invalidComparison(line: string): LocalizedText {
   const quotedText = quote(line)
   return {
-    en: `${quotedText.en} is not a valid value for “compare”. Give a parameter and its value in run B, as in “requestRate 20” (“compare=requestRate+20” in a link).`,
-    fr: `La valeur ${quotedText.fr} de « compare » n’est pas valide. Indiquez un paramètre et sa valeur dans l’exécution B, par exemple « requestRate 20 » (« compare=requestRate+20 » dans un lien).`,
+    en: `${quotedText.en} is not a valid value for “compare”. Give a parameter and the value to compare with, as in “requestRate 20” (“compare=requestRate+20” in a link).`,
+    fr: `La valeur ${quotedText.fr} de « compare » n’est pas valide. Indiquez un paramètre et la valeur à comparer, par exemple « requestRate 20 » (« compare=requestRate+20 » dans un lien).`,
   }
 }
 

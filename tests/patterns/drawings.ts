@@ -81,8 +81,11 @@ export function findDrawingProblems(
       const inDescription = (picture.describe(moment).match(/undefined|NaN/g) ?? []).map(
         (word) => `The description contains “${word}”.`,
       )
+      const inReadings = (picture.readings?.(moment) ?? []).flatMap((reading) =>
+        reading && !Number.isFinite(reading.value) ? `The reading “${reading.says[lang]}” has no value.` : [],
+      )
       for (const { stage, check } of checkers)
-        for (const problem of [...check(moment, sample), ...inDescription])
+        for (const problem of [...check(moment, sample), ...inDescription, ...inReadings])
           if (!firstSeenAt.has(problem))
             firstSeenAt.set(problem, `${sample.label}, ${lang}, ${stage.width} × ${stage.height}`)
     }

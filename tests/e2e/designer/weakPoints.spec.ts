@@ -46,7 +46,7 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
   await expect(verdict).toHaveAccessibleName('1 objective missed')
 
   await panel.getByRole('button', { name: 'Compare' }).click()
-  const twin = page.getByRole('region', { name: /^Run B.*With one more replica/ })
+  const twin = page.getByRole('region', { name: /^With one more replica/ })
   await expect(twin).toBeVisible()
   await audit(page, 'weak points', 'aside')
   await panel.getByRole('button', { name: 'Apply' }).click()
@@ -102,8 +102,8 @@ test('on a phone, a compared remedy comes into view with its verdict for the who
     .getByRole('button', { name: /^Store goes silent, .*missed/i })
     .click()
   await panelOf(page).getByRole('button', { name: 'Compare' }).first().click()
-  await expect(page.getByRole('radio', { name: 'Run B' })).toBeChecked()
-  const verdict = page.getByTitle(/^Only run A misses “99%/)
+  await expect(page.getByRole('radio', { name: /^With / })).toBeChecked()
+  const verdict = page.getByText(/^Over the whole run, only “Shop” misses “99%/).first()
   await expect(verdict).toBeInViewport({ ratio: 0.9 })
   await labOf(page).seek('end')
   await expect(page.locator('[data-stage]').first()).toHaveAttribute('data-playing', 'false')
@@ -202,7 +202,7 @@ test('a request opens as a waterfall, from the list and from the log', async ({ 
   await expect(waterfall).toContainText(/Failed after 200\sms/)
 })
 
-test('a comparison shows no numbers until run B has reached the playhead @exhaustive', async ({ page }) => {
+test('a comparison shows no numbers until the twin has reached the playhead @exhaustive', async ({ page }) => {
   const lab = labOf(page)
   await dropFile(page, 'shop.json', shop())
   await showTab(page, 'Weak points')
@@ -221,8 +221,9 @@ test('a comparison shows no numbers until run B has reached the playhead @exhaus
     return () => held.map((send) => send())
   })
   await panelOf(page).getByRole('button', { name: 'Compare' }).click()
-  await expect(page.getByRole('region', { name: /^Run B/ }).first()).toBeVisible()
+  await expect(page.getByRole('region', { name: /^With / }).first()).toBeVisible()
   await showTab(page, 'Run')
+  await page.getByRole('button', { name: lab.labels.compare.table, exact: true }).click()
   await lab.seek('end')
   const objectives = page.getByRole('table', { name: 'Objectives in both runs' })
   await expect(objectives).toBeVisible()

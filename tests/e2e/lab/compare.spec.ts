@@ -12,8 +12,8 @@ function comparisonOf(lab: ReturnType<typeof labOf>) {
   const { page, playback, labels } = lab
   const side = (name: string) => page.getByRole('main').getByRole('region', { name, exact: true })
   return {
-    original: side('Run A: Circuit breaker: on'),
-    twin: side('Run B: Circuit breaker: off'),
+    original: side('Circuit breaker: on'),
+    twin: side('Circuit breaker: off'),
     summary: page.getByRole('main').getByRole('status'),
     /** Opens a comparison link, and waits for its lazily loaded code and then for the twin's worker. */
     async open(hash: string) {
@@ -40,11 +40,12 @@ test('compares runs with and without a circuit breaker, adds a fault to both, an
   await expect(original.getByRole('button', { name: /^Breaker, closed/ })).toBeVisible()
   await expect(twin.getByRole('button', { name: /^Breaker, forced closed/ })).toBeVisible()
   await comparison.waitForSimulation()
-  await lab.seek('end')
+  await lab.seek(6)
   await expect(summary.filter({ hasText: 'Circuit breaker' })).toHaveText(
-    /^In run B \(without “Circuit breaker”\), \d+ of \d+ requests failed \(\d+.* in run A\),? and “Protection of the failing service” is violated at 5\.\d+\u202fs \(it holds in run A\)\.$/,
+    /^Without “Circuit breaker”, \d+ threads are waiting instead of \d, and “Protection of the failing service” is violated\.$/,
   )
-  await expect(lab.inspector.getByText(/^In run B \(without “Circuit breaker”\)/)).toBeVisible()
+  await expect(lab.inspector).toHaveCount(0)
+  await page.getByRole('button', { name: labels.compare.table, exact: true }).click()
 
   const claim = page
     .getByRole('table', { name: labels.compare.claimsTable })
@@ -85,7 +86,7 @@ test('both runs’ charts share one axis and report their own values @exhaustive
   const chart = lab.timeline.getByRole('figure', { name: 'Calls by outcome' })
   await expect(chart.getByRole('slider')).toHaveAttribute(
     'aria-valuetext',
-    /^4\.\d+\u202fs to 5\.000\u202fs: Run A: succeeded \d+, rejected by the breaker \d+.*; Run B: succeeded \d+, rejected by the breaker 0/,
+    /^4\.\d+\u202fs to 5\.000\u202fs: Circuit breaker: on: succeeded \d+, rejected by the breaker \d+.*; Circuit breaker: off: succeeded \d+, rejected by the breaker 0/,
   )
 })
 
@@ -97,7 +98,7 @@ test('the controls above the twin’s stage choose how it differs', async ({ pag
   await comparison.twin.getByLabel(labels.compare.twinDifference).selectOption('threadPool')
   const threadPoolTwin = page
     .getByRole('main')
-    .getByRole('region', { name: 'Run B: Client thread pool size: 20', exact: true })
+    .getByRole('region', { name: 'Client thread pool size: 20', exact: true })
   await threadPoolTwin.getByRole('textbox').fill('3')
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/&compare=threadPool\+3&end$/)
@@ -109,7 +110,7 @@ test('with equal outcomes, the summary names the twin’s setting and the claims
   const comparison = comparisonOf(labOf(page))
   await comparison.open(`${QUORUM_STORE}&compare=variant+dynamo&at=6s`)
   await expect(comparison.summary.filter({ hasText: 'Dynamo' })).toHaveText(
-    /un B \(with “Sloppy quorum \(Dynamo\)”\) has the same outcomes as run A( throughout)?\. Only one of the two runs checks “Linearizability”\.$/,
+    /^With “Sloppy quorum \(Dynamo\)”, the outcomes are the same so far\. Only one of the two runs checks “Linearizability”\.$/,
   )
 })
 
@@ -120,7 +121,7 @@ test('when the runs do not differ, the comparison offers a situation in which th
   const comparison = comparisonOf(lab)
   await comparison.open('#/circuit-breaker?variant=rate&seed=1&until=4s&requestRate=20&compare=breaker+off&at=3s')
   await expect(comparison.summary.filter({ hasText: 'Circuit breaker' })).toHaveText(
-    'Run B (without “Circuit breaker”) has the same outcomes as run A throughout.',
+    'Without “Circuit breaker”, the outcomes are the same so far.',
   )
   await page
     .getByRole('main')
@@ -167,15 +168,14 @@ function findClippedElements(stages: readonly Element[]): string[] {
 test.describe('on a phone (390 × 844)', () => {
   test.use({ viewport: { width: 390, height: 844 } })
 
-  test('shows one stage at a time, with a switch between them @exhaustive', async ({ page }) => {
-    const { labels } = labOf(page)
+  test('shows one stage at a time, starting with the change @exhaustive', async ({ page }) => {
     const comparison = comparisonOf(labOf(page))
     const { original, twin } = comparison
     await comparison.open(WITH_TWIN)
-    await expect(original).toBeVisible()
-    await expect(twin).toHaveCount(0)
-    await page.getByRole('radio', { name: labels.compare.twin, exact: true }).check({ force: true })
     await expect(twin.getByRole('button', { name: /^Breaker, forced closed/ })).toBeVisible()
     await expect(original).toHaveCount(0)
+    await page.getByRole('radio', { name: 'Circuit breaker: on', exact: true }).check({ force: true })
+    await expect(original).toBeVisible()
+    await expect(twin).toHaveCount(0)
   })
 })

@@ -13,7 +13,7 @@ const EXPLAINED = `${ORDERED_TWICE}&why=no-double-effect`
 const SENTENCE = /^The service placed two orders for request \d+/
 
 function whyOf(page: Page) {
-  const name = /^(Why “|Explanation$)/
+  const name = /^(Why “|Explanation$|Remedy applied$)/
   const panel = page.getByRole('complementary', { name }).or(page.getByRole('dialog', { name }))
   return {
     panel,
@@ -38,6 +38,8 @@ test('the headline and the stage show what went wrong, and the panel leads to a 
   await lab.showView('topology')
   await expect(mark).toBeVisible()
 
+  // The claim stays violated, so the button outlasts the headline.
+  await lab.seek('end')
   await button.press('Enter')
   await expect(panel.getByRole('heading', { level: 2 })).toBeFocused()
   await expect(panel.getByRole('img')).toHaveAccessibleName(/Client → Service: attempt 1, sent at 2/)
@@ -77,13 +79,22 @@ test.describe(() => {
   })
 })
 
-test('a link opens the explanation, which follows edits, and a shared link includes it', async ({ page }) => {
+test('a link opens the explanation, which applies a remedy and follows edits, and a shared link includes it', async ({
+  page,
+}) => {
   const lab = labOf(page)
   const { panel, clock, compare } = whyOf(page)
   await page.goto(`./${EXPLAINED}`)
   await expect(clock).toHaveText(/^2\.810/)
   expect((await lab.readShareDialog()).link).toContain('&why=no-double-effect&')
-  await lab.panel.getByRole('checkbox', { name: 'Idempotency key' }).click()
+  const key = lab.panel.getByRole('checkbox', { name: 'Idempotency key' })
+  await panel.getByRole('button', { name: texts.apply }).click()
+  await expect(key).toBeChecked()
+  await expect(panel.getByRole('heading', { name: texts.appliedTitle })).toBeFocused()
+  await expect(panel.getByRole('status')).toContainText('then holds')
+  await panel.getByRole('button', { name: lab.labels.playback.undo }).click()
+  await expect(compare).toBeVisible()
+  await key.click()
   await expect(panel.getByRole('status')).toContainText('This run does not violate')
   await page.keyboard.press('Control+z')
   await expect(compare).toBeVisible()
@@ -118,11 +129,12 @@ test('the account stays if the worker fails, and the tests can be tried again @e
 
 test('on a phone, the whole headline and the stage stay above the explanation', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  const { panel, button, headline, compare } = whyOf(page)
+  const { panel, button, headline, steps, compare } = whyOf(page)
   await page.goto(`./${ORDERED_TWICE}&at=2.81s`)
   await button.click()
   await expect(compare).toBeAttached()
   await expect(headline).toBeInViewport({ ratio: 1 })
+  await expect(steps.nth(1)).toBeInViewport()
   const [stage, sheet] = await Promise.all([page.locator('[data-stage]').boundingBox(), panel.boundingBox()])
   expect(Math.round((stage?.y ?? 0) + (stage?.height ?? Number.NaN))).toBeLessThanOrEqual(Math.round(sheet?.y ?? 0))
   await audit(page, 'the explanation on a phone', 'dialog')

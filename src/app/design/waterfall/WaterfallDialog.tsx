@@ -6,6 +6,7 @@ import { playhead } from '../../../session/playback/playback.ts'
 import { openSide, type Side } from '../../../session/side.ts'
 import { twin } from '../../../session/twin.ts'
 import type { DesignDocument } from '../../../sim/run.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { LoadedRangeNote } from '../../ui/components/LoadedRangeNote.tsx'
 import { Segmented } from '../../ui/components/Segmented.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
@@ -22,12 +23,13 @@ import { waterfallTexts } from './texts.ts'
 export function WaterfallDialog({ document }: { readonly document: DesignDocument }) {
   const t = useTexts(waterfallTexts)
   const { compare } = useMessages()
+  const names = useSideNames()
   const request = useUiStore((ui) => ui.waterfallRequest)
   const twinDocument = twin.useStore(({ run }) => run?.design)
   const [side, setSide] = useState('open')
   const sides = [
-    { value: 'open', title: compare.thisRun },
-    { value: 'twin', title: compare.twin },
+    { value: 'open', title: names.open },
+    { value: 'twin', title: names.twin },
   ]
   return (
     <Dialog title={t.title} width="full" onClose={closeDialog}>

@@ -54,6 +54,19 @@ export function describeSettings(run: Run, fields: readonly ComparedField[], pat
   return fields.map((field) => fieldLabel(run, field, pattern, m)).join(', ')
 }
 
+export interface SideNames {
+  readonly open: string
+  readonly twin: string
+}
+
+/** Names two runs by what differs between them. If that gives the same name twice, the twin's is numbered. */
+export function nameSides(run: Run, twinRun: Run, comparison: Comparison, pattern: Pattern, m: Messages): SideNames {
+  const fields = comparedFieldsOf(comparison, pattern)
+  const nameOf = (side: Run) => describeSettings(side, fields, pattern, m) || pattern.card.title[m.language]
+  const [open, twin] = [nameOf(run), nameOf(twinRun)]
+  return { open, twin: twin === open ? `${twin} (2)` : twin }
+}
+
 /** Describes the twin's settings as a phrase: "without “Circuit breaker”", "with “Nodes: 7”". */
 export function describeTwin(twin: Run, fields: readonly ComparedField[], pattern: Pattern, m: Messages): string {
   const parts = fields.map((field) => {
@@ -61,7 +74,7 @@ export function describeTwin(twin: Run, fields: readonly ComparedField[], patter
     if (field.kind === 'design') return m.compare.withOtherDesign
     if (field.kind === 'variant' || field.parameter.kind !== 'switch')
       return m.compare.withLabel(fieldLabel(twin, field, pattern, m))
-    const title = comparedFieldTitle(field, m)
+    const title = shortTitle(comparedFieldTitle(field, m))
     return fieldValue(twin, field, pattern) === true ? m.compare.withLabel(title) : m.compare.without(title)
   })
   return m.format.list(parts)

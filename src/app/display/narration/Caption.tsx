@@ -3,7 +3,7 @@
 // and so does the headline of a violation, or a step of its explanation.
 
 import { useMemo, useRef } from 'react'
-import { captionAt } from '../../../session/playback/captionFold.ts'
+import { captionAt, type TimedCaption } from '../../../session/playback/captionFold.ts'
 import { isHeadline } from '../../../session/playback/headlines.ts'
 import { latestIntervention } from '../../../session/playback/latestEdit.ts'
 import { captions, headlines, isOutdated, usePlayback } from '../../../session/playback/playback.ts'
@@ -42,26 +42,38 @@ export function Caption({ pattern, topology }: Props) {
 }
 
 function CurrentCaption({ pattern, topology }: Props) {
-  const { language, format } = useMessages()
-  const { t, playing } = useFrame()
-  const isStepping = usePlayback(({ pausedBy }) => pausedBy === 'step')
-  const showsEvent = useUiStore(({ timelineOpen }) => !playing && (timelineOpen || isStepping))
+  const { t } = useFrame()
   const step = useShownStep((shown) => shown.step)
   const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = captionAt(captions(), t)
   const unanswered = useUncaptionedFault(caption?.t ?? -1, t)
   if (step) return <Headline says={step.says} />
-  if (unanswered)
-    return (
-      <p className={css.line}>
-        <span className={css.text}>{unanswered}</span>
-      </p>
-    )
-  if (isHeadline(caption)) {
+  if (!unanswered && isHeadline(caption)) {
     // Several claims can be violated at one instant.
     const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)
     return explained ? <Headline says={explained.says} /> : <Headline says={caption.says} claim={caption.claim} />
   }
+  // A claim stays violated after its headline has gone, so its explanation stays within reach.
+  const violation = explainedClaim === undefined && headlines().findLast((headline) => headline.t <= t)
+  return (
+    <div className={css.withWhy} data-offers-why={Boolean(violation)}>
+      {unanswered ? (
+        <p className={css.line}>
+          <span className={css.text}>{unanswered}</span>
+        </p>
+      ) : (
+        <OrdinaryCaption pattern={pattern} topology={topology} caption={caption} />
+      )}
+      {violation && <WhyButton claim={violation.claim} />}
+    </div>
+  )
+}
+
+function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly caption: TimedCaption | undefined }) {
+  const { language, format } = useMessages()
+  const { t, playing } = useFrame()
+  const isStepping = usePlayback(({ pausedBy }) => pausedBy === 'step')
+  const showsEvent = useUiStore(({ timelineOpen }) => !playing && (timelineOpen || isStepping))
   // During playback, raw events change too fast to be read. They are only shown if the run has nothing better.
   if (!caption) return playing && captions().length > 0 ? null : <LastEvent pattern={pattern} topology={topology} />
   const text = formatCaption(caption.says, language)

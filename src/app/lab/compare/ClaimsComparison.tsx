@@ -13,8 +13,8 @@ import { VerdictIcon } from '../claims/VerdictIcon.tsx'
 import { VerdictText } from '../claims/VerdictText.tsx'
 import css from './Compare.module.css'
 import { ComparisonTable } from './ComparisonTable.tsx'
-import { isSameVerdict, type SideData } from './differences.ts'
-import { compareClaimLists, isSameClaim } from './sharedClaims.ts'
+import type { SideData } from './differences.ts'
+import { compareClaimLists, isSameClaim, isSameVerdict } from './sharedClaims.ts'
 import { useSides } from './useComparison.ts'
 
 export function ClaimsComparison({ pattern }: { readonly pattern: Pattern }) {

@@ -1,5 +1,5 @@
-// The centre of the screen during a comparison: a sentence that sums up the differences, above both stages. A small
-// screen shows one stage at a time.
+// The centre of the screen during a comparison: one sentence above both stages. A small screen shows one stage at a
+// time, starting with the change that the user asked to see.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
@@ -10,14 +10,15 @@ import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import type { Run } from '../../../sim/run.ts'
-import { comparedFieldsOf, describeSettings } from '../../display/comparison/comparedFields.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { COMPARISON_VIEWS } from '../../display/views/views.ts'
 import { COMPACT_QUERY, useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { Segmented } from '../../ui/components/Segmented.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { isRightPanelShown } from '../../ui/state/panels.ts'
 import { type StageView, useUiStore } from '../../ui/state/uiStore.ts'
 import { showSituation } from '../situations/showSituation.ts'
 import { OverviewArea } from '../stage/OverviewArea.tsx'
@@ -43,7 +44,7 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
   const compact = useCompact()
   const twinRun = twin.useStore((session) => session.run)
   const playing = usePlayback((playback) => playback.playing)
-  const [visibleSide, setVisibleSide] = useState('open')
+  const [visibleSide, setVisibleSide] = useState('twin')
   const area = useRef<HTMLDivElement>(null)
   // On a small screen, the other design is chosen far below the stage, and is what the user wants to see.
   useEffect(() => {
@@ -52,38 +53,37 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
     area.current?.scrollIntoView({ block: 'nearest' })
   }, [comparison.design, compact, readOnly])
   useComparisonLayout()
-  const fields = comparedFieldsOf(comparison, pattern)
-  const names = {
-    open: m.compare.named(m.compare.thisRun, describeSettings(run, fields, pattern, m)),
-    twin: m.compare.named(m.compare.twin, twinRun ? describeSettings(twinRun, fields, pattern, m) : ''),
-  }
+  const names = useSideNames()
   const view = useUiStore(({ stageView }) =>
     !readOnly && COMPARISON_VIEWS.includes(stageView) ? stageView : 'overview',
   )
   const isVisible = (side: typeof visibleSide) => !compact || visibleSide === side || !twinRun
-  const switcher = compact && (
-    <Segmented
-      label={m.compare.sides}
-      value={visibleSide}
-      choices={[
-        { value: 'open', title: m.compare.thisRun },
-        { value: 'twin', title: m.compare.twin },
-      ]}
-      onChange={setVisibleSide}
-    />
-  )
   return (
     <div ref={area} className={css.area}>
       <div className={css.top}>
         <Summary pattern={pattern} run={run} comparison={comparison} readOnly={readOnly} />
+        {!readOnly && !compact && <TablesButton />}
         {!readOnly && (
           <IconButton icon="close" className={css.closeButton} title={m.compare.stop} onClick={endComparison} />
         )}
       </div>
+      {compact && twinRun && (
+        <div className={css.switcher}>
+          <Segmented
+            label={m.compare.sides}
+            value={visibleSide}
+            choices={[
+              { value: 'open', title: names.open },
+              { value: 'twin', title: names.twin },
+            ]}
+            onChange={setVisibleSide}
+          />
+        </div>
+      )}
       <div className={css.stages} data-stage data-playing={playing}>
         {isVisible('open') && (
           <section className={css.side} aria-label={names.open}>
-            <OpenHeader pattern={pattern} run={run} comparison={comparison} readOnly={readOnly} switcher={switcher} />
+            <OpenHeader pattern={pattern} run={run} comparison={comparison} readOnly={readOnly} name={names.open} />
             <SideStage side={openSide}>
               <RunView
                 view={view}
@@ -91,20 +91,14 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
                 run={run}
                 readOnly={readOnly}
                 side={openSide}
-                name={m.compare.stage(m.compare.thisRun)}
+                name={m.compare.stage(names.open)}
               />
             </SideStage>
           </section>
         )}
         {twinRun && isVisible('twin') && (
           <section className={css.side} aria-label={names.twin}>
-            <TwinHeader
-              pattern={pattern}
-              comparison={comparison}
-              readOnly={readOnly}
-              switcher={switcher}
-              run={twinRun}
-            />
+            <TwinHeader pattern={pattern} comparison={comparison} readOnly={readOnly} name={names.twin} run={twinRun} />
             <SideStage side={twin}>
               <TwinWarnings run={run} comparison={comparison} pattern={pattern} />
               <RunView
@@ -113,7 +107,7 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
                 readOnly={readOnly}
                 run={twinRun}
                 side={twin}
-                name={m.compare.stage(m.compare.twin)}
+                name={m.compare.stage(names.twin)}
                 announces={compact}
               />
             </SideStage>
@@ -144,15 +138,13 @@ function RunView({ view, ...props }: StageAreaProps & { readonly view: StageView
 function Summary({ pattern, run, comparison, readOnly }: Required<Props>) {
   const m = useMessages()
   const summary = useComparisonSummary(pattern)
-  const text = summary?.atPlayhead ?? m.compare.simulating
+  const text = summary?.sentence ?? m.compare.simulating
   const announcement = useDebounced(text)
   const suggestion =
     summary?.isSame && !readOnly && run.exercise === undefined ? suggestComparison(pattern, comparison) : null
   return (
     <>
-      <p className={css.sentence} title={text}>
-        {text}
-      </p>
+      <p className={css.sentence}>{text}</p>
       <p className="visually-hidden" role="status">
         {announcement}
       </p>
@@ -169,13 +161,24 @@ function Summary({ pattern, run, comparison, readOnly }: Required<Props>) {
   )
 }
 
+function TablesButton() {
+  const { compare } = useMessages()
+  const isShown = useUiStore((ui) => isRightPanelShown(ui) && ui.rightTab === 'compare')
+  const toggle = () => useUiStore.setState({ rightOpen: !isShown, rightTab: 'compare', isInspecting: false })
+  return (
+    <button type="button" className={controls.quiet} aria-expanded={isShown} onClick={toggle}>
+      {compare.table}
+    </button>
+  )
+}
+
 /** Rearranges the panels and the dock for a comparison, and restores them when it ends. An editor stays open. */
 function useComparisonLayout(): void {
   useEffect(() => {
     const { leftOpen, rightOpen, rightTab, dockView } = useUiStore.getState()
     const isExercise = useSession.getState().exercise !== null
     useUiStore.setState({
-      ...(isExercise ? {} : { leftOpen: false, rightOpen: true }),
+      ...(isExercise ? {} : { leftOpen: false, rightOpen: false }),
       rightTab: 'compare',
       ...(isExercise || matchMedia(COMPACT_QUERY).matches ? {} : { dockView: 'charts' }),
     })

@@ -5,6 +5,7 @@ import { frames, usePlayback } from '../../../session/playback/playback.ts'
 import { ChartsBody } from '../../../view/charts/ChartsBody.tsx'
 import { type ChartData, EMPTY_SERIES } from '../../../view/charts/seriesData.ts'
 import { chartTexts } from '../../../view/charts/texts.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
 import { type ChartState, useChartStore } from '../charts/chartStore.ts'
 import type { DockChartsProps } from '../charts/DockCharts.tsx'
@@ -13,16 +14,17 @@ import { operationsChart } from './differences.ts'
 import { openChartStore, twinChartStore } from './useComparison.ts'
 
 export function CompareCharts(props: DockChartsProps) {
-  const { language, compare } = useMessages()
+  const { language } = useMessages()
+  const { open: openName, twin: twinName } = useSideNames()
   const open = useChartStore(openChartStore)
   const twin = useChartStore(twinChartStore)
   useChartFocus()
   // The chart data is mutated in place, so the pairs stay valid as it grows. The `version` prop triggers the redraw.
   const { charts, runs } = useMemo(
-    () => pairCharts(open, twin),
-    [open.charts, open.chartData, open.shownIds, twin.charts, twin.chartData, twin.shownIds],
+    () => pairCharts(open, twin, twinName),
+    [open.charts, open.chartData, open.shownIds, twin.charts, twin.chartData, twin.shownIds, twinName],
   )
-  const names = useMemo(() => [compare.thisRun, compare.twin], [compare])
+  const names = useMemo(() => [openName, twinName], [openName, twinName])
   return (
     <ChartsBody
       {...props}
@@ -43,7 +45,7 @@ export function CompareCharts(props: DockChartsProps) {
  * Pairs the charts of both runs by id, in the open run's order. If only one run has a chart, the other's data is empty.
  * Leaves out `operationsChart`, which the comparison panel shows as a table, and charts that neither run shows.
  */
-function pairCharts(open: ChartState, twin: ChartState) {
+function pairCharts(open: ChartState, twin: ChartState, twinName: string) {
   const twinChartsById = new Map(
     twin.charts.map((chart, index) => [chart.id, { chart, data: twin.chartData[index] as ChartData }]),
   )
@@ -65,7 +67,7 @@ function pairCharts(open: ChartState, twin: ChartState) {
   const pairs = [...openPairs, ...twinOnlyPairs].filter(
     ({ openChart }) => openChart !== operationsChart && shownIds.includes(openChart.id),
   )
-  const charts = pairs.map(({ openChart, twinChart }) => mergeCharts(openChart, twinChart))
+  const charts = pairs.map(({ openChart, twinChart }) => mergeCharts(openChart, twinChart, twinName))
   return {
     charts,
     runs: pairs.map(({ data }, index) => data.map((runData) => withAllSeries(charts[index] as Chart, runData))),
@@ -76,12 +78,12 @@ function pairCharts(open: ChartState, twin: ChartState) {
  * Adds to the open run's chart the series and the reference lines (`bounds`) that only the twin's chart has. The added
  * lines are labelled as the twin's.
  */
-function mergeCharts(openChart: Chart, twinChart: Chart): Chart {
+function mergeCharts(openChart: Chart, twinChart: Chart, twinName: string): Chart {
   const series = twinChart.series.filter(({ id }) => openChart.series.every((existing) => existing.id !== id))
   const bounds = twinChart.bounds ?? []
   const extraBounds = bounds.filter((bound) => !openChart.bounds?.some((existing) => isSameBound(existing, bound)))
   const labelledBounds = extraBounds.map(({ title, value }) => ({
-    title: toLocalizedText(({ compare, language }) => compare.named(compare.twin, title[language])),
+    title: toLocalizedText(({ language }) => `${title[language]} (${twinName})`),
     value,
   }))
   return {

@@ -1,5 +1,4 @@
-// The comparison panel: the selected node in both runs, their verdicts, the differences at the end, and the outcomes of
-// their operations. The differences at the playhead appear above the stages instead.
+// The comparison's tables, at the playhead: the selected node in both runs, their verdicts and their requests.
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { ClaimsComparison } from './ClaimsComparison.tsx'
@@ -7,19 +6,13 @@ import css from './Compare.module.css'
 import { ComparisonTable } from './ComparisonTable.tsx'
 import { countOperations, operationsChart } from './differences.ts'
 import { NodeComparison } from './NodeComparison.tsx'
-import { useComparisonSummary, useSides } from './useComparison.ts'
+import { useSides } from './useComparison.ts'
 
 export function ComparePanel({ pattern }: { readonly pattern: Pattern }) {
-  const m = useMessages()
-  const summary = useComparisonSummary(pattern)
   return (
     <div className={css.panel}>
       <NodeComparison pattern={pattern} />
       <ClaimsComparison pattern={pattern} />
-      <section>
-        <h2>{m.compare.atEnd}</h2>
-        <p>{summary?.atEnd ?? m.compare.simulating}</p>
-      </section>
       <OperationsComparison />
     </div>
   )

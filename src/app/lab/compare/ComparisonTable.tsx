@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { openSide } from '../../../session/side.ts'
 import { twin } from '../../../session/twin.ts'
-import { useMessages } from '../../ui/i18n/messages.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import css from './Compare.module.css'
 import { useIsBehind } from './useComparison.ts'
 
@@ -13,7 +13,7 @@ interface TableProps {
 
 /** A table with three columns: the name of an item, its value in the open run and its value in the twin. */
 export function ComparisonTable({ caption, firstHeading, children }: TableProps) {
-  const { compare } = useMessages()
+  const names = useSideNames()
   const isBehind = [useIsBehind(openSide), useIsBehind(twin)].includes(true)
   return (
     <table className={css.table} aria-busy={isBehind}>
@@ -21,8 +21,8 @@ export function ComparisonTable({ caption, firstHeading, children }: TableProps)
       <thead>
         <tr>
           <th scope="col">{firstHeading}</th>
-          <th scope="col">{compare.thisRun}</th>
-          <th scope="col">{compare.twin}</th>
+          <th scope="col">{names.open}</th>
+          <th scope="col">{names.twin}</th>
         </tr>
       </thead>
       <tbody>{children}</tbody>

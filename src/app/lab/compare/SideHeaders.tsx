@@ -1,4 +1,4 @@
-// The header above each stage of a comparison: the run's name, and controls for the settings that differ.
+// The header above each stage of a comparison: the settings in which its run differs, as controls or as text.
 import { type ReactNode, useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
@@ -10,7 +10,6 @@ import {
   type ComparedField,
   comparedFieldsOf,
   comparedFieldTitle,
-  describeSettings,
   fieldId,
   fieldValue,
   type SettingField,
@@ -29,25 +28,16 @@ interface HeaderProps {
   readonly comparison: Comparison
   /** If true, the header shows the values as text instead of controls. */
   readonly readOnly: boolean
-  /** The control that switches between the two runs. It replaces the run's name when only one stage is visible. */
-  readonly switcher: ReactNode
+  readonly name: string
 }
 
-export function OpenHeader({ pattern, run, comparison, readOnly, switcher }: HeaderProps) {
+export function OpenHeader({ pattern, run, comparison, readOnly, name }: HeaderProps) {
   const m = useMessages()
   const { setParameter, setVariant } = useSession.getState()
   const fields = comparedFieldsOf(comparison, pattern)
-  if (readOnly || comparison.design)
-    return (
-      <ReadOnlyHeader
-        side={0}
-        title={m.compare.thisRun}
-        label={describeSettings(run, fields, pattern, m)}
-        switcher={switcher}
-      />
-    )
+  if (readOnly || comparison.design) return <ReadOnlyHeader side={0} name={name} />
   return (
-    <HeaderFrame side={0} title={m.compare.thisRun} switcher={switcher}>
+    <HeaderFrame side={0} name={name}>
       {comparison.builtIn && <span className={css.field}>{m.compare.program}</span>}
       {fields.filter(isSetting).map((field) => (
         <FieldControl
@@ -68,8 +58,7 @@ export function OpenHeader({ pattern, run, comparison, readOnly, switcher }: Hea
 }
 
 /** The header of the twin, the second run of a comparison. Here `run` is the twin rather than the open run. */
-export function TwinHeader({ pattern, run, comparison, readOnly, switcher }: HeaderProps) {
-  const m = useMessages()
+export function TwinHeader({ pattern, run, comparison, readOnly, name }: HeaderProps) {
   const { compare } = useSession.getState()
   const fields = comparedFieldsOf(comparison, pattern)
   const setField = (field: SettingField, value: ParameterValue) =>
@@ -78,20 +67,12 @@ export function TwinHeader({ pattern, run, comparison, readOnly, switcher }: Hea
         ? { ...comparison, variant: String(value) }
         : { ...comparison, parameters: { ...comparison.parameters, [field.parameter.id]: value } },
     )
-  if (readOnly)
-    return (
-      <ReadOnlyHeader
-        side={1}
-        title={m.compare.twin}
-        label={describeSettings(run, fields, pattern, m)}
-        switcher={switcher}
-      />
-    )
+  if (readOnly) return <ReadOnlyHeader side={1} name={name} />
   return (
-    <HeaderFrame side={1} title={m.compare.twin} switcher={switcher}>
+    <HeaderFrame side={1} name={name}>
       {comparison.design ? (
         <>
-          <span className={css.title}>{describeSettings(run, fields, pattern, m)}</span>
+          <span className={css.name}>{name}</span>
           <TwinDesignButton />
         </>
       ) : (
@@ -114,30 +95,26 @@ export function TwinHeader({ pattern, run, comparison, readOnly, switcher }: Hea
 interface FrameProps {
   /** 0 for the open run, 1 for the twin. */
   readonly side: 0 | 1
-  readonly title: string
-  readonly switcher: ReactNode
+  readonly name: string
   readonly children: ReactNode
 }
 
-function HeaderFrame({ side, title, switcher, children }: FrameProps) {
+function HeaderFrame({ side, name, children }: FrameProps) {
   return (
     <fieldset className={css.header}>
-      <legend className="visually-hidden">{title}</legend>
-      {switcher || (
-        <span className={css.name}>
-          <SeriesSwatch kind="level" tone="calm" seriesIndex={0} run={side} />
-          {title}
-        </span>
-      )}
+      <legend className="visually-hidden">{name}</legend>
+      <span className={css.swatch}>
+        <SeriesSwatch kind="level" tone="calm" seriesIndex={0} run={side} />
+      </span>
       {children}
     </fieldset>
   )
 }
 
-function ReadOnlyHeader({ label, ...frameProps }: Omit<FrameProps, 'children'> & { readonly label: string }) {
+function ReadOnlyHeader({ side, name }: Omit<FrameProps, 'children'>) {
   return (
-    <HeaderFrame {...frameProps}>
-      <span className={css.title}>{label}</span>
+    <HeaderFrame side={side} name={name}>
+      <span className={css.name}>{name}</span>
     </HeaderFrame>
   )
 }

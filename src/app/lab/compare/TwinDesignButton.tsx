@@ -1,4 +1,4 @@
-// Lets the user choose the file of the design that run B simulates.
+// Lets the user choose the file of the design that the twin simulates.
 import { fileTooLarge } from '../../../runs/errorTexts.ts'
 import { decodeText } from '../../../runs/files/decodeText.ts'
 import { readRunFile } from '../../../runs/files/runFile.ts'

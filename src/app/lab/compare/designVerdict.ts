@@ -1,35 +1,34 @@
-// Sums up two designs by the objectives that they miss over the whole run.
+// Sums up two designs by the objectives that they miss over the whole run, since the better design often looks worse for
+// a moment. It gives no figure, so that all those on screen are the playhead's.
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import type { Claim } from '../../../sim/claim.ts'
 import { claimStatusOf } from '../../../sim/replay/claimStatus.ts'
+import type { SideNames } from '../../display/comparison/comparedFields.ts'
 import type { Messages } from '../../ui/i18n/allTexts.ts'
-import { countOperations, isUntested, type SideData } from './differences.ts'
+import type { SideData } from './differences.ts'
 import { differenceTexts } from './differenceTexts.ts'
-import { compareClaimLists } from './sharedClaims.ts'
+import { compareViolations, isUntested } from './sharedClaims.ts'
 
-/** A smaller difference can come from the requests that are still in progress at the end. */
-const NOTABLE_FRACTION = 0.02
+export interface DesignVerdict {
+  readonly sentence: string
+  /** True if both designs miss the same objectives. */
+  readonly isDraw: boolean
+}
 
-/** Takes both runs at their end, `t`. Returns null if they miss none of the objectives that both have tested. */
-export function describeDesignVerdict(
-  open: SideData,
-  twin: SideData,
-  t: number,
+/** Takes both runs at their end. Returns null if they miss none of the objectives that both have tested. */
+export function judgeDesigns(
+  { open, twin }: { readonly open: SideData; readonly twin: SideData },
+  names: SideNames,
   pattern: Pattern,
-  m: Messages,
-): string | null {
-  const texts = differenceTexts[m.language]
-  const missed = compareClaimLists(open.run, twin.run, pattern).flatMap(({ claim, isShared }) => {
-    const statuses = [open, twin].map(({ snapshot }) => claimStatusOf(snapshot, claim.id))
-    const [byOpen, byTwin] = statuses.map(({ kind }) => kind === 'violated')
-    if (!isShared || statuses.some(isUntested) || !(byOpen || byTwin)) return []
-    return { title: m.compare.quoted(claim.title[m.language]), by: byOpen ? (byTwin ? 'both' : 'open') : 'twin' }
-  })
-  if (missed.length === 0) return null
-  const sentences = (['open', 'twin', 'both'] as const).flatMap((side) => {
-    const titles = missed.filter(({ by }) => by === side).map(({ title }) => title)
-    return titles.length > 0 ? texts.missedBy[side](m.format.list(titles)) : []
-  })
-  const [inOpen = 0, inTwin = 0] = [open, twin].map((side) => countOperations(side, t).ok)
-  if (Math.abs(inTwin - inOpen) > NOTABLE_FRACTION * inOpen) sentences.push(texts.successes(inTwin, inOpen))
-  return sentences.join(' ')
+  { language }: Messages,
+): DesignVerdict | null {
+  const texts = differenceTexts[language]
+  const isTested = ({ id }: Claim) => ![open, twin].some(({ snapshot }) => isUntested(claimStatusOf(snapshot, id)))
+  const titlesOf = (claims: readonly Claim[]) => claims.filter(isTested).map(({ title }) => title[language])
+  const missedBy = (name: string, titles: readonly string[]) =>
+    titles.length > 0 ? [texts.missedByOne(name, texts.objectives(titles))] : []
+  const { fixed, broken, kept } = compareViolations(open, twin, pattern)
+  const clauses = [...missedBy(names.open, titlesOf(fixed)), ...missedBy(names.twin, titlesOf(broken))]
+  if (clauses.length > 0) return { sentence: texts.sentence(texts.wholeRun, clauses), isDraw: false }
+  return kept.length > 0 ? { sentence: texts.missedByBoth(texts.objectives(titlesOf(kept))), isDraw: true } : null
 }

@@ -1,4 +1,4 @@
-// Hooks that collect the data of both runs and sum up their differences, at the playhead and at the end.
+// Hooks that collect the data of both runs and sum up their differences at the playhead.
 import { useMemo, useSyncExternalStore } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isSameRun } from '../../../session/branches/controller.ts'
@@ -6,11 +6,13 @@ import { openSide, type Side } from '../../../session/side.ts'
 import { twin } from '../../../session/twin.ts'
 import { throttleFrames } from '../../../view/throttleFrames.ts'
 import { comparedFieldsOf, describeTwin } from '../../display/comparison/comparedFields.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { type ChartStore, createChartStore, useChartStore } from '../charts/chartStore.ts'
-import { describeDesignVerdict } from './designVerdict.ts'
+import { judgeDesigns } from './designVerdict.ts'
 import { describeDifferences, listUnsharedClaims, operationsChart, type SideData } from './differences.ts'
 import { differenceTexts } from './differenceTexts.ts'
+import { useReadings } from './useReadings.ts'
 
 export const openChartStore = createChartStore(openSide, [operationsChart])
 export const twinChartStore = createChartStore(twin, [operationsChart])
@@ -37,7 +39,10 @@ function useSide(side: Side, frames: Side['frames'], chartStore: ChartStore): Si
   const { snapshot } = useSyncExternalStore(frames.subscribe, frames.current)
   const { charts, chartData, version } = useChartStore(chartStore)
   // The chart data is mutated in place, so its version is a dependency.
-  return useMemo(() => run && { run, snapshot, charts, chartData }, [run, snapshot, charts, chartData, version])
+  return useMemo(
+    () => run && { run, snapshot, charts, chartData, readings: [] },
+    [run, snapshot, charts, chartData, version],
+  )
 }
 
 /** True while a run has not reached the playhead, so that what it shows belongs to an earlier time or an earlier run. */
@@ -49,58 +54,42 @@ export function useIsBehind(side: Side): boolean {
   return outdated || resimulating || frontierUs < (done ? Math.min(t, frontier) : t)
 }
 
-/** Sentences that describe how the two runs differ. Each is null while the runs are still being simulated. */
 export interface ComparisonSummary {
-  readonly atPlayhead: string | null
-  readonly atEnd: string | null
+  readonly sentence: string
   /** True if the runs have different settings, yet behave the same both at the playhead and at the end. */
   readonly isSame: boolean
 }
 
-/**
- * Returns one sentence on the differences at the playhead and one on those at the end, or null until both runs exist.
- */
+/** Returns one sentence on how the runs differ, or null while they are being simulated. */
 export function useComparisonSummary(pattern: Pattern): ComparisonSummary | null {
   const m = useMessages()
   const texts = differenceTexts[m.language]
   const sides = useSides()
+  const names = useSideNames()
+  const openReadings = useReadings(openSide, useSyncExternalStore(openFrames.subscribe, openFrames.current))
+  const twinReadings = useReadings(twin, useSyncExternalStore(twinFrames.subscribe, twinFrames.current))
   const comparison = openSide.useStore((session) => session.comparison)
-  const finalSides = useFinalSides()
-  const chartedUntilUs = Math.min(useChartStore(openChartStore).frontierUs, useChartStore(twinChartStore).frontierUs)
-  const twinDescription =
-    sides && comparison && describeTwin(sides.twin.run, comparedFieldsOf(comparison, pattern), pattern, m)
-  const unsharedClaims = sides ? listUnsharedClaims(sides.open.run, sides.twin.run, pattern, m) : []
-  const unsharedText = unsharedClaims.length > 0 ? ` ${texts.unsharedClaims(m.format.list(unsharedClaims))}` : ''
-  const atEnd = useMemo(() => {
-    if (!finalSides || !twinDescription) return null
-    const verdict =
-      finalSides.open.run.design && describeDesignVerdict(finalSides.open, finalSides.twin, finalSides.t, pattern, m)
-    if (verdict) return { isSame: false, sentence: verdict + unsharedText }
-    const clauses = describeDifferences(finalSides.open, finalSides.twin, finalSides.t, pattern, m)
-    const isSame = clauses.length === 0
-    return {
-      isSame,
-      sentence: isSame
-        ? texts.noDifference(twinDescription) + unsharedText
-        : texts.sentence(twinDescription, m.format.list(clauses)),
-    }
-  }, [finalSides, twinDescription, unsharedText, pattern, m, texts])
-  if (!sides || !twinDescription) return null
-  const { open, twin: twinSide, t } = sides
-  const identical = open.run.design ? m.compare.identicalDesigns : m.compare.identicalSettings
-  if (isSameRun(open.run, { ...twinSide.run, interventions: open.run.interventions }))
-    return { atPlayhead: identical, atEnd: identical, isSame: false }
-  // The better design often looks worse for a moment, so designs are only compared over the whole run.
-  if (open.run.design) return { atPlayhead: atEnd?.sentence ?? null, atEnd: atEnd?.sentence ?? null, isSame: false }
-  if (chartedUntilUs < t && !finalSides) return { atPlayhead: null, atEnd: null, isSame: false }
-  const clauses = describeDifferences(open, twinSide, t, pattern, m)
-  const isSame = clauses.length === 0 && atEnd?.isSame === true
-  const describeSame = isSame ? texts.noDifference : texts.noDifferenceYet
-  const atPlayhead =
-    clauses.length > 0
-      ? texts.sentence(twinDescription, m.format.list(clauses))
-      : describeSame(twinDescription) + unsharedText
-  return { atPlayhead, atEnd: atEnd?.sentence ?? null, isSame }
+  const isBehind = [useIsBehind(openSide), useIsBehind(twin)].includes(true)
+  const final = useFinalSides()
+  const endsAlike = useMemo(
+    () => final !== null && describeDifferences(final.open, final.twin, final.t, pattern, m).length === 0,
+    [final, pattern, m],
+  )
+  if (!sides || !comparison) return null
+  const open = { ...sides.open, readings: openReadings }
+  const other = { ...sides.twin, readings: twinReadings }
+  const { design } = open.run
+  if (isSameRun(open.run, { ...other.run, interventions: open.run.interventions }))
+    return { sentence: design ? m.compare.identicalDesigns : m.compare.identicalSettings, isSame: false }
+  if (isBehind || (design && !final)) return null
+  const verdict = design && final && judgeDesigns(final, names, pattern, m)
+  const clauses = describeDifferences(open, other, sides.t, pattern, m)
+  if (verdict && (!verdict.isDraw || clauses.length === 0)) return { sentence: verdict.sentence, isSame: false }
+  const change = describeTwin(other.run, comparedFieldsOf(comparison, pattern), pattern, m)
+  if (clauses.length > 0) return { sentence: texts.sentence(change, clauses), isSame: false }
+  const unshared = listUnsharedClaims(open.run, other.run, pattern, m)
+  const note = unshared.length > 0 ? ` ${texts.unsharedClaims(m.format.list(unshared))}` : ''
+  return { sentence: texts.sentence(change, [texts.noDifference]) + note, isSame: endsAlike && !design }
 }
 
 /** Returns the final data of both runs, or null until both are fully simulated and charted. */
@@ -118,7 +107,14 @@ function useFinalSide(side: Side, chartStore: ChartStore): (SideData & { readonl
   return useMemo(
     () =>
       run && isComplete
-        ? { run, charts, chartData, t: frontier, snapshot: side.recording().snapshotAt(Number.POSITIVE_INFINITY) }
+        ? {
+            run,
+            charts,
+            chartData,
+            t: frontier,
+            readings: [],
+            snapshot: side.recording().snapshotAt(Number.POSITIVE_INFINITY),
+          }
         : null,
     [side, run, isComplete, charts, chartData, frontier, recordingVersion, version],
   )

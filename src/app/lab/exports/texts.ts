@@ -26,7 +26,7 @@ const en = {
     },
     chartsHelp: (us: number) =>
       `One row per ${enFormat.duration(us)} interval. Counts and percentiles cover the interval; other values are sampled at its end.`,
-    openRunOnly: 'Traces and charts cover only run A. Images show both runs.',
+    openRunOnly: 'Traces and charts cover only the first run. Images show both runs.',
     command: (title: string) => `Export: ${title}`,
     save: 'Save',
     writing: (title: string) => `Exporting: ${title}…`,
@@ -66,7 +66,7 @@ const fr: typeof en = {
     chartsHelp: (us) =>
       `Une ligne par intervalle de ${frFormat.duration(us)}, au format des tableurs en français. Les totaux et les percentiles portent sur l’intervalle ; les autres valeurs sont relevées à la fin de celui-ci.`,
     openRunOnly:
-      'Les traces et les graphiques ne portent que sur l’exécution A. Les images montrent les deux exécutions.',
+      'Les traces et les graphiques ne portent que sur la première exécution. Les images montrent les deux exécutions.',
     command: (title) => `Exporter : ${title}`,
     save: 'Enregistrer',
     writing: (title) => `Export en cours : ${title}…`,

@@ -35,7 +35,7 @@ export function TwinWarnings({ run, comparison, pattern }: Props) {
     // The pictures of a pair already show that a node exists on one side only.
     !comparison.pair && leftOut.length > 0 && m.compare.omittedLines(quote(leftOut.map(describe))),
     mismatched.length > 0 && m.compare.mismatchedMessages(quote(mismatched)),
-    limit && m.compare.stopped(m.compare.twin, limit.t, describeLimit(limit, m, nameOf)),
+    limit && m.compare.stopped(limit.t, describeLimit(limit, m, nameOf)),
   ].filter((warning) => typeof warning === 'string')
   return (
     <div className={css.warnings} role="status">

@@ -16,13 +16,15 @@ interface Props {
   readonly explanation: Pick<Explanation, 'steps' | 'faults' | 'faultsNote'>
   /** The time of the violation, in µs. */
   readonly endUs: number
+  /** A button beside the one that plays the steps. */
+  readonly action?: ReactNode
   readonly children?: ReactNode
 }
 
-/** The steps are created again when the findings arrive. A program can send two identical messages at one instant. */
+/** The steps can be created again. A program can send two identical messages at one instant. */
 const keyOf = ({ at, says, code }: Step) => JSON.stringify([at, says.en, code])
 
-export function Steps({ explanation: { steps, faults, faultsNote }, endUs, children }: Props) {
+export function Steps({ explanation: { steps, faults, faultsNote }, endUs, action, children }: Props) {
   const { language } = useMessages()
   const texts = useTexts(whyTexts)
   const { step: shown, isPlaying } = useShownStep()
@@ -47,6 +49,7 @@ export function Steps({ explanation: { steps, faults, faultsNote }, endUs, child
             {isPlaying ? texts.stop : texts.play}
           </button>
         )}
+        {action}
       </div>
       <StepList steps={steps} current={shown ?? reached} />
       {otherFaults.length > 0 && <p className={css.note}>{texts.otherFaults}</p>}

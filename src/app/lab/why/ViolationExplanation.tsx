@@ -1,4 +1,4 @@
-// The three parts of an explanation. The claim's account is shown immediately, and the tested parts fill in later.
+// The three parts of an explanation. What went wrong is shown immediately, and the rest once it has been tested.
 
 import { useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
@@ -7,9 +7,11 @@ import { explain, hasRemedies } from '../../../runs/why/explanation.ts'
 import type { Headline } from '../../../session/playback/headlines.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import type { Claim } from '../../../sim/claim.ts'
+import { startTime } from '../../../sim/intervention.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { ClaimViolated } from '../../../sim/trace.ts'
 import { formatCaption } from '../../display/narration/formatCaption.ts'
+import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
@@ -35,6 +37,7 @@ interface Props {
 export function ViolationExplanation({ title, run, pattern, claim, violation }: Props) {
   const { language } = useMessages()
   const texts = useTexts(whyTexts)
+  const compact = useCompact()
   const topology = useSession((session) => session.topology)
   const { findings, retry } = useFindings(run, violation)
   const { account, t, index } = violation
@@ -44,25 +47,34 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
   const isUnsolved = useUiStore(({ solvedRun }) => run.challenge !== undefined && solvedRun !== run)
   const { evidence = [] } = (recording().events.at(index) as ClaimViolated | undefined) ?? {}
   const lessonId = run.program === undefined && !isUnsolved ? findLessonId(run.pattern) : undefined
+  // The needed faults go among the steps, which would move if they were shown before.
+  const showsSteps = findings || retry || run.interventions.every((line) => line.kind === 'ask' || startTime(line) > t)
+  // On a small screen, the headline just above the sheet has the sentence, and the steps must be in view.
+  const isBelowHeadline = useSession(({ comparison }) => !comparison || comparison.pair !== undefined) && compact
+  const drawing = diagram && topology && <ViolationDiagram diagram={diagram} topology={topology} />
   const writeScript: ScriptWriter = async (...options) =>
     (await import('./explanationScript.ts')).writeExplanationScript({ ...explanation, title, endUs: t }, ...options)
   return (
     <>
-      <section>
-        <div className={css.row}>
-          <h3>{texts.whatWentWrong}</h3>
-          <ClipButton title={texts.exportClip} writeScript={writeScript} />
-        </div>
+      <section className={isBelowHeadline ? 'visually-hidden' : undefined}>
+        <h3>{texts.whatWentWrong}</h3>
         <p className={css.what}>
           {run.exercise ? <TextWithCode text={what[language]} /> : formatCaption(what, language)}
         </p>
-        {diagram && topology && <ViolationDiagram diagram={diagram} topology={topology} />}
+        {!isBelowHeadline && drawing}
       </section>
-      <Steps explanation={explanation} endUs={t}>
-        {account.steps.length === 0 && <Evidence pattern={pattern} ids={evidence} />}
-      </Steps>
+      {showsSteps && (
+        <Steps
+          explanation={explanation}
+          endUs={t}
+          action={<ClipButton title={texts.exportClip} writeScript={writeScript} />}
+        >
+          {account.steps.length === 0 && <Evidence pattern={pattern} ids={evidence} />}
+          {isBelowHeadline && drawing}
+        </Steps>
+      )}
       <section>
-        {hasRemedies(run) && <h3>{texts.whatPreventsIt}</h3>}
+        {showsSteps && hasRemedies(run) && <h3>{texts.whatPreventsIt}</h3>}
         <p role="status" className={findings ? 'visually-hidden' : css.note}>
           {findings ? texts.tested : retry ? texts.failed : texts.testing}
         </p>

@@ -13,6 +13,8 @@ import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { AppliedRemedy } from './AppliedRemedy.tsx'
+import { useAppliedRemedy } from './applyRemedy.ts'
 import { whyTexts } from './texts.ts'
 import { ViolationExplanation } from './ViolationExplanation.tsx'
 import css from './Why.module.css'
@@ -34,11 +36,18 @@ export function WhyPanel({ pattern, claimId }: Props) {
   const heading = useRef<HTMLHeadingElement>(null)
   const headingId = useId()
   useSeekOnce(violation)
-  useEffect(() => heading.current?.focus({ preventScroll: true }), [])
-  const title =
-    claim && violation ? texts[run?.design ? 'objectiveTitle' : 'title'](text(claim.title)) : texts.plainTitle
+  const applied = useAppliedRemedy(claimId)
+  const parts = useRef<HTMLDivElement>(null)
+  // Applying a remedy, or undoing that, removes the button that had the focus.
+  useEffect(() => {
+    ;(heading.current ?? parts.current)?.focus({ preventScroll: true })
+    parts.current?.parentElement?.scrollTo(0, 0)
+  }, [applied])
+  const plainTitle = applied ? texts.appliedTitle : texts.plainTitle
+  const title = claim && violation ? texts[run?.design ? 'objectiveTitle' : 'title'](text(claim.title)) : plainTitle
   const content = (
-    <div className={css.parts}>
+    <div ref={parts} className={css.parts} tabIndex={-1}>
+      {applied && <AppliedRemedy remedy={applied} isViolated={violation !== undefined} />}
       {violations.some((other) => other !== violation) && (
         <ViolationPicker pattern={pattern} violations={violations} chosen={violation} />
       )}
@@ -52,7 +61,7 @@ export function WhyPanel({ pattern, claimId }: Props) {
           violation={violation}
         />
       ) : (
-        <NoViolation claim={claim} claimId={claimId} />
+        !applied && <NoViolation claim={claim} claimId={claimId} />
       )}
     </div>
   )

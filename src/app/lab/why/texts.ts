@@ -23,7 +23,10 @@ const en = {
   retry: 'Try again',
   afterChallenge: 'Solve the challenge to see what prevents it.',
   designRemedies: 'The Weak points tab tests remedies for each single fault.',
+  apply: 'Apply',
   compare: 'Compare',
+  appliedTitle: 'Remedy applied',
+  stillViolated: 'The run’s other faults still violate the claim, as explained below.',
   lesson: 'Read about it in the lesson',
   diagram: {
     bar: (node: string, label: string, from: string, to: string) => `${node}: ${label}, from ${from} to ${to}.`,
@@ -61,7 +64,10 @@ const fr: typeof en = {
   retry: 'Réessayer',
   afterChallenge: 'Réussissez le défi pour voir les remèdes.',
   designRemedies: 'L’onglet Points faibles teste des remèdes pour chaque panne isolée.',
+  apply: 'Appliquer',
   compare: 'Comparer',
+  appliedTitle: 'Remède appliqué',
+  stillViolated: 'Les autres pannes de cette exécution violent encore la propriété, comme expliqué ci-dessous.',
   lesson: 'En savoir plus dans la leçon',
   diagram: {
     bar: (node, label, from, to) => `${node}\u202f: ${label}, de ${from} à ${to}.`,

@@ -2,14 +2,12 @@
 import { useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
-import type { Comparison } from '../../../runs/comparison.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import { useSize } from '../../../view/useSize.ts'
-import { comparedFieldsOf, describeSettings } from '../../display/comparison/comparedFields.ts'
-import { useMessages } from '../../ui/i18n/messages.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { StepDrawing } from './StepDrawing.tsx'
 import css from './StepView.module.css'
 import { captionedStep } from './slide.ts'
@@ -25,7 +23,8 @@ interface Props {
 
 export function StepView({ pattern, walkthrough, stepRef }: Props) {
   const comparison = useSession((session) => session.comparison)
-  const titles = useSideTitles(pattern, comparison)
+  const names = useSideNames()
+  const titles = comparison ? [names.open, names.twin] : []
   // Highlights appear together with the caption that names them.
   const captioned = useWalkthroughStore(({ phase }) => captionedStep(walkthrough, stepRef.step, phase))
   const step = walkthrough.steps[stepRef.step]
@@ -60,13 +59,3 @@ export function StepView({ pattern, walkthrough, stepRef }: Props) {
 
 const SINGLE_SIDE: readonly Side[] = [openSide]
 const BOTH_SIDES: readonly Side[] = [openSide, twin]
-
-/** In a comparison, titles each run with the settings in which it differs from the other. */
-function useSideTitles(pattern: Pattern, comparison: Comparison | null): readonly string[] {
-  const m = useMessages()
-  const run = openSide.useStore((session) => session.run)
-  const twinRun = twin.useStore((session) => session.run)
-  if (!comparison || !run || !twinRun) return []
-  const fields = comparedFieldsOf(comparison, pattern)
-  return [run, twinRun].map((sideRun) => describeSettings(sideRun, fields, pattern, m))
-}

@@ -102,14 +102,16 @@ export function DesignScreen() {
   )
 }
 
-/** The run's details take the panel's place when the user asks for them, except while a remedy is being compared. */
+/** The run's details take the panel's place when the user asks for them. In a comparison, a selection is not enough. */
 function WeakPointsSide({ pattern, run, children }: PanelProps & { readonly children?: ReactNode }) {
   const t = useTexts(designTexts)
   const compact = useCompact()
   const comparing = useSession((session) => session.comparison !== null)
-  const wantsDetails = useUiStore((ui) => isRightPanelShown(ui) && ui.rightTab !== 'compare')
+  const wantsDetails = useUiStore((ui) =>
+    comparing ? ui.rightOpen : isRightPanelShown(ui) && ui.rightTab !== 'compare',
+  )
   const isExplaining = useSession(({ why }) => why !== null)
-  const showsDetails = wantsDetails && !compact && !comparing && !isExplaining
+  const showsDetails = wantsDetails && !compact && !isExplaining
   useLayoutEffect(() => useUiStore.setState({ rightOpen: false, isInspecting: false }), [])
   return (
     <>

@@ -2,6 +2,7 @@
 // customer, so the backlog can be seen to grow while the customers still get their confirmations.
 import {
   column,
+  countReading,
   fan,
   figure,
   flow,
@@ -17,6 +18,7 @@ import {
   panels,
   pool,
   queue,
+  type Reading,
   recent,
   recentPeak,
   type Scene,
@@ -207,8 +209,18 @@ function describe(props: Props, levels: readonly Level[]): string {
   return `${[...counts.map((text) => text[lang]), ...waits, TEXTS.peak(recentPeak(levels, props.t))[lang]].join(', ')}.`
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.lost, {
+      en: ['order is lost', 'orders are lost'],
+      fr: ['commande est perdue', 'commandes sont perdues'],
+    }),
+  ]
+}
+
 export const picture: Picture<Folded, MessagingSettings, MessagingTrace> = {
   fold,
   scene: (props) => scene({ ...props, folded: props.folded.orders }, props.folded.backlog),
+  readings: (props) => readings({ ...props, folded: props.folded.orders }),
   describe: (props) => describe({ ...props, folded: props.folded.orders }, props.folded.backlog),
 }

@@ -13,9 +13,11 @@ import {
   type Part,
   type Picture,
   pool,
+  type Reading,
   type Scene,
   type SceneProps,
   seriesColour,
+  shareReading,
   stretched,
   type Token,
   toneColour,
@@ -179,4 +181,15 @@ function describe(props: Props): string {
   return probe?.verdict ? `${state}${earlier} ${probe.key} (${probe.verdict.text}).` : state
 }
 
-export const picture: Picture<Activity, BloomSettings, BloomTrace> = { fold: activityFold, scene, describe }
+function readings({ folded, settings }: Props): (Reading | false)[] {
+  const percent = Math.round(ratesOf(folded.lookups, settings).measured ?? 0)
+  return [
+    settings.requestRate > 0 &&
+      shareReading(percent, {
+        en: 'of the lookups of absent keys are false positives',
+        fr: 'des recherches de clés absentes sont des faux positifs',
+      }),
+  ]
+}
+
+export const picture: Picture<Activity, BloomSettings, BloomTrace> = { fold: activityFold, scene, describe, readings }

@@ -5,6 +5,7 @@ import { range } from 'd3-array'
 import {
   boxAround,
   centreOf,
+  countReading,
   type Form,
   fan,
   figure,
@@ -20,6 +21,7 @@ import {
   padBox,
   pool,
   queue,
+  type Reading,
   roundedPath,
   type Scene,
   type SceneProps,
@@ -171,8 +173,18 @@ function describe(props: Props): string {
   return sentences.join(' ')
 }
 
+function readings({ folded, nameOf }: Props): Reading[] {
+  return SERVICES.map((id) =>
+    countReading(folded.usage[id].rejected, {
+      en: [`request for ${nameOf(id)} has been rejected`, `requests for ${nameOf(id)} have been rejected`],
+      fr: [`requête pour ${nameOf(id)} a été rejetée`, `requêtes pour ${nameOf(id)} ont été rejetées`],
+    }),
+  )
+}
+
 export const picture: Picture<Permits, BulkheadSettings, BulkheadTrace> = {
   fold: (settings, variant) => permitsFold(hasBulkheads(settings, variant)),
   scene,
   describe,
+  readings,
 }

@@ -4,6 +4,7 @@
 import {
   centred,
   column,
+  countReading,
   figure,
   flow,
   inRoomOf,
@@ -14,6 +15,7 @@ import {
   type Picture,
   panels,
   pool,
+  type Reading,
   recent,
   row,
   type Scene,
@@ -202,4 +204,22 @@ function describe(props: Props): string {
   return `${sentences.filter(Boolean).join('. ')}.`
 }
 
-export const picture: Picture<Calls, BreakerSettings, BreakerTrace> = { fold: callsFold, scene, describe }
+function readings(props: Props): Reading[] {
+  const [failed, , poolFull] = totalsOf(props)
+  return [
+    countReading(busyThreads(props), {
+      en: ['thread is waiting', 'threads are waiting'],
+      fr: ['thread attend', 'threads attendent'],
+    }),
+    countReading(poolFull.count, {
+      en: ['call has found the pool full', 'calls have found the pool full'],
+      fr: ['appel est resté sans thread', 'appels sont restés sans thread'],
+    }),
+    countReading(failed.count, {
+      en: ['call has failed', 'calls have failed'],
+      fr: ['appel a échoué', 'appels ont échoué'],
+    }),
+  ]
+}
+
+export const picture: Picture<Calls, BreakerSettings, BreakerTrace> = { fold: callsFold, scene, describe, readings }

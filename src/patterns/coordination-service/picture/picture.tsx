@@ -2,6 +2,7 @@
 import {
   centred,
   column,
+  countReading,
   type Form,
   icon,
   inRoomOf,
@@ -12,6 +13,7 @@ import {
   note,
   type Part,
   type Picture,
+  type Reading,
   row,
   type Scene,
   type SceneProps,
@@ -134,4 +136,18 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}. ${folded.bellCount} ${notificationsOf(props)}.`
 }
 
-export const picture: Picture<Timeline, LockSettings, LockTrace> = { fold: () => timelineFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.bellCount, {
+      en: ['notification has been sent', 'notifications have been sent'],
+      fr: ['notification a été envoyée', 'notifications ont été envoyées'],
+    }),
+  ]
+}
+
+export const picture: Picture<Timeline, LockSettings, LockTrace> = {
+  fold: () => timelineFold,
+  scene,
+  describe,
+  readings,
+}

@@ -3,6 +3,8 @@
 import {
   centred,
   column,
+  countReading,
+  failedRequests,
   fan,
   figure,
   flow,
@@ -18,6 +20,7 @@ import {
   padlock,
   pool,
   queue,
+  type Reading,
   row,
   type Scene,
   type SceneProps,
@@ -241,4 +244,18 @@ function describe(props: Props): string {
   ].join(' ')
 }
 
-export const picture: Picture<Prices, CacheSettings, CacheTrace> = { fold: () => pricesFold, scene, describe }
+function readings({ folded: { history } }: Props): Reading[] {
+  return [
+    countReading(history.shownOld, {
+      en: ['read was stale', 'reads were stale'],
+      fr: ['lecture était obsolète', 'lectures étaient obsolètes'],
+    }),
+    countReading(history.queries, {
+      en: ['query has reached the database', 'queries have reached the database'],
+      fr: ['requête a atteint la base', 'requêtes ont atteint la base'],
+    }),
+    failedRequests(history.failures),
+  ]
+}
+
+export const picture: Picture<Prices, CacheSettings, CacheTrace> = { fold: () => pricesFold, scene, describe, readings }

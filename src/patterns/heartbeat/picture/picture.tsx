@@ -3,6 +3,7 @@
 import {
   centred,
   column,
+  countReading,
   type Form,
   flow,
   gauge,
@@ -15,6 +16,7 @@ import {
   type Part,
   type Picture,
   padded,
+  type Reading,
   row,
   type Scene,
   shownIf,
@@ -157,4 +159,13 @@ function describe(props: Props): string {
   return `${[...beliefs, TEXTS.falsePositives(folded.observed.falsePositives)[lang]].join('. ')}.`
 }
 
-export const picture: Picture<Watch, HeartbeatSettings, HeartbeatTrace> = { fold: watchFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.observed.falsePositives, {
+      en: ['false positive has occurred', 'false positives have occurred'],
+      fr: ['faux positif s’est produit', 'faux positifs se sont produits'],
+    }),
+  ]
+}
+
+export const picture: Picture<Watch, HeartbeatSettings, HeartbeatTrace> = { fold: watchFold, scene, describe, readings }

@@ -2,6 +2,7 @@
 // followers' logs. A read brings back the last colour of the log that it was sent to.
 import {
   column,
+  countReading,
   type Form,
   figure,
   flow,
@@ -11,6 +12,7 @@ import {
   node,
   type Part,
   type Picture,
+  type Reading,
   type Remark,
   type Scene,
   shownIf,
@@ -183,8 +185,18 @@ function describe(props: Props): string {
   return `${[describeClient(props), ...described, ...lost].join('. ')}.`
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.history.lost.size, {
+      en: ['acknowledged write is lost', 'acknowledged writes are lost'],
+      fr: ['écriture acquittée est perdue', 'écritures acquittées sont perdues'],
+    }),
+  ]
+}
+
 export const picture: Picture<Folded, ReplicationSettings, ReplicationTrace> = {
   fold: () => pictureFold,
   scene,
   describe,
+  readings,
 }

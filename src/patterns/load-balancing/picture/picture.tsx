@@ -2,6 +2,7 @@
 // link is that server's share of the traffic, and one request at a time has its own colour, so that it can be followed.
 import {
   column,
+  failedRequests,
   fan,
   figure,
   flow,
@@ -16,6 +17,7 @@ import {
   padded,
   pool,
   queue,
+  type Reading,
   recent,
   row,
   type Scene,
@@ -24,6 +26,7 @@ import {
   shownIf,
   type Token,
   toneColour,
+  waitingRequests,
   withFigures,
 } from '../../../drawing/kit.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -84,7 +87,7 @@ const tokenOf = (props: Props, { key, isCheck, query }: Job): Token => ({
 })
 
 /** A server's share of the requests, above its latest health checks. Those of the last server say what they are. */
-function readings({ folded, settings, lang }: Props, id: string, isLast: boolean): Part {
+function shareAndChecks({ folded, settings, lang }: Props, id: string, isLast: boolean): Part {
   const { results = [], round = 0, sentAt = null } = folded.activity.checks[id] ?? {}
   const firstRound = round - results.length + (sentAt === null ? 1 : 0)
   const tokens = results.map((result, index) => {
@@ -128,7 +131,7 @@ function server(props: Props, id: string, number: number): Part {
   })
   return named(
     `column-${id}`,
-    flow([body, readings(props, id, number === settings.servers)], { anchor: 0, gap: 'box' }),
+    flow([body, shareAndChecks(props, id, number === settings.servers)], { anchor: 0, gap: 'box' }),
   )
 }
 
@@ -206,8 +209,13 @@ function describe(props: Props): string {
   return `${TEXTS.shares[lang]}. ${servers.join(', ')}. ${folded.activity.failures} ${TEXTS.failed[lang]}.`
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [failedRequests(folded.activity.failures), waitingRequests(countWaiting(folded))]
+}
+
 export const picture: Picture<Load, LoadBalancingSettings, LoadBalancingTrace> = {
   fold: (settings) => loadFold(serversOf(settings)),
   scene,
   describe,
+  readings,
 }

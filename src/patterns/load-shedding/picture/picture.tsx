@@ -2,6 +2,7 @@
 // the goodput against the offered load.
 import {
   column,
+  countReading,
   type Form,
   named,
   node,
@@ -9,10 +10,12 @@ import {
   type Picture,
   pool,
   queue,
+  type Reading,
   roomForControl,
   row,
   type Scene,
   stretched,
+  waitingRequests,
 } from '../../../drawing/kit.ts'
 import type { SheddingSettings } from '../parameters.ts'
 import type { SheddingTrace } from '../protocol/trace.ts'
@@ -78,9 +81,27 @@ function describe({ folded, t, lang }: Props): string {
   return `${axes}. ${TEXTS.waiting[lang]} ${waiting.size}, ${totals}.`
 }
 
+function readings({ folded: { ledger } }: Props): Reading[] {
+  return [
+    {
+      ...countReading(ledger.bins.useful.count, {
+        en: ['response was useful', 'responses were useful'],
+        fr: ['réponse a été utile', 'réponses ont été utiles'],
+      }),
+      isHigherBetter: true,
+    },
+    countReading(ledger.bins.late.count, {
+      en: ['response came too late', 'responses came too late'],
+      fr: ['réponse est arrivée trop tard', 'réponses sont arrivées trop tard'],
+    }),
+    waitingRequests(ledger.waiting.size),
+  ]
+}
+
 export const picture: Picture<History, SheddingSettings, SheddingTrace> = {
   fold: historyFold,
   scene,
   describe,
+  readings,
   buttons,
 }

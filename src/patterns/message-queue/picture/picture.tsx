@@ -2,6 +2,7 @@
 // visibility timeout. An acknowledgement removes that copy. If the outline runs out first, the copy becomes solid again.
 import {
   column,
+  countReading,
   type Form,
   fan,
   flow,
@@ -15,6 +16,7 @@ import {
   pool,
   progress,
   queue,
+  type Reading,
   type Remark,
   recent,
   row,
@@ -196,4 +198,25 @@ function describe({ folded, topology, lang, nameOf }: Props): string {
   ].join('. ')}.`
 }
 
-export const picture: Picture<Activity, QueueSettings, QueueTrace> = { fold: () => activityFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.duplicates, {
+      en: ['duplicate has been processed', 'duplicates have been processed'],
+      fr: ['doublon a été traité', 'doublons ont été traités'],
+    }),
+    {
+      ...countReading(folded.processed, {
+        en: ['message has been processed', 'messages have been processed'],
+        fr: ['message a été traité', 'messages ont été traités'],
+      }),
+      isHigherBetter: true,
+    },
+  ]
+}
+
+export const picture: Picture<Activity, QueueSettings, QueueTrace> = {
+  fold: () => activityFold,
+  scene,
+  describe,
+  readings,
+}

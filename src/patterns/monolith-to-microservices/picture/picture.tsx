@@ -3,6 +3,7 @@
 
 import { range, sum } from 'd3-array'
 import {
+  countReading,
   type Form,
   fan,
   figure,
@@ -18,6 +19,7 @@ import {
   type Picture,
   pool,
   queue,
+  type Reading,
   type Scene,
   shownIf,
   type Token,
@@ -215,4 +217,28 @@ function describe(props: Props): string {
   return `${[measures.join(', '), ...queues, ...results].join('. ')}.`
 }
 
-export const picture: Picture<Activity, ShopSettings, ShopTrace> = { fold: activityFold, scene, describe }
+function readings(props: Props): (Reading | false)[] {
+  const shown = (measure: string) => measuresOf(props).find(({ id }) => id === measure)?.value
+  const [wrongPages, emails, throughput] = ['wrongPages', 'emails', 'throughput'].map(shown)
+  return [
+    wrongPages !== undefined &&
+      countReading(Number(wrongPages), {
+        en: ['page was wrong', 'pages were wrong'],
+        fr: ['page était erronée', 'pages étaient erronées'],
+      }),
+    emails !== undefined &&
+      countReading(Number(emails), {
+        en: ['email has been sent', 'emails have been sent'],
+        fr: ['e-mail a été envoyé', 'e-mails ont été envoyés'],
+      }),
+    throughput !== undefined && {
+      ...countReading(Number(throughput), {
+        en: ['page is served per second', 'pages are served per second'],
+        fr: ['page est servie par seconde', 'pages sont servies par seconde'],
+      }),
+      isHigherBetter: true,
+    },
+  ]
+}
+
+export const picture: Picture<Activity, ShopSettings, ShopTrace> = { fold: activityFold, scene, describe, readings }

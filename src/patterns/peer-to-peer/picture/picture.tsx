@@ -4,6 +4,7 @@
 import {
   centred,
   column,
+  countReading,
   fan,
   figure,
   type Link,
@@ -14,6 +15,7 @@ import {
   type PeerLook,
   type Picture,
   panels,
+  type Reading,
   type Scene,
   type SceneProps,
   toneColour,
@@ -181,4 +183,20 @@ function describe({ folded, settings, variant, lang }: Props): string {
   return sentences.map((sentence) => `${sentence[lang]}.`).join(' ')
 }
 
-export const picture: Picture<Spread, GossipSettings, GossipTrace> = { fold: spreadFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    {
+      ...countReading(folded.knowledge.informed, {
+        en: ['node has the update', 'nodes have the update'],
+        fr: ['nœud a la mise à jour', 'nœuds ont la mise à jour'],
+      }),
+      isHigherBetter: true,
+    },
+    countReading(folded.messages, {
+      en: ['message has been sent', 'messages have been sent'],
+      fr: ['message a été envoyé', 'messages ont été envoyés'],
+    }),
+  ]
+}
+
+export const picture: Picture<Spread, GossipSettings, GossipTrace> = { fold: spreadFold, scene, describe, readings }

@@ -3,6 +3,7 @@
 import {
   centred,
   column,
+  countReading,
   type Form,
   fan,
   figure,
@@ -22,6 +23,7 @@ import {
   pool,
   progress,
   queue,
+  type Reading,
   recent,
   recentPeak,
   row,
@@ -243,4 +245,21 @@ function describe(props: Props): string {
   return `${stages.join('. ')}. ${folded.flow.done} ${TEXTS.completed(folded.flow.done)[lang]}, ${peak}.`
 }
 
-export const picture: Picture<Orders, PipelineSettings, PipelineTrace> = { fold: () => ordersFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    {
+      ...countReading(folded.flow.done, {
+        en: ['order is complete', 'orders are complete'],
+        fr: ['commande est terminée', 'commandes sont terminées'],
+      }),
+      isHigherBetter: true,
+    },
+  ]
+}
+
+export const picture: Picture<Orders, PipelineSettings, PipelineTrace> = {
+  fold: () => ordersFold,
+  scene,
+  describe,
+  readings,
+}

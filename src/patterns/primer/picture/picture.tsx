@@ -6,6 +6,7 @@ import {
   column,
   EMPTY_COLOUR,
   type Form,
+  failedRequests,
   fan,
   figure,
   flow,
@@ -20,6 +21,7 @@ import {
   padded,
   pool,
   queue,
+  type Reading,
   type Remark,
   row,
   type Scene,
@@ -235,8 +237,13 @@ function describe(props: Props): string {
   return `${[...servers, ...stores, TEXTS.totals(folded.served, folded.failed)[lang]].join('. ')}.`
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [failedRequests(folded.failed)]
+}
+
 export const picture: Picture<Activity, PrimerSettings, PrimerTrace> = {
   fold: (settings, variant) => activityFold(serversOf(settings, variant)),
   scene,
   describe,
+  readings,
 }

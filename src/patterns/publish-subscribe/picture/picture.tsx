@@ -3,6 +3,7 @@
 
 import {
   column,
+  countReading,
   fan,
   flow,
   inRoomOf,
@@ -15,6 +16,7 @@ import {
   type Part,
   type Picture,
   queue,
+  type Reading,
   type Remark,
   row,
   type Scene,
@@ -185,8 +187,26 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}.`
 }
 
+function readings(props: Props): Reading[] {
+  const fates = receiversOf(props.variant).map((id) => fatesOf(props, id))
+  return [
+    countReading(fates.flatMap(({ lost }) => lost).length, {
+      en: ['delivery is lost', 'deliveries are lost'],
+      fr: ['livraison est perdue', 'livraisons sont perdues'],
+    }),
+    countReading(
+      fates.reduce((total, { repeated }) => total + repeated, 0),
+      {
+        en: ['duplicate has been delivered', 'duplicates have been delivered'],
+        fr: ['doublon a été livré', 'doublons ont été livrés'],
+      },
+    ),
+  ]
+}
+
 export const picture: Picture<History, PubSubSettings, PubSubTrace> = {
   fold: (_, variant) => historyFold(variant),
   scene,
   describe,
+  readings,
 }

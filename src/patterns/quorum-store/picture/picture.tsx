@@ -10,8 +10,10 @@ import {
   type Picture,
   padded,
   panels,
+  type Reading,
   type Remark,
   type Scene,
+  shareReading,
   values,
 } from '../../../drawing/kit.ts'
 import type { Json } from '../../../sim/json.ts'
@@ -179,4 +181,11 @@ function describe(props: Props): string {
   return `${sentences.filter(Boolean).join('. ')}.`
 }
 
-export const picture: Picture<Quorums, QuorumSettings, QuorumTrace> = { fold: quorumsFold, scene, describe }
+function readings(props: Props): (Reading | false)[] {
+  return [
+    props.settings.requestRate > 0 &&
+      shareReading(stalePercentOf(props), { en: 'of reads are stale', fr: 'des lectures sont obsolètes' }),
+  ]
+}
+
+export const picture: Picture<Quorums, QuorumSettings, QuorumTrace> = { fold: quorumsFold, scene, describe, readings }

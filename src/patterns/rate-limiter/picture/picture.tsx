@@ -3,6 +3,7 @@
 import { range } from 'd3-array'
 import {
   column,
+  countReading,
   type Form,
   figure,
   flow,
@@ -16,10 +17,12 @@ import {
   type Picture,
   pool,
   queue,
+  type Reading,
   recent,
   type Scene,
   type Token,
   toneColour,
+  waitingRequests,
 } from '../../../drawing/kit.ts'
 import { bucketCapacity } from '../../../pattern-parts/algorithms/rateLimiting.ts'
 import { loadOf, serverJobsFold } from '../../../pattern-parts/views/serverJobs.ts'
@@ -159,8 +162,19 @@ function fold(settings: RateLimiterSettings, variant: string): TraceFold<Traffic
   }
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.decisions.admitted, {
+      en: ['request has been admitted', 'requests have been admitted'],
+      fr: ['requête a été admise', 'requêtes ont été admises'],
+    }),
+    waitingRequests(loadOf(folded.jobs, 'service').queue.length),
+  ]
+}
+
 export const picture: Picture<Traffic, RateLimiterSettings, RateLimiterTrace> = {
   fold,
   scene,
   describe,
+  readings,
 }

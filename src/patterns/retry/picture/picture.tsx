@@ -5,6 +5,7 @@ import {
   centred,
   clamp,
   column,
+  countReading,
   type Form,
   figure,
   flow,
@@ -16,11 +17,13 @@ import {
   type Part,
   type Picture,
   pool,
+  type Reading,
   recent,
   row,
   type Scene,
   SPACE,
   stretched,
+  waitingRequests,
 } from '../../../drawing/kit.ts'
 import { isAwaited, jobOf, loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { US_PER_S } from '../../../sim/time.ts'
@@ -192,4 +195,25 @@ function describe(props: Props): string {
   return `${facts.filter(Boolean).join(', ')}.`
 }
 
-export const picture: Picture<History, RetrySettings, RetryTrace> = { fold: () => historyFold, scene, describe }
+function readings(props: Props): (Reading | false)[] {
+  const { jobs, duplicates } = props.folded.counts
+  return [
+    countReading(duplicates, {
+      en: ['duplicate order has been placed', 'duplicate orders have been placed'],
+      fr: ['commande a été passée en double', 'commandes ont été passées en double'],
+    }),
+    waitingRequests(loadOf(jobs, 'service').queue.length),
+    props.settings.requestRate > 1 &&
+      countReading(attemptsPerSecond(props), {
+        en: ['attempt is made per second', 'attempts are made per second'],
+        fr: ['tentative part chaque seconde', 'tentatives partent chaque seconde'],
+      }),
+  ]
+}
+
+export const picture: Picture<History, RetrySettings, RetryTrace> = {
+  fold: () => historyFold,
+  scene,
+  describe,
+  readings,
+}

@@ -4,6 +4,7 @@ import {
   centred,
   column,
   type Form,
+  failedRequests,
   figure,
   flow,
   gauge,
@@ -16,6 +17,7 @@ import {
   type Part,
   type Picture,
   pool,
+  type Reading,
   row,
   type Scene,
   type SceneProps,
@@ -235,8 +237,13 @@ function describe(props: Props): string {
   return `${[...registry, ...leases].join(', ')}. ${cache.join(', ')}. ${folded.failures} ${TEXTS.failed[lang]}.`
 }
 
+function readings({ folded }: Props): Reading[] {
+  return [failedRequests(folded.failures)]
+}
+
 export const picture: Picture<History, RegistrySettings, RegistryTrace> = {
   fold: (settings) => historyFold(instancesOf(settings)),
   scene,
   describe,
+  readings,
 }

@@ -3,7 +3,9 @@
 
 import {
   column,
+  countReading,
   type Form,
+  failedRequests,
   fan,
   figure,
   flow,
@@ -16,6 +18,7 @@ import {
   type Picture,
   panels,
   queue,
+  type Reading,
   row,
   type Scene,
   type SceneProps,
@@ -177,4 +180,19 @@ function describe(props: Props): string {
   return `${TEXTS.keys[lang]}. ${counts.join(', ')}, ${totals}.`
 }
 
-export const picture: Picture<Activity, ShardingSettings, ShardingTrace> = { fold: activityFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  return [
+    countReading(folded.moved.length, {
+      en: ['key has moved', 'keys have moved'],
+      fr: ['clé a été déplacée', 'clés ont été déplacées'],
+    }),
+    failedRequests(folded.failures),
+  ]
+}
+
+export const picture: Picture<Activity, ShardingSettings, ShardingTrace> = {
+  fold: activityFold,
+  scene,
+  describe,
+  readings,
+}

@@ -1,5 +1,5 @@
 // The app and its sidecar in their pod. Each variant has its own scene.
-import type { Picture } from '../../../drawing/kit.ts'
+import { countReading, failedRequests, type Picture, type Reading } from '../../../drawing/kit.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { linesOnVolume } from '../claims/folds.ts'
 import type { SidecarSettings } from '../parameters.ts'
@@ -35,8 +35,20 @@ function describe(props: Props): string {
   return `${sentences.join('. ')}. ${folded.totals.failed} ${COUNTS.failed(folded.totals.failed)[lang]}.`
 }
 
+function readings({ folded: { totals }, variant }: Props): (Reading | false)[] {
+  return [
+    variant !== 'proxy' &&
+      countReading(totals.lost, {
+        en: ['log line is lost', 'log lines are lost'],
+        fr: ['ligne de log est perdue', 'lignes de log sont perdues'],
+      }),
+    failedRequests(totals.failed),
+  ]
+}
+
 export const picture: Picture<History, SidecarSettings, SidecarTrace> = {
   fold: () => history,
   scene: (props) => (props.variant === 'proxy' ? proxyingScene(props) : logShippingScene(props)),
   describe,
+  readings,
 }

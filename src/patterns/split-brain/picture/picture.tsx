@@ -3,6 +3,7 @@
 import {
   centred,
   column,
+  countReading,
   type Form,
   fan,
   figure,
@@ -18,6 +19,7 @@ import {
   type Picture,
   padlock,
   pool,
+  type Reading,
   row,
   type Scene,
   type SceneProps,
@@ -218,4 +220,18 @@ function describe(props: Props): string {
   ].join('. ')}.`
 }
 
-export const picture: Picture<Sales, SplitBrainSettings, SplitBrainTrace> = { fold: salesFold, scene, describe }
+function readings(props: Props): Reading[] {
+  return [
+    countReading(storageOf(props).lost, {
+      en: ['sale is lost', 'sales are lost'],
+      fr: ['vente est perdue', 'ventes sont perdues'],
+    }),
+  ]
+}
+
+export const picture: Picture<Sales, SplitBrainSettings, SplitBrainTrace> = {
+  fold: salesFold,
+  scene,
+  describe,
+  readings,
+}

@@ -1,6 +1,16 @@
 // Events fall into buckets on a time axis. The watermark follows the rearmost source, and closes the buckets that it
 // passes. A late event lifts a lid again, or goes on to the discard tray.
-import { type Form, fan, flow, node, type Picture, type Scene, stretched } from '../../../drawing/kit.ts'
+import {
+  countReading,
+  type Form,
+  fan,
+  flow,
+  node,
+  type Picture,
+  type Reading,
+  type Scene,
+  stretched,
+} from '../../../drawing/kit.ts'
 import { formatWindow } from '../claims/wording.ts'
 import type { WindowSettings } from '../parameters.ts'
 import { OPERATOR, SINK, SOURCES, type WindowTrace } from '../protocol/trace.ts'
@@ -33,9 +43,19 @@ function describe(props: Props): string {
   return `${[`${nameOf(OPERATOR)} (${frontOf(props).name})`, ...windows, tray].join('. ')}.`
 }
 
+function readings(props: Props): Reading[] {
+  return [
+    countReading(sinkOf(props).discarded ?? 0, {
+      en: ['event has been discarded', 'events have been discarded'],
+      fr: ['événement a été écarté', 'événements ont été écartés'],
+    }),
+  ]
+}
+
 export const picture: Picture<Ledger, WindowSettings, WindowTrace> = {
   fold: () => ledgerFold,
   scene,
   describe,
+  readings,
   buttons,
 }

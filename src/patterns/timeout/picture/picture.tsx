@@ -1,9 +1,11 @@
 // The call chain runs down the left. Beside each node, its calls are bars on a time axis that all four share, so the work
 // that goes on after the client's timeout sticks out.
 import {
+  countReading,
   flow,
   node,
   type Picture,
+  type Reading,
   type Remark,
   row,
   type Scene,
@@ -76,4 +78,19 @@ function describe(props: Props): string {
   return `${[...held, ...notes, `${nameOf('client')}, ${countTimeouts(props)}`].join('. ')}.`
 }
 
-export const picture: Picture<Calls, TimeoutSettings, TimeoutTrace> = { fold: () => callsFold, scene, describe }
+function readings({ folded }: Props): Reading[] {
+  const abandoned = heldCalls(folded.work).filter(({ isAbandoned }) => isAbandoned)
+  return [
+    countReading(abandoned.length, {
+      en: ['worker is held by an abandoned call', 'workers are held by abandoned calls'],
+      fr: ['worker est retenu par un appel abandonné', 'workers sont retenus par des appels abandonnés'],
+    }),
+  ]
+}
+
+export const picture: Picture<Calls, TimeoutSettings, TimeoutTrace> = {
+  fold: () => callsFold,
+  scene,
+  describe,
+  readings,
+}

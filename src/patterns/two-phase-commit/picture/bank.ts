@@ -79,8 +79,12 @@ export function statusOf(props: Props, id: string, transfer: Transfer | undefine
   const status = record && STATUSES[blockedFor(props, id) > 0 ? 'blocked' : record]
   if (!status) return undefined
   const short = status.title[props.lang]
-  // A violation's mark may be about an earlier transfer.
-  if (transfer && record !== 'prepared') return { text: `${short} t${transfer.tx}`, short, tone: status.tone }
+  if (transfer && record !== 'prepared') {
+    const text = `${short} t${transfer.tx}`
+    // A violation's mark may be about an earlier transfer, so even a narrow bank must then name this one.
+    const isViolated = Object.values(props.snapshot.claims).some(({ verdict }) => verdict === 'violated')
+    return { text, short: isViolated ? text : short, tone: status.tone }
+  }
   return { text: status === STATUSES.blocked ? `${VOTED_YES[props.lang]}, ${short}` : short, short, tone: status.tone }
 }
 
