@@ -25,6 +25,58 @@ const CASES: readonly Case[] = [
     omits: 'is paused',
   },
   {
+    title: 'api-gateway does not blame traffic that only postponed the violation',
+    claim: 'answers',
+    run: {
+      pattern: 'api-gateway',
+      variant: 'direct',
+      interventions: ['partition orders | client,bot,users,products at 5s', 'heal at 10s', 'traffic x3 from 4s to 9s'],
+    },
+    says: ['A network partition'],
+    omits: 'Traffic changes',
+  },
+  {
+    title: 'chord blames the loss that broke the ring, and not one that only put off the deadline',
+    claim: 'ring-converges',
+    run: {
+      pattern: 'chord',
+      variant: 'successorOnly',
+      interventions: ['drop 50% on * from 2s to 4s', 'drop 50% on n1--* from 7s to 12s'],
+    },
+    says: ['Every link now drops 50% of messages, until 4'],
+    omits: 'to and from n1',
+  },
+  {
+    title: 'chain-replication tells when the stale server was removed',
+    claim: 'linearizable',
+    run: {
+      pattern: 'chain-replication',
+      variant: 'craq',
+      interventions: ['pause s1 from 3s to 4s', 'slow s3 x5 from 5s to 8s'],
+    },
+    says: ['removes it from the chain'],
+  },
+  {
+    title: 'publish-subscribe names the bus even if the run cannot be replayed with it',
+    claim: 'handlers-isolated',
+    run: {
+      pattern: 'publish-subscribe',
+      variant: 'inTurn',
+      interventions: ['crash gift at 12s', 'restart gift at 22s'],
+    },
+    says: ['the job of an event bus'],
+  },
+  {
+    title: 'backend-for-frontend does not speak of a crash when the network failed',
+    claim: 'others-unharmed',
+    run: {
+      pattern: 'backend-for-frontend',
+      variant: 'generic',
+      interventions: ['partition backend,iot | web,phone,prices at 3s'],
+    },
+    says: ['the network between this client and its own backend'],
+  },
+  {
     title: 'bulkhead blames the crash that made this violation',
     claim: 'a-unharmed',
     run: {

@@ -10,9 +10,11 @@ import { accountIn } from './account.ts'
 export interface Outline {
   /** In µs. */
   readonly at: number
+  /** When its first step happens (µs). A missed deadline can come long after its cause. */
+  readonly startsAt: number
   /** The sentence and the steps. */
   readonly story: string
-  /** The types of its steps' events and of their causes. */
+  /** The types of its steps' events, with what led to each. */
   readonly mechanism: string
   /** The nodes of its marks and steps, sorted. */
   readonly nodes: string
@@ -28,15 +30,17 @@ export function outlineOf(run: Run, pattern: Pattern, trace: readonly TraceEvent
   const { what, marks, steps } = accountIn(run, pattern, trace, claim)
   const nodes = new Set([...marks.map(({ node }) => node), ...steps.flatMap(({ event }) => nodesInvolvedIn(event))])
   const story = [what, ...steps.map(({ says }) => says)].map(({ en }) => en.replace(FIGURE, '#')).join(' ')
-  const mechanism = steps.map(({ event }) => `${trace[event.cause ?? -1]?.type} ${event.type}`).join()
-  return { at: violated.t, story, mechanism, nodes: [...nodes].sort().join() }
+  const originOf = (event: TraceEvent) =>
+    event.type === 'message.dropped' ? event.reason : trace[event.cause ?? -1]?.type
+  const mechanism = steps.map(({ event }) => `${originOf(event)} ${event.type}`).join()
+  const startsAt = steps[0]?.event.t ?? violated.t
+  return { at: violated.t, startsAt, story, mechanism, nodes: [...nodes].sort().join() }
 }
 
 /** The variation may have it earlier: a fault that only postpones a violation is not its cause. */
 export function isSameViolation(original: Outline, variation: Outline | undefined): boolean {
-  return (
-    variation?.story === original.story && variation.nodes === original.nodes && variation.at <= original.at + SLACK_US
-  )
+  if (variation?.story !== original.story || variation.nodes !== original.nodes) return false
+  return variation.at <= original.at + SLACK_US && variation.startsAt <= original.startsAt + SLACK_US
 }
 
 /** True if a run with fewer faults already has such a violation, so that the others only postponed or moved it. */

@@ -13,7 +13,7 @@ import { type Change, includesChange, listChanges } from './changes.ts'
 import { describeCaveats, describeCost, describeGain, type Figures } from './remedyTexts.ts'
 import type { Replayed, Replayer } from './replay.ts'
 
-const REMEDIES_MAX = 3
+export const REMEDIES_MAX = 3
 
 export interface TestedRemedy {
   readonly text: LocalizedText

@@ -139,15 +139,21 @@ const SHARED_BACKEND = {
   fr: 'Les clients qui partagent un backend tombent tous en panne avec lui. Si chacun a son BFF, une panne ne touche qu’un seul client.',
 }
 
+const CUT_OFF = {
+  en: 'A BFF only shields a client from the other clients’ backends. Here, the network between this client and its own backend has failed.',
+  fr: 'Un BFF protège seulement un client des backends des autres. Ici, c’est le réseau entre ce client et son propre backend qui a lâché.',
+}
+
 export function explainBlankScreen(violation: BffViolation): Account {
   const causes = findCause(violation)
-  const isCutOff = causes.some(
-    ({ event }) => event.type === 'message.dropped' && [event.from, event.to].includes('backend'),
-  )
-  const isBackendDown = isCutOff || violation.nodes().backend?.status === 'crashed'
+  const lost = causes.map(({ event }) => event).find((event) => event.type === 'message.dropped')
+  const isBackendDown =
+    violation.nodes().backend?.status === 'crashed' || (lost?.to === 'backend' && lost.reason === 'crashed')
+  const { client } = required(violation.cited('operation.invoked')[0])
+  const isCutOff = lost && lost.reason !== 'crashed' && [lost.from, lost.to].includes(client)
   return {
     ...explainFailedOperation(violation, causes),
-    limit: isBackendDown ? SHARED_BACKEND : undefined,
+    limit: isBackendDown ? SHARED_BACKEND : isCutOff ? CUT_OFF : undefined,
   }
 }
 

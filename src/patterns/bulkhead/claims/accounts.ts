@@ -46,6 +46,7 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
           fr: `Au bout de ${fr}, @client n’a toujours aucun résultat.`,
         }
   const lost = violation.all('message.dropped').find(({ message }) => message.call === id)
+  const stuck = reply && isRejected && !lost ? findStuckCall(violation, reply) : []
   return {
     what: {
       en: `A request for @a had to succeed, but ${ending.en}.`,
@@ -53,7 +54,7 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
     },
     marks: [{ node: 'client', label, isWrong: true }],
     steps: [
-      ...(reply && isRejected && !lost ? findStuckCall(violation, reply) : []),
+      ...stuck,
       {
         event: invoked,
         says: { en: '@client sends a request that needs @a.', fr: '@client envoie une requête destinée à @a.' },
@@ -63,19 +64,27 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
       { event: end, says },
     ],
     diagram: { kind: 'lanes', bars: [barOf(operation, { label, isWrong: true })] },
-    limit: describeLimit(violation),
+    limit: describeLimit(violation, lost ?? stuck[0]?.event),
   }
 }
 
-function describeLimit({ nodes }: BulkheadViolation): LocalizedText {
+/** `holdUp` is what kept the request, or an earlier call, from being answered. */
+function describeLimit({ nodes }: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
   const { status } = required(nodes().a)
   const state = status === 'crashed' ? { en: 'down', fr: 'en panne' } : { en: 'paused', fr: 'en pause' }
+  const ofRunningService =
+    holdUp?.type === 'message.dropped'
+      ? {
+          en: 'Here, messages on the way to or from @a are lost.',
+          fr: 'Ici, des messages se perdent sur le trajet qui mène à @a.',
+        }
+      : {
+          en: 'It does not help if the requests for @a are themselves too many, too slow or failing.',
+          fr: 'Il ne sert à rien si les requêtes pour @a sont elles-mêmes trop nombreuses, trop lentes ou en échec.',
+        }
   const cause =
     status === 'up'
-      ? {
-          en: 'It does not help if @a itself is overloaded, failing or out of reach.',
-          fr: 'Il ne sert à rien en cas de surcharge ou de panne de @a, ou de ce qui y mène.',
-        }
+      ? ofRunningService
       : { en: `Here, @a itself is ${state.en}.`, fr: `Ici, c’est @a qui est ${state.fr}.` }
   return {
     en: `A bulkhead only keeps one service from using up the other’s permits. ${cause.en}`,

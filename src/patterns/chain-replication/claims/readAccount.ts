@@ -6,6 +6,7 @@ import type { AccessOf } from '../../../sim/history/calls.ts'
 import type { Account, AccountStep, Mark, Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ChainSettings } from '../parameters.ts'
+import { masterFields } from '../protocol/master.ts'
 import { type ChainTrace, tailOf } from '../protocol/trace.ts'
 import { hasStored, historiesFold, historyOf } from './histories.ts'
 
@@ -48,6 +49,18 @@ const FAIL_STOP = {
 interface OldAnswer extends AccountStep {
   readonly mark: Mark
   readonly limit?: LocalizedText
+  readonly earlier?: readonly AccountStep[]
+}
+
+function findRemoval({ all }: ChainViolation, server: string): AccountStep[] {
+  const event = all('node.context').find(
+    (change) => change.node === 'master' && masterFields.changedBy(change).chain?.includes(server) === false,
+  )
+  const says = {
+    en: `@master has not heard from @${server} in time, and removes it from the chain. It gets no more writes.`,
+    fr: `Sans nouvelles de @${server} dans les délais, @master le retire de la chaîne. Il ne reçoit plus aucune écriture.`,
+  }
+  return event ? [{ event, says }] : []
 }
 
 function findOldAnswer(violation: ChainViolation, read: Call, missed: Call): OldAnswer | undefined {
@@ -61,6 +74,7 @@ function findOldAnswer(violation: ChainViolation, read: Call, missed: Call): Old
       event,
       mark: { node, label: { en: 'removed', fr: 'retiré' } },
       limit: FAIL_STOP,
+      earlier: findRemoval(violation, node),
       says: {
         en: `@${node} does not know that @master has removed it, and returns ${old}.`,
         fr: `@${node} ignore que @master l’a retiré de la chaîne, et renvoie ${old}.`,
@@ -94,7 +108,10 @@ export function explainRead(violation: ChainViolation): Account {
       if (!witness || !missed) return []
       const answer = findOldAnswer(violation, read, missed)
       if (answer) answers.push(answer)
-      return [...findEarlyResponse(violation, witness, missed), ...answers.map(({ event, says }) => ({ event, says }))]
+      return [
+        ...findEarlyResponse(violation, witness, missed),
+        ...answers.flatMap(({ earlier = [], event, says }) => [...earlier, { event, says }]),
+      ]
     },
   })
   return { ...account, marks: [...account.marks, ...answers.map(({ mark }) => mark)], limit: answers[0]?.limit }

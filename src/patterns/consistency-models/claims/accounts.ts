@@ -11,6 +11,7 @@ import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import { type Account, type AccountStep, MAX_ACCOUNT_STEPS, type Violation } from '../../../sim/violation.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { joinSentences } from '../../../text/sentences.ts'
 import type { ConsistencySettings } from '../parameters.ts'
 import type { Data } from '../protocol/store.ts'
 import type { ConsistencyTrace } from '../protocol/trace.ts'
@@ -38,6 +39,11 @@ const DISK_LOSS = {
   fr: 'Même le stockage à cohérence forte n’a qu’un primaire, et suppose que son disque conserve les données.',
 }
 
+const LOWER_VERSION = {
+  en: 'Its replica numbers the write with a Lamport clock, which has not seen the earlier one.',
+  fr: 'Son réplica numérote cette écriture avec une horloge de Lamport, qui n’a pas vu la précédente.',
+}
+
 function explainFinding(violation: StoreViolation, history: History, finding: Finding): Account {
   const story = describeAnomaly(required(isViolation(finding) ? finding : null), history, writesOf(violation))
   const update = findLateUpdate(violation, story)
@@ -49,6 +55,9 @@ function explainFinding(violation: StoreViolation, history: History, finding: Fi
     isWrong: access === culprit,
   }))
   const hasRoomForReads = 2 * operations.length <= room
+  const steps = operations.slice(-room).flatMap((access) => stepsOf(access, hasRoomForReads))
+  const isStaleWrite = isViolation(finding) && finding.anomaly === 'staleWrite' && violation.variant !== 'strong'
+  const last = required(steps.at(-1))
   return {
     what: story.what,
     marks: items
@@ -57,7 +66,8 @@ function explainFinding(violation: StoreViolation, history: History, finding: Fi
       .slice(0, 2)
       .map(({ node, label, isWrong }) => ({ node, label, isWrong })),
     steps: [
-      ...operations.slice(-room).flatMap((access) => stepsOf(access, hasRoomForReads)),
+      ...steps.slice(0, -1),
+      { ...last, says: joinSentences([last.says, isStaleWrite && LOWER_VERSION]) },
       ...(update ? [update.step] : []),
     ],
     diagram: {

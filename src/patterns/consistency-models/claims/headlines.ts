@@ -55,7 +55,7 @@ export function describeAnomaly({ anomaly, proof }: Violation, { forgotten }: Hi
   const isChain = anomaly === 'causalityViolation' || anomaly === 'readSkew'
   return (
     (isChain && describeMissingCause(proof, anomaly === 'readSkew' ? isVisibleTo : causes, writes)) ||
-    describeCycle(proof, anomaly === 'writeSkew')
+    describeCycle(proof, anomaly === 'writeSkew', writes)
   )
 }
 
@@ -128,8 +128,13 @@ function describeMissingCause(
   return { what, ops, missed }
 }
 
-function describeCycle(cycle: readonly Transaction[], isWriteSkew: boolean): Story {
-  const ops = cycle.toSorted((a, b) => a.knownAt.id - b.knownAt.id).map(({ op }) => op)
+function describeCycle(cycle: readonly Transaction[], isWriteSkew: boolean, writes: Writes): Story {
+  const ordered = cycle.toSorted((a, b) => a.knownAt.id - b.knownAt.id)
+  const ops = ordered.map(({ op }) => op)
+  const last = required(ordered.at(-1))
+  const [missed] = ordered
+    .slice(0, -1)
+    .flatMap((other) => findNewer(last.reads, mergeNewest(other.writes, other.reads), writes) ?? [])
   const { en, fr } = mentionAll([...new Set(cycle.map(({ client }) => client))].sort(), 'de')
   const isMutual = isWriteSkew && cycle.length === 2
   const what = isMutual
@@ -141,5 +146,5 @@ function describeCycle(cycle: readonly Transaction[], isWriteSkew: boolean): Sto
         en: `The transactions of ${en} could not have run one at a time, in any order, with the results that they got.`,
         fr: `Aucun ordre d’exécution séquentiel n’aurait pu donner aux transactions ${fr} les résultats qu’elles ont obtenus.`,
       }
-  return { what, ops }
+  return { what, ops, ...(missed && { missed }) }
 }

@@ -143,22 +143,22 @@ function findLateStore(
   const [store] = deliveries
   if (!store) return []
   const query = deliveries.find(({ message }) => message.type === 'query')
-  const stored = storeStep(violation, store, cached, change)
-  if (!query) return [stored]
+  const stored = storeSteps(violation, store, cached, change)
+  if (!query) return stored
   const says = {
     en: `@${query.from} reads ${cached.en} from @db, in order to cache it.`,
     fr: `@${query.from} lit ${cached.fr} dans @db, pour mettre ce prix en cache.`,
   }
-  return [{ event: query, says }, stored]
+  return [{ event: query, says }, ...stored]
 }
 
 /** Says so if the writer of the `change` had already dealt with the cache, and so will not correct it. */
-function storeStep(
+function storeSteps(
   violation: Run,
   store: MessageDelivered<CacheTrace>,
   price: LocalizedText,
   change: TraceEvent<CacheTrace> | undefined,
-): AccountStep {
+): AccountStep[] {
   const update = change && causesOf(violation, change).filter((event) => event.type === 'message.delivered')[0]?.message
   const earlier = violation
     .all('message.delivered')
@@ -176,7 +176,13 @@ function storeStep(
       : { en: ', after the newer price has already arrived', fr: ', alors que le nouveau prix est déjà arrivé' }
   const en = `@cache stores ${price.en} from @${store.from}${detail.en}.`
   const fr = `@cache stocke la valeur ${price.fr} reçue de @${store.from}${detail.fr}.`
-  return { event: store, says: { en, fr } }
+  const stored = { event: store, says: { en, fr } }
+  if (!change || earlier?.message.type !== 'delete' || earlier.t >= change.t) return [stored]
+  const says = {
+    en: `@${earlier.from} invalidates the entry, before it writes the new price to @db.`,
+    fr: `@${earlier.from} invalide l’entrée, avant d’écrire le nouveau prix dans @db.`,
+  }
+  return [{ event: earlier, says }, stored]
 }
 
 /** The cache already had the value when the database changed it. */
@@ -202,5 +208,5 @@ function findLostInvalidation(violation: Run, { key, since, cached }: StaleEntry
   const stored = all('message.delivered').findLast(
     ({ t, message }) => t <= since.t && message.type === 'set' && message.key === key,
   )
-  return variant === 'deleteFirst' && stored ? [storeStep(violation, stored, cached, since)] : []
+  return variant === 'deleteFirst' && stored ? storeSteps(violation, stored, cached, since) : []
 }

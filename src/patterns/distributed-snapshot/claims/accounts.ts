@@ -87,7 +87,7 @@ export function explainInconsistentCut(violation: Run): Account {
 
 const startStep = (event: OperationInvoked<SnapshotTrace>): AccountStep => ({
   event,
-  says: { en: `@${event.client} starts a snapshot.`, fr: `@${event.client} lance un snapshot.` },
+  says: { en: `A snapshot is requested from @${event.client}.`, fr: `Un snapshot est demandé à @${event.client}.` },
 })
 
 const MESSAGE_NAMES: Readonly<Partial<Record<BankMessage['type'], LocalizedText>>> = {

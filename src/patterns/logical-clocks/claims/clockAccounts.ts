@@ -89,11 +89,15 @@ function accountOf(
   const unaware = { en: `, without having heard of ${earlier.name}`, fr: `, sans rien savoir de ${earlier.name}` }
   const send = receipt?.send && nameEvent(violation, receipt.send)
   const link = receipt && send && { receipt, send }
+  const merge =
+    violation.settings.mergeOnReceive === false
+      ? { en: '. It does not merge that timestamp', fr: '. Il ne fusionne pas cette estampille' }
+      : { en: '', fr: '' }
   const received =
     link &&
     stepOf(link.receipt, {
-      en: `@${later.node} learns of ${earlier.name} through a message stamped ${link.send.stamp}, and its own clock then reads ${link.receipt.stamp}.`,
-      fr: `@${later.node} apprend l’existence de ${earlier.name} par un message estampillé ${link.send.stamp}, et sa propre horloge indique alors ${link.receipt.stamp}.`,
+      en: `@${later.node} learns of ${earlier.name} through a message stamped ${link.send.stamp}${merge.en}, and its own clock then reads ${link.receipt.stamp}.`,
+      fr: `@${later.node} apprend l’existence de ${earlier.name} par un message estampillé ${link.send.stamp}${merge.fr}, et sa propre horloge indique alors ${link.receipt.stamp}.`,
     })
   const points = [earlier, later].map((event) => ({
     node: event.node,

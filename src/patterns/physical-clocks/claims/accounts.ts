@@ -205,12 +205,22 @@ export function explainBrokenBound(violation: ClockViolation): Account {
   const reading = wrongReading(violation)
   const boundMs = required(reading.bound)
   const [error, bound] = [describeError(reading.error), formatMs(boundMs)]
+  const account = explainError(violation, reading, boundMs, { en: 'bound at that instant', fr: 'borne à cet instant' })
+  const last = required(account.steps.at(-1))
+  const fixedBound = {
+    en: 'The bound does not grow between replies.',
+    fr: 'La borne n’augmente pas entre deux réponses.',
+  }
   return {
     what: {
       en: `The clock of @${reading.node} was ${error.en}, although it claimed to be within ${bound.en} of true time.`,
       fr: `L’horloge de @${reading.node} était ${error.fr}, alors qu’elle annonçait une erreur d’au plus ${bound.fr}.`,
     },
-    ...explainError(violation, reading, boundMs, { en: 'bound at that instant', fr: 'borne à cet instant' }),
+    ...account,
+    steps: account.steps.with(-1, {
+      ...last,
+      says: joinSentences([last.says, !violation.settings.growingBound && fixedBound]),
+    }),
     limit: {
       en: 'The bound is computed, not observed. It is only right if the server is, and if the clock neither jumps nor exceeds the maximum drift. A slow clock can break it just below that maximum, because it also underestimates the age of its sample.',
       fr: 'La borne est calculée, et non observée. Elle n’est juste que si le serveur est à l’heure, et si l’horloge ne saute pas et respecte la dérive maximale. Une horloge lente peut la dépasser un peu avant ce maximum, car elle sous-estime aussi l’âge de sa mesure.',

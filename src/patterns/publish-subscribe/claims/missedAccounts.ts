@@ -49,6 +49,12 @@ export function explainDuplicateOrGap(violation: PubSubViolation): Account {
   }
 }
 
+/** The bus is not offered if a fault strikes Gifts, which is absent from that variant until it joins. */
+const DIRECT_CALLS = {
+  en: 'With direct calls, nothing keeps an event for a handler that cannot take it yet. That is the job of an event bus. In this lab, @gift must first join the bus before a fault can strike it there.',
+  fr: 'Avec des appels directs, rien ne conserve un événement pour un gestionnaire indisponible. C’est le rôle d’un bus d’événements. Dans ce labo, @gift doit d’abord rejoindre le bus pour pouvoir y subir une panne.',
+}
+
 export function explainOverdueMessage(violation: PubSubViolation): Account {
   const { settings, variant } = violation
   const node = required(findOverdueReceiver(violation, variant === 'mqtt' ? persistentSubscribers(settings) : HANDLERS))
@@ -80,6 +86,7 @@ export function explainOverdueMessage(violation: PubSubViolation): Account {
       label: { en: `#${value} missing`, fr: `n° ${value} manquant` },
       says: { en: `@${node} has still not processed ${name.en}.`, fr: `@${node} n’a toujours pas traité ${name.fr}.` },
     }),
+    limit: variant === 'inTurn' ? DIRECT_CALLS : undefined,
   }
 }
 

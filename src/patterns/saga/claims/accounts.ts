@@ -48,7 +48,9 @@ export function explainWrongOutcome(violation: SagaViolation): Account {
   const { records, erased } = sagaIn(violation.fold(historyFold), saga)
   const netAt = (id: string) => (records[id] ? netEffect(records[id].entry) : 0)
   const node = required(servicesOf(violation.settings).find((id) => netAt(id) !== (outcome === 'completed' ? 1 : 0)))
-  const state = !records[node] && erased?.[node] ? ERASED : describeNetEffect(netAt(node))
+  const wasPerformed = transactionsOf(violation, saga).some((step) => step.node === node && step.task === 'execute')
+  const effect = netAt(node) < 0 && !wasPerformed ? NEVER_PERFORMED : describeNetEffect(netAt(node))
+  const state = !records[node] && erased?.[node] ? ERASED : effect
   const isAtResult = result.event.t === violation.event.t
   const says = isAtResult
     ? {
@@ -88,6 +90,12 @@ const ERASED = {
   en: 'gone from its disk',
   fr: 'a disparu de son disque',
   label: { en: 'step lost', fr: 'étape perdue' },
+}
+
+const NEVER_PERFORMED = {
+  en: 'compensated without ever being performed',
+  fr: 'a été compensée sans jamais avoir été exécutée',
+  label: { en: 'never done', fr: 'jamais exécutée' },
 }
 
 function describeNetEffect(times: number): LocalizedText & { readonly label: LocalizedText } {
