@@ -1,7 +1,7 @@
 // Builds and serves the page. Tests have their own configuration files, so that a build does not load the test tools.
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
-import { copyCardsIntoCatalogue, groupByAudience, PATTERNS, PICTURES, SCREENS } from './build/chunks.ts'
+import { copyCardsIntoCatalogue, groupByAudience } from './build/chunks.ts'
 import { contentSecurityPolicy } from './build/contentSecurityPolicy.ts'
 import { lesson } from './build/lesson.ts'
 import { lessonPages } from './build/lessonPages/lessonPages.ts'
@@ -9,16 +9,7 @@ import { licences } from './build/licences.ts'
 import { offline } from './build/offline.ts'
 import { protocolSources } from './build/protocolSources.ts'
 import { sourceStamp } from './build/sourceStamp.ts'
-import { workerEntry, workerOutput } from './build/workerEntry.ts'
-
-// The `page` group is the initial download. `$initial` is Rolldown's tag for the modules that an entry imports statically.
-const chunks = {
-  codeSplitting: {
-    groups: [{ name: 'page', tags: ['$initial' as const] }, groupByAudience([...SCREENS, PATTERNS, PICTURES])],
-  },
-}
-
-const notices = licences()
+import { workerEntry } from './build/workerEntry.ts'
 
 export default defineConfig({
   base: './', // Relative URLs work from any folder of any static host.
@@ -27,24 +18,20 @@ export default defineConfig({
   resolve: { alias: { 'react-compiler-runtime': 'react/compiler-runtime' } },
   plugins: [
     react(),
+    workerEntry(),
     copyCardsIntoCatalogue(),
     lesson(),
     protocolSources(),
     lessonPages(),
     contentSecurityPolicy(),
-    notices.page,
+    licences(),
     offline(),
     sourceStamp(),
   ],
-  worker: {
-    format: 'es',
-    plugins: () => [lesson(), workerEntry(), notices.worker],
-    rolldownOptions: { output: workerOutput },
-  },
   build: {
     target: ['chrome114', 'edge114', 'firefox125', 'safari17', 'ios17'],
     modulePreload: { polyfill: false }, // Every target browser supports it.
-    rolldownOptions: { output: chunks },
+    rolldownOptions: { output: { codeSplitting: { groups: [groupByAudience()] } } },
     // tests/e2e/loading/bundleSize.spec.ts limits the compressed size of the initial download.
     chunkSizeWarningLimit: 1000,
   },

@@ -1,10 +1,10 @@
 // Groups modules into chunks, according to the screens and patterns that need them. By default the bundler makes a chunk
 // for every combination of lazy components that share code, and a first visit then takes well over a hundred requests.
-import { posix } from 'node:path'
-import type { Plugin, Rolldown } from 'vite'
+import { join, posix } from 'node:path'
+import { normalizePath, type Plugin, type Rolldown } from 'vite'
 
 /** A set of lazily loaded modules whose static imports are grouped. */
-export interface Audience {
+interface Audience {
   /** Becomes part of the chunks' file names. */
   readonly name: string
   readonly entries: RegExp
@@ -23,28 +23,56 @@ export const SCREENS: readonly Audience[] = [
   name,
   entries: new RegExp(`/src/app/.+/${name}\\.tsx$`),
 }))
-export const PATTERNS: Audience = { name: 'patterns', entries: /\/src\/patterns\/[\w-]+\/pattern\.ts$/, minEntries: 8 }
-export const PICTURES: Audience = {
+const PATTERNS: Audience = { name: 'patterns', entries: /\/src\/patterns\/[\w-]+\/pattern\.ts$/, minEntries: 8 }
+const PICTURES: Audience = {
   name: 'pictures',
   entries: /\/src\/patterns\/[\w-]+\/picture\/picture\.tsx$/,
   minEntries: 4,
 }
 
+const AUDIENCES = [...SCREENS, PATTERNS, PICTURES]
+
+const PAGE_ENTRY = normalizePath(join(import.meta.dirname, '../index.html'))
+const WORKER_ENTRY = normalizePath(join(import.meta.dirname, '../src/worker/simulation.worker.ts'))
+
 /**
  * Puts modules in the same chunk if the same audiences need them, so a screen loads little code that it does not use.
- * Modules that no audience needs are left to the bundler.
+ * Modules that no audience needs are left to the bundler. The worker shares the page's files, so a module that it can
+ * load is never grouped with one that it cannot, which might need a document.
  */
-export function groupByAudience(audiences: readonly Audience[]): Rolldown.CodeSplittingGroup {
+export function groupByAudience(): Rolldown.CodeSplittingGroup {
+  let loadedBy: Record<'pageAtStart' | 'page' | 'workerAtStart' | 'worker', Set<string>> | undefined
   return {
     debugName: 'audiences',
     includeDependenciesRecursively: false,
     name(id, graph) {
-      const dependents = [...dependentsOf(id, graph)]
-      const counts = audiences.map(({ entries }) => dependents.filter((dependent) => entries.test(dependent)).length)
-      if (!audiences.some(({ minEntries = 1 }, index) => (counts[index] ?? 0) >= minEntries)) return null
-      return chunkNameFor(audiences.flatMap(({ name }, index) => (counts[index] ? name : [])))
+      loadedBy ??= {
+        pageAtStart: dependenciesOf(PAGE_ENTRY, graph, 'static'),
+        page: dependenciesOf(PAGE_ENTRY, graph, 'all'),
+        workerAtStart: dependenciesOf(WORKER_ENTRY, graph, 'static'),
+        worker: dependenciesOf(WORKER_ENTRY, graph, 'all'),
+      }
+      if (id === WORKER_ENTRY) return null
+      const isShared = loadedBy.worker.has(id)
+      if (loadedBy.pageAtStart.has(id)) return isShared ? 'core' : 'page'
+      const audiences = audiencesOf(id, graph)
+      if (!isShared) return audiences.length > 0 ? chunkNameFor(audiences) : null
+      // The start page and a lesson show their text before they simulate, so they wait only for what they need.
+      if (audiences.includes('StartPage')) return 'common'
+      if (audiences.includes('LessonScreen')) return 'replay'
+      // The worker's own code leads to the sandbox, which the page must not be able to load.
+      if (loadedBy.workerAtStart.has(id)) return loadedBy.page.has(id) ? 'replay' : 'simulation'
+      return audiences.length > 0 ? 'patterns' : null
     },
   }
+}
+
+/** Returns the names of the audiences that need the module, or none if it is not worth loading with any of them. */
+function audiencesOf(id: string, graph: Rolldown.ChunkingContext): string[] {
+  const dependents = [...dependentsOf(id, graph)]
+  const counts = AUDIENCES.map(({ entries }) => dependents.filter((dependent) => entries.test(dependent)).length)
+  if (!AUDIENCES.some(({ minEntries = 1 }, index) => (counts[index] ?? 0) >= minEntries)) return []
+  return AUDIENCES.flatMap(({ name }, index) => (counts[index] ? name : []))
 }
 
 /**
@@ -63,6 +91,17 @@ function dependentsOf(id: string, graph: Rolldown.ChunkingContext): Set<string> 
   for (const dependent of dependents)
     for (const importer of graph.getModuleInfo(dependent)?.importers ?? []) dependents.add(importer)
   return dependents
+}
+
+/** Returns the module and every module that it imports, directly or not. */
+function dependenciesOf(id: string, graph: Rolldown.ChunkingContext, imports: 'static' | 'all'): Set<string> {
+  const dependencies = new Set([id])
+  for (const dependency of dependencies) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(dependency) ?? {}
+    for (const imported of imports === 'all' ? [...importedIds, ...dynamicallyImportedIds] : importedIds)
+      dependencies.add(imported)
+  }
+  return dependencies
 }
 
 /**

@@ -4,14 +4,15 @@ import { dirname, join } from 'node:path'
 import { build, type Rolldown } from 'vite'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { licences } from './licences.ts'
+import { workerEntry } from './workerEntry.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'faultline-licences-'))
 afterAll(() => rmSync(root, { recursive: true }))
 
 beforeAll(() => {
   write('LICENSE', 'free')
-  write('all.js', `import 'for-page'; import './all.css'; new Worker(new URL('./worker.js', import.meta.url))`)
-  write('worker.js', `import 'for-worker'`)
+  write('all.js', `import 'for-page'; import './all.css'; new Worker(new URL('./some.worker.ts', import.meta.url))`)
+  write('some.worker.ts', `import 'for-worker'`)
   write('all.css', `@font-face { font-family: F; src: url(@fonts/one/one.woff2) }`)
   // Larger than Vite's 4 KiB limit for inlining, so the font is emitted as a separate file.
   write('node_modules/@fonts/one/one.woff2', 'w'.repeat(5000))
@@ -57,13 +58,11 @@ function addPackage(name: string, license: string, text: string | null = `Copyri
 
 /** Builds the given entry file and returns the generated licences.txt. */
 async function buildNotices(input: string): Promise<string> {
-  const { page, worker } = licences()
   const result = (await build({
     root,
     configFile: false,
     logLevel: 'silent',
-    plugins: [page],
-    worker: { format: 'es', plugins: () => [worker] },
+    plugins: [workerEntry(), licences()],
     build: { write: false, rolldownOptions: { input: join(root, input) } },
   })) as Rolldown.RolldownOutput
   const file = result.output.find(({ fileName }) => fileName === 'licences.txt')

@@ -1,36 +1,25 @@
-// Build plugins that write `licences.txt`, with a notice for each package bundled into the page, the worker or the
+// Build plugin that writes `licences.txt`, with a notice for each package bundled into the page, the worker or the
 // fonts. The build fails if a package has no licence text, or if its licence is not in `PERMISSIVE_LICENCES`.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { Plugin, Rolldown } from 'vite'
+import type { Plugin } from 'vite'
 
 const PERMISSIVE_LICENCES = ['MIT', 'ISC', '0BSD', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', 'OFL-1.1']
 const PACKAGE_FOLDER = /^.*[\\/]node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/
 
-/**
- * Returns one plugin for the page's build and one for the worker's. The worker is built first, so the page plugin can
- * write the notices of both.
- */
-export function licences(): { readonly page: Plugin; readonly worker: Plugin } {
-  const sources = new Set<string>()
-  const collect = (bundle: Rolldown.OutputBundle) => {
-    for (const file of Object.values(bundle)) {
-      for (const source of file.type === 'chunk' ? file.moduleIds : file.originalFileNames) sources.add(source)
-    }
-  }
+export function licences(): Plugin {
   return {
-    worker: { name: 'worker-licences', generateBundle: (_, bundle) => collect(bundle) },
-    page: {
-      name: 'licences',
-      generateBundle(_, bundle) {
-        collect(bundle)
-        const { root } = this.environment.config
-        // Skip the bundler's virtual modules, which have no file.
-        const files = [...sources].filter((source) => !source.startsWith('\0')).map((source) => resolve(root, source))
-        const folders = new Set(files.flatMap((file) => PACKAGE_FOLDER.exec(file)?.[0] ?? []))
-        const notices = [`Faultline\n\n${readLicence(root)}`, ...[...folders].map(formatNotice).sort()]
-        this.emitFile({ type: 'asset', fileName: 'licences.txt', source: notices.join(`\n\n${'-'.repeat(80)}\n\n`) })
-      },
+    name: 'licences',
+    generateBundle(_, bundle) {
+      const { root } = this.environment.config
+      const sources = Object.values(bundle).flatMap((file) =>
+        file.type === 'chunk' ? file.moduleIds : file.originalFileNames,
+      )
+      // Skip the bundler's virtual modules, which have no file.
+      const files = sources.filter((source) => !source.startsWith('\0')).map((source) => resolve(root, source))
+      const folders = new Set(files.flatMap((file) => PACKAGE_FOLDER.exec(file)?.[0] ?? []))
+      const notices = [`Faultline\n\n${readLicence(root)}`, ...[...folders].map(formatNotice).sort()]
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: notices.join(`\n\n${'-'.repeat(80)}\n\n`) })
     },
   }
 }

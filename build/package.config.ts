@@ -10,7 +10,7 @@ import { threads } from './threads.ts'
 
 export default defineConfig({
   publicDir: false,
-  plugins: [threads(), declarations(), lookFiles(), licences().page, sourceStamp()],
+  plugins: [threads(), declarations(), lookFiles(), licences(), sourceStamp()],
   ssr: {
     noExternal: true,
     external: ['xstate', 'quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', '@napi-rs/canvas'],

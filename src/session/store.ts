@@ -124,7 +124,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
     latestOpenId += 1
     const openId = latestOpenId
     set(get().run ? { pendingPatternId: id } : { pendingPatternId: id, status: 'loading' })
-    // The worker starts and fetches its own copy of the pattern in the meantime.
+    // The worker starts and loads the pattern in the meantime.
     bridge.preload([id])
     // Undefined means that loading failed and can be retried. Null means that there is no such pattern.
     const result = await loadFrom(id, source).catch(() => undefined)

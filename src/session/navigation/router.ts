@@ -238,7 +238,7 @@ export function startRouter(): void {
     session: { useSession, getHistory },
     playback: { usePlayback, playhead },
     load(id) {
-      // The worker needs its own copy of the pattern, so the two downloads start together.
+      // The worker starts while the pattern is being downloaded.
       useSession.getState().preload([id])
       return loadPattern(id)
     },

@@ -14,6 +14,7 @@ import { patterns } from '../support/names.ts'
 
 /** The size limits are for gzipped code, in units of 1,000 bytes. */
 const MAX_PAGE_KB = 140
+/** What the worker adds to the page’s initial JavaScript, part of which it shares. */
 const MAX_WORKER_KB = 42
 
 const MAX_SCRIPTS_PER_SCREEN = 16
@@ -63,13 +64,13 @@ test('the initial JavaScript is small and contains no pattern code', async ({ pa
         .topology(resolveSettings(pattern, variant, parameters), variant, seed)
         .nodes.flatMap(({ id, name }) => [name?.en ?? id, name?.inSentence?.en ?? id]),
     )
-    // Use only texts with no characters that the bundler would escape, and no names, which replace mentions.
+    // Use only texts with no characters that the bundler would escape, and no numbers or names, which may be inserted.
     const patternTexts = [
       ...claims.map(({ sentence }) => sentence.en),
       ...situations.map(({ summary }) => summary.en),
     ].filter(
       (text) =>
-        /^[\w ,.:;-]+$/.test(text) && !nodeNames.some((name) => text.toLowerCase().includes(name.toLowerCase())),
+        /^[a-z ,.:;-]+$/i.test(text) && !nodeNames.some((name) => text.toLowerCase().includes(name.toLowerCase())),
     )
     expect(patternTexts.filter((text) => initialCode.some((code) => code.includes(text)))).toEqual([])
     // As a control, the same texts must be found somewhere in the build.
@@ -79,7 +80,10 @@ test('the initial JavaScript is small and contains no pattern code', async ({ pa
   const worker = page.waitForEvent('worker')
   await labOf(page).open('#/leader-election')
   const workerModules = await fetchAll(request, [(await worker).url()])
-  const workerKb = [...workerModules.values()].reduce((sum, code) => sum + gzipKb(code), 0)
+  const workerKb = [...workerModules].reduce(
+    (sum, [url, code]) => sum + (initialModules.has(url) ? 0 : gzipKb(code)),
+    0,
+  )
   console.log(`the worker: ${workerKb.toFixed(1)} kB`)
   expect(workerKb).toBeLessThan(MAX_WORKER_KB)
   for (const marker of [EDITOR_MARKER, SANDBOX_MARKER]) {
@@ -107,8 +111,10 @@ test('the start page makes few requests, and neither it, its search nor a lab fe
   await page.goto('./#/')
   await expect(page.getByRole('button', { name: 'Crash a server' })).toBeEnabled()
   await expect.poll(() => fetched.join()).toContain(',WalkthroughPlayer-')
-  console.log(`the start page: ${fetched.length} requests`)
-  expect(fetched.length, fetched.join(' ')).toBeLessThanOrEqual(MAX_START_PAGE_REQUESTS)
+  // The worker finds the page's files in the browser's cache.
+  const { size } = new Set(fetched)
+  console.log(`the start page: ${size} requests`)
+  expect(size, fetched.join(' ')).toBeLessThanOrEqual(MAX_START_PAGE_REQUESTS)
   await page.keyboard.press('/')
   await page.getByRole('combobox').fill('system design')
   await expect(page.getByRole('option').first()).toContainText('Design a system')

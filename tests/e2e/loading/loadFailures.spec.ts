@@ -71,17 +71,11 @@ for (const language of sample(['fr', 'en'] as const)) {
   })
 }
 
-test('the page and the worker download their copies of a pattern at the same time @exhaustive', async ({
-  page,
-  context,
-}) => {
+test('the page and the worker load a pattern from the same file @exhaustive', async ({ page, context }) => {
   const requested = new Set<string>()
   context.on('request', (request) => PATTERN_CHUNKS.test(request.url()) && requested.add(request.url()))
-  const releaseChunks = await holdRequests(context, PATTERN_CHUNKS)
-  await page.goto('./#/leader-election', { waitUntil: 'commit' })
-  await expect.poll(() => requested.size).toBe(2)
-  releaseChunks()
-  await labOf(page).waitForSimulation()
+  await labOf(page).open('#/leader-election')
+  expect(requested.size).toBe(1)
 })
 
 test('a pattern that is slow to load shows a loading notice over the open run @exhaustive', async ({

@@ -46,6 +46,10 @@ const test = base.extend<{ origin: string }>({
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
+base('the zip is under 8 MiB, which is PHP’s default limit for a request', () => {
+  expect(readFileSync(SITE_ZIP).length).toBeLessThan(8 * 1024 * 1024)
+})
+
 test('a student solves an exercise in a course’s frame, and the teacher marks the link', async ({ page, origin }) => {
   const home = `${origin}${FOLDER}index.html`
   expect((await page.request.get(home)).status()).toBe(403)
