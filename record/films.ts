@@ -1,6 +1,7 @@
 // Works out what to record from the command line's arguments. Everything is checked before the browser starts.
 import { readFileSync, statSync } from 'node:fs'
 import { parse } from 'node:path'
+import { BUILT_INS } from '../src/app/learn/course/builtIns.ts'
 import { plannedStories, plans } from '../src/app/learn/course/plans.ts'
 import { toFileName } from '../src/app/ui/browser/toFileName.ts'
 import { primer, registry } from '../src/patterns/registry.ts'
@@ -46,7 +47,7 @@ async function filmsOf(subject: string): Promise<Film[]> {
   if (builtIn) return [{ name: `${builtIn.id}-plan`, plan: builtIn }]
   if (subject.includes('#/?plan='))
     throw new Error('This address only works in your own browser. Use “Copy plan link”, or save the plan as a file.')
-  if (isPlanLink(subject)) return [planFilm(orThrow(await readPlanLink(subject)).plan)]
+  if (isPlanLink(subject)) return [planFilm(orThrow(await readPlanLink(subject, BUILT_INS)).plan)]
   if (findLinks(subject).length > 0) return linkFilms(subject)
   if (statSync(subject, { throwIfNoEntry: false })?.isFile()) return [await fileFilm(subject)]
   const [, pattern, story] = /^([\w-]+)\/([\w-]+)$/.exec(subject) ?? []

@@ -3,8 +3,8 @@ import { quote } from '../../sim/interventions/syntax/errorTexts.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
 export const notAPlan: LocalizedText = {
-  en: 'This is not a Faultline course plan. A plan file is a JSON object that contains "faultlinePlan": 1.',
-  fr: 'Ce fichier n’est pas un plan de cours Faultline. Un plan est un objet JSON qui contient "faultlinePlan": 1.',
+  en: 'This is not a Faultline course plan. A plan file is a JSON object that contains "faultlinePlan": 2.',
+  fr: 'Ce fichier n’est pas un plan de cours Faultline. Un plan est un objet JSON qui contient "faultlinePlan": 2.',
 }
 
 export const newerFormat: LocalizedText = {
@@ -29,9 +29,11 @@ export function invalidParts(max: number): LocalizedText {
   }
 }
 
-export const invalidKind: LocalizedText = {
-  en: 'A part needs exactly one of the fields “story”, “task”, “challenge”, “exercise” and “run”.',
-  fr: 'Une partie doit avoir un seul des champs « story », « task », « challenge », « exercise » et « run ».',
+export function invalidKind(kinds: readonly string[]): LocalizedText {
+  return {
+    en: `A part needs exactly one of these fields: ${kinds.join(', ')}.`,
+    fr: `Une partie doit avoir un seul de ces champs : ${kinds.join(', ')}.`,
+  }
 }
 
 export function invalidPath(field: string): LocalizedText {

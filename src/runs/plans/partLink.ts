@@ -19,6 +19,7 @@ export function partLink(part: PlanPart, lang: Language, plan?: Pick<Plan, 'id'>
       const note = `${taskQuestion(part, lang)}\n${part.instructions[lang]}`
       return `#/${part.pattern}?${new URLSearchParams({ situation: part.id, note })}&${END_MARKER}`
     }
+    case 'checkedTask':
     case 'challenge':
       return `#/${part.pattern}?challenge=${part.id}`
     case 'exercise':

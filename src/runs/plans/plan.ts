@@ -5,6 +5,8 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 /** What a file or a link holds. It has no id, so a received plan can never replace another. */
 export interface PlanContent {
   readonly title: LocalizedText
+  /** What students should be able to do afterwards, one objective per line. */
+  readonly objectives?: LocalizedText | undefined
   readonly notes?: LocalizedText | undefined
   readonly parts: readonly PlanPart[]
 }
@@ -13,7 +15,7 @@ export interface Plan extends PlanContent {
   readonly id: string
 }
 
-export const PART_KINDS = ['story', 'task', 'challenge', 'exercise', 'run'] as const
+export const PART_KINDS = ['story', 'task', 'checkedTask', 'challenge', 'exercise', 'run'] as const
 
 export type PlanPart = StoryPart | TaskPart | ChallengePart | ExercisePart | RunPart
 
@@ -32,7 +34,7 @@ export interface StoryPart extends BasePart {
   readonly id: string
 }
 
-/** A situation to experiment with in the lab. */
+/** A situation to experiment with in the lab. Its instructions are free text, so nothing checks the result. */
 export interface TaskPart extends BasePart {
   readonly kind: 'task'
   /** The situation's id. */
@@ -41,8 +43,9 @@ export interface TaskPart extends BasePart {
   readonly instructions: LocalizedText
 }
 
+/** One of a pattern's `challenges` or `tasks`. They are opened and judged in the same way. */
 interface ChallengePart extends BasePart {
-  readonly kind: 'challenge'
+  readonly kind: 'challenge' | 'checkedTask'
   readonly id: string
 }
 
@@ -63,7 +66,14 @@ interface RunPart extends BasePart {
  * The most parts in a plan, minutes in a part, and characters in each text. A task's instructions must leave room for
  * its title in one of a run's notes.
  */
-export const PLAN_LIMITS = { parts: 100, minutes: 600, title: 120, notes: 2000, instructions: 450 } as const
+export const PLAN_LIMITS = {
+  parts: 100,
+  minutes: 600,
+  title: 120,
+  objectives: 600,
+  notes: 2000,
+  instructions: 450,
+} as const
 
 export const DEFAULT_MINUTES = 5
 

@@ -8,14 +8,34 @@ import { asFields, type Fields } from '../files/runFile.ts'
 import * as errorTexts from './errorTexts.ts'
 import { DEFAULT_MINUTES, PART_KINDS, PLAN_LIMITS, type PlanContent, type PlanPart } from './plan.ts'
 
-const FORMAT_VERSION = 1
+export const FORMAT_VERSION = 2
 
-export function writePlanFile({ title, notes, parts }: PlanContent): string {
-  const file = { faultlinePlan: FORMAT_VERSION, title: writeText(title), notes: writeText(notes) }
-  return `${JSON.stringify({ ...file, parts: parts.map(writePart) }, null, 2)}\n`
+/** The format version that introduced each kind of part. Version 2 also added objectives, and abbreviations in links. */
+const FIRST_VERSION: Readonly<Record<PlanPart['kind'], number>> = {
+  story: 1,
+  task: 1,
+  challenge: 1,
+  exercise: 1,
+  run: 1,
+  checkedTask: 2,
 }
 
-function writePart(part: PlanPart): Fields {
+export function writePlanFile(plan: PlanContent): string {
+  return `${JSON.stringify(toPlanFile(plan), null, 2)}\n`
+}
+
+/** Uses the oldest version that can hold the plan, so that earlier releases open it if they can. */
+export function toPlanFile({ title, objectives, notes, parts }: PlanContent): Fields {
+  return {
+    faultlinePlan: Math.max(objectives ? 2 : 1, ...parts.map(({ kind }) => FIRST_VERSION[kind])),
+    title: writeText(title),
+    objectives: writeText(objectives),
+    notes: writeText(notes),
+    parts: parts.map(writePart),
+  }
+}
+
+export function writePart(part: PlanPart): Fields {
   return {
     [part.kind]: part.kind === 'run' ? part.link : `${part.pattern}/${part.id}`,
     title: writeText(part.title),
@@ -25,7 +45,7 @@ function writePart(part: PlanPart): Fields {
   }
 }
 
-function writeText(text: LocalizedText | undefined): LocalizedText | string | undefined {
+export function writeText(text: LocalizedText | undefined): LocalizedText | string | undefined {
   return text && (text.en === text.fr ? text.en : { en: text.en, fr: text.fr })
 }
 
@@ -57,11 +77,13 @@ function fail(why: LocalizedText): never {
 
 function parsePlan(file: Fields): PlanContent {
   const version = Number(file.faultlinePlan)
-  if (version !== FORMAT_VERSION) fail(version > FORMAT_VERSION ? errorTexts.newerFormat : errorTexts.notAPlan)
-  rejectUnknownFields(file, ['faultlinePlan', 'title', 'notes', 'parts'])
+  if (version > FORMAT_VERSION) fail(errorTexts.newerFormat)
+  if (!Number.isInteger(version) || version < 1) fail(errorTexts.notAPlan)
+  rejectUnknownFields(file, ['faultlinePlan', 'title', 'objectives', 'notes', 'parts'])
   const { parts } = file
   if (!Array.isArray(parts) || parts.length > PLAN_LIMITS.parts) fail(errorTexts.invalidParts(PLAN_LIMITS.parts))
-  return { ...parseTitleAndNotes(file), parts: parts.map(parseNumberedPart) }
+  const objectives = parseText(file, 'objectives')
+  return { ...parseTitleAndNotes(file), ...(objectives && { objectives }), parts: parts.map(parseNumberedPart) }
 }
 
 function parseNumberedPart(value: unknown, index: number): PlanPart {
@@ -74,7 +96,7 @@ function parseNumberedPart(value: unknown, index: number): PlanPart {
 
 function parsePart(fields: Fields): PlanPart {
   const [kind, secondKind] = PART_KINDS.filter((candidate) => candidate in fields)
-  if (!kind || secondKind) fail(errorTexts.invalidKind)
+  if (!kind || secondKind) fail(errorTexts.invalidKind(PART_KINDS))
   rejectUnknownFields(fields, [kind, 'title', 'minutes', 'notes', ...(kind === 'task' ? ['instructions'] : [])])
   const common = { ...parseTitleAndNotes(fields), minutes: parseMinutes(fields.minutes) }
   const target = typeof fields[kind] === 'string' ? fields[kind].trim() : ''
@@ -102,7 +124,10 @@ function parseTitleAndNotes(fields: Fields): Pick<PlanContent, 'title' | 'notes'
 }
 
 /** Returns undefined if the field is absent or blank. */
-function parseText(fields: Fields, field: 'title' | 'notes' | 'instructions'): LocalizedText | undefined {
+function parseText(
+  fields: Fields,
+  field: 'title' | 'objectives' | 'notes' | 'instructions',
+): LocalizedText | undefined {
   const value = fields[field] ?? ''
   const translations = asFields(value) ?? { en: value, fr: value }
   rejectUnknownFields(translations, ['en', 'fr'])

@@ -30,6 +30,8 @@ const file = writePlanFile(plan)
 const { hash } = await writePlanLink(plan)
 const url = `https://example.edu/faultline/${hash}`
 
+const NO_BUILT_INS = { plans: [], patternIds: [], loadParts: async () => [] }
+
 const fileWith = (part: unknown) => JSON.stringify({ faultlinePlan: 1, title: 'Week 3', parts: [part] })
 const story = { story: 'saga/half-done', title: 'Sagas' }
 const refusal = (cause: string) => ({ why: { en: expect.stringContaining(cause), fr: expect.any(String) } })
@@ -47,6 +49,13 @@ describe('a plan file', () => {
     expect(await readPlanFile(text)).toEqual({ plan })
   })
 
+  test('has the oldest version that can hold it', () => {
+    const versionOf = (content: PlanContent) => JSON.parse(writePlanFile(content)).faultlinePlan
+    expect(versionOf(plan)).toBe(1)
+    expect(versionOf({ ...plan, objectives: untranslated('Explain sagas.') })).toBe(2)
+    expect(versionOf({ ...plan, parts: [{ ...common, kind: 'checkedTask', id: 'any' }] })).toBe(2)
+  })
+
   test('needs only a title for each part, in either language', async () => {
     expect(await readPlanFile(fileWith({ ...story, title: { fr: 'Les\nsagas' }, notes: null }))).toMatchObject({
       plan: { parts: [{ title: untranslated('Les sagas'), minutes: 5 }] },
@@ -56,7 +65,7 @@ describe('a plan file', () => {
   test.each([
     ['is incomplete', file.slice(0, 200)],
     ['not a Faultline course plan', '[]'],
-    ['newer version', '{"faultlinePlan": 2, "chapters": []}'],
+    ['newer version', '{"faultlinePlan": 3, "chapters": []}'],
     ['“parts” field must be a list', '{"faultlinePlan": 1, "title": "Week 3"}'],
     ['Part 1 of this course plan cannot be opened. A part needs exactly one', fileWith('saga')],
     ['exactly one', fileWith({ ...story, run: '#/saga' })],
@@ -89,7 +98,7 @@ describe('a plan link', () => {
     ['without its end marker', url.replace(/&end$/, '')],
   ])('is read %s', async (_, text) => {
     expect(isPlanLink(text)).toBe(true)
-    expect(await readPlanLink(text)).toEqual({ plan })
+    expect(await readPlanLink(text, NO_BUILT_INS)).toEqual({ plan })
   })
 
   test.each([
@@ -98,11 +107,13 @@ describe('a plan link', () => {
     ['capital letters', url.toUpperCase()],
     ['more than one link', `${url} and #/saga`],
   ])('is refused with “%s”', async (cause, text) => {
-    expect(await readPlanLink(text)).toEqual(refusal(cause))
+    expect(await readPlanLink(text, NO_BUILT_INS)).toEqual(refusal(cause))
   })
 
   test('is refused if it unpacks to more than 1 MB', async () => {
-    expect(await readPlanLink(`#/plan?z=${await deflate(' '.repeat(2e6))}&end`)).toEqual(refusal('too large'))
+    expect(await readPlanLink(`#/plan?z=${await deflate(' '.repeat(2e6))}&end`, NO_BUILT_INS)).toEqual(
+      refusal('too large'),
+    )
   })
 })
 

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import { PNG } from 'pngjs'
 import { decodeQR } from 'qr/decode.js'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
+import { BUILT_INS } from '../../../src/app/learn/course/builtIns.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
 import { planTexts } from '../../../src/app/teach/plans/texts.ts'
 import type { Walkthrough } from '../../../src/pattern-api/walkthrough.ts'
@@ -255,7 +256,7 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   await page.goto(`./${hash}`)
   await page.getByRole('button', { name: planTexts.en.project, exact: true }).click()
   await expect(page.getByRole('listitem')).toHaveText(content.parts.map(({ title }) => title.en))
-  expect(await readPlanLink(await scan())).toEqual({ plan: content })
+  expect(await readPlanLink(await scan(), BUILT_INS)).toEqual({ plan: content })
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
 
   await page.keyboard.press('PageDown')

@@ -49,7 +49,7 @@ export function findRunPosition(run: Run): PartInPlan | null {
   const matches = (part: PlanPart, isFollowed: boolean) => {
     if (part.kind === 'run') return isFollowed && part.pattern === run.pattern
     if (part.kind === 'task' || part.kind === 'story') return isTask(part)
-    return part.pattern === run.pattern && part.id === run[part.kind]
+    return part.pattern === run.pattern && part.id === (part.kind === 'exercise' ? run.exercise : run.challenge)
   }
   const followedPlan = findPlan(useFollowedPart.getState().planId)
   return (

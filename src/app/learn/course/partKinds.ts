@@ -5,6 +5,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 export const PART_KIND_NAMES: Readonly<Record<PlanPart['kind'], LocalizedText>> = {
   story: { en: 'Story', fr: 'Histoire' },
   task: { en: 'Task', fr: 'Tâche' },
+  checkedTask: { en: 'Task', fr: 'Tâche' },
   challenge: { en: 'Challenge', fr: 'Défi' },
   exercise: { en: 'Exercise', fr: 'Exercice' },
   run: { en: 'Saved run', fr: 'Exécution enregistrée' },

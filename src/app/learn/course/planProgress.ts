@@ -3,6 +3,7 @@
 import type { Card, Pattern } from '../../../pattern-api/definePattern.ts'
 import { patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
+import { digest } from '../../../runs/plans/digest.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import { DEFAULT_MINUTES, type Plan, type PlanPart } from '../../../runs/plans/plan.ts'
 import {
@@ -24,6 +25,7 @@ export function partKey(part: PlanPart): ProgressKey {
   switch (part.kind) {
     case 'story':
       return storyKey(part.pattern, part.id)
+    case 'checkedTask':
     case 'challenge':
       return challengeKey(part.pattern, part.id)
     case 'exercise':
@@ -40,13 +42,6 @@ export function partKey(part: PlanPart): ProgressKey {
 
 function isSameTask(first: PlanPart, second: PlanPart): boolean {
   return first.kind === 'task' && second.kind === 'task' && first.instructions.en === second.instructions.en
-}
-
-/** The 32-bit FNV-1a hash. Stored keys contain it, so it must never change. */
-function digest(text: string): string {
-  let hash = 0x811c9dc5
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)
-  return (hash >>> 0).toString(36)
 }
 
 export function isPartDone(part: PlanPart, { done }: Progress): boolean {

@@ -25,14 +25,14 @@ test.each(builtInPlans)('a copy of the plan $id can be stored without loss', ({ 
 })
 
 test('two tabs keep each other’s plans, and leave alone an entry from a newer version', async () => {
-  storage.entries['faultline.plan.my-0'] = '{"faultlinePlan": 2}'
+  storage.entries['faultline.plan.my-0'] = '{"faultlinePlan": 3}'
   const first = await openTab()
   const second = await openTab()
   first.addPlan(planCalled('Week 1'))
   second.addPlan(planCalled('Week 2'))
   second.deletePlan(second.addPlan(planCalled('Draft')))
   expect((await openTab()).titles().sort()).toEqual(['Week 1', 'Week 2'])
-  expect(storage.entries['faultline.plan.my-0']).toBe('{"faultlinePlan": 2}')
+  expect(storage.entries['faultline.plan.my-0']).toBe('{"faultlinePlan": 3}')
 })
 
 test('a received plan is kept once, and never replaces one with the same title', async () => {

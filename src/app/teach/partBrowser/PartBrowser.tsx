@@ -2,10 +2,10 @@
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
+import { filterLibrary, type LibraryEntry, type LibraryGroup, loadLibrary } from '../../learn/course/library.ts'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
-import { filterLibrary, type LibraryEntry, type LibraryGroup, loadLibrary } from './library.ts'
 import css from './PartBrowser.module.css'
 import { partBrowserTexts } from './texts.ts'
 

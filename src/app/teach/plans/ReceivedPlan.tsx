@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { readPlanLink } from '../../../runs/plans/planLink.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { BUILT_INS } from '../../learn/course/builtIns.ts'
 import { keepReceivedPlan, useMyPlans } from '../../learn/course/planStore.ts'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -14,7 +15,9 @@ export function ReceivedPlan({ link, onClose }: { readonly link: string; onClose
   const plans = useMyPlans((state) => state.plans)
   const [outcome, setOutcome] = useState<Outcome | null>(null)
   useEffect(() => {
-    void readPlanLink(link).then((result) => setOutcome('why' in result ? result : keepReceivedPlan(result.plan)))
+    void readPlanLink(link, BUILT_INS).then((result) =>
+      setOutcome('why' in result ? result : keepReceivedPlan(result.plan)),
+    )
   }, [link])
   if (outcome && 'why' in outcome) return <PlanProblem why={outcome.why} onClose={onClose} />
   const plan = plans.find(({ id }) => id === outcome?.id)

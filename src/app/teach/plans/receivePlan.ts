@@ -6,6 +6,7 @@ import { readPlanLink } from '../../../runs/plans/planLink.ts'
 import { readPlanFile } from '../../../runs/plans/readPlan.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { BUILT_INS } from '../../learn/course/builtIns.ts'
 import { planLink } from '../../learn/course/navigation.ts'
 import { keepReceivedPlan } from '../../learn/course/planStore.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
@@ -19,7 +20,7 @@ export async function openPlanFile(text: string): Promise<boolean> {
 }
 
 export async function openPlanLink(text: string): Promise<boolean> {
-  return openPlan(await readPlanLink(text))
+  return openPlan(await readPlanLink(text, BUILT_INS))
 }
 
 export function refuseLargePlan(): boolean {

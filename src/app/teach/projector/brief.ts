@@ -21,6 +21,7 @@ export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> 
       return { paragraphs: [] }
     case 'task':
       return { paragraphs: part.instructions[lang].split(/\n+/) }
+    case 'checkedTask':
     case 'challenge':
       return loadChallengeBrief(part.pattern, part.id, lang)
     case 'exercise': {

@@ -1,6 +1,7 @@
 // The links that a slide gives to the class.
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
+import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { sharedPlanLink } from '../../learn/course/sharedPlanLink.ts'
 
 /** Leaves out a task's instructions, which are on its slide, so that the link can be typed or scanned from afar. */
@@ -10,8 +11,9 @@ export function shortPartLink(part: PlanPart): string {
 
 /** The link to a teacher's own plan contains the whole plan, so their notes are removed first. */
 export async function coverLink(plan: Plan): Promise<string> {
-  const { notes, ...rest } = plan
-  const hasNotes = notes || plan.parts.some((part) => part.notes)
-  const shared = hasNotes ? { ...rest, parts: plan.parts.map(({ notes: _, ...part }) => part) } : plan
+  const { notes: _, ...rest } = plan
+  const shared = builtInPlans.includes(plan)
+    ? plan
+    : { ...rest, parts: plan.parts.map(({ notes: _, ...part }) => part) }
   return (await sharedPlanLink(shared)).hash
 }

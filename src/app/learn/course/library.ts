@@ -12,10 +12,10 @@ import { card as primerCard } from '../../../patterns/primer/content/card.ts'
 import { DESIGN_CARD } from '../../../runs/designCard.ts'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
 import { loadStoryPatterns, storiesOf } from '../../../runs/walkthroughs/loadStoryPattern.ts'
-import { walkthroughTitle } from '../../learn/course/navigation.ts'
-import { blankPage, plans, primer } from '../../learn/course/plans.ts'
 import { matchImportantWords } from '../../ui/i18n/importantWords.ts'
 import { normalizeText, tokenize } from '../../ui/i18n/tokenize.ts'
+import { walkthroughTitle } from './navigation.ts'
+import { blankPage, plans, primer } from './plans.ts'
 
 export type Difficulty = ExerciseCard['difficulty']
 
@@ -44,13 +44,23 @@ export interface LibraryGroup {
 
 /** Loads all the patterns, in the catalogue's order. Rejects if one cannot be fetched. */
 export async function loadLibrary(): Promise<readonly LibraryGroup[]> {
-  const patterns = await Promise.all(catalogue.map(({ id }) => loadPattern(id)))
-  const groups = patterns.flatMap((pattern) => (pattern ? { card: pattern.card, entries: entriesOf(pattern) } : []))
+  const patternIds = [primer.pattern, ...catalogue.map(({ id }) => id), BLANK_PAGE.pattern, DESIGN_CARD.id]
+  return (await Promise.all(patternIds.map(loadGroupsOf))).flat()
+}
+
+/** Returns one group for a pattern, two for the designer, and none for an unknown id. */
+export async function loadGroupsOf(patternId: string): Promise<readonly LibraryGroup[]> {
+  if (patternId === primer.pattern) return [{ card: primerCard, entries: [{ part: primer }] }]
+  if (patternId === BLANK_PAGE.pattern)
+    return [{ card: BLANK_PAGE, entries: [...exerciseEntries(patternId), { part: blankPage }] }]
+  if (patternId === DESIGN_CARD.id) return loadDesignerGroups()
+  const pattern = await loadPattern(patternId)
+  return pattern ? [{ card: pattern.card, entries: entriesOf(pattern) }] : []
+}
+
+async function loadDesignerGroups(): Promise<readonly LibraryGroup[]> {
   const outages = storiesOf(await loadStoryPatterns(DESIGN_CARD.id))
   return [
-    { card: primerCard, entries: [{ part: primer }] },
-    ...groups,
-    { card: BLANK_PAGE, entries: [...exerciseEntries(BLANK_PAGE.pattern), { part: blankPage }] },
     {
       card: { ...DESIGN_CARD, synonyms: ['designer', 'concepteur', 'conception'] },
       entries: designChallengeCards.map((card) => challengeEntry(DESIGN_CARD.id, card, card.difficulty)),
