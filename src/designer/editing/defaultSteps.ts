@@ -1,7 +1,7 @@
 // The steps that a connection from a service or a worker stands for.
 import type { CallStep, Component, Design } from '../design.ts'
 import { TARGETS_BY_USE } from '../document/checkWiring.ts'
-import { findComponent, flattenSteps, routesOf, stepsOf } from '../document/wiring.ts'
+import { findComponent, flattenSteps, routesOf, stepsOf, targetsOf } from '../document/wiring.ts'
 import { KINDS } from '../kinds.ts'
 import { type Caller, mapRoutes, mapSteps, type SingleStep, targetOf } from './changes.ts'
 import { reaches } from './reach.ts'
@@ -47,12 +47,20 @@ export function addStepsTo(design: Design, caller: Caller, target: Component): C
   return { ...caller, routes }
 }
 
+/** True for a database, and for a load balancer in front of one, such as a connection pooler. */
+function leadsToDatabase(design: Design, id: string): boolean {
+  const kind = findComponent(design, id)?.kind
+  return kind === 'load-balancer'
+    ? targetsOf(design, id).some((to) => leadsToDatabase(design, to))
+    : kind === 'database'
+}
+
 /** Chooses what a cache stands in front of: a database if possible, and one that has no cache yet. */
 export function targetToCache(design: Design, caller: Caller): string | undefined {
   const calls = servedSteps(design, caller).flatMap(({ step }) => ('call' in step ? step : []))
   const targets = calls.map(({ call }) => call)
   const uncached = targets.filter((id) => !calls.some(({ call, cache }) => call === id && cache !== undefined))
-  return uncached.find((id) => findComponent(design, id)?.kind === 'database') ?? uncached[0] ?? targets[0]
+  return uncached.find((id) => leadsToDatabase(design, id)) ?? uncached[0] ?? targets[0]
 }
 
 /**

@@ -11,7 +11,9 @@ export function tidyText(text: string): string {
     .replaceAll('\u00a0', ' ')
 }
 
-export const isCompose = (text: string): boolean => /^[ \t]*["']?services["']?[ \t]*:/m.test(text)
+/** Its services start a line, or are in braces as in JSON. It may also just include other files. */
+export const isCompose = (text: string): boolean =>
+  /^[ \t]*["']?services["']?[ \t]*:|[{,]\s*["']?services["']?\s*:\s*\{|^(?:\{\s*)?["']?include["']?[ \t]*:/m.test(text)
 
 /** A Compose file may quote a manifest, but only under one of its own fields. */
 export const isKubernetes = (text: string): boolean =>

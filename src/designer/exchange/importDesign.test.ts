@@ -4,6 +4,7 @@ import { confirmGuess } from '../document/guesses.ts'
 import { writeDesign } from '../document/writeDesign.ts'
 import { editComponent } from '../editing/changes.ts'
 import { removeComponent } from '../editing/components.ts'
+import { receivedRoutes } from '../editing/routes.ts'
 import { openDesign } from '../openDesign.ts'
 import { runDesign } from '../testRuns.ts'
 import { isImportable } from './detectFormat.ts'
@@ -44,6 +45,31 @@ test.each([
   const { wiring, notes } = chart(body)
   expect(wiring.join(', ')).toBe(expected)
   expect(notes).toContain(note)
+})
+
+test.each([
+  ['API --> p[(Orders primary)] & s[(Orders standby)]', { Orders: 'database × 2' }],
+  ['API --> p[(MySQL)] -.-> a[(Replica 1)] & b[(Replica 2)]', { MySQL: 'database × 3' }],
+  ['API --> p[("Base (primaire)")] & s[("Base (réplica)")]', { Base: 'database × 2' }],
+  ['API --> DB & r[Read replicas × 2]', { DB: 'database × 3' }],
+  ['API --> a[(Stock)] & b[(Prices)] & c[(Replica)]', { Stock: 'database', Prices: 'database', Replica: 'database' }],
+  ['API --> a[(Stock)] & b[(Prices replica)]', { Stock: 'database', 'Prices replica': 'database' }],
+])('in %s, a standby joins its primary if it is clear which that is', (body, databases) => {
+  const { kinds, notes } = chart(`User --> ${body}`)
+  expect(kinds).toEqual({ User: 'client', API: 'service', ...databases })
+  expect(notes).toMatch(Object.keys(databases).length === 1 ? /^[^\n]*No failover[^\n]*$/ : /^$/)
+})
+
+test.each([
+  ['Mailer', ['write'], 'only writes are assumed'],
+  ['x[SMTP relay] --> DB', ['write'], 'only writes are assumed'],
+  ['Notifications', ['write'], 'only writes are assumed'],
+  ['Stripe', ['write'], 'only writes are assumed'],
+  ['Pricing', ['read', 'write'], 'all are assumed'],
+])('%s is called for %j, and the import says that this is a guess', (callee, routes, note) => {
+  const { design, notes } = chart(`User --> API --> ${callee}`)
+  expect(receivedRoutes(design, design.components[2]?.id ?? '')).toEqual(routes)
+  expect(notes).toMatch(new RegExp(`^API → .*${note}`))
 })
 
 test('numbered services and shards are not replicas', () => {

@@ -4,7 +4,7 @@ import type { Design } from '../design.ts'
 import type { Scaling } from '../scaling/scaleDown.ts'
 import { adaptSketch } from './adapt/adaptSketch.ts'
 import { fitLimits, withShortNames } from './adapt/fitLimits.ts'
-import { mergeReplicas } from './adapt/mergeReplicas.ts'
+import { mergeReplicas, mergeStandbys } from './adapt/mergeReplicas.ts'
 import { applyRule } from './adapt/rule.ts'
 import { skipBox } from './adapt/skipBox.ts'
 import { readCompose } from './compose/readCompose.ts'
@@ -53,7 +53,8 @@ export function importDesign(input: string, lang: Language, choices: ImportChoic
 
 function importSketch(drawn: Sketch, lang: Language, { kinds, kept = [] }: ImportChoices): ImportResult {
   const marked = drawn.boxes.map((box) => ({ ...box, isKept: kept.includes(box.key) }))
-  const merged = mergeReplicas(applyRule({ ...drawn, boxes: marked, arrows: distinctArrows(drawn.arrows) }, skipBox))
+  const wanted = applyRule({ ...drawn, boxes: marked, arrows: distinctArrows(drawn.arrows) }, skipBox)
+  const merged = mergeReplicas(mergeStandbys(wanted))
   const boxes = merged.boxes.map((box) => ({
     ...box,
     kind: kinds?.get(box.key) ?? box.kind,

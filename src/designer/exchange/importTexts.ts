@@ -30,6 +30,10 @@ export const noServices: LocalizedText = {
   en: 'No service is defined under “services:”. Check the indentation.',
   fr: 'Aucun service n’est défini sous « services ». Vérifiez l’indentation.',
 }
+export const onlyIncludes: LocalizedText = {
+  en: 'This Compose file only includes other files, which are not read. Import the output of “docker compose config”, which merges them.',
+  fr: 'Ce fichier Compose ne fait qu’inclure d’autres fichiers, qui ne sont pas lus. Importez la sortie de « docker compose config », qui les fusionne.',
+}
 export const notAService = (name: string): LocalizedText => ({
   en: `“${name}” is not a service. Check its indentation.`,
   fr: `« ${name} » n’est pas un service. Vérifiez son indentation.`,
@@ -143,6 +147,26 @@ export const mergedReplicas = (name: string): LocalizedText => ({
   en: `Merged as the replicas of “${name}”.`,
   fr: `Regroupés comme réplicas de « ${name} ».`,
 })
+export const mergedStandbys = (name: string): LocalizedText => ({
+  en: `Merged as the primary and the standbys of “${name}”. No failover and no replication lag are assumed. If it has them, add them in its settings.`,
+  fr: `Regroupés comme primaire et réplicas de secours de « ${name} », sans basculement ni retard de réplication. S’il y en a, ajoutez-les dans ses réglages.`,
+})
+export const kindFromName: LocalizedText = {
+  en: 'The image is not a known product, so the kind was guessed from the name alone.',
+  fr: 'L’image n’est pas un produit connu : le type a donc été déduit du seul nom.',
+}
+export const storeAsService: LocalizedText = {
+  en: 'Imported as a service despite its name, because it depends on other services.',
+  fr: 'Importé comme service malgré son nom, car il dépend d’autres services.',
+}
+export const poolerAsProxy: LocalizedText = {
+  en: 'A connection pooler becomes a proxy in front of its database. The size of its pool is not read.',
+  fr: 'Un pooler de connexions devient un proxy devant sa base de données. La taille de son pool n’est pas lue.',
+}
+export const poolerAsDatabase: LocalizedText = {
+  en: 'Imported as a database, because the file does not say which one is behind this pooler.',
+  fr: 'Importé comme base de données, car le fichier ne dit pas laquelle se trouve derrière ce pooler.',
+}
 export const balancerAsGateway: LocalizedText = {
   en: 'A load balancer with different targets becomes a gateway.',
   fr: 'Un répartiteur de charge dont les cibles diffèrent devient une passerelle.',
@@ -212,6 +236,14 @@ export const cdnCachesNothing: LocalizedText = {
 export const assumedRead: LocalizedText = {
   en: 'This route is assumed only to read. If it writes, say so in the client’s settings.',
   fr: 'Cette route est supposée ne faire que des lectures. Si elle écrit, indiquez-le dans les réglages du client.',
+}
+export const assumedOnWrites: LocalizedText = {
+  en: 'The file does not say which requests make this call, so only writes are assumed to. You can change that in the caller’s steps.',
+  fr: 'Le fichier ne dit pas quelles requêtes font cet appel : on suppose que seules les écritures le font. Vous pouvez le changer dans les étapes de l’appelant.',
+}
+export const assumedOnAllRoutes: LocalizedText = {
+  en: 'The file does not say which requests need this call, so all are assumed to, and fail without it. You can change that in the caller’s steps.',
+  fr: 'Le fichier ne dit pas quelles requêtes ont besoin de cet appel : on suppose que toutes en dépendent. Vous pouvez le changer dans les étapes de l’appelant.',
 }
 
 export const nextServer: LocalizedText = {

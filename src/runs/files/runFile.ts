@@ -14,7 +14,7 @@ import { type SerializedNote, serializeNote } from '../notes.ts'
 import { isPlanFile } from '../plans/isPlan.ts'
 import { isProgressFile } from '../progress/isProgressFile.ts'
 import * as fileErrorTexts from './fileErrorTexts.ts'
-import { hasDesign, isJson } from './fileFormat.ts'
+import { hasDesign, isComposeInBraces, isJson } from './fileFormat.ts'
 import { isMarkingFile } from './isMarkingFile.ts'
 import { parseLenientJson } from './lenientJson.ts'
 
@@ -151,7 +151,7 @@ function describeMissingVersion(file: Fields): LocalizedText {
   return 'pattern' in file || 'design' in file ? fileErrorTexts.missingFormatVersion : errorTexts.notARunFile
 }
 
-export const isRunFile = (text: string): boolean => isJson(text) || hasDesign(text)
+export const isRunFile = (text: string): boolean => (isJson(text) && !isComposeInBraces(text)) || hasDesign(text)
 
 export function asFields(value: unknown): Fields | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null

@@ -1,7 +1,15 @@
 // Rewrites what people commonly draw into what a design allows. Each rule relies on those before it.
 import type { Language } from '../../../text/localizedText.ts'
 import type { Sketch } from '../sketch/sketch.ts'
-import { lookAside, readFromStore, settleCache, settleProxy, skipResponses } from './callRules.ts'
+import {
+  lookAside,
+  readFromStore,
+  settleCache,
+  settlePooler,
+  settleProxy,
+  settleStore,
+  skipResponses,
+} from './callRules.ts'
 import { settleClient, skipIdleClient, splitClient, withClients } from './clientRules.ts'
 import { findCdn, findThirdParty } from './providerRules.ts'
 import {
@@ -17,6 +25,8 @@ import { applyRule } from './rule.ts'
 
 export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
   const rules = [
+    settleStore,
+    settlePooler,
     settleClient,
     skipResponses,
     skipIdleClient,

@@ -1,6 +1,20 @@
 import * as texts from '../importTexts.ts'
-import { adapted, arrowBetween, arrowName, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
-import { convert, is, isCallable, isProxy, type Rule } from './rule.ts'
+import { namesPooler } from '../sketch/guessKind.ts'
+import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import { convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
+
+/** A container that is called `storage` or `queue` is no store if it depends on others. */
+export const settleStore: Rule = (box, sketch) => {
+  if (!box.isKnownByNameOnly || box.isKindChosen || !is('cache', 'database', 'queue')(box)) return null
+  if (targetsOf(sketch, box).length > 0) return convert(box, 'service', texts.storeAsService)
+  return { notes: [adapted(box.name, texts.kindFromName)] }
+}
+
+export const settlePooler: Rule = (box, sketch) => {
+  if (!isProxy(box) || !namesPooler(cluesOf(box))) return null
+  if (targetsOf(sketch, box).length === 0) return convert(box, 'database', texts.poolerAsDatabase)
+  return { notes: [adapted(box.name, texts.poolerAsProxy)] }
+}
 
 export const skipResponses: Rule = (box, sketch) => {
   const callers = sourcesOf(sketch, box)
@@ -52,8 +66,13 @@ export const settleProxy: Rule = (box, sketch) => {
 export const settleCache: Rule = (box, _, initial) => {
   if (box.kind !== 'cache') return null
   const callers = sourcesOf(initial, box).filter((source) => !is('cache', 'database', 'queue')(source))
-  if (callers.every((caller) => targetsOf(initial, caller).some(is('database')))) return null
-  const hasOrigin = callers.some((caller) => targetsOf(initial, caller).some(isCallable))
-  if (box.isKindChosen && hasOrigin) return { notes: [adapted(box.name, texts.cacheOfService)] }
+  const leadsToData = (target: Box) => target.kind === 'database' || isDatabaseProxy(initial, target)
+  if (callers.every((caller) => targetsOf(initial, caller).some(leadsToData))) return null
+  const hasOrigin = (caller: Box) => targetsOf(initial, caller).some(isCallable)
+  // Redis may hold the only copy of its data, but Memcached, or what is called a cache, does not.
+  const staysCache = box.isKindChosen
+    ? callers.some(hasOrigin)
+    : /cache/i.test(cluesOf(box)) && callers.every(hasOrigin)
+  if (staysCache) return { notes: [adapted(box.name, texts.cacheOfService)] }
   return convert(box, 'database', texts.cacheAsDatabase)
 }

@@ -10,7 +10,7 @@ import {
   sourcesOf,
   targetsOf,
 } from '../sketch/sketch.ts'
-import { applyChange, convert, is, isCallable, isProxy, type Rule } from './rule.ts'
+import { applyChange, convert, is, isCallable, isDatabaseProxy, isProxy, type Rule } from './rule.ts'
 
 /** In `Gateway → Users → Database`, “Users” is a service. */
 export const settleClient: Rule = (box, sketch) => {
@@ -54,13 +54,18 @@ export function withClients(sketch: Sketch, lang: Language): Sketch {
   }, sketch)
 }
 
+/** Databases, their poolers and the services behind another often publish a port too, but only for developers. */
 function entrancesOf(sketch: Sketch): Box[] {
   const servers = sketch.boxes.filter((box) => isProxy(box) || is('cdn', 'service')(box))
-  const uncalled = servers.filter((box) => sourcesOf(sketch, box).length === 0)
+  const isUncalled = (box: Box) => sourcesOf(sketch, box).length === 0
+  const published = servers.filter((box) => box.isPublic && !isDatabaseProxy(sketch, box))
+  const isBehind = (box: Box, others: readonly Box[]) =>
+    others.some((other) => other !== box && reachedFrom(sketch, other).includes(box))
+  const proxies = published.filter((box) => box.kind !== 'service')
   const choices = [
-    uncalled.filter(({ isPublic }) => isPublic),
-    servers.filter(({ isPublic }) => isPublic).slice(0, 1),
-    uncalled.filter((box) => targetsOf(sketch, box).length > 0),
+    published.filter((box) => !isBehind(box, box.kind === 'service' ? published : proxies)),
+    published.slice(0, 1),
+    servers.filter((box) => isUncalled(box) && targetsOf(sketch, box).length > 0),
     [...servers, ...sketch.boxes.filter(is('queue', 'database'))].slice(0, 1),
   ]
   return choices.find((boxes) => boxes.length > 0) ?? []

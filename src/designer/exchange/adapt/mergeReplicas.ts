@@ -1,4 +1,5 @@
 // Diagrams draw each replica as a box of its own, whereas a design has one component with a number of replicas.
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { adapted, type Box, distinctArrows, type Sketch, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 
@@ -17,9 +18,40 @@ const stemOf = ({ name, heading = '' }: Box): string => (ENDING.test(heading) ? 
 export function mergeReplicas(sketch: Sketch): Sketch {
   for (const box of sketch.boxes) {
     const twins = twinsOf(box, sketch)
-    if (twins.length > 1) return mergeReplicas(merge(box, twins, sketch))
+    if (twins.length > 1) return mergeReplicas(merge(twins, stemOf(box), sketch, texts.mergedReplicas))
   }
   return sketch
+}
+
+const STANDBY = /(?:read[ _-]?)?(?:replicas?|réplicas?|stand-?by|secondary|secondaire|slave|follower)(?![a-z])/gi
+const PRIMARY = /(?:primary|primaire|master|leader)(?![a-z])/gi
+const isStandby = ({ name }: Box): boolean => name.search(STANDBY) >= 0
+const withoutRole = ({ name }: Box): string =>
+  name
+    .replace(STANDBY, '')
+    .replace(PRIMARY, '')
+    .replace(NUMBER, '')
+    .replace(/\(\s*\)|^[\s_-]+|[\s_-]+$/g, '')
+    .trim()
+
+/** Merges each database with those that are named as its standbys or read replicas. */
+export function mergeStandbys(sketch: Sketch): Sketch {
+  const databases = sketch.boxes.filter(({ kind, isExact }) => kind === 'database' && !isExact)
+  const primaries = databases.filter((box) => !isStandby(box))
+  const primaryOf = (standby: Box) => {
+    const neighbours = [...sourcesOf(sketch, standby), ...targetsOf(sketch, standby)]
+    const choices = [
+      primaries.filter((box) => neighbours.includes(box)),
+      primaries.filter((box) => withoutRole(box) === withoutRole(standby)),
+      withoutRole(standby) === '' ? primaries : [],
+    ]
+    return choices.find((boxes) => boxes.length === 1)?.[0]
+  }
+  return primaries.reduce((current, primary) => {
+    const standbys = databases.filter((box) => isStandby(box) && primaryOf(box) === primary)
+    const name = withoutRole(primary) || primary.name
+    return standbys.length > 0 ? merge([primary, ...standbys], name, current, texts.mergedStandbys) : current
+  }, sketch)
 }
 
 function twinsOf(box: Box, sketch: Sketch): Box[] {
@@ -46,13 +78,16 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
   )
 }
 
-function merge(first: Box, twins: readonly Box[], sketch: Sketch): Sketch {
-  const merged = { ...first, name: stemOf(first), replicas: twins.reduce((sum, { replicas = 1 }) => sum + replicas, 0) }
+/** The merged box takes the place of the first. */
+function merge(twins: readonly Box[], name: string, sketch: Sketch, explain: (name: string) => LocalizedText): Sketch {
+  const first = twins[0] as Box
+  const merged = { ...first, name, replicas: twins.reduce((sum, { replicas = 1 }) => sum + replicas, 0) }
   const rekey = (key: string) => (twins.some((twin) => twin.key === key) ? first.key : key)
+  const arrows = sketch.arrows.map(({ from, to }) => ({ from: rekey(from), to: rekey(to) }))
   return {
     ...sketch,
     boxes: sketch.boxes.flatMap((box) => (box === first ? [merged] : twins.includes(box) ? [] : [box])),
-    arrows: distinctArrows(sketch.arrows.map(({ from, to }) => ({ from: rekey(from), to: rekey(to) }))),
-    notes: [...sketch.notes, adapted(twins.map(({ name }) => name).join(', '), texts.mergedReplicas(merged.name))],
+    arrows: distinctArrows(arrows.filter(({ from, to }) => from !== first.key || to !== first.key)),
+    notes: [...sketch.notes, adapted(twins.map((twin) => twin.name).join(', '), explain(name))],
   }
 }

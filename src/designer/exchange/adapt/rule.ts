@@ -8,6 +8,7 @@ import {
   type ImportNote,
   type Kind,
   type Sketch,
+  targetsOf,
 } from '../sketch/sketch.ts'
 
 interface Change {
@@ -48,6 +49,12 @@ export const is =
     kinds.includes(box.kind)
 export const isProxy = is('gateway', 'load-balancer')
 export const isCallable = is('gateway', 'load-balancer', 'service', 'database', 'third-party')
+
+/** True for a connection pooler, or another proxy that only leads to databases. */
+export function isDatabaseProxy(sketch: Sketch, box: Box): boolean {
+  const targets = targetsOf(sketch, box)
+  return isProxy(box) && targets.length > 0 && targets.every(is('database'))
+}
 
 export function convert(box: Box, kind: Kind, why: LocalizedText): Change | null {
   return box.isKindChosen ? null : { boxes: [{ ...box, kind }], notes: [adapted(box.name, why)] }

@@ -22,11 +22,21 @@ export function reasonToSkip(
   return isDeployedAsJob || isAwaited || (isJob(name) && !hasPorts) ? texts.job : undefined
 }
 
-/** A container is never a client: one that is called `client` or `users` serves a web page or accounts. */
-export function kindOfService({ name, image, command }: ComposeService): Kind {
+const STORES: readonly (Kind | undefined)[] = ['cache', 'database', 'queue']
+
+/** The kind of the product that a service runs. An image such as `kafka-consumer` or `postgres-api` only uses one. */
+export function productOf({ image }: ComposeService): Kind | undefined {
   const product = kindOfProduct(image.includes('mssql') ? image : lastPart(image))
+  const role = kindOfName(lastPart(image))
+  return STORES.includes(product) && (role === 'service' || role === 'worker') ? undefined : product
+}
+
+/** A container is never a client: one that is called `client` or `users` serves a web page or accounts. */
+export function kindOfService(service: ComposeService): Kind {
+  const { name, command } = service
+  const product = productOf(service)
   const named = kindOfName(name)
-  if (product) return product === 'cache' && (named === 'queue' || named === 'database') ? named : product
+  if (product) return product === 'cache' && STORES.includes(named) ? (named ?? product) : product
   if (/(?<![-\w.])(?:worker|sidekiq|rqworker|queue:work|messenger:consume)\b/.test(command)) return 'worker'
   return named === undefined || named === 'client' ? 'service' : named
 }

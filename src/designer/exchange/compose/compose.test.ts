@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { importFile } from '../../../runs/files/importFile.ts'
+import { isRunFile } from '../../../runs/files/runFile.ts'
 import { writeDesign } from '../../document/writeDesign.ts'
 import { runDesign, successPercent } from '../../testRuns.ts'
 import { importDesign } from '../importDesign.ts'
@@ -209,4 +211,88 @@ test.each([
   const { design } = imported(compose(`front: { image: ${image}, links: [api] }`, 'api: { scale: 3 }'))
   const run = runDesign(writeDesign(design), { untilMs: 4500, interventions: ['crash api-1 at 1ms'] })
   expect(Math.abs(successPercent(run, 0, 2000) - percent)).toBeLessThan(2)
+})
+
+test('a host is found whatever its case', () => {
+  const { wiring } = imported(compose('api: { environment: [DB_HOST=DB, "URL=http://search:81"] }', 'db:', 'Search:'))
+  expect(wiring).toEqual(['Users > api', 'api > Search', 'api > db'])
+})
+
+test.each([undefined, 2, '\t'])('a Compose file can be JSON, with the indentation %j', async (indentation) => {
+  const file = { name: 'blog', services: { blog: { build: '.', links: ['posts'] }, posts: { image: 'mariadb' } } }
+  const text = JSON.stringify(file, null, indentation)
+  expect((await importFile(text, 'en', {})).design?.components.map(({ id }) => id)).toEqual(['users', 'blog', 'posts'])
+  expect(isRunFile(text)).toBe(false)
+})
+
+test.each(['include:\n  - shop/compose.yml', 'name: shop\ninclude: [a.yml]\nservices:', '{"include":["a.yml"]}'])(
+  '%j only includes other files, and the error says how to merge them',
+  async (text) => {
+    expect((await importFile(text, 'en', {})).why?.en).toContain('docker compose config')
+  },
+)
+
+test.each([
+  ['store: { build: ., links: [pg] }', 'service', 'store: Imported as a service despite its name'],
+  ['store: { image: acme/files, environment: [DB_HOST=pg] }', 'service', 'store: Imported as a service despite'],
+  ['store: { image: acme/postgres-api, links: [pg] }', 'service', 'store: Imported as a service despite'],
+  ['store: { build: ., links: [zookeeper] }', 'database', 'store: The image is not a known product'],
+  ['store: { image: minio/minio, links: [pg] }', 'database', 'store → pg: Databases and caches make no calls'],
+])('dependencies outrank a name, but not a product: %s', (store, kind, note) => {
+  const { kinds, wiring, notes } = imported(
+    compose('web: { links: [store] }', store, 'pg: { image: postgres }', 'zookeeper:'),
+  )
+  expect([kinds.store, wiring.includes('store > pg')]).toEqual([kind, kind === 'service'])
+  expect(notes).toContain(note)
+})
+
+test.each(['bitnami/pgbouncer', 'proxysql/proxysql'])('a cache holds what is read through %s', (image) => {
+  const { design, kinds, notes } = imported(
+    compose(
+      'app: { links: [auth, kv, pool] }',
+      'auth:',
+      'kv: { image: redis }',
+      `pool: { image: ${image}, links: [db] }`,
+      'db:',
+    ),
+  )
+  expect(kinds).toMatchObject({ kv: 'cache', pool: 'load-balancer', db: 'database' })
+  expect(design.components[1]).toMatchObject({ routes: { read: [{ call: 'auth' }, { call: 'pool', cache: 'kv' }] } })
+  expect(notes).toContain('pool: A connection pooler')
+  expect(successPercent(runDesign(writeDesign(design), { untilMs: 2000 }))).toBe(100)
+})
+
+test('Memcached stays a cache in front of a service, and a lone pooler stands for its database', () => {
+  const kindsWith = (other: string) =>
+    imported(compose(`app: { links: [kv, ${other}] }`, 'kv: { image: memcached }', `${other}:`)).kinds
+  expect(kindsWith('prices').kv).toBe('cache')
+  expect(kindsWith('pgbouncer')).toMatchObject({ kv: 'cache', pgbouncer: 'database' })
+})
+
+test.each([
+  [['cron: { links: [edge] }'], ['edge']],
+  [['site: { ports: [81], links: [edge] }'], ['edge', 'site']],
+  [['pool: { image: pgbouncer, ports: [6432], links: [db] }'], ['edge']],
+  [['tls: { image: caddy, ports: [443], links: [edge] }'], ['tls']],
+])('beside a published gateway and %j, the clients call %j', (others, entrances) => {
+  const { wiring } = imported(
+    compose(
+      'edge: { image: krakend, ports: [80], links: [api] }',
+      'api: { ports: [3000], links: [db] }',
+      'db:',
+      ...others,
+    ),
+  )
+  expect(wiring.flatMap((line) => /^Users.* > (.*)/.exec(line)?.[1] ?? [])).toEqual(entrances)
+})
+
+test('a replica that follows its primary is a standby of the same database', () => {
+  const { kinds, wiring } = imported(
+    compose(
+      'api: { links: [main, pg-replica] }',
+      'main: { image: postgres }',
+      'pg-replica: { image: postgres, links: [main] }',
+    ),
+  )
+  expect([kinds.main, wiring]).toEqual(['database × 2', ['Users > api', 'api > main']])
 })

@@ -17,7 +17,7 @@ export interface ComposeService {
   /** Such as `host`, `none` or `service:vpn`. If there is one, it replaces the networks. */
   readonly networkMode: string
   readonly networks: readonly string[]
-  /** The names under which other services can reach it. */
+  /** The names under which other services can reach it, in lower case, which DNS does not tell from upper case. */
   readonly hosts: readonly string[]
   readonly dependencies: readonly string[]
   /** The dependencies that must have finished before it starts. */
@@ -52,7 +52,7 @@ export function readComposeFile(text: string): ComposeFile | { readonly why: Loc
   const file = fieldsOf(JSON.parse(json))
   const definitions = fieldsOf(file.services)
   const names = Object.keys(definitions)
-  if (names.length === 0) return { why: texts.noServices }
+  if (names.length === 0) return { why: file.include ? texts.onlyIncludes : texts.noServices }
   if (names.length > BOXES_MAX) return { why: texts.tooLarge }
   const stray = names.find((name) => !isMapping(definitions[name] ?? {}))
   if (stray !== undefined) return { why: texts.notAService(stray) }
@@ -92,7 +92,9 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
       (key) => textOf(fieldsOf(declaredNetworks[key]).name) || key,
     ),
     command: [...listOf(fields.entrypoint), ...listOf(fields.command)].join(' '),
-    hosts: [name, textOf(fields.container_name), textOf(fields.hostname), ...aliases].filter(Boolean),
+    hosts: [name, textOf(fields.container_name), textOf(fields.hostname), ...aliases]
+      .filter(Boolean)
+      .map((host) => host.toLowerCase()),
     dependencies: [...dependsOn, ...merged('links')].map(([service]) => service.replace(/:.*/, '')),
     awaitedJobs: dependsOn.flatMap(([job, options]) =>
       fieldsOf(options).condition === 'service_completed_successfully' ? [job] : [],

@@ -3,7 +3,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
 import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Sketch, skipped } from '../sketch/sketch.ts'
-import { kindOfService, reasonToSkip } from './classifyService.ts'
+import { kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
 
@@ -45,6 +45,7 @@ function boxOf(service: ComposeService): Box {
     key: name,
     name,
     kind: kindOfService(service),
+    isKnownByNameOnly: productOf(service) === undefined,
     isPublic: hasPorts,
     software: image || build,
     isNginx: mentionsNginx(image || `${name} ${build}`),
@@ -53,7 +54,9 @@ function boxOf(service: ComposeService): Box {
 }
 
 function calledBy(caller: ComposeService, services: readonly ComposeService[]): ComposeService[] {
-  const hosts = new Set([...caller.environment, ['', caller.command] as const].flatMap(hostsIn))
+  const hosts = new Set(
+    [...caller.environment, ['', caller.command] as const].flatMap(hostsIn).map((host) => host.toLowerCase()),
+  )
   const isCalled = (service: ComposeService) =>
     caller.dependencies.includes(service.name) ||
     service.hosts.some((host) => hosts.has(host)) ||

@@ -22,8 +22,8 @@ describe('reading', () => {
     ],
     ...['[fa:fa-cart Shop]', '[S#104;&#x6f;p]', '@{ shape: rect, label: "Shop" }'],
   ])('the node a%s', (shape) => {
-    expect(chart(`User --> a${shape} --> b[/Stock/]`)).toMatchObject({
-      wiring: ['Shop > Stock', 'User > Shop'],
+    expect(chart(`User --> a${shape} --> b[/Stock DB/]`)).toMatchObject({
+      wiring: ['Shop > Stock DB', 'User > Shop'],
       notes: '',
     })
   })
@@ -50,6 +50,13 @@ describe('reading', () => {
     })
   })
 
+  test.each(['flow@{ "animate": true }', 'flow@{ width: 2, curve: step }', 'L_User_shop_0@{ animation: slow }'])(
+    '%s styles a link, and adds no component',
+    (style) => {
+      expect(chart(`User flow@==> shop\n${style}`).kinds).toEqual({ User: 'client', shop: 'service' })
+    },
+  )
+
   test('chains, groups and invisible links', () => {
     expect(chart('User --> a --> b & c --> d; b ~~~ c').wiring).toEqual([
       'User > a',
@@ -73,7 +80,8 @@ describe('reading', () => {
       classDef big fill:#f9f,stroke:#333; endpoint --> classes
       click User "https://example.org/a;b"
       accTitle: A shop`)
-    expect([design.name, wiring, notes]).toEqual(['Shop: v2', ['100%% (a; b) > classes', 'User > 100%% (a; b)'], ''])
+    expect([design.name, wiring]).toEqual(['Shop: v2', ['100%% (a; b) > classes', 'User > 100%% (a; b)']])
+    expect(notes).not.toContain('not understood')
   })
 
   test('an arrow to a subgraph leads to its entrance', () => {

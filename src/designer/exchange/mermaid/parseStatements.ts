@@ -15,6 +15,8 @@ export interface Link {
   /** `either` has no arrowhead, or two. An invisible link only affects the layout. */
   readonly direction: 'forward' | 'either' | 'invisible'
   readonly label: string
+  /** As in `a e1@--> b`. A later `e1@{ … }` styles the link, and is not a node. */
+  readonly id: string | undefined
 }
 
 export type Statement =
@@ -27,7 +29,7 @@ export type Statement =
 const SEPARATORS = /[\s;]*/y
 const STATEMENT_END = /[ \t]*(?:%%.*)?(?=[;\n]|$)/y
 const PRESENTATION =
-  /%%.*|accDescr\s*\{[^}]*\}|acc(?:Title|Descr)\s*:.*|(?:style|classDef|class|linkStyle|click|direction)[ \t]+[\p{L}\w](?:"[^"\n]*"|[^;\n])*|[\w-]+@\{\s*(?:animat|curve)[^}]*\}/uy
+  /%%.*|accDescr\s*\{[^}]*\}|acc(?:Title|Descr)\s*:.*|(?:style|classDef|class|linkStyle|click|direction)[ \t]+[\p{L}\w](?:"[^"\n]*"|[^;\n])*|[\w-]+@\{\s*["']?(?:animat|curve)[^}]*\}/uy
 const ID = /\s*((?:[\p{L}\p{M}\p{N}_/$#+*'?!]|[-.:&](?=[\p{L}\p{N}_]))+)/uy
 const CLASS_NAME = /[ \t]*:::(\w+(?:-\w+)*)/y
 const PROPERTIES = /@\{((?:"[^"]*"|[^"}])*)\}/y
@@ -64,7 +66,7 @@ const SHAPES = [
   }
 })
 
-const LINK_ID = /\s+[\w-]+@(?=[-=<~xo])/y
+const LINK_ID = /\s*([\w-]+)@(?=[-=<~xo])/y
 const PLAIN_LINK = /\s*[<xo]?(?:-{2,}[->xo]|={2,}[=>xo]|-?\.+-[>xo]?|~{3,})/y
 const LINK_AROUND_TEXT =
   /\s*[<xo]?(?:--(?:"[^"]*"|[^"]){1,500}?-{2,}[->xo]|==(?:"[^"]*"|[^"]){1,500}?={2,}[=>xo]|-\.(?:"[^"]*"|[^"]){1,500}?\.+-[>xo]?)/y
@@ -154,11 +156,11 @@ function readProperties(cursor: Cursor): Partial<FlowNode> {
 function readLink(cursor: Cursor): Link | null {
   // Like Mermaid, this accepts a link on the line after its node. A line that starts with `x-->` names a node, though.
   if (take(cursor, /(?=[ \t]*\n\s*[xo])/y)) return null
-  take(cursor, LINK_ID)
+  const id = take(cursor, LINK_ID)?.[1]
   const link = (take(cursor, PLAIN_LINK) ?? take(cursor, LINK_AROUND_TEXT))?.[0].trim()
   if (link === undefined) return null
   const text = take(cursor, TEXT_AFTER_LINK)?.[0] ?? link.replace(/^[<xo]?[-=.~]+(?:[>xo]$)?|[-=.]+[>xo]?$/g, '')
   const label = text.replace(/["|]/g, '').trim()
-  if (link.endsWith('~')) return { direction: 'invisible', label }
-  return { direction: /[>xo]$/.test(link) && !/^[<xo]/.test(link) ? 'forward' : 'either', label }
+  if (link.endsWith('~')) return { direction: 'invisible', label, id }
+  return { direction: /[>xo]$/.test(link) && !/^[<xo]/.test(link) ? 'forward' : 'either', label, id }
 }

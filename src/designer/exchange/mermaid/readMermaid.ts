@@ -101,7 +101,8 @@ function collect(source: FlowchartSource): Flowchart | null {
     if (nodes.size + notes.length > BOXES_MAX || edges.length > ARROWS_MAX) return null
   }
   const isLinked = (id: string) => edges.some(({ from, to }) => from === id || to === id)
-  for (const id of members.keys()) if (!isLinked(id)) nodes.delete(id)
+  const linkIds = edges.flatMap(({ link }) => link.id ?? [])
+  for (const id of [...members.keys(), ...linkIds]) if (!isLinked(id)) nodes.delete(id)
   return chart
 }
 

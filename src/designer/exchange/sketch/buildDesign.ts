@@ -1,6 +1,6 @@
 // Builds a design from a sketch with the canvas's own edits, so that it gets the same defaults, routes and steps.
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import type { Client, Component, Connection, Design } from '../../design.ts'
+import type { Component, Connection, Design } from '../../design.ts'
 import { componentPlace, markGuesses } from '../../document/guesses.ts'
 import * as schema from '../../document/schema.ts'
 import { clientsOf } from '../../document/wiring.ts'
@@ -13,10 +13,11 @@ import { link } from '../../editing/links.ts'
 import { watchNewBacklog } from '../../editing/objectives.ts'
 import { reaches } from '../../editing/reach.ts'
 import { reroute } from '../../editing/reroute.ts'
-import { STARTING_ROUTES } from '../../editing/routes.ts'
 import { isProxy } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
-import { adapted, arrowName, type Box, type ImportNote, type Sketch, skipped, targetsOf } from './sketch.ts'
+import { namesSender } from './guessKind.ts'
+import { assumedCallNotes, assumedReadNotes, callOnWritesOnly, withPublishingAsWrites } from './guessRoutes.ts'
+import { adapted, arrowName, type Box, cluesOf, type ImportNote, type Sketch, skipped, targetsOf } from './sketch.ts'
 
 /** Requests per second, shared among the clients. The default capacities can serve it. */
 const TOTAL_RATE = 50
@@ -30,20 +31,23 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
   if (!sketch.boxes.some(({ kind }) => kind === 'client')) return { why: texts.nothingToImport, notes }
   let design = withComponents(sketch)
   const idOf = (box: Box) => design.components[sketch.boxes.indexOf(box)]?.id ?? ''
-  for (const from of sketch.boxes)
-    for (const to of targetsOf(sketch, from)) {
-      const why = reasonToSkip(from, reaches(design, idOf(to), idOf(from), 'calls-and-messages'))
-      const result = why ? { why } : connectAsDrawn(design, idOf(from), idOf(to))
-      if ('why' in result) {
-        notes.push(skipped(arrowName(from, to), result.why))
-        continue
-      }
-      const policies = nginxPolicies(from, to)
-      if (policies) notes.push(adapted(arrowName(from, to), texts.nextServer))
-      design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
+  const arrows = sketch.boxes.flatMap((from) => targetsOf(sketch, from).map((to) => ({ from, to })))
+  // Caches come last, when it is known which of their caller's targets leads to a database.
+  for (const { from, to } of arrows.toSorted((a, b) => Number(a.to.kind === 'cache') - Number(b.to.kind === 'cache'))) {
+    const why = reasonToSkip(from, reaches(design, idOf(to), idOf(from), 'calls-and-messages'))
+    const result = why ? { why } : connectAsDrawn(design, idOf(from), idOf(to))
+    if ('why' in result) {
+      notes.push(skipped(arrowName(from, to), result.why))
+      continue
     }
-  design = withPublishingAsWrites(design)
-  notes.push(...unreachedNotes(design), ...assumedReadNotes(design))
+    const policies = nginxPolicies(from, to)
+    if (policies) notes.push(adapted(arrowName(from, to), texts.nextServer))
+    design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
+  }
+  const guessed = sketch.boxes.filter(({ isExact }) => !isExact)
+  const senders = guessed.filter((box) => box.kind === 'service' && namesSender(cluesOf(box)))
+  design = senders.map(idOf).reduce(callOnWritesOnly, withPublishingAsWrites(design))
+  notes.push(...unreachedNotes(design), ...assumedReadNotes(design), ...assumedCallNotes(design, guessed.map(idOf)))
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
   return { ...checkEdit(markGuesses(design, (place, field) => field === 'replicas' && counted.includes(place))), notes }
 }
@@ -72,27 +76,6 @@ const isForeignCdn = ({ kind, isExact }: Box): boolean => kind === 'cdn' && !isE
 function settingsOf(box: Box): Partial<Component> {
   const replicas = box.kind === 'third-party' ? 1 : (box.replicas ?? 1)
   return isForeignCdn(box) ? { replicas, ttlMs: 1, warm: false } : { replicas }
-}
-
-/** A gateway gives each of its targets a route, and the file does not say which of them write. One that publishes does. */
-function withPublishingAsWrites(design: Design): Design {
-  const publishes = (route: string) =>
-    design.components.some(
-      (component) => component.kind === 'service' && component.routes[route]?.some((step) => 'publish' in step),
-    )
-  return clientsOf(design).reduce((edited, client) => {
-    const writes = [...client.writes, ...addedRoutes(client).filter(publishes)]
-    return editComponent(edited, client.id, { writes })
-  }, design)
-}
-
-function assumedReadNotes(design: Design): ImportNote[] {
-  const routes = new Set(clientsOf(design).flatMap(addedRoutes))
-  return [...routes].map((route) => adapted(route, texts.assumedRead))
-}
-
-function addedRoutes({ routes, writes }: Client): string[] {
-  return Object.keys(routes).filter((route) => !(route in STARTING_ROUTES) && !writes.includes(route))
 }
 
 function unreachedNotes(design: Design): ImportNote[] {

@@ -7,8 +7,10 @@ export function anyOf(words: string): RegExp {
   return new RegExp(`\\b(?:${longestFirst.join('|')})s?\\b`, 'g')
 }
 
+const POOLERS = 'pooler pg.?bouncer pg.?pool pg.?cat supavisor proxy.?sql max.?scale'
+
 const PRODUCTS: Partial<Record<Kind, RegExp>> = {
-  'load-balancer': anyOf('nginx haproxy traefik envoy caddy openresty alb elb nlb'),
+  'load-balancer': anyOf(`nginx haproxy traefik envoy caddy openresty alb elb nlb ${POOLERS}`),
   gateway: anyOf('kong tyk krakend apisix zuul cloud.?front cloudflare varnish'),
   cache: anyOf('redis memcached? valkey key.?db dragonfly hazelcast elasti.?cache redismod'),
   queue: anyOf(`kafka rabbit rabbit.?mq active.?mq rocket.?mq nats pulsar redpanda sqs sns kinesis mosquitto emqx
@@ -24,7 +26,7 @@ const ROLES: Record<Exclude<Kind, 'cdn' | 'third-party'>, RegExp> = {
     anyOf(`client user customer visitor browser mobile mobile.app client.app client.application i.?os i.?os.app android android.app internet utilisateur
     navigateur shopper customer.app user.app`),
   gateway: anyOf('gateway gateway.service gw ingress router cdn passerelle'),
-  'load-balancer': anyOf('balancer loadbalancer lb proxy repartiteur'),
+  'load-balancer': anyOf(`balancer loadbalancer lb proxy repartiteur ${POOLERS}`),
   service: anyOf(
     `service svc microservice api app application backend frontend payment.gateway sms.gateway producer publisher ui manager connector
     warmer invalidator refresher cleaner migrator`,
@@ -45,6 +47,13 @@ export function wordsOf(name: string): string {
 }
 
 export const mentionsNginx = (text: string): boolean => /nginx|openresty/i.test(text)
+
+const POOLER_NAMES = anyOf(POOLERS)
+export const namesPooler = (name: string): boolean => wordsOf(name).search(POOLER_NAMES) >= 0
+
+const SENDERS = anyOf('smtp e.?mail mail mailer postfix exim sms notification notifier courriel')
+/** True for a service that sends mail or other notifications. */
+export const namesSender = (name: string): boolean => wordsOf(name).search(SENDERS) >= 0
 
 const CDNS = anyOf('cdn cloud.?front fastly akamai')
 

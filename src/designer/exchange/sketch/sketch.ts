@@ -15,6 +15,8 @@ export interface Box {
   readonly kind: Kind
   /** True if the user chose the kind, or the arrows confirm it. */
   readonly isKindChosen?: boolean
+  /** True for a container whose image does not say what it is. */
+  readonly isKnownByNameOnly?: boolean
   /** True if the file states the kind. Such a box is never merged, converted or given a client. */
   readonly isExact?: boolean
   /** Set only if the file gives the number. */
@@ -84,6 +86,9 @@ export function reachedFrom(sketch: Sketch, start: Box): Box[] {
   for (const box of reached) for (const target of targetsOf(sketch, box)) reached.add(target)
   return [...reached]
 }
+
+/** The words that may tell what a box does. */
+export const cluesOf = ({ name, software = '' }: Box): string => `${name} ${software}`
 
 export const arrowBetween = (from: Box, to: Box): Arrow => ({ from: from.key, to: to.key })
 export const arrowName = (from: Box, to: Box): string => `${from.name} → ${to.name}`
