@@ -109,6 +109,39 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     expect((await firstFor(design, { kind: 'zone', zone: 'a' }))?.text.en).toBe('For app, run 4 replicas instead of 3.')
   })
 
+  test('the messages of a lost worker come back sooner, unless its jobs need the long lease', async () => {
+    const design = (timeoutMs: number) =>
+      system(
+        [
+          { id: 'jobs', kind: 'queue', leaseMs: 30_000 },
+          { id: 'mailer', kind: 'worker', replicas: 2, timeMs: 100, steps: [{ call: 'smtp' }] },
+          { id: 'smtp', kind: 'third-party' },
+        ],
+        [
+          { from: 'users', to: 'jobs', timeoutMs: 500 },
+          { from: 'jobs', to: 'mailer' },
+          { from: 'mailer', to: 'smtp', timeoutMs },
+        ],
+        { objectives: [{ kind: 'backlog', withinMs: 6000 }] },
+      )
+    const remedy = await firstFor(design(1000), crash('mailer'))
+    expect(remedy).toMatchObject({ id: 'shorter-lease', fixes: ['backlog'] })
+    expect(remedy?.text.en).toMatch(/use a lease of 2\ss instead of 30\ss/)
+    expect((await tryCase(design(20_000), crash('mailer'))).tried).not.toContain('shorter-lease')
+  })
+
+  test('a standby that serves stale reads after it was cut off is made synchronous, with a failover', async () => {
+    const design = system(
+      [{ id: 'db', kind: 'database', replicas: 2, lagMs: 50 }],
+      [{ from: 'users', to: 'db', timeoutMs: 1000 }],
+      { objectives: [{ kind: 'fresh-reads', staleMs: 400 }] },
+    )
+    design.components[0] = { id: 'users', kind: 'client', rate: 40, keys: 5, routes: { read: 2, write: 1 } }
+    const remedy = await firstFor(design, { component: 'db', kind: 'cut-off', isStandby: true })
+    expect(remedy).toMatchObject({ id: 'synchronous', fixes: ['fresh-reads'] })
+    expect(remedy?.effect.en).toContain('writes wait')
+  })
+
   test('workers that catch up beyond a quota are made fewer', async () => {
     const design = system(
       [

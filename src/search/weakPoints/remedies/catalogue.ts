@@ -20,6 +20,8 @@ interface Entry extends LocalizedText {
   readonly objectives?: readonly Objective['kind'][]
   /** Timeouts and retries can turn a passing overload into a collapse, so they must also withstand a spike. */
   readonly facesSpike?: true
+  /** It could only fix the objectives for which it was not proposed by luck, so it gets no credit for them. */
+  readonly fixesOnlyTargets?: true
 }
 
 const SERVICE: readonly Objective['kind'][] = ['success', 'recovery', 'backlog', 'database-calls']
@@ -67,6 +69,7 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
       objectives: ['no-duplicate-write'],
     },
     { id: 'longer-lease', en: 'a longer lease', fr: 'un bail plus long', propose: limits.lengthenLease },
+{ id: 'shorter-lease', en: 'a shorter lease', fr: 'un bail plus court', propose: limits.shortenLease },
     {
       id: 'synchronous',
       en: 'synchronous replication',
@@ -77,7 +80,7 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
   ],
   [
     { id: 'health-check', en: 'health checks', fr: 'des health checks', propose: redundancy.checkHealth },
-    { id: 'replica', en: 'one more replica', fr: 'un réplica de plus', propose: redundancy.addReplica },
+    { id: 'replica', en: 'one more replica', fr: 'un réplica de plus', propose: redundancy.addReplica, fixesOnlyTargets: true },
   ],
   [
     { id: 'failover', en: 'automatic failover', fr: 'le basculement automatique', propose: redundancy.failOver },
@@ -140,7 +143,7 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
 
 const ENTRIES = CATALOGUE.flat()
 
-export interface Candidate extends Pick<Entry, 'id' | 'facesSpike'> {
+export interface Candidate extends Pick<Entry, 'id' | 'facesSpike' | 'fixesOnlyTargets'> {
   readonly design: Design
   /** The ids of the objectives for which it was proposed. */
   readonly targets: readonly string[]
@@ -153,7 +156,7 @@ export function candidatesFor(design: Design, symptoms: ReadonlyMap<string, Symp
     JSON.stringify(components.filter(({ kind }) => kind === 'third-party'))
   const known = new Set([keyOf(design)])
   return CATALOGUE.map((group) =>
-    group.flatMap(({ id, propose, objectives = SERVICE, facesSpike }) => {
+    group.flatMap(({ id, propose, objectives = SERVICE, facesSpike, fixesOnlyTargets }) => {
       const proposals = [...symptoms].flatMap(([target, symptom]) => {
         const changed = objectives.includes(symptom.objective.kind) ? propose(symptom) : undefined
         return changed ? { target, changed, key: keyOf(changed) } : []
@@ -163,7 +166,7 @@ export function candidatesFor(design: Design, symptoms: ReadonlyMap<string, Symp
       known.add(first.key)
       const targets = proposals.filter(({ key }) => key === first.key).map(({ target }) => target)
       return 'design' in readDesign(writeDesign(first.changed))
-        ? { id, facesSpike, design: first.changed, targets }
+        ? { id, facesSpike, fixesOnlyTargets, design: first.changed, targets }
         : []
     }),
   )

@@ -1,12 +1,13 @@
 // Remedies for the failures that the design's own limits cause.
 import type { Connection, Design } from '../../../designer/design.ts'
-import { targetsOf } from '../../../designer/document/wiring.ts'
+import { sourcesOf, targetsOf } from '../../../designer/document/wiring.ts'
 import { editComponent, editConnection, findConnection } from '../../../designer/editing/changes.ts'
 import type { FailureCount } from '../../../designer/measurements/measurements.ts'
 import { roundTimeout } from '../../../designer/roundTimeout.ts'
+import { SLOWDOWN } from '../faults.ts'
 import { fullPools } from '../violations.ts'
 import { BREAKER, isFarApart, safeTimeoutMs } from './calls.ts'
-import { type Server, type Symptom, serverOf, serversOf, timeLimitMs } from './symptom.ts'
+import { isSlowdown, type Server, type Symptom, serverOf, serversOf, timeLimitMs } from './symptom.ts'
 
 const FACTOR = 3
 /** Beyond this, a budget no longer prevents a retry storm. */
@@ -96,4 +97,29 @@ export function lengthenLease({ design, objective, cause: { time } }: Symptom): 
   if (objective.kind !== 'backlog' || queue?.kind !== 'queue' || !job || job.meanMs <= queue.leaseMs) return undefined
   const leaseMs = Math.min(objective.withinMs, roundTimeout(FACTOR * job.meanMs))
   return editComponent(design, queue.id, { leaseMs: Math.max(queue.leaseMs, leaseMs) })
+}
+
+/**
+ * The messages that a lost worker held only go to another when their lease ends. The new lease still outlasts a slow job
+ * and its calls, and more deliveries keep a message from becoming a dead letter sooner than the objective allows.
+ */
+export function shortenLease({ design, fault, objective, suspect }: Symptom): Design | undefined {
+  if (objective.kind !== 'backlog' || suspect?.kind !== 'worker' || !fault || isSlowdown(fault)) return undefined
+  const queue = serverOf(design, sourcesOf(design, suspect.id)[0])
+  if (queue?.kind !== 'queue' || suspect.replicas === 1 || isFarApart(queue.leaseMs, objective.withinMs)) return undefined
+  const jobsMs = serversOf(design)
+    .filter(({ id }) => targetsOf(design, queue.id).includes(id))
+    .map(({ id, timeMs }) => SLOWDOWN * timeMs + longestCallsMs(design, id))
+  const neededMs = Math.max(objective.withinMs / FACTOR, ...jobsMs)
+  if (!isFarApart(neededMs, queue.leaseMs)) return undefined
+  const leaseMs = roundTimeout(neededMs, Math.ceil)
+  const maxDeliveries = Math.max(queue.maxDeliveries, Math.ceil(objective.withinMs / leaseMs))
+  return editComponent(design, queue.id, { leaseMs, maxDeliveries })
+}
+
+/** Infinite if one of the calls has no timeout. */
+function longestCallsMs({ connections }: Design, caller: string): number {
+  return connections
+    .filter(({ from }) => from === caller)
+    .reduce((sum, { timeoutMs = Number.POSITIVE_INFINITY, retry }) => sum + timeoutMs * (retry?.attempts ?? 1), 0)
 }

@@ -1,5 +1,5 @@
 // Remedies that let other replicas take over: health checks, replicas, failover, draining and zones.
-import { isSynchronous } from '../../../designer/control/configuration.ts'
+import { isReplicated, isSynchronous } from '../../../designer/control/configuration.ts'
 import type { Design } from '../../../designer/design.ts'
 import { NODES_MAX } from '../../../designer/document/limits.ts'
 import { findOverloads } from '../../../designer/document/overloads.ts'
@@ -84,11 +84,15 @@ export function needOneStandby(symptom: Symptom): Design {
   }, design)
 }
 
-/** Without a failover, synchronous replication is not simulated, so its cost would be hidden. */
+/**
+ * It comes with a failover, which gives up a silent standby, and sends it no reads until it has caught up. Writes wait for
+ * all the standbys, since any of them may be read.
+ */
 export function replicateSynchronously({ design }: Symptom): Design {
-  return serversOf(design)
-    .filter((server) => server.kind === 'database' && server.failover)
-    .reduce((next, { id }) => editComponent(next, id, { lagMs: undefined }), design)
+  return design.components.filter(isReplicated).reduce((next, { id, replicas, failover }) => {
+    const managed = failover ?? schema.failover.parse({ anyStandby: replicas === 2 })
+    return editComponent(next, id, { lagMs: undefined, failover: managed })
+  }, design)
 }
 
 export function drain({ design, fault }: Symptom): Design | undefined {

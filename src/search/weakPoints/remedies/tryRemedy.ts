@@ -32,7 +32,7 @@ export async function tryRemedy(
   fault: Fault | null,
   candidate: Candidate,
 ): Promise<TestedRemedy | 'collapses' | null> {
-  const { id, design, targets, facesSpike } = candidate
+  const { id, design, targets, facesSpike, fixesOnlyTargets } = candidate
   const [normal, before] = await Promise.all([judgeCase(table, null), judgeCase(table, fault)])
   const violated = idsWith('violated', before)
   const missesRequests = before.violations.some(({ severity }) => severity.unit === 'success-percent')
@@ -57,8 +57,7 @@ export async function tryRemedy(
   })
   if (!result.isComplete || breaksObjective(before, result) || (before.recovers && !hasRecovered(result, normal)))
     return null
-  // A replica that takes over none of an objective's work could only fix it by luck.
-  const credited = id === 'replica' ? targets : violated
+  const credited = fixesOnlyTargets ? targets : violated
   const growing = growingBacklogs(design).map(({ objective }) => objective)
   const held = credited.filter((objective) => result.verdicts[objective] === 'held' && !growing.includes(objective))
   if (held.length === 0 && !helps(result)) return null
