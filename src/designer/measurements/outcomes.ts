@@ -1,4 +1,5 @@
 // What became of each request and each message of a run. It is much smaller than the trace, which can then be discarded.
+import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { OperationCompleted, OperationInvoked, TraceEvent } from '../../sim/trace.ts'
 import type { DesignTrace } from '../messages.ts'
@@ -9,7 +10,7 @@ import type { Period } from './gauge.ts'
 
 export interface RequestOutcome {
   readonly invoked: OperationInvoked<DesignTrace>
-  completed?: OperationCompleted<DesignTrace>
+  completed: OperationCompleted<DesignTrace> | undefined
 }
 
 interface MessageOutcome {
@@ -35,6 +36,8 @@ export class Outcomes {
   readonly messages = new Map<number, MessageOutcome>()
   /** How far the run has been read. */
   nowUs = 0
+  /** The same requests, in order of time. */
+  private readonly timeline: RequestOutcome[] = []
   private incident = NO_INCIDENT
   private readonly incidentStartsUs = new Set<number>()
 
@@ -47,9 +50,14 @@ export class Outcomes {
 
   private add(event: TraceEvent<DesignTrace>): void {
     const { requests, messages } = this
-    if (event.type === 'operation.invoked') requests.set(event.id, { invoked: event })
-    else if (event.type === 'operation.completed') update(requests, event.id, { completed: event })
-    else if (event.type === 'message.sent') {
+    if (event.type === 'operation.invoked') {
+      const request = { invoked: event, completed: undefined }
+      requests.set(event.id, request)
+      this.timeline.push(request)
+    } else if (event.type === 'operation.completed') {
+      const request = requests.get(event.id)
+      if (request) request.completed = event
+    } else if (event.type === 'message.sent') {
       const id = acceptedMessage(event)
       if (id !== null) messages.set(id, { node: event.from, acceptedUs: event.t })
     } else if (event.type === 'disk.erased')
@@ -62,6 +70,14 @@ export class Outcomes {
     }
   }
 
+  /** Returns the requests that started from `fromUs`, and before `untilUs`. */
+  startedIn({ fromUs, untilUs }: Period): RequestOutcome[] {
+    const { timeline } = this
+    const indexAt = (t: number) =>
+      partitionPoint(timeline.length, (index) => (timeline[index] as RequestOutcome).invoked.t >= t)
+    return timeline.slice(indexAt(fromUs), indexAt(untilUs))
+  }
+
   /** By the rule of `tolerantSuccessMonitor`. */
   private isExcused({ invoked, completed }: RequestOutcome, dueUs: number, maxOutageMs: number): boolean {
     const decidedUs = Math.min(dueUs, completed?.t ?? dueUs)
@@ -72,9 +88,9 @@ export class Outcomes {
     const missed: RequestOutcome[] = []
     let total = 0
     let open = 0
-    for (const request of this.requests.values()) {
+    for (const request of this.startedIn({ fromUs, untilUs })) {
       const { invoked, completed } = request
-      if (invoked.t < fromUs || invoked.t >= untilUs || !counts(invoked)) continue
+      if (!counts(invoked)) continue
       const dueUs = invoked.t + Math.round(withinMs * US_PER_MS)
       if (maxOutageMs !== undefined && this.isExcused(request, dueUs, maxOutageMs)) continue
       total += 1

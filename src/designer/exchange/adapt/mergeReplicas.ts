@@ -23,8 +23,8 @@ export function mergeReplicas(sketch: Sketch): Sketch {
   return sketch
 }
 
-const STANDBY = /(?:read[ _-]?)?(?:replicas?|réplicas?|stand-?by|secondary|secondaire|slave|follower)(?![a-z])/gi
-const PRIMARY = /(?:primary|primaire|master|leader)(?![a-z])/gi
+const STANDBY = /[ _-]?(?:read[ _-]?)?(?:replicas?|réplicas?|stand-?by|secondary|secondaire|slave|follower)(?![a-z])/gi
+const PRIMARY = /[ _-]?(?:primary|primaire|master|leader)(?![a-z])/gi
 const isStandby = ({ name }: Box): boolean => name.search(STANDBY) >= 0
 const withoutRole = ({ name }: Box): string =>
   name
