@@ -40,8 +40,9 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
       if (!strictest) return []
       const target = targetIn(design, { ...strictest, client, route })
       const missed = new Set(outcomes.tally(target, period.fromUs, period.untilUs).missed)
-      const samples = [...outcomes.requests.values()]
-        .filter(({ invoked }) => invoked.t >= period.fromUs && invoked.t < period.untilUs && target.counts(invoked))
+      const samples = outcomes
+        .startedIn(period)
+        .filter(({ invoked }) => target.counts(invoked))
         .map((request) => ({ startUs: request.invoked.t, isMissed: missed.has(request) }))
       return [{ client, route, percent: target.percent, ...findOutage(samples, period, target.percent) }]
     }),
@@ -54,7 +55,13 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
         Number(a.successPercent === null) - Number(b.successPercent === null) || lostPercent(b) - lostPercent(a),
     )
   const total = (field: 'requests' | 'missed') => routes.reduce((sum, one) => sum + one[field], 0)
-  return { requests: total('requests'), missed: total('missed'), routes, outage: worst ?? null }
+  const routeCount = clientsOf(design).flatMap((client) => Object.keys(client.routes)).length
+  const isTotal =
+    routeCount > 1 &&
+    routes.length === routeCount &&
+    routes.every((one) => one.missed > 0 && one.missed === one.requests)
+  const outage = worst && isTotal && worst.successPercent !== null ? { ...worst, isTotal } : worst
+  return { requests: total('requests'), missed: total('missed'), routes, outage: outage ?? null }
 }
 
 export function lostPercent({ requests, missed }: Counts): number {

@@ -110,7 +110,7 @@ export function describeHarm(design: Design, severity: Severity, outage: Outage 
         : formatPercent(successPercent),
     long: nameComponents(describeOutage(design, outage), design),
     notes: {
-      route: hasOthers ? inBoth(() => route) : null,
+      route: hasOthers && !outage.isTotal ? inBoth(() => route) : null,
       duration: time && { en: `for ${time.en}`, fr: `sur ${time.fr}` },
     },
   }
@@ -119,6 +119,11 @@ export function describeHarm(design: Design, severity: Severity, outage: Outage 
 /** Returns a clause. */
 export function describeOutage(design: Design, outage: Outage): LocalizedText {
   const { client, route, requests, missed, successPercent, endedAfterMs } = outage
+  if (outage.isTotal)
+    return {
+      en: 'all requests fail or are late during the fault',
+      fr: 'toutes les requêtes échouent ou arrivent trop tard pendant la panne',
+    }
   const hasOthers = clientsOf(design).length > 1
   const en = `“${route}” requests${hasOthers ? ` from @${client}` : ''}`
   const fr = `requêtes « ${route} »${hasOthers ? ` de @${client}` : ''}`

@@ -85,6 +85,8 @@ export interface Outage {
   readonly successPercent: number | null
   /** How long the outage lasted, to the second, if it clearly ended while the fault went on. */
   readonly endedAfterMs: number | null
+  /** Set if the design has other routes, and they too lose every request. */
+  readonly isTotal?: true
 }
 
 export interface FaultCase extends Case {

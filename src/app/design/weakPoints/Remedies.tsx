@@ -61,6 +61,8 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
     useSession((session) => session.comparison),
   )
   const fixed = pattern.claims.filter(({ id }) => remedy.fixes.includes(id)).map(({ title }) => title[language])
+  // Otherwise the list already starts by saying that nothing is enough.
+  const hasRemedies = Boolean(cell.advice?.remedies.length)
   const toggleComparison = () =>
     isShown
       ? useSession.getState().compare(null)
@@ -75,7 +77,7 @@ function RemedyRow({ pattern, cell, remedy, onApply }: Props & { readonly remedy
           ))}
         </ul>
         <p className={css.note}>{remedy.effect[language]}</p>
-        {fixed.length !== cell.result?.violations.length && (
+        {hasRemedies && fixed.length !== cell.result?.violations.length && (
           <p className={css.note}>{fixed.length > 0 ? t.fixesOnly(format.list(fixed)) : t.notEnough}</p>
         )}
       </div>

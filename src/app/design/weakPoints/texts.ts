@@ -22,7 +22,7 @@ const en = {
   chooseToRead: 'These faults do not count towards the challenge. Choose a cell to read its result.',
   sinceChange: (better: number, worse: number) => `Since your change: ${better} better, ${worse} worse.`,
   otherLength:
-    'The faults last as long as the design needs to react. That has changed, so their figures are not compared with the earlier ones.',
+    'The faults last until the design has reacted, so your change has altered their length. Only the verdicts are compared.',
   worse: (cells: string) => `Worse than before: ${cells}.`,
   changes: { better: 'better than before', worse: 'worse than before' },
 
@@ -105,7 +105,7 @@ const fr: typeof en = {
   sinceChange: (better, worse) =>
     `Depuis votre modification : ${better} ${frFormat.plural(better, 'amélioration', 'améliorations')}, ${worse} ${frFormat.plural(worse, 'régression', 'régressions')}.`,
   otherLength:
-    'La durée des pannes dépend du temps de réaction de l’architecture. Elle a changé, donc les chiffres ne sont pas comparés aux précédents.',
+    'Votre modification a changé la durée des pannes, qui laisse à l’architecture le temps de réagir. Seuls les verdicts sont comparés.',
   worse: (cells) => `Moins bien qu’avant : ${cells}.`,
   changes: { better: 'mieux qu’avant', worse: 'moins bien qu’avant' },
 

@@ -94,6 +94,12 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     expect(result.outage?.text.en).toBe('All “write” requests fail or are late during the fault.')
   })
 
+  test('no route is singled out when all of them are down', async () => {
+    const design = system([{ id: 'api', kind: 'service' }], [{ from: 'users', to: 'api', timeoutMs: 500 }])
+    const { outage } = await judgeCase(await tableOf(design), crash('api'))
+    expect(outage?.text.en).toBe('All requests fail or are late during the fault.')
+  })
+
   test('the zone that remains gets enough replicas for the whole load', async () => {
     const design = system(
       [

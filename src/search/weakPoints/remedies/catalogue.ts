@@ -69,7 +69,7 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
       objectives: ['no-duplicate-write'],
     },
     { id: 'longer-lease', en: 'a longer lease', fr: 'un bail plus long', propose: limits.lengthenLease },
-{ id: 'shorter-lease', en: 'a shorter lease', fr: 'un bail plus court', propose: limits.shortenLease },
+    { id: 'shorter-lease', en: 'a shorter lease', fr: 'un bail plus court', propose: limits.shortenLease },
     {
       id: 'synchronous',
       en: 'synchronous replication',
@@ -80,7 +80,13 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
   ],
   [
     { id: 'health-check', en: 'health checks', fr: 'des health checks', propose: redundancy.checkHealth },
-    { id: 'replica', en: 'one more replica', fr: 'un réplica de plus', propose: redundancy.addReplica, fixesOnlyTargets: true },
+    {
+      id: 'replica',
+      en: 'one more replica',
+      fr: 'un réplica de plus',
+      propose: redundancy.addReplica,
+      fixesOnlyTargets: true,
+    },
   ],
   [
     { id: 'failover', en: 'automatic failover', fr: 'le basculement automatique', propose: redundancy.failOver },

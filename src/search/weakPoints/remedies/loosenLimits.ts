@@ -106,7 +106,8 @@ export function lengthenLease({ design, objective, cause: { time } }: Symptom): 
 export function shortenLease({ design, fault, objective, suspect }: Symptom): Design | undefined {
   if (objective.kind !== 'backlog' || suspect?.kind !== 'worker' || !fault || isSlowdown(fault)) return undefined
   const queue = serverOf(design, sourcesOf(design, suspect.id)[0])
-  if (queue?.kind !== 'queue' || suspect.replicas === 1 || isFarApart(queue.leaseMs, objective.withinMs)) return undefined
+  if (queue?.kind !== 'queue' || suspect.replicas === 1 || isFarApart(queue.leaseMs, objective.withinMs))
+    return undefined
   const jobsMs = serversOf(design)
     .filter(({ id }) => targetsOf(design, queue.id).includes(id))
     .map(({ id, timeMs }) => SLOWDOWN * timeMs + longestCallsMs(design, id))
