@@ -74,8 +74,8 @@ test('a request at the end extends the run, and one undo restores it @exhaustive
   await lab.node('n1').click()
   await lab.inspector.getByRole('button', { name: 'Take a snapshot' }).click()
 
-  await expect(page.getByRole('button', { name: /run extended to 5\ss/ })).toBeVisible()
-  await expect(lab.playhead).toHaveAttribute('max', '5000000')
+  await expect(page.getByRole('button', { name: /run extended to 6\ss/ })).toBeVisible()
+  await expect(lab.playhead).toHaveAttribute('max', '6000000')
   await page.keyboard.press('Control+z')
   await expect(lab.playhead).toHaveAttribute('max', '3000000')
   await expect(lab.marker(/Take a snapshot/)).toHaveCount(0)

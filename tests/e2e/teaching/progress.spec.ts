@@ -65,10 +65,11 @@ test('a story can be continued, reviewed, finished, exported, erased and importe
   await expect(ticked).toHaveCount(1)
 })
 
-test('a lab offers its lesson until the learner has read it as far as its summary @exhaustive', async ({ page }) => {
+test('a lab offers its story until the learner has read the lesson as far as its summary @exhaustive', async ({ page }) => {
   await page.goto('./#/timeout?at=1s')
-  const offer = page.getByRole('link', { name: 'Read the lesson' })
-  await offer.click()
+  const offer = page.getByRole('button', { name: 'Follow the story' })
+  await expect(offer).toBeVisible()
+  await page.getByRole('link', { name: 'Lesson', exact: true }).click()
   const summary = page.getByRole('heading', { name: 'In short' })
   await expect(summary).toBeVisible()
   const readStored = () => page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress') ?? '{}'))
