@@ -3,6 +3,7 @@
 
 import type { Claim } from '../sim/claim.ts'
 import type { Model, Topology, Workload } from '../sim/model.ts'
+import type { ProgramProblem } from '../sim/programError.ts'
 import type { DesignDocument, Settings } from '../sim/run.ts'
 import type { TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -165,6 +166,8 @@ export interface Pattern extends Model {
   readonly describeChange?: ChangeDescriber
   /** Says what faults did to the pattern's work, and why. A run with a learner's program does not use it. */
   impact?(settings: Settings, variant: string): ImpactRules
+  /** In a run with a learner's program, makes a problem of the trace more precise by reading that program. */
+  explainProblem?(problem: ProgramProblem, source: string): ProgramProblem
   /** The changes that can prevent a violation, with their costs. The best come first. */
   readonly remedies?: readonly Remedy[]
   /** Guided stories, in the order in which a newcomer should take them. */

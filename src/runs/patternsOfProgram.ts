@@ -4,6 +4,7 @@ import { applyExercise } from '../exercises/applyExercise.ts'
 import type { ExerciseSetup } from '../exercises/exercise.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { declaresInvariant } from '../sandbox/declaresInvariant.ts'
+import { explainProblem } from '../sandbox/explainProblem.ts'
 import { guessMessageStyles } from '../sandbox/messageStyles.ts'
 import type { Program } from '../sim/model.ts'
 
@@ -22,7 +23,12 @@ export function patternsOfProgram(
     const known = patterns.get(key)
     if (known) return known
     const applied = applyExercise(base, exercise, hasInvariant ? program : bareProgram)
-    const pattern = { ...applied, messages: { ...applied.messages, ...styles }, forProgram }
+    const pattern: Pattern = {
+      ...applied,
+      messages: { ...applied.messages, ...styles },
+      forProgram,
+      explainProblem: (problem, code) => explainProblem(problem, code, exercise.contract),
+    }
     patterns.set(key, pattern)
     return pattern
   }

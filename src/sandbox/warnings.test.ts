@@ -33,6 +33,12 @@ test('reports fields of `node` that are never given a value', () => {
   expect(listNames(code)).toEqual(['count', 'lats', 'setings'])
 })
 
+test('suggests the field or the function that was meant', () => {
+  const [field, method] = findWarnings(inHandler('node.log(node.sean); node.Random()'), contract)
+  expect(field?.text.en).toBe('`node.sean` is never given a value. Did you mean `node.seen`?')
+  expect(method?.text.en).toBe('`node.Random` is not a function. Did you mean `node.random`?')
+})
+
 test.each([
   "node.settings['brust']",
   'node.settings?.brust',

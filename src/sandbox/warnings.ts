@@ -1,9 +1,11 @@
 // Finds the mistakes that can be seen in a program without running it. The editor and the grader both report them. This
 // file does not load QuickJS, so the page may import it.
 import type { Contract } from '../exercises/contract.ts'
-import { NODE_API } from '../exercises/nodeApi.ts'
+import { findNearestWord } from '../sim/interventions/syntax/nearestWord.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { declaresInvariant } from './declaresInvariant.ts'
+import { unknownMethod } from './mistakeTexts.ts'
+import { listNodeMembers } from './nodeMembers.ts'
 import { findOpenMessageMistakes, findShownNames, findUncheckedInvariant } from './openWarnings.ts'
 import { findReturnedReplies } from './returnedReplies.ts'
 import { findSettingReads } from './settingReads.ts'
@@ -80,9 +82,10 @@ function findUnknownMessages(parsed: ParsedSource, { sends }: Contract): Finding
 const ASSIGNMENTS = ['=', '??=', '||=']
 
 /** Finds the fields of `node` that are neither provided, nor assigned, nor a key of an object such as `memory`. */
-function findUnsetFields(parsed: ParsedSource, { states, fields, helpers }: Contract): Finding[] {
+function findUnsetFields(parsed: ParsedSource, contract: Contract): Finding[] {
   const { nodes, textOf } = parsed
-  const provided = ['settings', ...(states ? ['state'] : []), ...Object.keys({ ...NODE_API, ...fields, ...helpers })]
+  const { methods, values } = listNodeMembers(contract)
+  const provided = [...methods, ...values]
   const isDefinition = (node: SyntaxNode) =>
     node.name === 'PropertyDefinition' ||
     (node.name === 'PropertyName' && ASSIGNMENTS.includes(textOf(node.parent?.nextSibling)))
@@ -90,5 +93,10 @@ function findUnsetFields(parsed: ParsedSource, { states, fields, helpers }: Cont
   const members = nodes.filter((node) => node.name === 'PropertyName' && readNodeMember(parsed, node.parent))
   return [...members, ...findShownNames(parsed)]
     .filter((node) => !defined.has(nameOf(parsed, node)))
-    .map((node) => ({ node, severity: 'warning', text: texts.unsetField(nameOf(parsed, node)) }))
+    .map((node) => {
+      const name = nameOf(parsed, node)
+      const isCalled = node.parent?.nextSibling?.name === 'ArgList'
+      const text = isCalled ? unknownMethod(name, methods) : texts.unsetField(name, findNearestWord(name, [...defined]))
+      return { node, severity: 'warning', text }
+    })
 }

@@ -101,7 +101,7 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
   if (trace.at(-1)?.type === 'limit') latestProgram = undefined
   const failure = violation
     ? { at: violation.t, why: accountIn(run, pattern, trace, claim).what }
-    : findProgramFailure(run, simulation)
+    : findProgramFailure(run, pattern, simulation)
   return {
     run: { ...run, interventions: adversary.schedule() },
     violation: failure,
@@ -114,10 +114,10 @@ export async function runAttempt({ rules, ...target }: Attempt): Promise<Attempt
 }
 
 /** For a learner's program, an error or a message storm is as much a counterexample as a violation is. */
-function findProgramFailure({ program }: Run, { trace, topology }: Simulation): AttemptResult['violation'] {
+function findProgramFailure(run: Run, pattern: Pattern, { trace, topology }: Simulation): AttemptResult['violation'] {
   const last = trace.at(-1)
-  return program !== undefined && last?.type === 'limit'
-    ? { at: last.t, why: describeStop(last, topology), isProgramError: true }
+  return run.program !== undefined && last?.type === 'limit'
+    ? { at: last.t, why: describeStop(last, run, pattern, topology), isProgramError: true }
     : null
 }
 

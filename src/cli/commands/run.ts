@@ -163,9 +163,15 @@ function findClaim(claims: readonly ClaimReport[], id: string): ClaimReport | un
   return claims.find((claim) => claim.id === id)
 }
 
-export function describeLimitOf(limit: LimitReached, { variant, parameters, seed, program }: Run, pattern: Pattern) {
+export function describeLimitOf(limit: LimitReached, run: Run, pattern: Pattern) {
+  const { variant, parameters, seed, program } = run
   if (program === undefined) return describeLimit(limit)
-  return describeStop(limit, pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed))
+  return describeStop(
+    limit,
+    run,
+    pattern,
+    pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed),
+  )
 }
 
 function describeLimit({ t, limit, node = '', detail = '' }: LimitReached): LocalizedText {

@@ -1,14 +1,30 @@
 // Explains why a run with a learner's program stopped early. Whatever the reason, it counts as a failure of the program.
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import type { ProgramProblem } from '../../sim/programError.ts'
+import type { Run } from '../../sim/run.ts'
 import type { LimitReached } from '../../sim/trace.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { type NamedNodes, nodeNamer } from '../../text/nodeNames.ts'
 
+/** The error that stopped the program, in the words that its author reads. */
+export function problemOf(
+  { problem }: LimitReached,
+  { program = '' }: Pick<Run, 'program'>,
+  pattern: Pattern,
+): ProgramProblem | undefined {
+  return problem && (pattern.explainProblem?.(problem, program) ?? problem)
+}
+
 /** An error in the program is preceded by its line, node and time: "Line 3, on node “Limiter” at 0.12 s. …". */
 export function describeStop(
-  { limit, problem, node = '', detail = '', t }: LimitReached,
+  stop: LimitReached,
+  run: Pick<Run, 'program'>,
+  pattern: Pattern,
   topology: NamedNodes,
 ): LocalizedText {
+  const { limit, node = '', detail = '', t } = stop
+  const problem = problemOf(stop, run, pattern)
   if (!problem) return limit === 'machine' ? otherNodeFailed(detail) : MESSAGE_STORM
   const { line, text } = problem
   const time = formatClockSeconds(t)

@@ -2,13 +2,14 @@
 
 import type { Level } from '../../exercises/levels.ts'
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
+import type { Pattern } from '../../pattern-api/definePattern.ts'
 import type { Metrics } from '../../pattern-api/metrics.ts'
 import type { Run } from '../../sim/run.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { accountOf } from '../why/account.ts'
 import type { CheckFailure } from './answer.ts'
-import { describeStop } from './describeStop.ts'
+import { describeStop, problemOf } from './describeStop.ts'
 import type { LoadedAnswer } from './loadAnswer.ts'
 
 export interface RunResult {
@@ -51,7 +52,7 @@ export function judgeRun({ exercise, pattern }: LoadedAnswer, run: Run, simulati
     .filter(({ verdict, untested, undecided }) => verdict === 'held' && !untested && !undecided)
     .map(({ id }) => id)
     .filter((id) => guaranteed.some((claim) => claim.id === id))
-  const stop = findStop(run, simulation)
+  const stop = findStop(run, pattern, simulation)
   const causes = withoutConsequences(violations, exercise.consequences ?? [])
   return {
     run,
@@ -64,11 +65,12 @@ export function judgeRun({ exercise, pattern }: LoadedAnswer, run: Run, simulati
   }
 }
 
-function findStop(run: Run, { trace, topology }: Simulation): CheckFailure | null {
+function findStop(run: Run, pattern: Pattern, { trace, topology }: Simulation): CheckFailure | null {
   const last = trace.at(-1)
   if (last?.type !== 'limit') return null
-  const { t: at, node, problem } = last
-  return { run, at, why: describeStop(last, topology), ...(problem && node && { node, problem }) }
+  const { t: at, node } = last
+  const problem = problemOf(last, run, pattern)
+  return { run, at, why: describeStop(last, run, pattern, topology), ...(problem && node && { node, problem }) }
 }
 
 /** Keeps a consequence only if it is the first violation, and no other kind of claim is violated at that instant. */

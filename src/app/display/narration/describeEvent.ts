@@ -95,7 +95,8 @@ function composeSentence(event: TraceEvent, context: NarrationContext): string |
     case 'intervention.ended':
       return texts.faultEnded(describeLine(event.text))
     case 'limit':
-      return texts.limit(describeLimit(event, m, nameOf))
+      // A program's error is explained beside its code, or in a notice.
+      return event.problem ? texts.programError : texts.limit(describeLimit(event, m, nameOf))
     case 'claim.violated':
       return texts.violated(claimTitle(context, event.claim))
     case 'claim.pending':

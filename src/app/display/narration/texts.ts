@@ -68,6 +68,7 @@ const en = {
   pending: (claim: string) => `Not satisfied yet: ${claim}`,
   met: (claim: string) => `Satisfied: ${claim}`,
   undecided: (claim: string) => `No longer checked, because there are too many possible orderings: ${claim}`,
+  programError: 'The run stops here, because of an error in the program.',
   limit: (limit: string) => `The run stops here: ${limit}`,
   none: 'Nothing has happened yet.',
 
@@ -138,6 +139,7 @@ const fr: typeof en = {
   pending: (claim) => `Propriété pas encore satisfaite : ${claim}`,
   met: (claim) => `Propriété satisfaite : ${claim}`,
   undecided: (claim) => `Vérification abandonnée, car les ordres possibles sont trop nombreux : ${claim}`,
+  programError: 'L’exécution s’arrête ici, à cause d’une erreur dans le programme.',
   limit: (limit) => `L’exécution s’arrête ici : ${limit}`,
   none: 'Il ne s’est encore rien passé.',
 

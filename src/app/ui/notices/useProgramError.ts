@@ -8,10 +8,19 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
  * stays until the new trace arrives, so that it does not blink.
  */
 export function useProgramError(): LocalizedText | null {
-  const latestLimit = useSession(({ limit, run }) => (run?.program === undefined ? null : limit))
-  const isAwaitingTrace = useSession(({ outdated, status }) => outdated && status === 'ready')
+  const limit = useSession((session) => session.limit)
+  const program = useSession(({ run }) => run?.program)
+  const pattern = useSession((session) => session.pattern)
   const topology = useSession((session) => session.topology)
-  const [limit, setLimit] = useState(latestLimit)
-  if (!isAwaitingTrace && limit !== latestLimit) setLimit(latestLimit)
-  return useMemo(() => limit && topology && describeStop(limit, topology), [limit, topology])
+  const isAwaitingTrace = useSession(({ outdated, status }) => outdated && status === 'ready')
+  const latest = useMemo(
+    () =>
+      limit && pattern && topology && program !== undefined
+        ? describeStop(limit, { program }, pattern, topology)
+        : null,
+    [limit, program, pattern, topology],
+  )
+  const [error, setError] = useState(latest)
+  if (!isAwaitingTrace && error !== latest) setError(latest)
+  return error
 }
