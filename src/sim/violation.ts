@@ -55,6 +55,8 @@ export interface AccountStep {
   /** In a learner's program, true for the step whose code is shown first. */
   readonly isKey?: boolean
   readonly says: LocalizedText
+  /** In a learner's program, `says` without the contents of its message or record. */
+  readonly brief?: LocalizedText
 }
 
 /** Two or three words, such as "read x=1", or a value that is the same in both languages. Red if it `isWrong`. */

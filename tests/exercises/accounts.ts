@@ -26,6 +26,9 @@ export function expectAccounts(run: Run, pattern: Pattern, trace: readonly Trace
       what.en,
     ).not.toEqual([])
     expect(steps.length).toBeLessThanOrEqual(MAX_ACCOUNT_STEPS)
+    // A whole message or record belongs in a step.
+    expect(what.en).not.toMatch(/(sent|received|saved|began|completed) `[^`]*\{/)
+    for (const { brief } of steps) expect(brief?.en ?? '').not.toMatch(/^\S+( \S+)? \w+s `[^`]*\{/)
     expect(marks).toMatchObject([{ isWrong: true }])
     expect(diagram).toBeDefined()
     sentences.set(event.claim, what)

@@ -52,6 +52,17 @@ test('a request that gets no reply is followed to the node that it was passed to
   expect(key).toMatch(/^n1 receives `Request .*"acquire"/)
 })
 
+test('a failure names its record, which only one step quotes', async () => {
+  const { what, steps } = await explainSlip(
+    'commit-participant',
+    'commit',
+    "'VOTE_COMMIT', { tx })",
+    "'VOTE_COMMIT', { tx }); node.logAborted(tx)",
+  )
+  expect(what.en).toMatch(/^Bank [A-C] saved `log 1` with `record` set to `"aborted"`, on a `PREPARE` for a transaction/)
+  expect(steps.filter(({ says }) => says.en.includes('{tx: 1, record: "aborted"'))).toHaveLength(1)
+})
+
 test('a breaker that closes early is told how many probes had succeeded', async () => {
   const { what } = await explainSlip('circuit-breaker', 'relapse', ', successes: 0 })', ' })')
   expect(what.en).toContain('only 2 of 3 probes had succeeded')

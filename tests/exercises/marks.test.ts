@@ -79,8 +79,7 @@ test('a bucket without its cap is told so first, and once, although an earlier c
   tags: 'long',
 }, async () => {
   const result = await grade({ exercise, program: solution.replace('Math.min(burst, ', '(') })
-  const sentence =
-    'The limiter sent `request {call: 3}` to the service, although the token count should have been 0.72 out of 2.'
+  const sentence = 'The limiter sent `request` to the service, although the token count should have been 0.72 out of 2.'
   expect(result.checks.find(({ passed }) => !passed)?.id).toBe('burst')
   expect(result.firstFailure?.why.en).toBe(sentence)
   const feedback = [describeGrade(result), ...explainGrade(result)].map(({ en }) => en)

@@ -35,6 +35,8 @@ export interface Breach<S extends Settings = Settings> extends Pick<ToldEvent, '
 export interface Wording extends LocalizedText {
   /** The other events that the text refers to. They become steps. */
   readonly events?: readonly (TraceEvent | undefined)[]
+  /** The fields of the event's message or record that the clause is about. The sentence quotes no other. */
+  readonly shows?: readonly string[]
   /** Set for a missed deadline. */
   readonly isOverdue?: true
   /** The node at fault, if the cited event is beside the point. The steps then come from `events` alone. */
@@ -48,15 +50,16 @@ export type Failure<S extends Settings = Settings> = (breach: Breach<S>) => Word
 export type Failures<S extends Settings = Settings> = Readonly<Record<string, Failure<S>>>
 
 /** "n1 sent `ELECTION` to n2, " and the clause. */
-export function did<S extends Settings>(clause: LocalizedText | Failure<S>): Failure<S> {
+export function did<S extends Settings>(clause: Wording | Failure<S>): Failure<S> {
   return (breach) => {
     const wording = typeof clause === 'function' ? clause(breach) : clause
-    return { ...wording, en: `${breach.past.en}, ${wording.en}.`, fr: `${breach.past.fr}, ${wording.fr}.` }
+    const past = breach.past(wording.shows)
+    return { ...wording, en: `${past.en}, ${wording.en}.`, fr: `${past.fr}, ${wording.fr}.` }
   }
 }
 
 /** "n2 received `ELECTION` from n1, but 50 ms later " and the clause. */
-export function overdue<S extends Settings>(clause: LocalizedText | Failure<S>): Failure<S> {
+export function overdue<S extends Settings>(clause: Wording | Failure<S>): Failure<S> {
   return did((breach) => {
     const wording = typeof clause === 'function' ? clause(breach) : clause
     const { en, fr } = formatDuration(breach.violation.event.t - breach.event.t)

@@ -2,6 +2,7 @@
 import { causesOf } from '../../pattern-parts/accounts/events.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { joinWithAnd } from '../../text/grammar.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { inBoth } from '../../text/sentences.ts'
 import type { Contract } from '../contract.ts'
 import { clip, quote } from './quote.ts'
@@ -26,10 +27,11 @@ export function tellLastChange(result: TraceEvent, violation: ProgramViolation, 
   const names = new Set(trace.filter(({ cause }) => cause === change.cause).flatMap(namesOf))
   const quoted = [...names].map((name) => quote({}, clip(name)))
   const { en, fr } = inBoth((lang) => joinWithAnd(quoted, lang))
-  return {
-    ...told,
-    present: { en: `${told.present.en}, which changes ${en}`, fr: `${told.present.fr}, ce qui modifie ${fr}` },
-  }
+  const withChanges = (start: LocalizedText) => ({
+    en: `${start.en}, which changes ${en}`,
+    fr: `${start.fr}, ce qui modifie ${fr}`,
+  })
+  return { ...told, present: withChanges(told.present), brief: withChanges(told.brief) }
 }
 
 function changedNames(event: TraceEvent, contract: Contract): string[] {

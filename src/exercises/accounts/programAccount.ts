@@ -35,10 +35,11 @@ export function explainProgram(
   const { what, node, events, diagram, isOverdue } = find(breachOf(violation, contract), claim, failure)
   const { told, key } = selectEvents(violation, contract, events, isOverdue)
   const culprit = isOverdue ? undefined : told[0]
-  const steps = told.map(({ event, present }) => ({
+  const steps = told.map(({ event, present, brief }) => ({
     event,
     isKey: event === key,
     says: { en: `${present.en}.`, fr: `${present.fr}.` },
+    brief: { en: `${brief.en}.`, fr: `${brief.fr}.` },
   }))
   return {
     what,
@@ -72,8 +73,8 @@ function find(breach: Breach, claim: Claim, failure: Failure | undefined): Findi
     // The account needs an event that this program did not produce.
     const { en, fr } = formatClockSeconds(violation.event.t)
     const what = {
-      en: `${past.en}, and “${claim.title.en}” was violated at ${en}.`,
-      fr: `${past.fr}, et la propriété « ${claim.title.fr} » a été violée à ${fr}.`,
+      en: `${past().en}, and “${claim.title.en}” was violated at ${en}.`,
+      fr: `${past().fr}, et la propriété « ${claim.title.fr} » a été violée à ${fr}.`,
     }
     return { what, isOverdue, node: breach.node, events: cited }
   }

@@ -37,6 +37,7 @@ export const failures: Failures<TwoPhaseSettings> = {
   'true-veto-reason': did(({ message }) => {
     const reason = quote(message.why === 'locked' ? 'funds' : 'locked')
     return {
+      shows: ['why'],
       en: `although the real reason was ${reason}`,
       fr: `alors que la vraie raison était ${reason}`,
     }
@@ -45,10 +46,12 @@ export const failures: Failures<TwoPhaseSettings> = {
     const { banks, work = [] } = transactionOf(breach)
     if (lacksFunds(banks, breach.node, work))
       return {
+        shows: ['work'],
         en: 'although the transfer would make a balance negative',
         fr: 'alors que ce virement rendrait un solde négatif',
       }
     return {
+      shows: ['work'],
       en: `although the requested changes were ${quote(work)}`,
       fr: `alors que les modifications demandées étaient ${quote(work)}`,
     }
@@ -62,27 +65,32 @@ export const failures: Failures<TwoPhaseSettings> = {
       ),
     )
     return {
+      shows: ['record'],
       en: `although the prepared transaction ${tx} had locked one of those accounts`,
       fr: `alors que la transaction préparée ${tx} verrouillait l’un de ces comptes`,
       events: [breach.received('PREPARE').find((prepare) => prepare.message.tx === tx)],
     }
   }),
   'no-needless-veto': did({
+    shows: ['record'],
     en: 'although the accounts were unlocked and had sufficient funds',
     fr: 'alors que les comptes étaient libres et suffisamment approvisionnés',
   }),
   'keeps-record': did((breach) => {
     const record = quote(transactionOf(breach).now?.record)
     return {
+      shows: ['record'],
       en: `on a \`PREPARE\` for a transaction that it had already logged as ${record}`,
       fr: `à la réception d’un \`PREPARE\` pour une transaction déjà notée ${record}`,
     }
   }),
   'follows-decision': did({
+    shows: ['record'],
     en: 'without having received that decision from @coordinator',
     fr: 'sans avoir reçu cette décision de @coordinator',
   }),
   'asks-for-decision': overdue(({ settings }) => ({
+    shows: ['record'],
     en: `it was still in doubt, with no new \`DECISION_REQUEST\` for a prepared transaction, although \`decisionTimeout\` is ${settings.decisionTimeout} ms`,
     fr: `elle restait incertaine, sans nouveau \`DECISION_REQUEST\` pour une transaction préparée, alors que \`decisionTimeout\` vaut ${settings.decisionTimeout} ms`,
   })),
@@ -99,6 +107,7 @@ export const failures: Failures<TwoPhaseSettings> = {
     }
   }),
   'money-conserved': did({
+    shows: ['record'],
     en: 'and the balances then no longer added up to the initial total',
     fr: 'et la somme des soldes ne correspondait alors plus au total initial',
   }),

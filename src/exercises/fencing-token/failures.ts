@@ -6,6 +6,7 @@ import { exchangesFold } from './exchanges.ts'
 const acceptedStale = did(({ before, sent }) => {
   const { token } = before(exchangesFold).accepted
   return {
+    shows: ['token'],
     en: `although it had already accepted the higher token ${token}`,
     fr: `alors qu’il avait déjà accepté un token plus élevé, ${token}`,
     events: [sent('told', 'written').find(({ message }) => message.token === token)],
@@ -16,12 +17,14 @@ export const failures: Failures<SplitBrainSettings> = {
   'no-stale-write-accepted': acceptedStale,
   'rejects-stale-tokens': acceptedStale,
   'replies-match-requests': did({
+    shows: ['token', 'call'],
     en: 'which matches no request from that server',
     fr: 'ce qui ne correspond à aucune requête de ce serveur',
   }),
   'rejection-gives-highest-token': did(({ before }) => {
     const { token } = before(exchangesFold).accepted
     return {
+      shows: ['token'],
       en: `although the highest token that it had accepted was ${token}`,
       fr: `alors que le plus grand token qu’il avait accepté était ${token}`,
     }
@@ -33,6 +36,7 @@ export const failures: Failures<SplitBrainSettings> = {
   'count-is-kept': did(({ before, sent }) => {
     const { sold } = before(exchangesFold).accepted
     return {
+      shows: ['sold'],
       en: `although the highest count that it had acknowledged was ${sold}`,
       fr: `alors que le plus grand total qu’il avait acquitté était ${sold}`,
       events: sent('written').slice(-2),

@@ -28,6 +28,7 @@ export const failures: Failures<GossipSettings> = {
     }
   },
   'no-invented-update': did({
+    shows: ['news', 'by'],
     en: 'an update that it had neither received nor been told to publish',
     fr: 'une mise à jour qu’il n’avait pas reçue et qu’il n’avait pas à publier',
   }),
@@ -36,11 +37,13 @@ export const failures: Failures<GossipSettings> = {
     const [held, saved] = [heldUpdate(ledger, node), savedUpdate(ledger, node)]
     const newer = quote({ ...(isNewer(held, saved) ? held : saved) })
     return {
+      shows: ['news', 'by'],
       en: `although it already had the newer ${newer}`,
       fr: `alors qu’il avait déjà une mise à jour plus récente, ${newer}`,
     }
   }),
   'answers-outdated-neighbours': overdue(({ fields }) => ({
+    shows: ['news', 'by'],
     en: `it had sent no \`answer\`, although it had ${fields('news', 'by')}`,
     fr: `il n’avait pas envoyé \`answer\`, alors qu’il avait ${fields('news', 'by')}`,
   })),
@@ -85,10 +88,12 @@ export const failures: Failures<GossipSettings> = {
     }
   }),
   'adopts-newer-update': overdue(({ fields }) => ({
+    shows: ['news', 'by'],
     en: `it had the older ${fields('news', 'by')}`,
     fr: `il avait une mise à jour plus ancienne, ${fields('news', 'by')}`,
   })),
   'saves-update': overdue(({ disk }) => ({
+    shows: ['news', 'by'],
     en: `its disk held ${disk('news')}`,
     fr: `son disque contenait ${disk('news')}`,
   })),

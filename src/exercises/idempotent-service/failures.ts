@@ -21,6 +21,7 @@ const wrongValue = did((breach) => {
   const address = breach.received('set').find(({ message }) => message.call === breach.message.call)?.message.email
   const value = quote(address ?? depositIn(breach)?.applications.at(-1)?.balance)
   return {
+    shows: ['value'],
     en: `although the value was ${value} just after that request was applied`,
     fr: `alors que la valeur était ${value} juste après l’application de cette requête`,
   }
@@ -50,6 +51,7 @@ export const failures: Failures<ServiceSettings> = {
   'applied-key-recognized': repeatedWork,
   'processed-once': repeatedWork,
   'every-request-answered': overdue({
+    shows: ['call', 'attempt'],
     en: 'it had sent no reply with that `call` and `attempt`',
     fr: 'il n’avait envoyé aucune réponse avec ces valeurs de `call` et `attempt`',
   }),
@@ -61,6 +63,7 @@ export const failures: Failures<ServiceSettings> = {
     const balance = quote(breach.before(requestsFold).ledger.account.balance)
     const amount = quote(depositIn(breach)?.amount ?? 0)
     return {
+      shows: ['value'],
       en: `although its disk had a balance of ${balance}, and that call deposits ${amount}`,
       fr: `alors que le solde sur son disque était de ${balance}, et que cet appel dépose ${amount}`,
     }

@@ -24,12 +24,14 @@ export const failures: Failures = {
     }
   }),
   'saves-vote-first': did(({ disk }) => ({
+    shows: ['term', 'voteGranted'],
     en: `before that vote was on its disk, which had ${disk('currentTerm', 'votedFor')}`,
     fr: `avant que ce vote soit sur son disque, qui contenait ${disk('currentTerm', 'votedFor')}`,
   })),
   'votes-only-on-request': did(({ node, message, before }) => {
     const term = message.term ?? memberOf(before(membersFold), node).term
     return {
+      shows: ['voteGranted'],
       en: `although it was not handling a request for its current term, ${term}`,
       fr: `alors qu’il ne traitait pas une demande pour son mandat actuel, ${term}`,
     }
@@ -41,6 +43,7 @@ export const failures: Failures = {
       ),
     )
     return {
+      shows: ['term'],
       en: `although it had already seen term ${higher.message.term}`,
       fr: `alors qu’il avait déjà vu le mandat ${higher.message.term}`,
       events: [higher],
@@ -49,6 +52,7 @@ export const failures: Failures = {
   'rejects-outdated-leader': did(({ node, before }) => {
     const { term } = memberOf(before(membersFold), node)
     return {
+      shows: ['success'],
       en: `on an \`AppendEntries\` from a term before its own, ${term}`,
       fr: `à la réception d’un \`AppendEntries\` d’un mandat antérieur au sien, ${term}`,
     }
@@ -77,6 +81,7 @@ export const failures: Failures = {
   'adopts-higher-term': overdue(({ fields }) => {
     const shown = fields('state', 'term', 'votedFor')
     return {
+      shows: ['term'],
       en: `it had ${shown}, instead of starting that term as a follower with a fresh vote`,
       fr: `il avait ${shown}, au lieu d’entamer ce mandat en suiveur, avec un vote remis à zéro`,
     }
@@ -84,6 +89,7 @@ export const failures: Failures = {
   'increments-term': did(({ node, before }) => {
     const term = memberOf(before(membersFold), node).highestTerm ?? 0
     return {
+      shows: ['term'],
       en: `although it had seen no term above ${term}, and may only start term ${term + 1}, with \`RequestVote\``,
       fr: `alors qu’il n’avait vu aucun mandat au-delà de ${term}, et ne peut ouvrir que le mandat ${term + 1}, par \`RequestVote\``,
     }
@@ -107,6 +113,7 @@ export const failures: Failures = {
   'becomes-candidate': overdue(({ fields }) => {
     const shown = fields('state', 'term', 'votedFor')
     return {
+      shows: ['term'],
       en: `it had ${shown}, and had not been a candidate in that term with its own vote`,
       fr: `il avait ${shown}, sans avoir été candidat à ce mandat avec sa propre voix`,
     }
@@ -119,6 +126,7 @@ export const failures: Failures = {
     }
   }),
   'grants-free-vote': did(({ fields }) => ({
+    shows: ['voteGranted'],
     en: `although that candidate was eligible, and it had ${fields('term', 'votedFor')}`,
     fr: `alors que ce candidat était éligible, et qu’il avait ${fields('term', 'votedFor')}`,
   })),
@@ -130,17 +138,20 @@ export const failures: Failures = {
     )
     if (!isGranted(vote))
       return {
+        shows: ['voteGranted'],
         en: 'although it had voted for itself in that term',
         fr: 'alors qu’il avait voté pour lui-même à ce mandat',
         events: [vote],
       }
     return {
+      shows: ['voteGranted'],
       en: `although it had already voted for @${vote.to} in that term`,
       fr: `alors qu’il avait déjà voté pour @${vote.to} à ce mandat`,
       events: [vote],
     }
   }),
   'leads-on-majority': overdue(({ settings, fields }) => ({
+    shows: ['voteGranted'],
     en: `it had ${fields('state')}, although that vote and its own completed a majority of the ${settings.nodes} nodes`,
     fr: `il avait ${fields('state')}, alors que cette voix et la sienne complétaient une majorité des ${settings.nodes} nœuds`,
   })),
@@ -149,6 +160,7 @@ export const failures: Failures = {
     fr: `il avait ${fields('state', 'leader')} au lieu de suivre @${peer}`,
   })),
   'saves-term-first': did(({ fields, disk }) => ({
+    shows: ['term'],
     en: `with ${fields('term', 'votedFor')} in memory but ${disk('currentTerm', 'votedFor')} on its disk`,
     fr: `avec ${fields('term', 'votedFor')} en mémoire, mais ${disk('currentTerm', 'votedFor')} sur son disque`,
   })),

@@ -37,6 +37,7 @@ export const failures: Failures<LogSettings> = {
     const { log } = logsOf(breach).own
     const due = quote({ lastLogIndex: log.length, lastLogTerm: termOf(log.at(-1)) })
     return {
+      shows: ['lastLogIndex', 'lastLogTerm'],
       en: `although its log called for ${due}`,
       fr: `alors que son journal imposait ${due}`,
     }
@@ -45,6 +46,7 @@ export const failures: Failures<LogSettings> = {
     const last = quoteCall(breach, 'lastLogIndex', 'lastLogTerm')
     const terms = quoteTerms(logsOf(breach).own)
     return {
+      shows: ['voteGranted'],
       en: `although the candidate’s ${last} was behind its own log, with the terms ${terms}`,
       fr: `alors que le candidat, avec ${last}, était en retard sur son propre journal, de mandats ${terms}`,
     }
@@ -65,6 +67,7 @@ export const failures: Failures<LogSettings> = {
     const terms = quoteTerms(logsOf(breach).own)
     const commit = breach.fields('commitIndex')
     return {
+      shows: ['prevLogIndex', 'prevLogTerm', 'leaderCommit'],
       en: `which does not fully describe a part of its log, with the terms ${terms} and ${commit}`,
       fr: `ce qui ne décrit pas entièrement une partie de son journal, de mandats ${terms}, avec ${commit}`,
     }
@@ -83,6 +86,7 @@ export const failures: Failures<LogSettings> = {
     const call = quoteCall(breach, 'term', 'prevLogIndex', 'prevLogTerm')
     const { own } = logsOf(breach)
     return {
+      shows: ['success'],
       en: `in response to ${call}, although it was in term ${own.term} and its log had the terms ${quoteTerms(own)}`,
       fr: `en réponse à ${call}, alors qu’il était au mandat ${own.term}, avec un journal de mandats ${quoteTerms(own)}`,
     }
@@ -91,6 +95,7 @@ export const failures: Failures<LogSettings> = {
     const call = quoteCall(breach, 'prevLogIndex')
     const terms = quoteTerms(logsOf(breach).own)
     return {
+      shows: ['success'],
       en: `although its log, with the terms ${terms}, lacked the new entries right after ${call}`,
       fr: `alors que son journal, de mandats ${terms}, n’avait pas les nouvelles entrées juste après ${call}`,
     }

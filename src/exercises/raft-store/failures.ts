@@ -18,6 +18,7 @@ const wrongResponse = (circumstance: LocalizedText = { en: '', fr: '' }) =>
     const key = quote(call.key)
     if (!call.isRead)
       return {
+        shows: ['value'],
         en: `although that write to ${key} was not committed${circumstance.en}`,
         fr: `alors que cette écriture de ${key} n’était pas validée${circumstance.fr}`,
         events: [request],
@@ -25,6 +26,7 @@ const wrongResponse = (circumstance: LocalizedText = { en: '', fr: '' }) =>
     const write = lastAcknowledgedWrite(call, store)?.call
     const value = quote(write?.value ?? null)
     return {
+      shows: ['value'],
       en: `although ${key} had to be ${value} or a newer committed value${circumstance.en}`,
       fr: `alors que ${key} devait valoir ${value} ou une valeur validée plus récente${circumstance.fr}`,
       events: [violation.all('operation.completed').find(({ id }) => id === write?.id), request],

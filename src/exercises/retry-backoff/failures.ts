@@ -55,8 +55,13 @@ export const failures: Failures<RetrySettings> = {
   'attempts-numbered': did(({ settings, message, before }) => {
     const request = before(clientFold(settings)).pending.get(Number(message.call))
     if (!request)
-      return { en: 'although that request was not pending', fr: 'alors que cette requête n’était pas en cours' }
+      return {
+        shows: ['attempt'],
+        en: 'although that request was not pending',
+        fr: 'alors que cette requête n’était pas en cours',
+      }
     return {
+      shows: ['attempt'],
       en: `although this was attempt ${request.attempts + 1}`,
       fr: `alors qu’il s’agissait de la tentative ${request.attempts + 1}`,
     }
@@ -67,12 +72,14 @@ export const failures: Failures<RetrySettings> = {
     )
     const { key, call } = clash.message
     return {
+      shows: ['call', 'key'],
       en: `although it had used the key ${quote(key)} for request ${call}`,
       fr: `alors qu’il avait utilisé la clé ${quote(key)} pour la requête ${call}`,
       events: [clash],
     }
   }),
   'attempts-limited': did(({ settings }) => ({
+    shows: ['attempt'],
     en: `although \`maxAttempts\` is ${settings.maxAttempts}, including the first attempt`,
     fr: `alors que \`maxAttempts\` vaut ${settings.maxAttempts}, première tentative comprise`,
   })),

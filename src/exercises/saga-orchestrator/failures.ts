@@ -7,6 +7,7 @@ import { commandsFold, sagaOf } from './commands.ts'
 import { progressFold } from './progress.ts'
 
 const gaveUp = did<SagaSettings>(({ settings, sent, message }) => ({
+  shows: ['outcome'],
   en: `although no step had been refused, or had failed ${settings.attempts} times`,
   fr: `alors qu’aucune étape n’avait été refusée, ni n’avait échoué ${settings.attempts} fois`,
   events: sent('execute')
@@ -73,6 +74,7 @@ export const failures: Failures<SagaSettings> = {
     const { attempts, undone } = sagaOf(before(commandsFold), { saga: Number(message.saga) })
     const service = required(Object.keys(attempts).findLast((one) => one !== peer && !undone.includes(one)))
     return {
+      shows: ['outcome'],
       en: `although @${service} had been sent \`execute\`, and had replied neither \`refused\` nor \`compensated\``,
       fr: `alors que @${service}, destinataire d’un \`execute\`, n’avait répondu ni \`refused\` ni \`compensated\``,
       events: [sent('execute').findLast((command) => command.to === service && command.message.saga === message.saga)],

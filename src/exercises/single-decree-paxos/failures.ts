@@ -14,13 +14,16 @@ const promisesFor = ({ received, message }: Breach) =>
 export const failures: Failures<PaxosSettings> = {
   'unique-ballots': did(({ violation, event, node }) => {
     const first = required(violation.cited('message.sent')[0])
-    if (first === event) return { en: 'although ballots start at 1', fr: 'alors que les numéros commencent à 1' }
+    if (first === event)
+      return { shows: ['ballot'], en: 'although ballots start at 1', fr: 'alors que les numéros commencent à 1' }
     if (first.from === node)
       return {
+        shows: ['ballot'],
         en: 'although it had used that ballot before its crash',
         fr: 'alors qu’il avait utilisé ce numéro avant son crash',
       }
     return {
+      shows: ['ballot'],
       en: `although @${first.from} had already used that ballot`,
       fr: `alors que @${first.from} avait déjà utilisé ce numéro`,
     }
@@ -35,12 +38,21 @@ export const failures: Failures<PaxosSettings> = {
   }),
   'reports-truthfully': did(({ message, sent }) => {
     if (message.type === 'Accepted')
-      return { en: 'which matches no `Accept` that it had received', fr: 'ce qui ne correspond à aucun `Accept` reçu' }
+      return {
+        shows: ['value', 'acceptedValue', 'acceptedBallot'],
+        en: 'which matches no `Accept` that it had received',
+        fr: 'ce qui ne correspond à aucun `Accept` reçu',
+      }
     const last = sent('Accepted').at(-1)
     if (!last)
-      return { en: 'although it had announced no acceptance', fr: 'alors qu’il n’avait annoncé aucune acceptation' }
+      return {
+        shows: ['value', 'acceptedValue', 'acceptedBallot'],
+        en: 'although it had announced no acceptance',
+        fr: 'alors qu’il n’avait annoncé aucune acceptation',
+      }
     const { ballot, value } = last.message
     return {
+      shows: ['value', 'acceptedValue', 'acceptedBallot'],
       en: `although it had last accepted ${quote(value)} in ballot ${ballot}`,
       fr: `alors qu’il avait accepté en dernier ${quote(value)}, sous le numéro ${ballot}`,
       events: [last],
@@ -52,12 +64,14 @@ export const failures: Failures<PaxosSettings> = {
     )
     const { type, ballot } = higher.message
     return {
+      shows: ['ballot'],
       en: `although it had already sent \`${type}\` for the higher ballot ${ballot}`,
       fr: `alors qu’il avait déjà envoyé \`${type}\` pour un numéro supérieur, ${ballot}`,
       events: [higher],
     }
   }),
   'saves-first': did(({ disk }) => ({
+    shows: ['ballot'],
     en: `while its disk held ${disk('state')}`,
     fr: `alors que son disque contenait ${disk('state')}`,
   })),
@@ -65,6 +79,7 @@ export const failures: Failures<PaxosSettings> = {
     const events = promisesFor(breach)
     const count = distinctSenders(events)
     return {
+      shows: ['ballot'],
       en: `with promises for that ballot from only ${count} of the ${breach.settings.acceptors} acceptors`,
       fr: `avec les promesses de seulement ${count} des ${breach.settings.acceptors} accepteurs pour ce numéro`,
       events,
@@ -76,11 +91,13 @@ export const failures: Failures<PaxosSettings> = {
       .sort((a, b) => Number(b.message.acceptedBallot) - Number(a.message.acceptedBallot))
     if (!highest)
       return {
+        shows: ['value'],
         en: 'a value that was neither requested nor reported in a promise',
         fr: 'une valeur qui n’était ni demandée ni signalée dans une promesse',
       }
     const { acceptedBallot, acceptedValue } = highest.message
     return {
+      shows: ['value'],
       en: `although @${highest.from} had reported ${quote(acceptedValue)}, accepted in ballot ${acceptedBallot}`,
       fr: `alors que @${highest.from} avait signalé ${quote(acceptedValue)}, acceptée sous le numéro ${acceptedBallot}`,
       events: [highest],
@@ -89,6 +106,7 @@ export const failures: Failures<PaxosSettings> = {
   'one-value-per-ballot': did(({ violation }) => {
     const value = quote(violation.cited('message.sent')[0]?.message.value)
     return {
+      shows: ['value'],
       en: `although it had already proposed ${value} in that ballot`,
       fr: `alors qu’il avait déjà proposé ${value} sous ce numéro`,
     }

@@ -36,6 +36,7 @@ export const failures: Failures<RateLimiterSettings> = {
     const level = expectedLevel(breach)
     const waitMs = Math.round((1000 * (1 - level.tokens)) / breach.settings.rate)
     return {
+      shows: ['retryAfter'],
       en: `but ${level.en}, with the next token due in ${waitMs} ms`,
       fr: `mais ${level.fr}, soit ${waitMs} ms avant le prochain jeton`,
     }

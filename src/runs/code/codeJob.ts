@@ -1,4 +1,5 @@
 // Leads from the events of a run into the learner's code. It runs that code, so the page calls it in a worker.
+import { explainProblem } from '../../sandbox/explainProblem.ts'
 import { type Locator, loadLocator } from '../../sandbox/locator.ts'
 import type { Run } from '../../sim/run.ts'
 import { type Found, findHandler } from './findHandler.ts'
@@ -22,7 +23,11 @@ export async function runCodeJob({ run, query }: CodeJob): Promise<HandledEvent 
   const found = findHandler(recording, query)
   if (!found) return null
   latest.locate ??= await loadLocator(run.program ?? '', recording.contract)
-  return describe(found, recording, latest.locate)
+  const handled = describe(found, recording, latest.locate)
+  return {
+    ...handled,
+    problem: handled.problem && explainProblem(handled.problem, run.program ?? '', recording.contract),
+  }
 }
 
 function describe({ record, call: chosen }: Found, recording: HandlerRecording, locate: Locator): HandledEvent {
@@ -33,6 +38,7 @@ function describe({ record, call: chosen }: Found, recording: HandlerRecording, 
   const argument = printData({ ...JSON.parse(request.ownFields ?? '{}'), ...request.event })
   const locations = locate(request)
   const doneCount = countDoneCalls(record)
+  const calls = after ? record.calls.map(({ call }) => call) : []
   const lastEvent = recording.trace.at(-1)
   return {
     node,
@@ -44,8 +50,8 @@ function describe({ record, call: chosen }: Found, recording: HandlerRecording, 
     isDefined: locations.isDefined,
     lines: locations.handler,
     argument: argument === '{}' || argument === '{ about: undefined }' ? null : argument,
-    calls: (after ? record.calls : []).map(({ call }, position) => ({
-      text: printCall(call),
+    calls: calls.map((call, position) => ({
+      text: printCall(call, calls.slice(position + 1)),
       lines: locations.calls[position] ?? [],
       isDone: position < doneCount,
       isChosen: position === chosen,

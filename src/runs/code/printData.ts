@@ -26,11 +26,23 @@ export function printData(value: Json | undefined): string {
   return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`
 }
 
-export function printCall([method, ...args]: GuestCall): string {
-  if (method !== 'save' || args.length <= 2) return `${method}(${args.map(printData).join(', ')})`
-  // The sandbox reports several records as alternating keys and values.
-  const records = args.flatMap((key, index) => (index % 2 === 0 ? [[key, args[index + 1]]] : []))
-  return `save(${printData(Object.fromEntries(records))})`
+/** The contents of a saved record are left to the table of fields, unless one of the `later` calls replaces them. */
+export function printCall(call: GuestCall, later: readonly GuestCall[]): string {
+  const [method, ...args] = call
+  if (method !== 'save') return `${method}(${args.map(printData).join(', ')})`
+  const replacedKeys = later.flatMap(recordsOf).map(({ key }) => key)
+  const records = recordsOf(call).map(({ key, value }) => {
+    const code = printData(value)
+    return { key, code: /^[[{]|^(Map|Set)\(/.test(code) && !replacedKeys.includes(key) ? '…' : code }
+  })
+  const [first] = records
+  if (first && records.length === 1) return `save(${printData(first.key)}, ${first.code})`
+  return `save({ ${records.map(({ key, code }) => `${printKey(String(key))}: ${code}`).join(', ')} })`
+}
+
+/** The sandbox reports the records of a `save` as alternating keys and values. */
+function recordsOf([method, ...args]: GuestCall) {
+  return method === 'save' ? args.flatMap((key, index) => (index % 2 === 0 ? [{ key, value: args[index + 1] }] : [])) : []
 }
 
 export function compareFields(before: NodeData, after: NodeData): FieldRow[] {

@@ -54,7 +54,7 @@ export function withNames({ steps, groups = [], ...account }: Account, { trace, 
   return {
     ...resolveDeep(account, getNodes),
     steps: steps
-      .map((step) => ({ ...step, eventId: trace.lastIndexOf(step.event), says: resolveDeep(step.says, getNodes) }))
+      .map(({ event, ...step }) => ({ ...resolveDeep(step, getNodes), event, eventId: trace.lastIndexOf(event) }))
       .sort((a, b) => a.eventId - b.eventId),
   }
 }

@@ -62,6 +62,8 @@ export interface Step {
   /** In µs. */
   readonly at: number
   readonly says: LocalizedText
+  /** In a learner's program, `says` without the contents of its message or record. */
+  readonly brief?: LocalizedText | undefined
   /** Set if the step is a needed fault. `note` says what the run would be without it. */
   readonly fault?: Intervention
   readonly note?: LocalizedText
@@ -95,7 +97,7 @@ export function explain(run: Run, pattern: Pattern, account: Account, findings?:
   const events = account.steps.map((step): Step => {
     const note = needed.find((action) => tellingOf(action) === step)?.note
     const code = step.eventId === undefined ? undefined : { event: step.eventId }
-    return { at: step.event.t, says: step.says, code, ...(note && { note }) }
+    return { at: step.event.t, says: step.says, brief: step.brief, code, ...(note && { note }) }
   })
   // Beside a needed fault, the other actions only set the scene.
   const realFaults = needed.filter(({ fault }) => fault && isFaultIn(pattern, fault))

@@ -47,7 +47,7 @@ function CurrentCaption({ pattern, topology }: Props) {
   const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = captionAt(captions(), t)
   const unanswered = useUncaptionedFault(caption?.t ?? -1, t)
-  if (step) return <Headline says={step.says} />
+  if (step) return <Headline says={step.brief ?? step.says} />
   if (!unanswered && isHeadline(caption)) {
     // Several claims can be violated at one instant.
     const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)

@@ -9,9 +9,11 @@ interface ChosenEvent {
   readonly chosen: HandledEvent | null
   /** The node whose events are shown. It may belong to an earlier run. */
   readonly node: string | null
+  /** True while the Debug tab is on screen. It prints the event's messages and records, so other panels only name them. */
+  readonly isDetailed: boolean
 }
 
-export const useChosenEvent = create<ChosenEvent>()(() => ({ chosen: null, node: null }))
+export const useChosenEvent = create<ChosenEvent>()(() => ({ chosen: null, node: null, isDetailed: false }))
 
 /** The latest choice, and where the playhead was (µs). Several events can share one instant. */
 let choice: { atUs: number } | null = null

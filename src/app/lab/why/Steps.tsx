@@ -7,6 +7,7 @@ import { formatCaption } from '../../display/narration/formatCaption.ts'
 import { useShownStep } from '../../display/why/useShownStep.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { useChosenEvent } from '../code/chosenEvent.ts'
 import { LazyCodeLink } from '../code/LazyCodeLink.tsx'
 import { hideStep, playSteps, showStep } from './stepPlayer.ts'
 import { whyTexts } from './texts.ts'
@@ -66,6 +67,7 @@ export function Steps({ explanation: { steps, faults, faultsNote }, endUs, actio
 function StepList({ steps, current }: { readonly steps: readonly Step[]; readonly current: Step | null | undefined }) {
   const { language, format } = useMessages()
   const texts = useTexts(whyTexts)
+  const isDetailed = useChosenEvent((event) => event.isDetailed)
   const noteOf = (step: Step) =>
     steps.find(({ note }) => note === step.note) === step ? step.note?.[language] : texts.alsoNeeded
   const isCurrent = (step: Step) => Boolean(current && keyOf(current) === keyOf(step))
@@ -77,7 +79,7 @@ function StepList({ steps, current }: { readonly steps: readonly Step[]; readonl
           <button type="button" aria-current={isCurrent(step) ? 'step' : undefined} onClick={() => showStep(step)}>
             <span className={css.time}>{format.clock(step.at)}</span>{' '}
             <span>
-              {formatCaption(step.says, language)} {step.note && <em>{noteOf(step)}</em>}
+              {formatCaption((isDetailed && step.brief) || step.says, language)} {step.note && <em>{noteOf(step)}</em>}
             </span>
           </button>
           {step.code && (
