@@ -9,11 +9,16 @@ import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { findPlan, useFollowedPart } from './followedPart.ts'
-import { plannedStories, plans } from './plans.ts'
+import { EXERCISES_PLAN_ID, plannedStories, plans } from './plans.ts'
 
 /** Returns the link to the start page with this plan open. */
 export function planLink({ id }: Pick<Plan, 'id'>): string {
   return `${START_HASH}?plan=${id}`
+}
+
+/** Returns the link that shows a plan with a teacher's buttons. The list of exercises has none at its ordinary link. */
+export function teacherPlanLink(plan: Plan): string {
+  return plan.id === EXERCISES_PLAN_ID ? `${planLink(plan)}&teach` : planLink(plan)
 }
 
 /** Returns the link to the editor of a plan that is kept in this browser. */

@@ -2,8 +2,9 @@
 import { isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { START_HASH } from '../../../session/navigation/router.ts'
 import { findPlan } from '../../learn/course/followedPart.ts'
-import { editPlanLink, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
+import { editPlanLink, planIdFromHash, planLink, teacherPlanLink } from '../../learn/course/navigation.ts'
 import { useMyPlans } from '../../learn/course/planStore.ts'
+import { EXERCISES_PLAN_ID } from '../../learn/course/plans.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 import { PlanDialog } from './PlanDialog.tsx'
 import { PlanProblem, ReceivedPlan } from './ReceivedPlan.tsx'
@@ -29,5 +30,6 @@ export function OpenPlan({ hash, replaceHash }: Props) {
   if (!plan) return <PlanProblem why={PLAN_NOT_KEPT} onClose={close} />
   if (hash === editPlanLink(plan) && myPlans.includes(plan))
     return <PlanEditor key={id} plan={plan} onDone={() => replaceHash(planLink(plan))} onDeleted={close} />
-  return <PlanDialog key={id} plan={plan} onClose={close} />
+  const isForStudents = id === EXERCISES_PLAN_ID && hash !== teacherPlanLink(plan)
+  return <PlanDialog key={id} plan={plan} hasActions={!isForStudents} onClose={close} />
 }

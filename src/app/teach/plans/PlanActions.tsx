@@ -5,7 +5,7 @@ import { writePlanFile } from '../../../runs/plans/planFile.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { LocalhostWarning } from '../../lab/share/LocalhostWarning.tsx'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
-import { editPlanLink, planLink } from '../../learn/course/navigation.ts'
+import { editPlanLink, teacherPlanLink } from '../../learn/course/navigation.ts'
 import { addPlan, useMyPlans } from '../../learn/course/planStore.ts'
 import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { sharedPlanLink } from '../../learn/course/sharedPlanLink.ts'
@@ -34,7 +34,7 @@ export function PlanActions({ plan }: { readonly plan: Plan }) {
   }
   const project = () => {
     // The cover finds the plan by its id, which a shared link does not have.
-    if (location.hash !== planLink(plan)) location.assign(planLink(plan))
+    if (location.hash !== teacherPlanLink(plan)) location.assign(teacherPlanLink(plan))
     openProjector()
   }
   return (

@@ -1,6 +1,8 @@
 // Shows a course plan, built in or not, with a link to each of its parts.
 
 import { useEffect } from 'react'
+import { exerciseCards } from '../../../exercises/registry.ts'
+import { DIFFICULTY_TITLES } from '../../../exercises/texts.ts'
 import { type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { cardOfPart, thumbnailOf } from '../../learn/cards/cards.ts'
@@ -24,7 +26,14 @@ import { PlanActions } from './PlanActions.tsx'
 import { preloadPlan } from './preloadPlan.ts'
 import { planTexts } from './texts.ts'
 
-export function PlanDialog({ plan, onClose }: { readonly plan: Plan; onClose(): void }) {
+interface Props {
+  readonly plan: Plan
+  /** False to leave out a teacher's buttons. */
+  readonly hasActions?: boolean
+  onClose(): void
+}
+
+export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
@@ -32,7 +41,7 @@ export function PlanDialog({ plan, onClose }: { readonly plan: Plan; onClose(): 
   return (
     <Dialog title={title} onClose={onClose}>
       <StartButton plan={plan} />
-      <PlanActions plan={plan} />
+      {hasActions && <PlanActions plan={plan} />}
       {plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
       {plan.parts.length === 0 && <p className={css.help}>{texts.empty}</p>}
       <ol className={css.steps}>
@@ -67,6 +76,7 @@ function PartEntry({ plan, index, part }: PartInPlan) {
   const text = useText()
   const { player, playbackHandlers } = useHoverPlayer()
   const card = cardOfPart(part, useCatalogue())
+  const difficulty = part.kind === 'exercise' && exerciseCards.find(({ id }) => id === part.id)?.difficulty
   const isDone = useIsDone(partKey(part))
   const hasMisses = useMissedQuestions(part.pattern).some(({ story }) => part.kind === 'story' && story === part.id)
   return (
@@ -80,6 +90,7 @@ function PartEntry({ plan, index, part }: PartInPlan) {
           <span className={css.subtitle}>
             {text(card.title)}
             {part.kind !== 'story' && ` · ${text(PART_KIND_NAMES[part.kind])}`}
+            {difficulty && ` · ${text(DIFFICULTY_TITLES[difficulty])}`}
           </span>
         </span>
         {isDone ? (
