@@ -1,6 +1,7 @@
 // A run leads into the learner's code.
 import { codeTexts } from '../../../src/app/lab/code/texts.ts'
 import { whyTexts } from '../../../src/app/lab/why/texts.ts'
+import { readAnswer } from '../../exercises/answers.ts'
 import { audit } from '../support/audit.ts'
 import { editorOf } from '../support/editor.ts'
 import { expect, test } from '../support/fixtures.ts'
@@ -38,6 +39,8 @@ test('an explanation, the log and a message lead to the lines that ran, which ar
     .click()
   await expect(code.locator('.cm-chosen')).toHaveText(markedCalls)
   await expect(code.locator('.cm-handler')).toHaveCount(4)
+  await expect(page.getByRole('tab', { name: texts.tabs.checks })).toHaveAttribute('aria-selected', 'true')
+  await openTab('debug')
   await expect(count).toHaveText(['0', '1'])
   await audit(page, 'debugger', 'aside')
 
@@ -64,6 +67,8 @@ test('an explanation, the log and a message lead to the lines that ran, which ar
     .first()
     .click()
   await expect(code.locator('.cm-chosen')).toHaveText(markedCalls)
+  await expect(debug).toHaveCount(0)
+  await openTab('debug')
   await button(previous).click()
   await expect(code.locator('.cm-chosen')).toHaveCount(0)
   await lab.showDetails('inspect')
@@ -80,6 +85,7 @@ test('the Debug tab follows the violation that is chosen in the explanation @exh
   // Every node answers its first request with the same id, and ignores the others.
   await write(PROGRAM.replace('      answer(', '      if (node.count === 1) answer('))
   await code.press('ControlOrMeta+Enter')
+  await lab.openTab('debug')
   await expect(lab.marker(/^Violated/)).toHaveCount(2)
   await lab.marker(/^Violated.*Ids are unique/).click()
   await page.getByRole('main').getByRole('button', { name: 'Why?' }).click()
@@ -90,4 +96,25 @@ test('the Debug tab follows the violation that is chosen in the explanation @exh
   await violation.selectOption('ids-unique')
   await expect(count).toHaveText(['0', '1'])
   await expect(code.locator('.cm-call')).toHaveText([/node\.reply/, /answer/])
+})
+
+test('a record is printed once, by the explanation or else by the Debug tab @exhaustive', async ({ page }) => {
+  const { texts, write, openTab } = editorOf(page)
+  const record = page.getByText(/record: .aborted., work/).filter({ visible: true })
+  const why = page.getByRole('complementary', { name: /^Why/ })
+  await page.goto('./#/two-phase-commit?exercise=commit-participant')
+  await write(readAnswer('commit-participant').replace("'VOTE_COMMIT', { tx })", '$&; node.logAborted(tx)'))
+  await openTab('checks')
+  await expect(page.getByRole('heading', { name: /^Mark/ })).toBeVisible()
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'on a PREPARE for a transaction' })
+    .getByRole('button', { name: texts.showFailure })
+    .first()
+    .click()
+  await why.getByRole('button', { name: /saves log 1.*aborted/ }).click()
+  await expect(record).toHaveCount(1)
+  await openTab('debug')
+  await expect(page.getByRole('tabpanel', { name: texts.tabs.debug }).getByText(/record: .aborted./)).toBeVisible()
+  await expect(record).toHaveCount(1)
 })

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { simulate } from '../../../src/api/simulate.ts'
 import { searchTexts } from '../../../src/app/lab/search/texts.ts'
+import { planTexts } from '../../../src/app/teach/plans/texts.ts'
 import { PROGRAM_TOO_SLOW } from '../../../src/search/result.ts'
 import { readAnswer } from '../../exercises/answers.ts'
 import { onRequest } from '../../exercises/hostilePrograms.ts'
@@ -26,9 +27,11 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await openTab('checks')
   await expect(panel.getByRole('heading', { name: texts.mark(10) })).toBeVisible()
   const requirements = panel.getByRole('list', { name: texts.requirements }).getByRole('listitem')
-  await expect(requirements.first()).toContainText(/^Not met: The bucket starts full.*0\/30 points/)
+  await expect(requirements.first()).toContainText(
+    /^Not met: The limiter sent rejected to the client, .*The bucket starts full.*0\/30 points/,
+  )
   await expect(requirements.last()).toContainText(/^Met: Handle each request immediately/)
-  await expect(panel).toContainText(texts.score(0, 7))
+  await expect(page.getByRole('main').getByText(/\d claims?/)).toHaveCount(0)
   await audit(page, 'failed checks', 'aside')
   await button(texts.showFailure).click()
   const why = page.getByRole('complementary', { name: /No needless rejection/ })
@@ -36,6 +39,7 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await expect(why.getByRole('button', { name: /The limiter receives request/ })).toBeVisible()
   await expect(why).not.toContainText('What prevents it')
   await why.getByRole('button', { name: /^Close/ }).click()
+  await expect(requirements.first()).toBeVisible()
   await expect(lab.playhead).not.toHaveValue('0')
   const historyLength = await page.evaluate(() => history.length)
 
@@ -44,8 +48,9 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await page.keyboard.type('if (node.sett')
   await expect(page.getByRole('option', { name: 'settings' })).toBeVisible()
   await expect(lab.dialog).toHaveCount(0)
-  await write(onRequest("node.log('seen', call); Date.now()"))
-  await expect(panel.getByRole('status').filter({ hasText: /^Line 3, on node “Limiter” at/ })).toBeVisible()
+  await write(onRequest("node.log('seen', call); node.Random()"))
+  const error = panel.getByRole('status').filter({ hasText: /^Line 3, on node “Limiter” at/ })
+  await expect(error).toContainText('node.Random is not a function. Did you mean node.random?')
   await expect(code.locator('.cm-lintRange-error').first()).toContainText('node')
   await button(texts.goToLine(3)).click()
   await expect(code).toBeFocused()
@@ -76,6 +81,19 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await expect(lab.inspector).toContainText('node.refilledAt')
   await lab.tab('challenges').click()
   await expect(panel.getByRole('button', { name: /^done Token bucket/ })).toBeVisible()
+})
+
+test('the list of exercises gives their difficulty, and has a teacher’s buttons only among the course plans', async ({
+  page,
+}) => {
+  const project = page.getByRole('dialog').getByRole('button', { name: planTexts.en.project })
+  await page.goto('./#/')
+  await page.getByRole('link', { name: 'Exercises', exact: true }).click()
+  await expect(page.getByRole('link', { name: /^Token bucket.* easy/ })).toBeVisible()
+  await expect(project).toHaveCount(0)
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: /^Programming exercises/ }).click()
+  await expect(project).toBeVisible()
 })
 
 test('someone else’s program waits for Run, and never replaces the draft', async ({ page, visitor }) => {
@@ -166,14 +184,16 @@ test.describe('on a laptop, in French', () => {
     { width: 1280, height: 720 },
     { width: 1440, height: 900 },
   ])
-    test(`at ${viewport.width} px, the editor leaves room for the picture and a playback bar on one row @exhaustive`, async ({
+    test(`at ${viewport.width} px, the task is beside the editor, and leaves room for the picture and a playback bar on one row @exhaustive`, async ({
       page,
     }) => {
-      const { code, playback, timeline, button, labels } = editorOf(page, 'fr')
+      const { code, texts, playback, timeline, button, labels } = editorOf(page, 'fr')
       await page.setViewportSize(viewport)
       await page.goto('./#/?plan=exercises')
       await page.getByRole('link', { name: /^Orchestrateur de saga/ }).click()
       await expect(code).toBeVisible()
+      const task = await page.getByRole('tabpanel', { name: texts.tabs.task }).boundingBox()
+      expect(task?.height).toBeGreaterThan(0.8 * viewport.height)
       await button(labels.panels.timeline).click()
       await expect(timeline.getByText('Commande', { exact: true }), 'the third lane').toBeInViewport({ ratio: 1 })
       await expect(labOf(page, 'fr').pictureParts).toBeVisible()

@@ -1,5 +1,6 @@
 // The status beside the headline, which opens the list of claims. It shows a violation, or else the impact of the run's
 // faults, or else a count of the claims.
+import { isGraded } from '../../../exercises/exercise.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
@@ -17,17 +18,23 @@ const ICONS = { held: 'check', violated: 'cross', open: 'log' } as const
 
 export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
   const texts = useClaimTexts()
-  const { language } = useMessages()
+  const { language, claims } = useMessages()
   const status = useImpact((report) => report.status)
   const compact = useCompact()
   const verdicts = useVerdicts(pattern)
   const isCovered = useSession(({ why }) => why !== null)
+  const isMarked = useSession(({ exercise }) => exercise !== null && isGraded(exercise))
   const isListShown = useUiStore(
     ({ rightOpen, rightTab }) => !compact && !isCovered && rightOpen && rightTab === 'claims',
   )
   if (verdicts.length === 0) return null
-  const { kind, count } = summarizeVerdicts(verdicts)
-  const label = texts.chip[kind](count)
+  const summary = summarizeVerdicts(verdicts)
+  const { count } = summary
+  // An exercise's only score is its mark. Claims that hold in this run say nothing about the other checks.
+  const kind = isMarked && summary.kind === 'held' ? 'open' : summary.kind
+  const label = isMarked ? claims.uncounted[kind === 'violated' ? kind : 'open'] : texts.chip[kind](count)
+  // Without its count, a cross would look like a button that closes something.
+  const icon = isMarked && kind === 'violated' ? 'warning' : ICONS[kind]
   const showsImpact = status !== null && status !== 'noFault' && status !== 'unknown' && kind !== 'violated'
   const impact = showsImpact ? { name: nameOf(status, language), ...lookOf(status) } : undefined
   return (
@@ -40,9 +47,9 @@ export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
       aria-expanded={isListShown}
       onClick={() => (isListShown ? closeRightPanel() : showRightTab('claims'))}
     >
-      <Icon name={impact?.icon ?? ICONS[kind]} size={14} />
+      <Icon name={impact?.icon ?? icon} size={14} />
       <span className={css.label}>{impact?.name ?? label}</span>
-      {!impact && <span className={css.count}>{count}</span>}
+      {!impact && !isMarked && <span className={css.count}>{count}</span>}
     </button>
   )
 }

@@ -32,8 +32,6 @@ interface ExerciseProps {
   readonly exercise: LoadedExercise
 }
 
-const countPassed = (checks: readonly Check[]) => checks.filter(({ failure }) => failure === null).length
-
 const toPercent = ({ mark }: Marking) => Math.round(100 * mark)
 
 /** Returns null until all the checks have run. */
@@ -82,7 +80,7 @@ export function Checklist({ exercise, run }: ExerciseProps & { readonly run: Run
   const marking = useMarking(exercise)
   const plannedChecks = useMemo(() => listChecks(exercise), [exercise])
   const checkList = (
-    <ol aria-label={texts.tabs.checks}>
+    <ol aria-label={texts.eachCheck}>
       {plannedChecks.map(({ id, title }, index) => (
         <CheckItem key={id} title={title} check={state.checks[index]} />
       ))}
@@ -102,17 +100,19 @@ export function Checklist({ exercise, run }: ExerciseProps & { readonly run: Run
       {hasPassed(state) && pattern ? (
         <Success pattern={pattern} run={run} />
       ) : (
-        <h3>{texts.mark(toPercent(marking))}</h3>
+        <h3>
+          {texts.mark(toPercent(marking))} {marking.cap && <small>{texts.capped}</small>}
+        </h3>
       )}
-      {marking.cap && <CapNotice cap={marking.cap} />}
       <RequirementList
         exercise={exercise}
         label={texts.requirements}
         results={results.filter(({ requirement }) => !requirement.level)}
       />
       {results.some(({ requirement }) => requirement.level) && <LevelTable exercise={exercise} results={results} />}
+      {marking.cap && <CapNotice cap={marking.cap} />}
       <details>
-        <summary>{texts.score(countPassed(state.checks), plannedChecks.length)}</summary>
+        <summary>{texts.eachCheck}</summary>
         {checkList}
       </details>
     </div>
@@ -190,7 +190,7 @@ function CapNotice({ cap }: { readonly cap: Cap<CheckFailure> }) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
   return (
-    <p className={css.reason}>
+    <p className={css.cap}>
       {text(describeCap(cap))}{' '}
       <button type="button" className={controls.link} onClick={() => void showFailure(cap.failure)}>
         {texts.showFailure}

@@ -1,7 +1,8 @@
-// The panel of an exercise: the editor, and below it the task, the checks, the debugger, the reference and the output.
-import { useRef } from 'react'
+// The panel of an exercise: the editor, and beside or below it the task, the checks, the debugger, the reference and the output.
+import { useMemo, useRef } from 'react'
 import { type AnyExercise, isGraded, setupOf } from '../../../exercises/exercise.ts'
 import { PROGRAM_TOO_LONG } from '../../../runs/exerciseDraft.ts'
+import { problemOf } from '../../../runs/grading/describeStop.ts'
 import { useSession } from '../../../session/store.ts'
 import { PROGRAM_LENGTH_MAX } from '../../../sim/limits.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -22,6 +23,7 @@ import { ExerciseTabs } from './ExerciseTabs.tsx'
 import { ExerciseToolbar } from './ExerciseToolbar.tsx'
 import { CodeEditor, type EditorHandle } from './editor/CodeEditor.tsx'
 import { exerciseTexts } from './texts.ts'
+import { useAreTabsBeside } from './useExerciseLayout.ts'
 
 interface Props {
   readonly exercise: AnyExercise
@@ -37,7 +39,13 @@ export function ExercisePanel({ exercise, run }: Props) {
   const program = run.program ?? ''
   const source = isOwn && draft !== null ? draft : program
   const error = useProgramError()
-  const problemOfRun = useSession(({ limit }) => limit?.problem)
+  const areTabsBeside = useAreTabsBeside()
+  const limit = useSession((session) => session.limit)
+  const pattern = useSession((session) => session.pattern)
+  const problemOfRun = useMemo(
+    () => (limit && pattern ? problemOf(limit, { program }, pattern) : undefined),
+    [limit, program, pattern],
+  )
   const problemOfChecks = useChecks(({ checks }) => checks.find(({ failure }) => failure?.problem)?.failure?.problem)
   // A problem's line number only applies to the text that was run.
   const problem = source === program ? (problemOfRun ?? problemOfChecks) : undefined
@@ -46,38 +54,45 @@ export function ExercisePanel({ exercise, run }: Props) {
   const debug = useDebugger(exercise.id, source)
   const goToLine = (line: number) => editor.current?.goToLine(line)
   return (
-    <div className={css.panel}>
-      <ExerciseToolbar exercise={exercise} template={text(template)} source={source} />
-      {!isGraded(exercise) && <WorkloadBar exercise={exercise} run={run} />}
-      <DraftBanner program={program} template={text(template)} />
-      <CodeEditor
-        ref={editor}
-        id={exercise.id}
-        contract={contract}
-        source={source}
-        problem={problem}
-        handled={debug.handled}
-        draft={draft}
-        revision={revision}
-        readOnly={!isOwn}
-      />
-      <div role="status">
-        {alert && (
-          <p className={css.error}>
-            <Icon name="warning" size={16} />
-            <span>
-              <TextWithCode text={text(alert)} />{' '}
-              {errorLine !== undefined && (
-                <button type="button" className={controls.link} onClick={() => goToLine(errorLine)}>
-                  {texts.goToLine(errorLine)}
-                </button>
-              )}
-            </span>
-          </p>
-        )}
+    <div className={css.panel} data-tabs-beside={areTabsBeside}>
+      <div className={css.code}>
+        <ExerciseToolbar exercise={exercise} template={text(template)} source={source} />
+        {!isGraded(exercise) && <WorkloadBar exercise={exercise} run={run} />}
+        <DraftBanner program={program} template={text(template)} />
+        <CodeEditor
+          ref={editor}
+          id={exercise.id}
+          contract={contract}
+          source={source}
+          problem={problem}
+          handled={debug.handled}
+          draft={draft}
+          revision={revision}
+          readOnly={!isOwn}
+        />
+        <div role="status">
+          {alert && (
+            <p className={css.error}>
+              <Icon name="warning" size={16} />
+              <span>
+                <TextWithCode text={text(alert)} />{' '}
+                {errorLine !== undefined && (
+                  <button type="button" className={controls.link} onClick={() => goToLine(errorLine)}>
+                    {texts.goToLine(errorLine)}
+                  </button>
+                )}
+              </span>
+            </p>
+          )}
+        </div>
+        {!isGraded(exercise) && <RunCost />}
       </div>
-      {!isGraded(exercise) && <RunCost />}
-      <ExerciseTabs exercise={exercise} run={run} debugTab={<DebugTab {...debug} onGoToLine={goToLine} />} />
+      <ExerciseTabs
+        exercise={exercise}
+        run={run}
+        isBeside={areTabsBeside}
+        debugTab={<DebugTab {...debug} onGoToLine={goToLine} />}
+      />
     </div>
   )
 }

@@ -1,4 +1,4 @@
-// The tabs below the editor. They can be folded away to give the editor the whole panel.
+// The tabs beside or below the editor. Below it, they can be folded away to enlarge the editor.
 import type { ReactNode } from 'react'
 import { type AnyExercise, isGraded, setupOf } from '../../../exercises/exercise.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -17,13 +17,14 @@ import { exerciseTexts } from './texts.ts'
 interface Props {
   readonly exercise: AnyExercise
   readonly run: Run
+  readonly isBeside: boolean
   readonly debugTab: ReactNode
 }
 
-export function ExerciseTabs({ exercise, run, debugTab }: Props) {
+export function ExerciseTabs({ exercise, run, isBeside, debugTab }: Props) {
   const texts = useTexts(exerciseTexts)
   const tab = useOpenTab(exercise.id)
-  const isFolded = useTabState((state) => state.isFolded)
+  const isFolded = useTabState((state) => state.isFolded) && !isBeside
   const hasChecks = isGraded(exercise)
   const setup = setupOf(exercise, run.variant)
   const tabs = TAB_IDS.filter((id) => id !== 'checks' || hasChecks).map((id) => ({
@@ -33,14 +34,16 @@ export function ExerciseTabs({ exercise, run, debugTab }: Props) {
   }))
   return (
     <div className={css.tabs} data-folded={isFolded} data-active={tab}>
-      <IconButton
-        icon="chevronDown"
-        size={18}
-        className={css.fold}
-        title={texts.enlargeEditor}
-        aria-pressed={isFolded}
-        onClick={() => useTabState.setState({ isFolded: !isFolded })}
-      />
+      {!isBeside && (
+        <IconButton
+          icon="chevronDown"
+          size={18}
+          className={css.fold}
+          title={texts.enlargeEditor}
+          aria-pressed={isFolded}
+          onClick={() => useTabState.setState({ isFolded: !isFolded })}
+        />
+      )}
       <Tabs
         label={texts.tabs.label}
         tabs={tabs}
@@ -49,7 +52,7 @@ export function ExerciseTabs({ exercise, run, debugTab }: Props) {
       >
         {tab === 'task' && (hasChecks ? <Task exercise={exercise} /> : <WorkloadTask workload={setup} />)}
         {tab === 'checks' && hasChecks && <Checklist exercise={exercise} run={run} />}
-        {tab === 'debug' && debugTab}
+        {tab === 'debug' && !isFolded && debugTab}
         {tab === 'reference' && <Reference contract={setup.contract} />}
         {tab === 'output' && <Output />}
       </Tabs>

@@ -108,8 +108,8 @@ function LevelRows({ exercise, level, metrics, check, results, sharedFailure, st
                 <li>
                   <VerdictIcon kind="violated" promised />
                   <div>
-                    <p>{texts.sharedFailure}</p>
                     <Reason failure={sharedFailure} />
+                    <p>{texts.sharedFailure}</p>
                   </div>
                 </li>
               )}

@@ -42,7 +42,7 @@ export function RequirementList({
   )
 }
 
-/** The panel is short, so what must be fixed comes first: an error, then broken requirements, then unconfirmed ones. */
+/** What must be fixed comes first: an error, then broken requirements, then unconfirmed ones. */
 function urgencyOf({ requirement, met, failure, excused }: RequirementResult, leading?: CheckFailure | null): number {
   if (met) return excused ? 4 : 5
   if (!failure) return 3
@@ -56,24 +56,27 @@ interface ItemProps {
   readonly isRepeat: boolean
 }
 
+/** A failure starts with what went wrong. The rule that it breaks comes second. */
 function RequirementItem({ result: { requirement, met, failure, excused }, isRepeat }: ItemProps) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
-  const verdict = failure || excused ? 'violated' : met ? 'held' : 'notExercised'
+  const verdict = failure ? 'violated' : excused ? 'excused' : met ? 'held' : 'notExercised'
+  const leadsWithReason = failure && !isRepeat
   return (
     <li>
-      <VerdictIcon kind={verdict} promised />
+      <VerdictIcon kind={verdict === 'excused' ? 'suspended' : verdict} promised />
       <div>
-        <p className={met ? undefined : css.title}>
-          <span className="visually-hidden">{texts.requirementVerdicts[verdict]}</span>{' '}
+        <span className="visually-hidden">{texts.requirementVerdicts[verdict]} </span>
+        {leadsWithReason && <Reason failure={failure} isLeading />}
+        <p className={leadsWithReason ? css.rule : undefined}>
           <TextWithCode text={text(requirement.text)} />{' '}
           {requirement.points > 0 && (
             <span className={css.points}>{texts.points(met ? requirement.points : 0, requirement.points)}</span>
           )}
         </p>
-        {failure && <Reason failure={failure} says={isRepeat ? SAME_REASON : failure.why} />}
+        {failure && isRepeat && <Reason failure={failure} says={SAME_REASON} />}
         {excused && <Reason failure={excused} says={EXCUSED} />}
-        {verdict === 'notExercised' && <p className={css.reason}>{text(isRepeat ? SAME_REASON : NOT_CONFIRMED)}</p>}
+        {verdict === 'notExercised' && !isRepeat && <p className={css.reason}>{text(NOT_CONFIRMED)}</p>}
       </div>
     </li>
   )
@@ -83,14 +86,16 @@ function RequirementItem({ result: { requirement, met, failure, excused }, isRep
 export function Reason({
   failure,
   says = failure.why,
+  isLeading = false,
 }: {
   readonly failure: CheckFailure
   readonly says?: LocalizedText | null
+  readonly isLeading?: boolean
 }) {
   const text = useText()
   const texts = useTexts(exerciseTexts)
   return (
-    <p className={css.reason}>
+    <p className={isLeading ? css.title : css.reason}>
       {says && <TextWithCode text={text(says)} />}{' '}
       <button type="button" className={controls.link} onClick={() => void showFailure(failure)}>
         {texts.showFailure}

@@ -1,11 +1,23 @@
 // Arranges the lab's panels around the editor.
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
-import { revealEditor } from '../../ui/state/panels.ts'
+import { useCompact, useMedia } from '../../ui/browser/useMedia.ts'
+import { isRightPanelShown, revealEditor } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 
-/** Screens that are wide enough for the editor, the stage and the inspector together. */
+/** Screens that are wide enough for the editor, its tabs and the stage side by side, and for the right panel as well. */
+const LAPTOP_QUERY = '(min-width: 75rem)'
 const WIDE_QUERY = '(min-width: 105rem)'
+
+/** True if the task and the other tabs have a column beside the editor. Otherwise they are below it. */
+export function useAreTabsBeside(): boolean {
+  const compact = useCompact()
+  const isComparing = useSession(({ comparison }) => comparison !== null)
+  const isExplaining = useSession(({ why }) => why !== null)
+  const isRightShown = useUiStore(isRightPanelShown)
+  const hasRoom = useMedia(isRightShown || isExplaining ? WIDE_QUERY : LAPTOP_QUERY)
+  return hasRoom && !compact && !isComparing
+}
 
 /** Shows the editor when an exercise opens, and restores the panels when it closes. */
 export function useExerciseLayout(): void {

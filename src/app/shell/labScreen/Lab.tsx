@@ -1,6 +1,6 @@
 import { useSession } from '../../../session/store.ts'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
-import { useExerciseLayout } from '../../learn/exercise/useExerciseLayout.ts'
+import { useAreTabsBeside, useExerciseLayout } from '../../learn/exercise/useExerciseLayout.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { lazyComponent, lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { useSaveOffline } from '../../ui/offline/useSaveOffline.ts'
@@ -38,6 +38,7 @@ export function Lab() {
   const isExplaining = useSession(({ why }) => why !== null)
   const leftTab = useUiStore((ui) => ui.leftTab)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
+  const areTabsBeside = useAreTabsBeside()
   const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
   // The challenge's task goes in the left panel when that is open, because above the stage it would take space from the
   // nodes.
@@ -59,6 +60,7 @@ export function Lab() {
     <div
       className={css.lab}
       data-left-tab={leftTab}
+      data-tabs-beside={areTabsBeside}
       data-right={isRightShown || isExplaining}
       data-comparing={comparison !== null}
     >

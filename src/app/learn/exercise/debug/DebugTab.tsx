@@ -1,8 +1,8 @@
 // Steps through the events that one of the learner's nodes handles.
-import type { MouseEvent } from 'react'
+import { type MouseEvent, useEffect } from 'react'
 import { usePlayback } from '../../../../session/playback/playback.ts'
 import { CodeStatus } from '../../../lab/code/CodeStatus.tsx'
-import { chooseEvent, chooseNode } from '../../../lab/code/chosenEvent.ts'
+import { chooseEvent, chooseNode, useChosenEvent } from '../../../lab/code/chosenEvent.ts'
 import { codeTexts } from '../../../lab/code/texts.ts'
 import controls from '../../../ui/components/controls.module.css'
 import { IconButton } from '../../../ui/components/IconButton.tsx'
@@ -21,6 +21,10 @@ export function DebugTab({ onGoToLine, ...state }: Props) {
   const { format } = useMessages()
   const texts = useTexts(codeTexts)
   const nameOf = useNodeNames()
+  useEffect(() => {
+    useChosenEvent.setState({ isDetailed: true })
+    return () => useChosenEvent.setState({ isDetailed: false })
+  }, [])
   // A button that is really disabled would lose the keyboard's focus at the last event.
   const stepBy = (offset: number) => {
     const index = handled ? handled.index + offset : -1

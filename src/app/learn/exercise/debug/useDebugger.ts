@@ -11,7 +11,7 @@ import { chooseEvent, chooseNode, useChosenEvent } from '../../../lab/code/chose
 import { type CodeAnswer, useHandledEvent } from '../../../lab/code/useHandledEvent.ts'
 import { useLogStore } from '../../../lab/log/logStore.ts'
 import { useUiStore } from '../../../ui/state/uiStore.ts'
-import { useOpenTab, useTabState } from '../tabState.ts'
+import { useOpenTab } from '../tabState.ts'
 import { markKeyStep } from './markKeyStep.ts'
 
 export interface Debugger extends CodeAnswer {
@@ -22,7 +22,7 @@ export interface Debugger extends CodeAnswer {
   readonly hasRun: boolean
 }
 
-/** `source` is the text in the editor. Nothing is computed unless the Debug tab is open. */
+/** `source` is the text in the editor. A chosen event is marked in any tab, but only the Debug tab follows the playhead. */
 export function useDebugger(exercise: string, source: string): Debugger {
   const nodes = useSession(useShallow(selectProgramNodes))
   const hasRun = useSession(({ run, status }) => run?.program === source && status !== 'unapproved')
@@ -31,7 +31,7 @@ export function useDebugger(exercise: string, source: string): Debugger {
   const node = nodes.find((id) => id === chosenNode) ?? nodes[0]
   const at = usePlayback(({ playing, playheadUs }) => (isActive && !playing && !chosen ? playheadUs : null))
   const atPlayhead = useHandledEvent(at === null || node === undefined ? null : { node, at })
-  return { nodes, node, hasRun, ...(isActive && chosen ? { handled: chosen } : atPlayhead) }
+  return { nodes, node, hasRun, ...(hasRun && chosen ? { handled: chosen } : atPlayhead) }
 }
 
 export function selectProgramNodes({ exercise, run, topology }: SessionState): readonly string[] {
@@ -58,9 +58,4 @@ useShownStep.subscribe(({ step }) => {
 useSession.subscribe(({ why, run, exercise }, before) => {
   const isOtherClaim = why && before.why && why.claim !== before.why.claim && run === before.run
   if (exercise && isOtherClaim) markKeyStep(why.claim)
-})
-
-useChosenEvent.subscribe(({ chosen }) => {
-  const { exercise } = useSession.getState()
-  if (chosen && exercise) useTabState.setState({ exercise: exercise.id, tab: 'debug' })
 })
