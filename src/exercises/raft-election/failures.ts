@@ -160,7 +160,6 @@ export const failures: Failures = {
     fr: `il avait ${fields('state', 'leader')} au lieu de suivre @${peer}`,
   })),
   'saves-term-first': did(({ fields, disk }) => ({
-    shows: ['term'],
     en: `with ${fields('term', 'votedFor')} in memory but ${disk('currentTerm', 'votedFor')} on its disk`,
     fr: `avec ${fields('term', 'votedFor')} en mémoire, mais ${disk('currentTerm', 'votedFor')} sur son disque`,
   })),

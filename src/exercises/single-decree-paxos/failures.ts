@@ -79,7 +79,6 @@ export const failures: Failures<PaxosSettings> = {
     const events = promisesFor(breach)
     const count = distinctSenders(events)
     return {
-      shows: ['ballot'],
       en: `with promises for that ballot from only ${count} of the ${breach.settings.acceptors} acceptors`,
       fr: `avec les promesses de seulement ${count} des ${breach.settings.acceptors} accepteurs pour ce numéro`,
       events,
