@@ -59,7 +59,9 @@ test('a failure names its record, which only one step quotes', async () => {
     "'VOTE_COMMIT', { tx })",
     "'VOTE_COMMIT', { tx }); node.logAborted(tx)",
   )
-  expect(what.en).toMatch(/^Bank [A-C] saved `log 1` with `record` set to `"aborted"`, on a `PREPARE` for a transaction/)
+  expect(what.en).toMatch(
+    /^Bank [A-C] saved `log 1` with `record` set to `"aborted"`, on a `PREPARE` for a transaction/,
+  )
   expect(steps.filter(({ says }) => says.en.includes('{tx: 1, record: "aborted"'))).toHaveLength(1)
 })
 

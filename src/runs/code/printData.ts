@@ -42,7 +42,9 @@ export function printCall(call: GuestCall, later: readonly GuestCall[]): string 
 
 /** The sandbox reports the records of a `save` as alternating keys and values. */
 function recordsOf([method, ...args]: GuestCall) {
-  return method === 'save' ? args.flatMap((key, index) => (index % 2 === 0 ? [{ key, value: args[index + 1] }] : [])) : []
+  return method === 'save'
+    ? args.flatMap((key, index) => (index % 2 === 0 ? [{ key, value: args[index + 1] }] : []))
+    : []
 }
 
 export function compareFields(before: NodeData, after: NodeData): FieldRow[] {
