@@ -4,14 +4,19 @@ import { isTask } from '../runs/isTask.ts'
 import { takeOver } from '../runs/takeOver.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { newInterventions } from './edits.ts'
+import { openedRunOf } from './origin.ts'
 import type { SessionState } from './state.ts'
 
-/** Returns the lines that give way to the user's first fault in a situation, unless that is a task or someone has sent it. */
+/**
+ * Returns the lines that give way to the user's first fault in a “what if?”, or in a situation unless that is a task or
+ * someone has sent it.
+ */
 export function linesTakenOver(added: readonly Intervention[], session: SessionState): Intervention[] {
-  const { run, pattern, origin, opening, walkthrough } = session
-  if (!run || !pattern || !origin || !opening.allowsTakeOver || walkthrough || isTask(run)) return []
-  const ownLines = newInterventions(situationRun(pattern, origin.situation), run)
-  if (ownLines.some((line) => isFaultIn(pattern, line))) return []
+  const { run, pattern, origin, opening, walkthrough, past } = session
+  if (!run || !pattern || walkthrough || isTask(run)) return []
+  const situation = opening.allowsTakeOver && origin && situationRun(pattern, origin.situation)
+  const scripted = opening.whatIf ? openedRunOf(run, past) : situation
+  if (!scripted || newInterventions(scripted, run).some((line) => isFaultIn(pattern, line))) return []
   const kept = takeOver(run.interventions, added, pattern)
   return run.interventions.filter((line) => !kept.includes(line))
 }

@@ -25,6 +25,8 @@ export interface Opening {
   readonly playing: boolean
   /** True if the user's first fault may stop the script of a situation. It never does in a run that someone has sent. */
   readonly allowsTakeOver: boolean
+  /** The story's step that the run was taken from, to try a fault. Its script gives way like that of a situation. */
+  readonly whatIf?: StepRef | undefined
 }
 
 /** Something that the user can open instead of an invalid link. */
@@ -134,6 +136,7 @@ export interface OpenOptions {
   /** Defaults to true. */
   readonly playing?: boolean
   readonly allowsTakeOver?: boolean
+  readonly whatIf?: StepRef
   /** Opens the run next to a twin. */
   readonly comparison?: Comparison
   readonly why?: OpenWhy

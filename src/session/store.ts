@@ -161,7 +161,7 @@ function createOpener({ get, set, bridge, branches, load }: ActionContext) {
       exercise,
       ...NO_NOTICES,
       runEvent: { kind: 'opened' },
-      opening: { atUs, speed, playing, allowsTakeOver: options.allowsTakeOver ?? false },
+      opening: { atUs, speed, playing, allowsTakeOver: options.allowsTakeOver ?? false, whatIf: options.whatIf },
       walkthrough,
       why,
       ...comparisonState(comparison),
@@ -203,8 +203,8 @@ function createOpenActions(context: ActionContext): Pick<SessionActions, OpenAct
         return { run, options: comparison ? { ...options, comparison } : options }
       }),
     async openWalkthrough(id, walkthrough) {
-      const { run, pattern } = get()
-      const step = pattern?.card.id === id ? stepToOpen(pattern, walkthrough) : null
+      const { run, pattern, opening } = get()
+      const step = pattern?.card.id === id && !opening.whatIf ? stepToOpen(pattern, walkthrough) : null
       if (!step || !run || !isSameRun(run, step.run))
         return open(id, (loaded) => stepToOpen(loaded, walkthrough), { story: walkthrough.id })
       set({ walkthrough: step.options.walkthrough ?? null, ...comparisonState(step.options.comparison ?? null) })

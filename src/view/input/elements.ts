@@ -25,8 +25,23 @@ export function centreOf(element: Element | undefined): Point {
   return { x: left + width / 2, y: top + height / 2 }
 }
 
-/** Returns the pointer's position relative to the element that is handling the event, in px. */
-export function pointerPositionOf(event: MouseEvent): Point {
-  const { left, top } = event.currentTarget.getBoundingClientRect()
-  return { x: event.clientX - left, y: event.clientY - top }
+/** Returns the origin of a drawing in the viewport, and its scale, since the projector enlarges it with a transform. */
+function placementOf(root: Element) {
+  const { left, top, width } = root.getBoundingClientRect()
+  return { left, top, scale: root.clientWidth > 0 ? width / root.clientWidth : 1 }
+}
+
+export function toDrawingPoint(root: Element, { x, y }: Point): Point {
+  const { left, top, scale } = placementOf(root)
+  return { x: (x - left) / scale, y: (y - top) / scale }
+}
+
+export function toViewportPoint(root: Element, { x, y }: Point): Point {
+  const { left, top, scale } = placementOf(root)
+  return { x: left + x * scale, y: top + y * scale }
+}
+
+/** Returns the pointer's position in the element that is handling the event, in that element's px. */
+export function pointerPositionOf({ currentTarget, clientX, clientY }: MouseEvent): Point {
+  return toDrawingPoint(currentTarget, { x: clientX, y: clientY })
 }

@@ -1,10 +1,12 @@
 // Pointer gestures on the stage: holding or dragging a message, dragging a selection box around nodes, and a long press
 // to open the menu. A gesture continues outside the stage, and Escape cancels it.
+
 import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import type { Box, Point } from '../geometry/boxes.ts'
 import type { Targets } from '../geometry/targets.ts'
 import { createObservable, type Observable } from '../observable.ts'
 import type { Selection, TopologyPart } from '../selection.ts'
+import { toDrawingPoint } from './elements.ts'
 import { DELAY_STEP_MS, grabMessage, type HeldMessage, releaseMessage, updateHeldMessage } from './heldMessage.ts'
 import { boxBetween, nodesIn, partAt, TOUCH_RADIUS } from './hitTest.ts'
 import type { MessageLayer } from './messageLayer.ts'
@@ -86,11 +88,9 @@ function createGestures(getOptions: () => GestureOptions): Gestures {
       state.suppressClick = false
       const { messages, enabled } = getOptions()
       if (event.button !== 0 || !event.isPrimary || !enabled) return
-      const { left, top } = event.currentTarget.getBoundingClientRect()
-      const pointOf = (position: { clientX: number; clientY: number }) => ({
-        x: position.clientX - left,
-        y: position.clientY - top,
-      })
+      const root = event.currentTarget
+      const pointOf = ({ clientX: x, clientY: y }: { clientX: number; clientY: number }) =>
+        toDrawingPoint(root, { x, y })
       const point = pointOf(event)
       const message = messages.current.messageAt(
         point.x,

@@ -4,7 +4,7 @@ import { type FocusEvent, type KeyboardEvent, type MouseEvent, type PointerEvent
 import type { Point } from '../geometry/boxes.ts'
 import type { Targets } from '../geometry/targets.ts'
 import { isSameSelection, type Selection, type TopologyPart } from '../selection.ts'
-import { centreOf, elementOf, partOf, pointerPositionOf } from './elements.ts'
+import { centreOf, elementOf, partOf, pointerPositionOf, toDrawingPoint, toViewportPoint } from './elements.ts'
 import type { Gestures } from './gestures.ts'
 import { isBundle, type LinkChoice, TOUCH_RADIUS } from './hitTest.ts'
 import { commandForKey, type Direction, findNextFocus } from './keyBindings.ts'
@@ -19,6 +19,7 @@ interface InputHandlerOptions extends PointerTargetOptions {
   onMenu(target: Selection | LinkChoice | null, at: Point): void
   /** If false, a click between several links takes the nearest without asking. */
   readonly offersChoices: boolean
+  readonly selectsWithMenu: boolean
 }
 
 /**
@@ -55,12 +56,15 @@ export function useInputHandlers(options: InputHandlerOptions) {
       const [target = null] = targets
       const links = targets.filter((candidate) => candidate?.kind === 'link')
       const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey
-      const choose = (chosen: Selection | null) => dispatcher.applyActiveTool(chosen, at)
+      const menuAt = event.detail === 0 ? centreOf(event.target as Element) : { x: event.clientX, y: event.clientY }
+      const opensMenu = options.selectsWithMenu && dispatcher.isSelecting
+      const choose = (chosen: Selection | null) =>
+        chosen && opensMenu ? onMenu(chosen, menuAt) : dispatcher.applyActiveTool(chosen, at)
       const offersAll = !dispatcher.isSelecting && isBundle(options.layout, links)
       const all = offersAll && { chooseAll: () => dispatcher.applyToLinks(links, at) }
       if (hasModifier && target?.kind === 'node') dispatcher.toggleMark(target.id)
       else if (offersChoices && target?.kind === 'link' && links.length > 1)
-        onMenu({ kind: 'linkChoice', links, choose, ...all }, { x: event.clientX, y: event.clientY })
+        onMenu({ kind: 'linkChoice', links, choose, ...all }, menuAt)
       else choose(target)
     },
 
@@ -96,16 +100,16 @@ export function useInputHandlers(options: InputHandlerOptions) {
       if (!part) return
       onTabStop(part)
       if (!event.target.matches(':focus-visible')) return
-      const { left, top } = event.currentTarget.getBoundingClientRect()
-      const { x, y } = centreOf(elementOf(root.current, part))
-      setHover({ target: part, at: { x: x - left, y: y - top }, by: 'keyboard' })
+      const at = toDrawingPoint(event.currentTarget, centreOf(elementOf(root.current, part)))
+      setHover({ target: part, at, by: 'keyboard' })
     },
 
     onBlur: () => hover.current()?.by === 'keyboard' && setHover(null),
   }
 }
 
-function useKeyHandler({ keyCommands, layout, root, messages, onMenu }: InputHandlerOptions) {
+function useKeyHandler(options: InputHandlerOptions) {
+  const { dispatcher, keyCommands, layout, root, messages, onMenu, selectsWithMenu } = options
   /** The last target of an arrow key. For a link, `a` is the end that the focus came from. */
   const lastArrowTarget = useRef<TopologyPart | null>(null)
 
@@ -124,9 +128,8 @@ function useKeyHandler({ keyCommands, layout, root, messages, onMenu }: InputHan
   function openMenuByKey(part: TopologyPart): void {
     const target = keyCommands.targetOf(part)
     const position = target.kind === 'message' ? messages.current.positionOf(target.id) : null
-    const { left, top } = root.current?.getBoundingClientRect() ?? { left: 0, top: 0 }
     const centre = centreOf(elementOf(root.current, part))
-    onMenu(target, position ? { x: left + position.x, y: top + position.y } : centre)
+    onMenu(target, position && root.current ? toViewportPoint(root.current, position) : centre)
   }
 
   return (event: KeyboardEvent<HTMLElement>): void => {
@@ -137,6 +140,7 @@ function useKeyHandler({ keyCommands, layout, root, messages, onMenu }: InputHan
     event.stopPropagation()
     if (command.type === 'move') moveFocusByArrow(part, command.direction)
     else if (command.type === 'menu') openMenuByKey(part)
+    else if (command.type === 'applyTool' && selectsWithMenu && dispatcher.isSelecting) openMenuByKey(part)
     else keyCommands.run(command.type, part)
   }
 }

@@ -27,6 +27,8 @@ export interface ToolInputProps extends StageControls {
    * `at` is in viewport pixels.
    */
   onMenu?(target: Selection | LinkChoice | null, at: Point): void
+  /** Set on a screen that has no inspector. The select tool then opens its target's menu. */
+  readonly selectsWithMenu?: boolean
 }
 
 /** The drawing that receives the input. Lengths are in px, measured from the top left corner of `root`. */
@@ -78,6 +80,7 @@ export function useToolInput(props: ToolInputProps, surface: Surface) {
     onTabStop: setLastFocused,
     onMenu: openMenu,
     offersChoices: props.onTool !== undefined,
+    selectsWithMenu: props.selectsWithMenu ?? false,
   })
   const feedback = (
     <>

@@ -8,6 +8,8 @@ import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { BUILT_INS } from '../../../src/app/learn/course/builtIns.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
 import { planTexts } from '../../../src/app/teach/plans/texts.ts'
+import { projectorTexts } from '../../../src/app/teach/projector/texts.ts'
+import { IMPACT_NAMES } from '../../../src/impact/kindNames.ts'
 import type { Walkthrough } from '../../../src/pattern-api/walkthrough.ts'
 import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
 import { loadPattern } from '../../../src/patterns/loadPattern.ts'
@@ -27,6 +29,11 @@ const { steps } = rehearse(leaderElection, walkthrough)
 const captionOf = (step: number, language: Language = 'en') => stripMarkup(steps[step]?.caption[language] ?? '')
 const shortCaptionOf = (step: number, language: Language = 'en') =>
   stripMarkup(steps[step]?.shortCaption[language] ?? '')
+const ANY_IMPACT = new RegExp(
+  Object.values(IMPACT_NAMES)
+    .map(({ en }) => en)
+    .join('|'),
+)
 /** The answer that the speaker window marks as correct. */
 const correctAnswerIn = (speaker: Page) => speaker.getByRole('listitem').filter({ hasText: '✓ Correct' })
 
@@ -123,11 +130,54 @@ test('the lab can be projected too, and its shortcuts keep working', async ({ pa
   await lab.pause()
   await lab.seek(2)
   await page.keyboard.press('Shift+P')
-  await expect(lab.playback).toHaveCount(0)
+  const tools = page.locator('[data-projector-tools]')
+  await expect(tools).toHaveCSS('opacity', '0')
   await expect(lab.leaders()).toHaveCount(1)
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+  await page.mouse.move(300, 300)
+  await expect(tools).toHaveCSS('opacity', '1')
+  await lab.tool('crash').click()
+  await lab.leaders().click()
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(/crash/i)
+  // The first press puts the tool down.
   await page.keyboard.press('Escape')
-  await expect(lab.playback).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('button', { name: lab.labels.topBar.share, exact: true })).toBeVisible()
+})
+
+test('the teacher tries a “what if?” with the mouse or the keyboard, and returns to the class’s answer', async ({
+  page,
+}) => {
+  const texts = projectorTexts.en
+  const answers = page.getByRole('radio')
+  const whatIf = page.getByRole('region', { name: texts.whatIf })
+  const node = page.getByRole('button', { name: /^n2, / })
+  await page.goto(`./#/leader-election?story=${walkthrough.id}&step=4`)
+  await expect(page.getByText(captionOf(3))).toBeVisible()
+  await page.keyboard.press('p')
+  await page.keyboard.press('b')
+  await page.mouse.move(300, 300)
+  await page.getByRole('button', { name: texts.whatIf }).click()
+  await expect(whatIf).toContainText(texts.invitation)
+  await node.click()
+  await page.getByRole('menuitem', { name: /^Crash/ }).click()
+  await expect(node).toHaveAccessibleName(/crashed/)
+  await expect(whatIf.getByRole('heading', { level: 3 })).toHaveText(ANY_IMPACT)
+  const sentence = whatIf.locator('[data-impact] p').first()
+  expect(await sentence.evaluate((p) => Number.parseFloat(getComputedStyle(p).fontSize))).toBeGreaterThan(28)
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
+
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('banner')).toContainText(shortCaptionOf(3))
+  await expect(answers.nth(1)).toBeChecked()
+  await expect(node).not.toHaveAccessibleName(/crashed/)
+
+  await page.keyboard.press('w')
+  await expect(whatIf).toContainText(texts.invitation)
+  await node.press('c')
+  await expect(whatIf).toContainText('n2')
+  await page.keyboard.press('w')
+  await expect(answers.nth(1)).toBeChecked()
 })
 
 test('the speaker window shows the correct answer when the primer’s next step uses another run @exhaustive', async ({

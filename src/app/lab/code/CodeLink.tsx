@@ -1,13 +1,12 @@
 // Names the handler and the line behind an event, and leads to them in the editor.
 import type { CodeQuery } from '../../../runs/code/handledEvent.ts'
-import { isEmbedded } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../ui/i18n/useNodeNames.ts'
-import { revealEditor } from '../../ui/state/panels.ts'
+import { hasPanels, revealEditor } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import css from './Code.module.css'
 import { CodeStatus } from './CodeStatus.tsx'
@@ -27,7 +26,7 @@ export function CodeLink({ query, isExpanded, onOpen }: CodeLinkProps) {
   const texts = useTexts(codeTexts)
   const nameOf = useNodeNames()
   const compact = useCompact()
-  const hasEditor = useUiStore(({ projectorMode }) => !projectorMode && !isEmbedded)
+  const hasEditor = useUiStore(hasPanels)
   const program = useSession(({ run }) => run?.program ?? '')
   const { handled, retry } = useHandledEvent(query)
   if (handled === undefined) return isExpanded && <CodeStatus retry={retry} />

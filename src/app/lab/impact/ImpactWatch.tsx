@@ -11,17 +11,20 @@ import { impactWatcher, useImpact } from '../../display/impact/impactStore.ts'
 import { nameOf } from '../../display/impact/statusLook.ts'
 import { impactTexts } from '../../display/impact/texts.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { hasPanels } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { firstFaultTime } from './firstFaultTime.ts'
 import { useViolation } from './useViolation.ts'
 
 export function ImpactWatch({ pattern }: { readonly pattern: Pattern }) {
   const run = useAnsweredRun()
-  const isSituation = useSession(({ origin }) => origin?.isEdited === false)
+  const isLab = useUiStore(hasPanels)
+  const isSilent = useSession(({ origin, past }) => origin?.isEdited === false || (!isLab && past.length === 0))
   const isAboutToAct = useUiStore(({ tool, selection }) => tool.kind !== 'select' || selection?.kind === 'node')
-  // An unedited situation keeps its own texts. Its worker only starts early, so that a first fault is answered sooner.
-  if (!run || (isSituation && !isAboutToAct)) return null
-  return <Watch pattern={pattern} run={run} isSilent={isSituation} />
+  // An unedited situation keeps its own texts, and so does any unedited run on the projector or in an embed. Its worker
+  // only starts early, so that a first fault is answered sooner.
+  if (!run || (isSilent && !isAboutToAct)) return null
+  return <Watch pattern={pattern} run={run} isSilent={isSilent} />
 }
 
 /** Returns the open run, unless something else on screen already says what happens in it. */
@@ -34,7 +37,9 @@ function useAnsweredRun(): Run | null {
   const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
     run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
   )
-  return hasFailed || isComparing || isUntriedChallenge || hasOwnVerdict ? null : run
+  // The projector shows neither those nor the summary of a comparison.
+  const isProjected = useUiStore((ui) => ui.projectorMode)
+  return hasFailed || isUntriedChallenge || (!isProjected && (isComparing || hasOwnVerdict)) ? null : run
 }
 
 interface WatchProps {

@@ -20,7 +20,8 @@ import { ViewSwitch } from './ViewSwitch.tsx'
 
 interface Props {
   readonly view: StageView
-  readonly views: readonly StageView[]
+  /** Without them, there is no view switch. */
+  readonly views?: readonly StageView[] | undefined
 }
 
 const TrafficSlider = lazyComponent(async () => (await import('./TrafficSlider.tsx')).TrafficSlider, undefined, {
@@ -51,9 +52,11 @@ export function ToolBand({ view, views }: Props) {
         <LastEditToast />
       </div>
       {designRun && <TrafficSlider run={designRun} />}
-      <div className={css.views}>
-        <ViewSwitch view={view} views={views} bandWidth={width} />
-      </div>
+      {views && (
+        <div className={css.views}>
+          <ViewSwitch view={view} views={views} bandWidth={width} />
+        </div>
+      )}
     </div>
   )
 }

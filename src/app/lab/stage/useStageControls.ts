@@ -8,7 +8,7 @@ import type { ToolInputProps } from '../../../view/input/useToolInput.tsx'
 import type { Selection } from '../../../view/selection.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
-import { selectQuietly } from '../../ui/state/panels.ts'
+import { hasPanels, selectQuietly } from '../../ui/state/panels.ts'
 import { inspect, select, useUiStore } from '../../ui/state/uiStore.ts'
 import { useEvidence } from '../claims/useEvidence.ts'
 import { pausePlayback } from './pausePlayback.ts'
@@ -23,9 +23,10 @@ function countMissedClicks(hitTarget: boolean): void {
 export function useStageControls(side: Side, readOnly: boolean): ToolInputProps | null {
   const { language } = useMessages()
   const topology = side.useStore((session) => session.topology)
-  const { selection, selectTarget } = useSelection(side, readOnly)
+  const { selection, selectTarget } = useSelection(side)
   const tool = useUiStore((ui) => ui.tool)
   const markedNodes = useUiStore((ui) => ui.markedNodes)
+  const selectsWithMenu = !useUiStore(hasPanels)
   const evidence = useEvidence(side)
   const highlightedNodes = useMemo(() => evidence.flatMap(({ nodes }) => nodes), [evidence])
   if (!topology) return null
@@ -37,7 +38,7 @@ export function useStageControls(side: Side, readOnly: boolean): ToolInputProps 
     frames: side.frames,
     lang: language,
     tool: readOnly ? SELECT_TOOL : tool,
-    ...(!readOnly && { onTool: selectTool, onToolUsed: countMissedClicks }),
+    ...(!readOnly && { onTool: selectTool, onToolUsed: countMissedClicks, selectsWithMenu }),
     onSelect: selectTarget,
     onMarkedNodes: (markedNodes) => useUiStore.setState({ markedNodes }),
     onIntervene: (interventions) => performAction({ type: 'intervene', interventions }),
@@ -59,7 +60,7 @@ function isComparedNode({ kind }: Selection): boolean {
  * In a comparison, selecting a node or link selects it in both runs. A message belongs to one run, and the inspector
  * only shows the open run's messages, so a message selected in the twin is stored in this hook's own state.
  */
-function useSelection(side: Side, readOnly: boolean) {
+function useSelection(side: Side) {
   const compact = useCompact()
   const selection = useUiStore((ui) => ui.selection)
   const [twinMessage, setTwinMessage] = useState<Selection | null>(null)
@@ -68,15 +69,15 @@ function useSelection(side: Side, readOnly: boolean) {
     (target: Selection | null, quiet = false) => {
       setTwinMessage(!isOpenSide && target?.kind === 'message' ? target : null)
       if (!isOpenSide && target?.kind === 'message') return select(null)
+      if (!hasPanels(useUiStore.getState())) return select(target)
       if (!target || quiet) return selectQuietly(target)
       // The inspector would describe the node of the other run.
       if (!isOpenSide && useSession.getState().comparison?.pair) useUiStore.setState({ rightTab: 'compare' })
       inspect(target)
       // On a small screen the panels are hidden, so open the one that describes the target.
-      if (compact && !readOnly)
-        useUiStore.setState({ mobilePanel: isOpenSide && !isComparedNode(target) ? 'inspect' : 'compare' })
+      if (compact) useUiStore.setState({ mobilePanel: isOpenSide && !isComparedNode(target) ? 'inspect' : 'compare' })
     },
-    [compact, readOnly, isOpenSide],
+    [compact, isOpenSide],
   )
   const sharedSelection = isOpenSide || selection?.kind !== 'message' ? selection : null
   return { selection: sharedSelection ?? (isOpenSide ? null : twinMessage), selectTarget }

@@ -9,6 +9,7 @@ import type { Topology } from '../../../sim/model.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { Mark } from '../../../sim/violation.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
+import type { ToolInputProps } from '../../../view/input/useToolInput.tsx'
 import type { PatternStyles } from '../../../view/patternStyles.ts'
 import { MAX_NODE_RADIUS } from '../../../view/stage/layout/styles.ts'
 import { Stage } from '../../../view/stage/Stage.tsx'
@@ -29,12 +30,24 @@ interface Props {
   /** The fields to show in the nodes' labels. */
   readonly fields?: Step['fields'] | undefined
   readonly violationMarks?: readonly Mark[] | undefined
+  /** Without it, the stage is read-only. */
+  readonly input?: ToolInputProps | undefined
 }
 
 /** The caption describes what happens, so the stage announces no events. */
 const NO_EVENTS: readonly TraceEvent[] = []
 const noEvents = () => NO_EVENTS
 const noop = () => {}
+const READ_ONLY = {
+  selection: null,
+  markedNodes: [],
+  tool: SELECT_TOOL,
+  onSelect: noop,
+  onMarkedNodes: noop,
+  onIntervene: noop,
+  onEndFault: noop,
+  holdPlayback: () => noop,
+}
 
 export function StepStage(props: Props) {
   const topology = props.side.useStore((session) => session.topology)
@@ -49,6 +62,7 @@ function ScaledStage({
   nodes = EMPTY,
   fields,
   violationMarks,
+  input,
 }: Props & { readonly topology: Topology }) {
   const { language } = useMessages()
   const projectorMode = useUiStore((ui) => ui.projectorMode)
@@ -79,6 +93,7 @@ function ScaledStage({
     <div ref={root} className={css.container}>
       <div
         className={css.scaled}
+        data-read-only={!input}
         style={{
           width: width / scale,
           height: height / scale,
@@ -87,6 +102,7 @@ function ScaledStage({
         }}
       >
         <Stage
+          {...(input ?? READ_ONLY)}
           topology={visibleTopology}
           patternStyles={patternStyles}
           frames={side.frames}
@@ -95,16 +111,8 @@ function ScaledStage({
           lang={language}
           glyphs={glyphs}
           overlay={overlay}
-          selection={null}
-          onSelect={noop}
-          markedNodes={EMPTY}
           highlightedNodes={nodes}
           violationMarks={violationMarks}
-          onMarkedNodes={noop}
-          tool={SELECT_TOOL}
-          onIntervene={noop}
-          onEndFault={noop}
-          holdPlayback={() => noop}
           settings={settings}
           variant={variant}
           reducedMotion={reducedMotion}

@@ -67,7 +67,7 @@ interface ActiveStep {
   span: StepSpan | null
   /** Set while playback waits for the user to read the lead-in. */
   startTimer?: ReturnType<typeof setTimeout> | undefined
-  /** Set by a replay, which ends in the phase that it interrupted. */
+  /** Set by a replay or a return, which ends in the phase that it interrupted. */
   phaseAfterReplay?: Phase
 }
 
@@ -82,6 +82,8 @@ let activeStep: ActiveStep | null = null
 let walkthroughInStore: Walkthrough | null = null
 /** Set to make the next step that opens jump straight to its end. */
 let skipsNextPlayback = false
+/** Set to make the next step that opens go back to the phase in which it was left. */
+let resumesNextStep = false
 
 /** Drives the open walkthrough until the returned function is called. */
 export function driveWalkthrough(reducedMotion: boolean): () => void {
@@ -112,11 +114,16 @@ function syncActiveStep(reducedMotion: boolean): void {
 function enterStep(stepRef: StepRef, walkthrough: Walkthrough, reducedMotion: boolean): void {
   // Entering a step from a link, the lab or another story jumps to its end, unless it is the first step.
   const isDirectEntry = (activeStep === null || walkthroughInStore !== walkthrough) && stepRef.step > 0
-  const keepsState = walkthroughInStore === walkthrough && (activeStep !== null || stepRef.step > 0)
+  const keepsState =
+    resumesNextStep || (walkthroughInStore === walkthrough && (activeStep !== null || stepRef.step > 0))
+  const { phase } = useWalkthroughStore.getState()
+  const jumpsToEnd = resumesNextStep ? phase !== 'playing' : skipsNextPlayback || isDirectEntry
   walkthroughInStore = walkthrough
   cancelStart()
-  activeStep = { stepRef, skipsPlayback: reducedMotion || skipsNextPlayback || isDirectEntry, span: null }
+  activeStep = { stepRef, skipsPlayback: reducedMotion || jumpsToEnd, span: null }
+  if (resumesNextStep && jumpsToEnd) activeStep.phaseAfterReplay = phase
   skipsNextPlayback = false
+  resumesNextStep = false
   useWalkthroughStore.setState({
     ...(keepsState ? {} : INITIAL_STATE),
     phase: 'playing',
@@ -242,6 +249,13 @@ export function goBack(): void {
   if (phase === 'ended' || (phase === 'asking' && narration?.outcomes))
     useWalkthroughStore.setState({ phase: 'explaining' })
   else if (stepRef.step > 0) goToStep(stepRef.step - 1, true)
+}
+
+/** Opens the step that was left for a “what if?”, with its question and the answers so far. */
+export async function resumeStep(patternId: string, stepRef: StepRef): Promise<void> {
+  resumesNextStep = true
+  await useSession.getState().openWalkthrough(patternId, stepRef)
+  if (!useSession.getState().walkthrough) resumesNextStep = false
 }
 
 function goToStep(step: number, skipsPlayback: boolean): void {

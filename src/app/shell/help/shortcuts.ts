@@ -47,6 +47,7 @@ export function listShortcuts({
         [stageViews.next, 'S'],
         [texts.projector, `${keys.shift} P`],
         [texts.projectWalkthrough, 'P'],
+        [texts.whatIf, 'W'],
         [speaker.shortcut, 'S'],
         [texts.openPalette, 'Ctrl K', '⌘ K', '/'],
         [texts.help, '?'],

@@ -13,6 +13,7 @@ import {
 } from '../../learn/walkthrough/walkthroughStore.ts'
 import { goToNextSlide, goToPreviousSlide } from '../../teach/projector/clicker.ts'
 import { closeProjector, openProjector } from '../../teach/projector/projectorMode.ts'
+import { startWhatIf } from '../../teach/projector/whatIf.ts'
 import { openSpeaker } from '../../teach/speaker/openSpeaker.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
@@ -34,6 +35,7 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   p: () => (useUiStore.getState().projectorMode ? closeProjector() : openProjector()),
   r: replayStep,
   s: openSpeaker,
+  w: () => useUiStore.getState().projectorMode && startWhatIf(),
   Escape: () => (useUiStore.getState().projectorMode ? closeProjector() : closeWalkthrough()),
 }
 

@@ -1,11 +1,12 @@
-// Lets a presentation remote move through the course plan from its cover, or from a part that the lab shows. A
-// story has its own keys.
+// Lets a presentation remote move through the course plan from its cover, a part that the lab shows or a “what
+// if?”. A story has its own keys.
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { goToNextSlide, goToPreviousSlide, slidePosition } from './clicker.ts'
+import { endWhatIf, isWhatIf } from './whatIf.ts'
 
 /**
  * Starts listening to the remote, before the slide is painted. The listener outlives the component, because a key can
@@ -24,15 +25,18 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   ArrowLeft: goToPreviousSlide,
   PageUp: goToPreviousSlide,
   s: openSpeaker,
+  w: endWhatIf,
 }
 
 function onKeyDown(event: KeyboardEvent): void {
   const action = KEY_ACTIONS[event.key]
   if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
   const { projectorMode, dialog } = useUiStore.getState()
-  if (!projectorMode || dialog !== null || useSession.getState().walkthrough || !slidePosition()) return
-  // A focused slider or network needs the arrow keys. A presentation remote sends the page keys.
-  const usesArrows = event.target instanceof Element && event.target.closest('input, [role="application"]')
+  if (!projectorMode || dialog !== null || useSession.getState().walkthrough) return
+  if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu]')) return
+  // A focused slider, toolbar or drawing needs the arrow keys. A presentation remote sends the page keys.
+  const usesArrows =
+    event.target instanceof Element && event.target.closest('input, [role=slider], [role=toolbar], [role=application]')
   if (usesArrows && event.key.startsWith('Arrow')) return
   event.preventDefault()
   if (!event.repeat) action()

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { Fragment, useMemo } from 'react'
 import { encodeQr, MAX_LARGE_QR_LENGTH } from '../../lab/share/encodeQr.ts'
 import { isLocalhost } from '../../lab/share/isLocalhost.ts'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
@@ -26,9 +26,20 @@ export function ProjectedLink({ hash, isLarge = false }: Props) {
     <div className={css.link} data-class-link data-large={isLarge}>
       {code && <QrImage code={code} />}
       <p>
-        <a href={link}>{isTypable ? link.replace(/^https?:\/\//, '') : code ? texts.scan : texts.tooLong}</a>
+        <a href={link}>{isTypable ? <Address link={link} /> : code ? texts.scan : texts.tooLong}</a>
         {isLocalhost(link) && <small>{texts.localOnly}</small>}
       </p>
     </div>
   )
+}
+
+/** A line may end between two parts of the address, so that no word is split. */
+function Address({ link }: { readonly link: string }) {
+  const parts = link.replace(/^https?:\/\//, '').match(/[^/?&=.]*[/?&=.]*/g) ?? []
+  return parts.map((part, index) => (
+    <Fragment key={index}>
+      {part}
+      <wbr />
+    </Fragment>
+  ))
 }

@@ -1,18 +1,21 @@
-// The layout of every projected slide: a headline, a drawing, an optional question or task, and the time strip. The buttons
-// only appear when the pointer moves.
+// The layout of every projected slide: a headline, a drawing, an optional question or task, and a footer. The buttons
+// and the tools only appear when the pointer moves.
 import type { ReactNode } from 'react'
+import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useFollowedPart } from '../../learn/course/followedPart.ts'
-import { TimeStrip } from '../../learn/walkthrough/timeStrip/TimeStrip.tsx'
-import { useMessages } from '../../ui/i18n/messages.ts'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { ClickerKeys } from './ClickerKeys.tsx'
 import { goToNextSlide, goToPreviousSlide } from './clicker.ts'
 import css from './ProjectorFrame.module.css'
 import { closeProjector, useCloseOnFullscreenExit } from './projectorMode.ts'
+import { SlideFooter } from './SlideFooter.tsx'
+import { projectorTexts } from './texts.ts'
 import { usePointerMoved } from './usePointerMoved.ts'
 import { useSlideState } from './useSlideState.ts'
+import { endWhatIf, startWhatIf } from './whatIf.ts'
 
 interface Props {
   /** The slide's name for screen readers. */
@@ -20,7 +23,7 @@ interface Props {
   readonly headline: ReactNode
   /** A line between the headline and the drawing. */
   readonly subhead?: ReactNode
-  /** A few words beside the time strip. Unlike `subhead`, they take no room from the drawing. */
+  /** A few words in the footer, in place of the clock. Unlike `subhead`, they take no room from the drawing. */
   readonly footnote?: ReactNode
   /** A question or a task, beside the drawing. */
   readonly aside?: ReactNode
@@ -37,6 +40,9 @@ interface Props {
 export function ProjectorFrame(props: Props) {
   const { title, headline, subhead, footnote, aside, link, isWide = false, hasSlides, children, onReplay } = props
   const m = useMessages()
+  const texts = useTexts(projectorTexts)
+  const isStory = useSession(({ walkthrough }) => walkthrough !== null)
+  const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
   const isPointerActive = usePointerMoved()
   // The video recorder reads these two from the markup.
   const state = useSlideState()
@@ -67,13 +73,20 @@ export function ProjectorFrame(props: Props) {
           {aside}
         </section>
       )}
-      <div className={css.bottom}>
-        <TimeStrip hideLabels />
-        {footnote}
-      </div>
-      {hasSlides && <ClickerKeys />}
+      <SlideFooter>{footnote || null}</SlideFooter>
+      {(hasSlides || isWhatIf) && <ClickerKeys />}
       {/* A click leaves the focus where it is, because a focused button would keep the bar over the headline. */}
       <nav className={css.controls} aria-label={m.projector.controls} onMouseDown={(event) => event.preventDefault()}>
+        {(isStory || isWhatIf) && (
+          <button
+            type="button"
+            className={css.whatIf}
+            aria-keyshortcuts="W"
+            onClick={isStory ? startWhatIf : endWhatIf}
+          >
+            {isStory ? texts.whatIf : m.walkthrough.resume}
+          </button>
+        )}
         {hasSlides && (
           <>
             <ProjectorButton icon="chevronRight" flipped label={m.walkthrough.back} onClick={goToPreviousSlide} />

@@ -1,4 +1,5 @@
-// What a presentation remote does in projector mode: it moves through a story, and then through the course plan.
+// What a presentation remote does in projector mode: it moves through a story, and then through the course plan. From a
+// “what if?”, it returns to the story.
 
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
@@ -10,6 +11,7 @@ import { findPlan, followPart } from '../../learn/course/followedPart.ts'
 import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
 import { builtInSceneOf } from '../../learn/course/tasks.ts'
 import { goBack, goForward, useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
+import { endWhatIf, isWhatIf } from './whatIf.ts'
 
 /** A plan's cover is at index -1. */
 export function slidePosition(): PlanPosition | null {
@@ -18,13 +20,15 @@ export function slidePosition(): PlanPosition | null {
 }
 
 export function goToNextSlide(): void {
-  if (useSession.getState().walkthrough && useWalkthroughStore.getState().phase !== 'ended') goForward()
+  if (isWhatIf()) endWhatIf()
+  else if (useSession.getState().walkthrough && useWalkthroughStore.getState().phase !== 'ended') goForward()
   else void openAdjacentPart(1)
 }
 
 export function goToPreviousSlide(): void {
   const { walkthrough } = useSession.getState()
-  if (walkthrough && (walkthrough.step > 0 || useWalkthroughStore.getState().phase === 'ended')) goBack()
+  if (isWhatIf()) endWhatIf()
+  else if (walkthrough && (walkthrough.step > 0 || useWalkthroughStore.getState().phase === 'ended')) goBack()
   else void openAdjacentPart(-1)
 }
 

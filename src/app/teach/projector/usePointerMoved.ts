@@ -13,9 +13,12 @@ export function usePointerMoved(): boolean {
       setMoved(true)
     }
     addEventListener('pointermove', onMove)
+    // A tap on a touch screen or an interactive whiteboard moves nothing.
+    addEventListener('pointerdown', onMove)
     return () => {
       clearTimeout(idleTimer)
       removeEventListener('pointermove', onMove)
+      removeEventListener('pointerdown', onMove)
     }
   }, [])
   return moved

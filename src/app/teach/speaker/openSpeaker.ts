@@ -48,7 +48,8 @@ function connect(pageId: string): void {
   isConnected = true
   const channel = openChannel(pageId)
   const sendCue = () => {
-    if (!isSpeakerOpen()) return
+    // During a “what if?”, the notes stay those of its step.
+    if (!isSpeakerOpen() || useSession.getState().opening.whatIf) return
     channel.postMessage(buildCue() satisfies MainWindowMessage)
     void previewNextStep(sendCue)
   }

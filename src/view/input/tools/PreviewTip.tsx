@@ -2,7 +2,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react'
 import { type Box, boundsOf, pad } from '../../geometry/boxes.ts'
 import { useObservable } from '../../observable.ts'
-import { elementOf } from '../elements.ts'
+import { elementOf, toDrawingPoint } from '../elements.ts'
 import styles from './PreviewTip.module.css'
 import { placeTip } from './placeTip.ts'
 import { type Hover, type PreviewSource, usePreview } from './usePreview.ts'
@@ -51,10 +51,11 @@ export function PreviewTip({ root, width, height, ...preview }: Props) {
 function subjectOf({ target, at, by }: Hover, root: HTMLElement): Box {
   const pointer = pad({ ...at, width: 0, height: 0 }, CLEARANCES[by])
   if (target.kind !== 'node') return pointer
-  const origin = root.getBoundingClientRect()
   const parts = [...root.querySelectorAll(`[data-node="${CSS.escape(target.id)}"]`)].map((element) => {
-    const { x, y, width, height } = element.getBoundingClientRect()
-    return pad({ x: x - origin.x, y: y - origin.y, width, height }, 2)
+    const { left, top, right, bottom } = element.getBoundingClientRect()
+    const start = toDrawingPoint(root, { x: left, y: top })
+    const end = toDrawingPoint(root, { x: right, y: bottom })
+    return pad({ ...start, width: end.x - start.x, height: end.y - start.y }, 2)
   })
   return boundsOf(by === 'finger' || parts.length === 0 ? [...parts, pointer] : parts)
 }

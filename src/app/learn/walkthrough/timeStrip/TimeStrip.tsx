@@ -15,7 +15,7 @@ import { useMessages } from '../../../ui/i18n/messages.ts'
 import { layOutLabels } from './labels.ts'
 import css from './TimeStrip.module.css'
 
-export function TimeStrip({ hideLabels = false }: { readonly hideLabels?: boolean }) {
+export function TimeStrip() {
   const m = useMessages()
   const pattern = openSide.useStore((session) => session.pattern)
   const topology = openSide.useStore((session) => session.topology)
@@ -37,7 +37,7 @@ export function TimeStrip({ hideLabels = false }: { readonly hideLabels?: boolea
     }))
   const centres = layOutLabels(markers)
   return (
-    <footer className={css.strip} data-labels={!hideLabels}>
+    <footer className={css.strip}>
       <div ref={track} className={css.past}>
         {markers.map(({ intervention, text, x }, index) => {
           const centre = centres[index] ?? null
@@ -49,27 +49,23 @@ export function TimeStrip({ hideLabels = false }: { readonly hideLabels?: boolea
               style={{ left: x }}
               title={appendTime(text, intervention, m.language)}
             >
-              {!hideLabels && (
-                <span className={centre === null ? 'visually-hidden' : undefined} style={{ left: (centre ?? x) - x }}>
-                  {text}
-                </span>
-              )}
+              <span className={centre === null ? 'visually-hidden' : undefined} style={{ left: (centre ?? x) - x }}>
+                {text}
+              </span>
             </span>
           )
         })}
         <span className={css.playhead} />
       </div>
       <div className={css.future} />
-      {!hideLabels && (
-        <p className={css.speed}>
-          {slowdown !== null && (
-            <>
-              <Icon name="slow" size={20} />
-              {m.walkthrough.slower(slowdown)}
-            </>
-          )}
-        </p>
-      )}
+      <p className={css.speed}>
+        {slowdown !== null && (
+          <>
+            <Icon name="slow" size={20} />
+            {m.walkthrough.slower(slowdown)}
+          </>
+        )}
+      </p>
     </footer>
   )
 }

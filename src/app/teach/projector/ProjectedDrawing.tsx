@@ -1,0 +1,81 @@
+// The projector's drawing of the open run, or of two, which takes faults as in the lab.
+import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import type { Step, Walkthrough } from '../../../pattern-api/walkthrough.ts'
+import { openSide, type Side } from '../../../session/side.ts'
+import { useSession } from '../../../session/store.ts'
+import type { Run } from '../../../sim/run.ts'
+import { Pair } from '../../display/comparison/Pair.tsx'
+import { usePicture } from '../../display/picture/usePicture.ts'
+import { useViolationMarks } from '../../lab/claims/useViolationMarks.ts'
+import { OverviewArea } from '../../lab/stage/OverviewArea.tsx'
+import { useContextMenu } from '../../lab/stage/useContextMenu.tsx'
+import { useStageControls } from '../../lab/stage/useStageControls.ts'
+import { StepSides } from '../../learn/walkthrough/StepSides.tsx'
+import { StepStage } from '../../learn/walkthrough/StepStage.tsx'
+import { walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
+import css from './Slides.module.css'
+
+export function ProjectedDrawing({ pattern }: { readonly pattern: Pattern }) {
+  const comparison = useSession((session) => session.comparison)
+  const whatIf = useSession(({ opening }) => opening.whatIf)
+  const story = walkthroughOf(pattern, whatIf ?? null)
+  const step = whatIf && story?.steps[whatIf.step]
+  const draw = (side: Side) => <RunDrawing pattern={pattern} side={side} step={step} places={story?.places} />
+  if (comparison?.pair) return <Pair situation={comparison.pair}>{draw}</Pair>
+  if (!comparison || !whatIf) return draw(openSide)
+  return (
+    <div className={css.stepSides}>
+      <StepSides pattern={pattern} step={step}>
+        {draw}
+      </StepSides>
+    </div>
+  )
+}
+
+interface DrawingProps {
+  readonly pattern: Pattern
+  readonly side: Side
+  /** In a “what if?”, the drawing is that of its step, but with nothing hidden: the fault may show anywhere. */
+  readonly step: Step | undefined
+  readonly places: Walkthrough['places']
+}
+
+/** Shows the picture or the network, following the lab's view. Only one of them is legible from the back of a room. */
+function RunDrawing(props: DrawingProps) {
+  const { pattern, side, step } = props
+  const run = side.useStore((session) => session.run)
+  const picture = usePicture(side)
+  const isOverview = useUiStore(({ stageView }) => stageView === 'overview')
+  const showsPicture = picture && (step ? (step.shows ?? 'topology') !== 'topology' : isOverview)
+  if (!run) return null
+  return (
+    <div className={css.runDrawing}>
+      {showsPicture ? (
+        <OverviewArea pattern={pattern} run={run} side={side} announces={side === openSide} />
+      ) : (
+        <Network {...props} run={run} />
+      )}
+    </div>
+  )
+}
+
+function Network({ pattern, run, side, step, places }: DrawingProps & { readonly run: Run }) {
+  const controls = useStageControls(side, false)
+  const { menu, openMenu } = useContextMenu(controls, { pattern, run, side })
+  const violationMarks = useViolationMarks(side)
+  if (!controls) return null
+  return (
+    <>
+      <StepStage
+        pattern={pattern}
+        side={side}
+        places={places}
+        fields={step?.fields}
+        violationMarks={violationMarks}
+        input={{ ...controls, onMenu: openMenu }}
+      />
+      {menu}
+    </>
+  )
+}

@@ -1,0 +1,32 @@
+// A “what if?” takes the run of a story's step, at the instant on screen, so that the teacher can break it. The step
+// then comes back as it was.
+import { playhead } from '../../../session/playback/playback.ts'
+import { useSession } from '../../../session/store.ts'
+import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
+import { resumeStep, useWalkthroughStore } from '../../learn/walkthrough/walkthroughStore.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
+
+const NOTHING_PICKED = { tool: SELECT_TOOL, selection: null, markedNodes: [], selectedIntervention: null }
+
+export const isWhatIf = (): boolean => useSession.getState().opening.whatIf !== undefined
+
+export function startWhatIf(): void {
+  const { run, walkthrough, comparison, open } = useSession.getState()
+  if (!run || !walkthrough || !useWalkthroughStore.getState().isReady) return
+  // The lab then has its own way back, in case the teacher leaves the projector.
+  useUiStore.setState({ ...NOTHING_PICKED, suspendedWalkthrough: { pattern: run.pattern, step: walkthrough } })
+  void open(run, {
+    whatIf: walkthrough,
+    atUs: playhead(),
+    speed: 'auto',
+    playing: false,
+    ...(comparison && { comparison }),
+  })
+}
+
+export function endWhatIf(): void {
+  const { run, opening } = useSession.getState()
+  if (!run || !opening.whatIf) return
+  useUiStore.setState({ ...NOTHING_PICKED, suspendedWalkthrough: null })
+  void resumeStep(run.pattern, opening.whatIf)
+}
