@@ -29,6 +29,15 @@ describe('a highlight', () => {
     expect(looks.filter(({ key }) => key !== halo)).toEqual(looksOf(draw()))
   })
 
+  test.each([
+    ['text', 1],
+    ['group', 2],
+  ] as const)('of two parts with a %s gap between them has %i frame(s), so that none cross', (gap, count) => {
+    const content = column([named('pair', note('a')), named('pair', note('b'))], { gap })
+    const { shapes } = drawerOf({ title: '', nodes: peers(1), scene: () => ({ content }), highlighted: ['pair'] })(0)
+    expect(shapes.filter(({ parts }) => parts.includes('halo'))).toHaveLength(count)
+  })
+
   test('of something that is not drawn changes nothing', () => {
     expect(draw({ highlighted: ['absent'] }).shapes).toEqual(draw().shapes)
     expect(draw({ highlighted: ['n2'], hidden: ['n2'] }).shapes).toEqual(draw({ hidden: ['n2'] }).shapes)

@@ -1,6 +1,6 @@
 // A highlight puts a halo on what matters, and leaves everything else as it is.
 import type { Place, Shape } from './canvas/canvas.ts'
-import { type Box, centreOf, contains, enclose, padBox, sizeOf } from './canvas/geometry.ts'
+import { type Box, centreOf, contains, enclose, overlapOf, padBox, sizeOf } from './canvas/geometry.ts'
 import { roundedPath } from './canvas/primitives.ts'
 import { HALO, OUTLINE, RADIUS, SPACE } from './canvas/style.ts'
 import { boxOfText } from './overprint.ts'
@@ -24,7 +24,7 @@ export function emphasize(
     const paths = members.filter(({ path, tailOf, dots }) => path && !tailOf && !dots)
     if (body) halos.set(body, haloOf(body, HALO.width, HALO.opacity))
     else if (place) {
-      const boxes = place.stack ? [place.box] : boxesOf(place)
+      const boxes = place.stack ? [place.box] : mergeNeighbours(boxesOf(place))
       frames.push(
         ...boxes.map((box, index) => frameAround(index === 0 ? id : `${id} ${index}`, box, members[0]?.track)),
       )
@@ -44,6 +44,18 @@ export function emphasize(
 function boxesOf({ box, previous }: Place): Box[] {
   return [box, ...(previous ? boxesOf(previous) : []).filter((other) => !contains(other, centreOf(box)))]
 }
+
+/** Boxes whose frames would cross share one frame. */
+function mergeNeighbours(boxes: readonly Box[]): Box[] {
+  let merged: Box[] = []
+  for (const box of boxes) {
+    const neighbours = merged.filter((other) => overlapOf(framedBox(box), framedBox(other)) > 0)
+    merged = [...merged.filter((other) => !neighbours.includes(other)), enclose([box, ...neighbours])]
+  }
+  return merged
+}
+
+const framedBox = (box: Box) => padBox(box, SPACE.text + 2, SPACE.text)
 
 /** Returns the boxes and tokens that do not lie on an earlier one. */
 function solidsOf(paths: readonly Shape[]): Shape[] {
@@ -88,7 +100,7 @@ function strengthen(shape: Shape): Shape {
 }
 
 function frameAround(id: string, box: Box, track: string | undefined): Shape {
-  const path = roundedPath(sizeOf(padBox(box, SPACE.text + 2, SPACE.text)), RADIUS.cell + SPACE.text)
+  const path = roundedPath(sizeOf(framedBox(box)), RADIUS.cell + SPACE.text)
   const paint = { stroke: HALO.colour, strokeWidth: SPACE.text, opacity: LINE_OPACITY }
   return { key: `${id}/halo`, layer: 'box', parts: ['halo'], path, track, ...centreOf(box), ...paint }
 }

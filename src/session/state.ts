@@ -136,7 +136,7 @@ export interface OpenOptions {
   /** Defaults to true. */
   readonly playing?: boolean
   readonly allowsTakeOver?: boolean
-  readonly whatIf?: StepRef
+  readonly whatIf?: StepRef | undefined
   /** Opens the run next to a twin. */
   readonly comparison?: Comparison
   readonly why?: OpenWhy

@@ -1,6 +1,6 @@
 // Chooses the screen to show. Each screen is a separate chunk, which loads in parallel with the run's pattern.
 import { useEffect } from 'react'
-import { isEmbedded, isSpeakerWindow } from '../../session/navigation/router.ts'
+import { embeddedFigure, isEmbedded, isSpeakerWindow } from '../../session/navigation/router.ts'
 import { usePreferences } from '../../session/persistence/preferences.ts'
 import { useSession } from '../../session/store.ts'
 import { useShellTexts } from '../ui/i18n/useShellTexts.ts'
@@ -21,6 +21,10 @@ const LazyLessonScreen = lazyScreen(async () => {
 })
 /** The screen for an embedded page (`?embed` in the URL), which shows only the stage and the playback controls. */
 const LazyEmbeddedLab = lazyScreen(async () => (await import('./labScreen/EmbeddedLab.tsx')).EmbeddedLab)
+/** One figure of a lesson, in an embedded page (`&figure` in the URL). */
+const LazyEmbeddedFigure = lazyScreen(async () => (await import('./lessonScreen/EmbeddedFigure.tsx')).EmbeddedFigure, {
+  preload: false,
+})
 /** The presenter's second window during a projected walkthrough (`?speaker` in the URL). */
 const LazySpeakerView = lazyScreen(async () => (await import('../teach/speaker/SpeakerView.tsx')).SpeakerView)
 /** Plays a walkthrough step by step. */
@@ -36,7 +40,7 @@ export function App() {
   const hasWalkthrough = useSession((session) => session.walkthrough !== null)
   if (isSpeakerWindow) return <LazySpeakerView />
   if (hasWalkthrough) return <LazyWalkthroughPlayer />
-  if (isLesson) return <LazyLessonScreen />
+  if (isLesson) return embeddedFigure === null ? <LazyLessonScreen /> : <LazyEmbeddedFigure />
   if (isEmbedded) return <LazyEmbeddedLab />
   return isStartPage ? <LazyStartPage /> : <LazyLab />
 }

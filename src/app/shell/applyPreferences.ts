@@ -1,4 +1,5 @@
 // Keeps the document's language and theme in sync with the user's preferences.
+import { isEmbedded, linkedLanguage } from '../../session/navigation/router.ts'
 import { type Preferences, usePreferences } from '../../session/persistence/preferences.ts'
 
 /** Call once at startup, before the first render, so that the wrong theme never flashes. */
@@ -10,10 +11,11 @@ export function applyPreferences(): void {
 
 /** A plain HTML lesson passes its language as `?lang=fr`. It leaves the address, so that a reload keeps a later choice. */
 function adoptLinkedLanguage(): void {
+  if (!linkedLanguage) return
+  // An embed's language is its author's choice, and must not become the reader's preference.
+  if (isEmbedded) return usePreferences.setState({ lang: linkedLanguage })
+  usePreferences.getState().setLang(linkedLanguage)
   const url = new URL(location.href)
-  const lang = url.searchParams.get('lang')
-  if (lang !== 'en' && lang !== 'fr') return
-  usePreferences.getState().setLang(lang)
   url.searchParams.delete('lang')
   history.replaceState(history.state, '', url)
 }

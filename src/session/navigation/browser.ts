@@ -59,9 +59,10 @@ export const browser: Browser = {
   writeDeferred: (text) => (text === null ? removeStored(DEFERRED_KEY) : void writeStored(DEFERRED_KEY, text)),
 }
 
-/** A `Browser` that reads and stores nothing, for the embedded stage, which neither restores nor saves a session. */
-export const browserWithoutStorage: Browser = {
+/** An embed neither restores nor saves a session. It adds no history entry, since Back belongs to the page around it. */
+export const embeddedBrowser: Browser = {
   ...browser,
+  push: (entryId) => history.replaceState(entryId, ''),
   readEntry: () => null,
   writeEntry: () => undefined,
   readLast: () => null,

@@ -14,7 +14,7 @@ import { playhead, usePlayback } from '../playback/playback.ts'
 import type { Fallback, OpenOptions } from '../state.ts'
 import { getHistory, useSession } from '../store.ts'
 import * as texts from '../texts.ts'
-import { type Browser, browser, browserWithoutStorage } from './browser.ts'
+import { type Browser, browser, embeddedBrowser } from './browser.ts'
 import { createHistoryEntries, type HistoryEntriesDeps } from './historyEntries.ts'
 import { openLink } from './openLink.ts'
 import { PRIVATE_RUN_HASH } from './privateRun.ts'
@@ -220,11 +220,19 @@ export function createRouter(deps: RouterDeps): Router {
   }
 }
 
+const query = new URLSearchParams(globalThis.location?.search)
+
 /** `?embed` in the URL shows only the stage, for slides and documents. It neither restores nor saves a session. */
-export const isEmbedded = typeof location !== 'undefined' && new URLSearchParams(location.search).has('embed')
+export const isEmbedded = query.has('embed')
+
+/** `&figure=2` in an embedded lesson's URL shows only the second figure of the linked section. */
+export const embeddedFigure = isEmbedded ? query.get('figure') : null
+
+/** `?lang=fr` in the URL chooses the language. */
+export const linkedLanguage = (['en', 'fr'] as const).find((lang) => lang === query.get('lang'))
 
 /** `?speaker` in the URL marks the speaker's window of a walkthrough, which opens no run. */
-export const isSpeakerWindow = typeof location !== 'undefined' && new URLSearchParams(location.search).has('speaker')
+export const isSpeakerWindow = query.has('speaker')
 
 /**
  * URL updates are debounced, because dragging changes the run many times a second and browsers rate-limit URL changes.
@@ -244,7 +252,7 @@ export function startRouter(): void {
     },
     fallbackPatternId: 'leader-election',
     hasStartPage: !isEmbedded,
-    browser: isEmbedded ? browserWithoutStorage : browser,
+    browser: isEmbedded ? embeddedBrowser : browser,
     debounce(write) {
       clearTimeout(timer)
       timer = setTimeout(write, URL_DEBOUNCE_MS)

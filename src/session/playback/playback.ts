@@ -173,7 +173,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     publish(false)
     publisher.notify()
     const isPublished = usePlayback.getState().playheadUs === Math.floor(head.t)
-    if (usePlayback.getState().playing || !isPublished || !captionsComplete) requestFrame()
+    if ((usePlayback.getState().playing && head.holds === 0) || !isPublished || !captionsComplete) requestFrame()
   }
 
   /** Reports the playhead to the session and updates the store. The update is throttled unless `immediately`. */
@@ -360,6 +360,7 @@ function createActions(
       onMoved(true)
       return () => {
         head.holds -= 1
+        onMoved(false)
       }
     },
     playTo: (t, maxSeconds) => setPlaying(head.t < t, t, maxSeconds),

@@ -103,6 +103,7 @@ test('a run can be played, edited with faults and shared using only the keyboard
   await test.step('open and close the Share dialog, which returns the focus to its button', async () => {
     await tabTo(page, labels.topBar.share)
     await page.keyboard.press('Enter')
+    await dialog.getByText(labels.share.details).press('Enter')
     await expect(dialog.getByLabel(labels.share.hash, { exact: true })).toHaveText(/^[0-9a-f]{8,}$/)
     await page.keyboard.press('Escape')
     await expect(dialog).toHaveCount(0)

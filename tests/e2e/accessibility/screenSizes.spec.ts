@@ -90,6 +90,7 @@ test.describe('on a phone (390 × 844)', () => {
       }
       await page.getByRole('banner').getByRole('button', { name: labels.topBar.more }).tap()
       await page.getByRole('button', { name: labels.topBar.share, exact: true }).tap()
+      await dialog.getByText(labels.share.details).tap()
       await expect(dialog.getByLabel(labels.share.hash, { exact: true })).toHaveText(/^[0-9a-f]{8,}$/)
     })
   }

@@ -102,7 +102,8 @@ test('names stay text in every export of a design’s run', async ({ page }) => 
   await dropFile(page, 'shop.yml', stringify(design))
   await expect(pictureParts).toBeAttached()
   await button(page, labels.topBar.share).click()
-  const embed = dialog.getByRole('status', { name: labels.share.embed })
+  await dialog.getByText(labels.share.details).click()
+  const embed = dialog.getByRole('status', { name: labels.share.html })
   await expect(embed).toContainText('iframe')
   expect(await parse(await embed.innerText(), 'text/html')).toEqual({
     text: expect.stringContaining(title),

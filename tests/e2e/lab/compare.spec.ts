@@ -67,6 +67,8 @@ test('compares runs with and without a circuit breaker, adds a fault to both, an
 
   await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
   const link = lab.dialog.getByLabel(labels.share.link, { exact: true })
+  await expect(link).toContainText('&compare=breaker+off&end')
+  await lab.dialog.getByRole('checkbox').check()
   await expect(link).toContainText('&compare=breaker+off&at=4s')
   const address = (await link.textContent()) ?? ''
   await comparison.open(address)

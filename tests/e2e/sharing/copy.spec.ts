@@ -51,6 +51,7 @@ test('if copying is not allowed, selects the text and shows the keyboard shortcu
   const { labels, dialog } = lab
   await lab.open('#/leader-election?variant=raft&seed=7&until=3s&at=1500ms')
   await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
+  await dialog.getByText(labels.share.details).click()
   const command = await dialog.getByLabel(labels.share.command, { exact: true }).textContent()
   const copy = dialog.getByRole('button', { name: labels.share.copyCommand })
   await copy.press('Enter')

@@ -1,8 +1,73 @@
 // The Share dialog's embed code and printable handout.
+import type { Page } from '@playwright/test'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
-test('the embed code shows the run in another page, links to the full page, and fits even in 480 × 320', async ({
+/** Returns the HTML from the open Share dialog. */
+async function readEmbedCode(page: Page): Promise<string> {
+  const { labels, dialog } = labOf(page)
+  await dialog.getByText(labels.share.details).click()
+  const code = dialog.getByLabel(labels.share.html, { exact: true })
+  await expect(code).toHaveText(/^<iframe .*<\/iframe>/)
+  return (await code.textContent()) ?? ''
+}
+
+/** Opens a page that has this HTML, and returns its frame. */
+async function showInPage(page: Page, html: string, baseURL: string | undefined) {
+  await page.route('**/post.html', (route) => route.fulfill({ contentType: 'text/html; charset=utf-8', body: html }))
+  await page.goto(new URL('post.html', baseURL).href)
+  return page.locator('iframe').contentFrame()
+}
+
+test('a story is embedded in the chosen language, and its reader always gets back to it', async ({ page, baseURL }) => {
+  const { labels, dialog } = labOf(page)
+  const french = labOf(page, 'fr').labels
+  await page.goto('./#/circuit-breaker?story=when-a-service-fails&step=open')
+  await page.getByRole('button', { name: labels.share.story.title }).click()
+  await dialog.getByRole('checkbox', { name: labels.share.fromStep(3) }).check()
+  await dialog.getByText('Français').click()
+  const embedded = await showInPage(page, await readEmbedCode(page), baseURL)
+  const caption = embedded.getByText(/le disjoncteur s’ouvre/)
+  await expect(caption).toBeVisible()
+  await embedded.getByRole('button', { name: french.walkthrough.next }).press('Escape')
+  const entries = await page.evaluate(() => history.length)
+
+  await embedded.getByRole('button', { name: french.walkthrough.whatIf }).click()
+  await embedded.getByRole('button', { name: french.walkthrough.resume }).click()
+  await expect(embedded.getByText(french.walkthrough.step(3, 6))).toBeAttached()
+  await expect(caption).toBeVisible()
+  expect(await page.evaluate(() => history.length)).toBe(entries)
+  await page.goto('./')
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en')
+})
+
+test('a figure is embedded alone, and a missing one says so', async ({ page, baseURL }) => {
+  const { labels } = labOf(page)
+  await page.goto('./#/lesson/retry')
+  const figure = { name: /^With jitter/ }
+  await page.getByRole('figure', figure).getByRole('button', { name: labels.share.figure.title }).click()
+  const html = await readEmbedCode(page)
+  const embedded = await showInPage(page, html, baseURL)
+  await expect(embedded.getByRole('figure', figure).getByRole('img').first()).toBeVisible()
+  await expect(embedded.getByRole('heading')).toHaveCount(0)
+  await expect(embedded.getByRole('link')).toHaveAttribute('target', '_blank')
+
+  await showInPage(page, html.replace(/figure=\d/, 'figure=9'), baseURL)
+  await expect(embedded.getByRole('alert')).toContainText('no figure')
+})
+
+test('an embed plays only once it is in view @exhaustive', async ({ page, baseURL }) => {
+  const frame = `<iframe src="${baseURL}?embed#/leader-election?seed=7" width="700" height="500"></iframe>`
+  const embedded = await showInPage(page, `<div style="height: calc(100vh - 60px)"></div>${frame}`, baseURL)
+  const clock = embedded.getByRole('timer')
+  await expect(embedded.getByRole('button', { name: /^n5, / })).toBeAttached()
+  await expect(embedded.getByText(labOf(page).labels.playback.simulating)).toHaveCount(0)
+  await expect(clock).toHaveText(/^0\.000/)
+  await page.locator('iframe').scrollIntoViewIfNeeded()
+  await expect(clock).not.toHaveText(/^0\.000/)
+})
+
+test('the embed code shows the run in another page, takes a fault, links to the full page, and fits even in 480 × 320', async ({
   page,
   visitor,
   baseURL,
@@ -13,21 +78,27 @@ test('the embed code shows the run in another page, links to the full page, and 
   await lab.pause()
   await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
   await expect(dialog.getByRole('img', { name: labels.qr.name })).toBeVisible()
-  const code = dialog.getByLabel(labels.share.embed, { exact: true })
-  await expect(code).toHaveText(/^<iframe .*<\/iframe>/)
-  const html = (await code.textContent()) ?? ''
+  const html = await readEmbedCode(page)
 
   await visitor.route('**/slide.html', (route) => route.fulfill({ contentType: 'text/html', body: html }))
   await visitor.goto(new URL('slide.html', baseURL).href)
   const frame = visitor.locator('iframe')
   const embedded = frame.contentFrame()
   const fullPageLink = embedded.getByRole('link', { name: labels.share.fullPage })
-  await expect(fullPageLink).toHaveAttribute('href', /^\/#\/leader-election\?.*seed=7/)
+  await expect(fullPageLink).toHaveAttribute('href', /^\/\?lang=en#\/leader-election\?.*seed=7/)
   await expect(fullPageLink).toHaveAttribute('target', '_blank')
+
+  await embedded.getByRole('button', { name: /^n2, / }).press('Enter')
+  await embedded.getByRole('menuitem', { name: /^Crash/ }).click()
+  await expect(embedded.getByRole('region', { name: 'What happened' })).toContainText(
+    /No outage|Not affected|Interrupted|Slower|Some failures/,
+  )
+  await embedded.getByRole('button', { name: labels.playback.undo }).click()
+  await expect(embedded.getByRole('region', { name: 'What happened' })).toHaveCount(0)
 
   await frame.evaluate((element) => Object.assign(element, { width: '480', height: '320' }))
   const playback = embedded.getByRole('region', { name: labels.playback.label })
-  await expect(playback.getByRole('button', { name: labels.playback.play })).toBeVisible()
+  await expect(playback).toBeVisible()
   await expect(embedded.getByRole('button', { name: /^n5, / })).toBeVisible()
   const clipped = await playback.evaluate((section) =>
     [...section.querySelectorAll('a, button, input, output, time')]
@@ -43,12 +114,10 @@ test('if a site blocks the frame’s scripts, the link under it opens the run @e
   pageErrors,
 }) => {
   const lab = labOf(page)
-  const { labels, dialog } = lab
+  const { labels } = lab
   await lab.open('#/saga?seed=7&at=1s')
   await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
-  const code = dialog.getByLabel(labels.share.embed, { exact: true })
-  await expect(code).toHaveAttribute('aria-busy', 'false')
-  const html = ((await code.textContent()) ?? '').replace('<iframe', '<iframe sandbox=""')
+  const html = (await readEmbedCode(page)).replace('<iframe', '<iframe sandbox=""')
 
   await page.route('**/course.html', (route) => route.fulfill({ contentType: 'text/html; charset=utf-8', body: html }))
   await page.goto(new URL('course.html', baseURL).href)

@@ -242,6 +242,7 @@ export function labOf(page: Page, language: Language = 'en') {
     async readShareDialog(): Promise<{ readonly link: string; readonly hash: string }> {
       await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
       const link = await readOutput(dialog, labels.share.link)
+      await dialog.getByText(labels.share.details).click()
       const hash = await readOutput(dialog, labels.share.hash)
       await dialog.getByRole('button', { name: labels.close, exact: true }).click()
       await expect(dialog).toHaveCount(0)

@@ -47,7 +47,7 @@ test('a challenge opens from a link, is judged from the run, and is submitted as
   const copy = (name: string) => copyWith(task.getByRole('button', { name }))
   expect(await copy(challengeLabels.copyTaskLink)).toMatch(/\/#\/leader-election\?challenge=two-leaders$/)
   const link = await copy(challengeLabels.copySolutionLink)
-  expect(link).toBe((await lab.readShareDialog()).link)
+  expect(link.replace(/&at=[^&]+/, '')).toBe((await lab.readShareDialog()).link)
 
   await lab.showPanel('challenges')
   await expect(lab.panel.getByRole('button', { name: /^done / })).toHaveText([/two leaders/])

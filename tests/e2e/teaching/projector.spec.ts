@@ -4,11 +4,11 @@ import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
 import { PNG } from 'pngjs'
 import { decodeQR } from 'qr/decode.js'
+import { impactTexts } from '../../../src/app/display/impact/texts.ts'
 import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { BUILT_INS } from '../../../src/app/learn/course/builtIns.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
 import { planTexts } from '../../../src/app/teach/plans/texts.ts'
-import { projectorTexts } from '../../../src/app/teach/projector/texts.ts'
 import { IMPACT_NAMES } from '../../../src/impact/kindNames.ts'
 import type { Walkthrough } from '../../../src/pattern-api/walkthrough.ts'
 import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
@@ -148,7 +148,7 @@ test('the lab can be projected too, and its shortcuts keep working', async ({ pa
 test('the teacher tries a “what if?” with the mouse or the keyboard, and returns to the class’s answer', async ({
   page,
 }) => {
-  const texts = projectorTexts.en
+  const texts = { ...labOf(page).labels.walkthrough, ...impactTexts.en }
   const answers = page.getByRole('radio')
   const whatIf = page.getByRole('region', { name: texts.whatIf })
   const node = page.getByRole('button', { name: /^n2, / })

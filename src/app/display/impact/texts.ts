@@ -7,6 +7,10 @@ import type { Wait } from './report.ts'
 
 const en = {
   title: 'What happened',
+  invitation: 'Choose a node or a link to break it.',
+  faultsInAll: (count: number) => `(${count} faults in all)`,
+  /** Says which of two runs the impact is about. */
+  about: (run: string) => `Impact on “${run}”`,
   announce: (kind: string) => `What happened: ${kind}`,
   waits: {
     noFault: { name: 'No fault yet', says: 'The first fault comes later in the run.' },
@@ -38,6 +42,9 @@ const en = {
 
 const fr: typeof en = {
   title: 'Ce qui s’est passé',
+  invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
+  faultsInAll: (count) => `(${count} pannes en tout)`,
+  about: (run) => `Impact sur «\u00a0${run}\u00a0»`,
   announce: (kind) => `Ce qui s’est passé\u202f: ${kind}`,
   waits: {
     noFault: { name: 'Pas encore de panne', says: 'La première panne survient plus tard dans l’exécution.' },

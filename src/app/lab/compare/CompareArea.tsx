@@ -35,7 +35,7 @@ interface Props {
   readonly pattern: Pattern
   readonly run: Run
   readonly comparison: Comparison
-  /** Hides all controls that would change the run. */
+  /** Hides the controls that would change the comparison. Its drawings still take faults. */
   readonly readOnly?: boolean
 }
 
@@ -89,7 +89,6 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
                 view={view}
                 pattern={pattern}
                 run={run}
-                readOnly={readOnly}
                 side={openSide}
                 name={m.compare.stage(names.open)}
               />
@@ -104,7 +103,6 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
               <RunView
                 view={view}
                 pattern={patternFor(twinRun, pattern)}
-                readOnly={readOnly}
                 run={twinRun}
                 side={twin}
                 name={m.compare.stage(names.twin)}

@@ -37,9 +37,9 @@ function useAnsweredRun(): Run | null {
   const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
     run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
   )
-  // The projector shows neither those nor the summary of a comparison.
-  const isProjected = useUiStore((ui) => ui.projectorMode)
-  return hasFailed || isUntriedChallenge || (!isProjected && (isComparing || hasOwnVerdict)) ? null : run
+  // Only the lab has the panels that show those, and the differences of a comparison.
+  const isLab = useUiStore(hasPanels)
+  return hasFailed || isUntriedChallenge || (isLab && (isComparing || hasOwnVerdict)) ? null : run
 }
 
 interface WatchProps {

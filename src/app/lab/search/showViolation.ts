@@ -1,5 +1,6 @@
 // Opens a run that a search has found, and leads the user to its violation.
 import { usePlayback } from '../../../session/playback/playback.ts'
+import type { OpenOptions } from '../../../session/state.ts'
 import { recording, useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { playToResult } from '../../display/playback/playToResult.ts'
@@ -9,7 +10,7 @@ import { closeDialog, useUiStore } from '../../ui/state/uiStore.ts'
 /** Plays the run up to the violation of `claim` at `at` (µs) or, with `skip`, opens it there. */
 export async function showViolation(run: Run, claim: string, at: number, skip: boolean): Promise<void> {
   closeDialog()
-  const problems = await useSession.getState().open(run, { speed: 'auto', playing: false, atUs: skip ? at : 0 })
+  const problems = await openFound(run, { atUs: skip ? at : 0 })
   if (problems.length > 0) return
   revealStage()
   if (!skip) playToResult({ from: 0, at })
@@ -20,7 +21,13 @@ export async function showViolation(run: Run, claim: string, at: number, skip: b
 export async function explainViolation(run: Run, claim: string, at: number): Promise<void> {
   closeDialog()
   revealStage()
-  await useSession.getState().open(run, { speed: 'auto', playing: false, atUs: at, why: { claim, shouldSeek: false } })
+  await openFound(run, { atUs: at, why: { claim, shouldSeek: false } })
+}
+
+/** A search that starts in a “what if?” keeps the way back to its story. */
+function openFound(run: Run, options: OpenOptions) {
+  const { open, opening } = useSession.getState()
+  return open(run, { speed: 'auto', playing: false, whatIf: opening.whatIf, ...options })
 }
 
 /** Highlights the evidence once the playhead and the simulation have both reached it, unless the run changes first. */

@@ -1,18 +1,31 @@
-// Builds the HTML that embeds a run in another page: a frame, and a link under it. The link is for sites that block the
-// frame's scripts, as Moodle 4.5 does by adding `sandbox=""`.
+// Builds the HTML that embeds something in another page: a frame, and a link under it. The link is for sites that block
+// the frame's scripts, as Moodle 4.5 does by adding `sandbox=""`.
+import type { Language, LocalizedText } from '../../../text/localizedText.ts'
 import { element } from '../../../text/xmlMarkup.ts'
+import { shareTexts } from './texts.ts'
 
-/** In px. It fits a pattern's picture beside the network, or the two runs of a comparison side by side. */
-const EMBED_SIZE = { width: 960, height: 540 }
+export interface Embed {
+  /** The fragment of its link. */
+  readonly hash: string
+  readonly title: LocalizedText
+  /** For a lesson: which figure of the linked section to show, counting from 1. */
+  readonly figure?: number
+  /** In px. The frame shrinks to a narrower page, and keeps its height. */
+  readonly size?: { readonly width: number; readonly height: number }
+}
 
-export function embedCode(link: string, frameTitle: string, linkText: string): string {
-  const url = new URL(link)
-  url.search = '?embed'
+/** Its height leaves room for a drawing and an impact, even on a phone. */
+const DEFAULT_SIZE = { width: 960, height: 600 }
+
+/** `page` is the app's address, without a query or a fragment. */
+export function embedCode(page: string, { hash, title, figure, size = DEFAULT_SIZE }: Embed, lang: Language): string {
   const frame = element('iframe', {
-    src: url.href,
-    title: frameTitle,
-    ...EMBED_SIZE,
+    src: `${page}?embed${figure === undefined ? '' : `&figure=${figure}`}&lang=${lang}${hash}`,
+    title: `${title[lang]} · Faultline`,
+    ...size,
+    loading: 'lazy',
     style: 'border: 0; max-width: 100%',
   })
-  return `${frame}\n<p>${element('a', { href: link, target: '_blank', rel: 'noopener' }, linkText)}</p>`
+  const link = { href: `${page}?lang=${lang}${hash}`, target: '_blank', rel: 'noopener' }
+  return `${frame}\n<p>${element('a', link, shareTexts[lang].share.linkUnderFrame(title[lang]))}</p>`
 }

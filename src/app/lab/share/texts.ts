@@ -3,9 +3,23 @@ import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const en = {
   share: {
-    title: 'Share this run',
+    run: {
+      title: 'Share this run',
+      linkHelp: 'Anyone who opens this link sees exactly the same run, with the same seed, faults and trace.',
+      embedHelp: 'Readers can play the run, inject a fault and see its impact.',
+    },
+    story: {
+      title: 'Share this story',
+      linkHelp: 'This link opens the story, without your answers.',
+      embedHelp: 'Readers go through the story and answer its questions.',
+    },
+    figure: {
+      title: 'Share this figure',
+      linkHelp: 'This link opens the lesson at the figure’s section.',
+      embedHelp: 'Readers see the figure alone, with its controls.',
+    },
     link: 'Link',
-    linkHelp: 'Anyone who opens this link sees exactly the same run, with the same seed, faults and trace.',
+    fromStep: (step: number) => `Open at step ${step}`,
     designLinkHelp:
       'The link contains the whole design and this run’s faults. Anyone who opens it gets their own copy, which your later edits do not change.',
     copyLink: 'Copy the link',
@@ -21,12 +35,14 @@ const en = {
       'Run it only in a folder where Faultline is installed. Elsewhere, npx would look for another package with that name.',
     copyCommand: 'Copy the command',
     copyHash: 'Copy the hash',
-    file: 'File',
     save: 'Save as a file',
     embed: 'Embed in a page or slide',
-    embedHelp:
-      'Paste this HTML into your editor’s source view (in Moodle, Tools > Source code). It embeds the run with its playback controls. Keep the link under the frame, because some sites, including Moodle 4.5, stop the frame from running.',
-    linkUnderFrame: (pattern: string) => `Open the simulation “${pattern}” in a new tab`,
+    whereToPaste: 'Paste the HTML into your editor’s source view (in Moodle, Tools > Source code).',
+    embedLanguage: 'Language of the embed',
+    details: 'Technical details',
+    html: 'HTML',
+    htmlHelp: 'Keep the link under the frame, because some sites, including Moodle 4.5, stop the frame from running.',
+    linkUnderFrame: (title: string) => `Open “${title}” in a new tab`,
     fullPage: 'Open in Faultline',
     copyEmbed: 'Copy the HTML',
   },
@@ -54,9 +70,23 @@ const en = {
 
 const fr: typeof en = {
   share: {
-    title: 'Partager cette exécution',
+    run: {
+      title: 'Partager cette exécution',
+      linkHelp: 'Ce lien ouvre exactement la même exécution, avec la même graine, les mêmes pannes et la même trace.',
+      embedHelp: 'Vos lecteurs pourront lancer l’exécution, provoquer une panne et en voir l’impact.',
+    },
+    story: {
+      title: 'Partager cette histoire',
+      linkHelp: 'Ce lien ouvre l’histoire, sans vos réponses.',
+      embedHelp: 'Vos lecteurs pourront suivre l’histoire et répondre à ses questions.',
+    },
+    figure: {
+      title: 'Partager cette figure',
+      linkHelp: 'Ce lien ouvre la leçon à la section où se trouve la figure.',
+      embedHelp: 'Vos lecteurs verront la figure seule, avec ses commandes.',
+    },
     link: 'Lien',
-    linkHelp: 'Ce lien ouvre exactement la même exécution, avec la même graine, les mêmes pannes et la même trace.',
+    fromStep: (step) => `Ouvrir à l’étape ${step}`,
     designLinkHelp:
       'Le lien contient toute l’architecture et les pannes de cette exécution. Chaque destinataire obtient sa propre copie, que vos prochaines modifications ne changeront pas.',
     copyLink: 'Copier le lien',
@@ -72,12 +102,14 @@ const fr: typeof en = {
       'Ne la lancez que dans un dossier où Faultline est installé. Ailleurs, npx chercherait un autre paquet du même nom.',
     copyCommand: 'Copier la commande',
     copyHash: 'Copier l’empreinte',
-    file: 'Fichier',
     save: 'Enregistrer dans un fichier',
     embed: 'Intégrer dans une page ou une diapositive',
-    embedHelp:
-      'Collez ce code HTML dans la vue source de votre éditeur (dans Moodle, Outils > Code source). Il intègre l’exécution et ses commandes de lecture. Gardez le lien sous le cadre, car certains sites, dont Moodle 4.5, empêchent le cadre de fonctionner.',
-    linkUnderFrame: (pattern) => `Ouvrir la simulation « ${pattern} » dans un nouvel onglet`,
+    whereToPaste: 'Collez le code HTML dans la vue source de votre éditeur (dans Moodle, Outils > Code source).',
+    embedLanguage: 'Langue du contenu intégré',
+    details: 'Détails techniques',
+    html: 'Code HTML',
+    htmlHelp: 'Gardez le lien sous le cadre, car certains sites, dont Moodle 4.5, empêchent le cadre de fonctionner.',
+    linkUnderFrame: (title) => `Ouvrir « ${title} » dans un nouvel onglet`,
     fullPage: 'Ouvrir dans Faultline',
     copyEmbed: 'Copier le HTML',
   },

@@ -1,7 +1,9 @@
-// The centre of the lab: the caption with the claims' chip, the selected view, and the tool band.
+// The centre of the lab: the caption with the claims' chip, the selected view, and the tool band. An embed has only
+// the caption and the default view.
 import { useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { DESIGN_ID } from '../../../runs/designOfRun.ts'
+import { isEmbedded } from '../../../session/navigation/router.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -21,8 +23,6 @@ import { ToolBand } from './ToolBand.tsx'
 interface Props {
   readonly pattern: Pattern
   readonly run: Run
-  /** Shows the default view, without the tool band. */
-  readonly readOnly?: boolean
 }
 
 const SpaceTimeArea = lazyPanel(async () => (await import('./SpaceTimeArea.tsx')).SpaceTimeArea)
@@ -35,7 +35,7 @@ const PairArea = lazyPanel(
 const SIDE_BY_SIDE_MIN_WIDTH_PX = 660
 const STACKED_MIN_HEIGHT_PX = 540
 
-export function MainView({ pattern, run, readOnly = false }: Props) {
+export function MainView({ pattern, run }: Props) {
   const resimulating = useSession((session) => session.resimulating)
   const playing = usePlayback((playback) => playback.playing)
   const selectedView = useUiStore((ui) => ui.stageView)
@@ -46,13 +46,13 @@ export function MainView({ pattern, run, readOnly = false }: Props) {
   const pair = useSession(({ comparison }) => comparison?.pair)
   const isDrawing = useUiStore(({ tool }) => tool.kind === 'partition')
   const views = pair ? COMPARISON_VIEWS : VIEWS
-  const requestedView: StageView = readOnly || !views.includes(selectedView) ? 'overview' : selectedView
+  const requestedView: StageView = isEmbedded || !views.includes(selectedView) ? 'overview' : selectedView
   const view = requestedView === 'both' && !fitsBoth ? 'spaceTime' : requestedView
   return (
     <div className={css.mainView} data-view={view} data-drawing={isDrawing}>
       <div className={css.captionBand}>
         <StageCaption pattern={pattern} />
-        {!readOnly && (
+        {!isEmbedded && (
           <div className={css.claims} data-objectives={pattern.card.id === DESIGN_ID}>
             <ClaimsChip pattern={pattern} />
           </div>
@@ -66,15 +66,15 @@ export function MainView({ pattern, run, readOnly = false }: Props) {
         data-side-by-side={isSideBySide}
         data-resimulating={resimulating}
       >
-        {pair && <PairArea situation={pair} view={view} pattern={pattern} run={run} readOnly={readOnly} />}
+        {pair && <PairArea situation={pair} view={view} pattern={pattern} run={run} />}
         {!pair && view === 'overview' && (
           <div className={css.view}>
-            <OverviewArea pattern={pattern} run={run} readOnly={readOnly} />
+            <OverviewArea pattern={pattern} run={run} />
           </div>
         )}
         {!pair && (view === 'topology' || view === 'both') && (
           <div className={css.view}>
-            <StageArea pattern={pattern} run={run} readOnly={readOnly} />
+            <StageArea pattern={pattern} run={run} />
           </div>
         )}
         {(view === 'spaceTime' || view === 'both') && (
@@ -83,7 +83,7 @@ export function MainView({ pattern, run, readOnly = false }: Props) {
           </div>
         )}
       </div>
-      {!readOnly && <ToolBand view={view} views={views.filter((candidate) => candidate !== 'both' || fitsBoth)} />}
+      {!isEmbedded && <ToolBand view={view} views={views.filter((candidate) => candidate !== 'both' || fitsBoth)} />}
     </div>
   )
 }

@@ -1,5 +1,6 @@
 // A pair on the lab's stage. Both runs take faults, and the rest of the lab stays as it is for a single run.
 import type { Situation } from '../../../pattern-api/definePattern.ts'
+import { isEmbedded } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { twin } from '../../../session/twin.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
@@ -31,7 +32,7 @@ export function PairArea({ situation, view, ...props }: Props) {
           </>
         )}
       </Pair>
-      {!props.readOnly && (
+      {!isEmbedded && (
         <IconButton icon="close" size={16} className={css.closePair} title={m.compare.stop} onClick={endComparison} />
       )}
     </>

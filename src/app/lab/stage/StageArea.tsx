@@ -15,8 +15,6 @@ import { useStageControls } from './useStageControls.ts'
 export interface StageAreaProps {
   readonly pattern: Pattern
   readonly run: Run
-  /** Turns off the tools and the context menu. */
-  readonly readOnly?: boolean
   /** The run to show. Defaults to the open run. */
   readonly side?: Side
   /** The name that distinguishes this stage from the other stage in a comparison. */
@@ -26,9 +24,9 @@ export interface StageAreaProps {
 }
 
 export function StageArea(props: StageAreaProps) {
-  const { pattern, run, readOnly = false, side = openSide, name, announces = true } = props
+  const { pattern, run, side = openSide, name, announces = true } = props
   const settings = side.useStore((session) => session.settings)
-  const controls = useStageControls(side, readOnly)
+  const controls = useStageControls(side)
   const { menu, openMenu } = useContextMenu(controls, { pattern, run, side })
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)')
   const drawings = useDrawings(run.pattern)

@@ -29,7 +29,7 @@ const TrafficSlider = lazyComponent(async () => (await import('./TrafficSlider.t
 })
 
 export function ToolBand({ view, views }: Props) {
-  const controls = useStageControls(openSide, false)
+  const controls = useStageControls(openSide)
   const designRun = useSession(({ run }) => (run?.design ? run : null))
   const missCount = useUiStore((ui) => ui.missedClicks)
   const [hoveredTool, setHoveredTool] = useState<ToolKind | null>(null)

@@ -3,7 +3,6 @@
 import { useCallback, useMemo, useState } from 'react'
 import { openSide, type Side } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
-import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import type { ToolInputProps } from '../../../view/input/useToolInput.tsx'
 import type { Selection } from '../../../view/selection.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
@@ -19,8 +18,8 @@ function countMissedClicks(hitTarget: boolean): void {
   useUiStore.setState(({ missedClicks }) => ({ missedClicks: hitTarget ? 0 : missedClicks + 1 }))
 }
 
-/** Returns the controls for one run, or null until its topology is known. With `readOnly`, there are no tools. */
-export function useStageControls(side: Side, readOnly: boolean): ToolInputProps | null {
+/** Returns the controls for one run, or null until its topology is known. */
+export function useStageControls(side: Side): ToolInputProps | null {
   const { language } = useMessages()
   const topology = side.useStore((session) => session.topology)
   const { selection, selectTarget } = useSelection(side)
@@ -37,8 +36,10 @@ export function useStageControls(side: Side, readOnly: boolean): ToolInputProps 
     highlightedNodes,
     frames: side.frames,
     lang: language,
-    tool: readOnly ? SELECT_TOOL : tool,
-    ...(!readOnly && { onTool: selectTool, onToolUsed: countMissedClicks, selectsWithMenu }),
+    tool,
+    onTool: selectTool,
+    onToolUsed: countMissedClicks,
+    selectsWithMenu,
     onSelect: selectTarget,
     onMarkedNodes: (markedNodes) => useUiStore.setState({ markedNodes }),
     onIntervene: (interventions) => performAction({ type: 'intervene', interventions }),

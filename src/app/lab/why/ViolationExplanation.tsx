@@ -19,6 +19,7 @@ import { useUiStore } from '../../ui/state/uiStore.ts'
 import { Evidence } from '../claims/Evidence.tsx'
 import { ClipButton } from '../exports/clip/ClipButton.tsx'
 import type { ScriptWriter } from '../exports/clip/script.ts'
+import { PageLink } from '../share/PageLink.tsx'
 import { Remedies } from './Remedies.tsx'
 import { Steps } from './Steps.tsx'
 import { whyTexts } from './texts.ts'
@@ -89,9 +90,9 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
       </section>
       {run.design && !isUnsolved && <p className={css.note}>{texts.designRemedies}</p>}
       {lessonId && (
-        <a className={controls.link} href={lessonLink(lessonId, claim.counterexample)}>
+        <PageLink className={controls.link} hash={lessonLink(lessonId, claim.counterexample)}>
           {texts.lesson}
-        </a>
+        </PageLink>
       )}
     </>
   )

@@ -1,4 +1,4 @@
-// What lies under a figure's picture: its controls, then Pause, Replay, the link to the lab and the export.
+// What lies under a figure's picture: its controls, then Pause, Replay, the link to the lab, Share and the export.
 import { useEffect, useState } from 'react'
 import type { Clip } from '../../../runs/figures/clip.ts'
 import { type Choices, type Figure, valueOfControl } from '../../../runs/figures/figure.ts'
@@ -7,6 +7,9 @@ import { writeLink } from '../../../runs/links/link.ts'
 import type { ParameterValue } from '../../../sim/run.ts'
 import { ClipButton } from '../../lab/exports/clip/ClipButton.tsx'
 import type { ScriptWriter } from '../../lab/exports/clip/script.ts'
+import type { Embed } from '../../lab/share/embedCode.ts'
+import { PageLink } from '../../lab/share/PageLink.tsx'
+import { ShareButton } from '../../lab/share/ShareButton.tsx'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { FaultButton } from './FaultButton.tsx'
@@ -20,10 +23,12 @@ interface Props {
   readonly choices: Choices
   readonly clip: Clip
   readonly playback: ClipPlayback
+  /** Without it, the figure can be neither shared nor exported. */
+  readonly embed: Embed | undefined
   onChange(choices: Choices): void
 }
 
-export function FigureBar({ figure, choices, clip, playback: { player, reducesMotion }, onChange }: Props) {
+export function FigureBar({ figure, choices, clip, playback: { player, reducesMotion }, embed, onChange }: Props) {
   const texts = useTexts(figureTexts)
   const { loaded, isPaused } = player.useStore()
   const labLink = useLabLink(clip)
@@ -94,10 +99,15 @@ export function FigureBar({ figure, choices, clip, playback: { player, reducesMo
         <button type="button" className={css.action} onClick={replay}>
           {texts.replay}
         </button>
-        <a className={css.action} href={labLink}>
+        <PageLink className={css.action} hash={labLink}>
           {texts.openInLab}
-        </a>
-        <ClipButton title={texts.exportClip} writeScript={writeScript} />
+        </PageLink>
+        {embed && (
+          <span className={css.exports}>
+            <ShareButton kind="figure" embed={embed} />
+            <ClipButton title={texts.exportClip} writeScript={writeScript} />
+          </span>
+        )}
       </div>
     </>
   )

@@ -2,10 +2,11 @@
 import { type CSSProperties, useMemo, useRef, useState } from 'react'
 import type { Picture } from '../../../drawing/picture.ts'
 import { clipOf, UNTOUCHED } from '../../../runs/figures/figure.ts'
-import { parseFigureSpec } from '../../../runs/figures/figureSpec.ts'
+import { FIGURE_WIDTHS, type FigureSpec, parseFigureSpec } from '../../../runs/figures/figureSpec.ts'
 import type { Side } from '../../../session/side.ts'
 import area from '../../display/picture/PictureArea.module.css'
 import { SidePicture } from '../../display/picture/SidePicture.tsx'
+import type { Embed } from '../../lab/share/embedCode.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
@@ -24,6 +25,8 @@ interface Props {
   readonly spec: string
   /** The text alternative. */
   readonly description: string
+  /** Where it is in its lesson, for sharing it. Left out in a figure's own embed, which it then fills. */
+  readonly place?: Pick<Embed, 'hash' | 'figure'>
 }
 
 export function LessonFigure(props: Props) {
@@ -31,7 +34,7 @@ export function LessonFigure(props: Props) {
   return <LiveFigure key={`${props.patternId} ${props.spec}`} {...props} />
 }
 
-function LiveFigure({ patternId, spec: specText, description }: Props) {
+function LiveFigure({ patternId, spec: specText, description, place }: Props) {
   const m = useMessages()
   const texts = useTexts(figureTexts)
   const spec = useMemo(() => parseFigureSpec(specText), [specText])
@@ -62,7 +65,7 @@ function LiveFigure({ patternId, spec: specText, description }: Props) {
     '--controls': spec.controls.length,
   } as CSSProperties
   return (
-    <figure className={`prose-figure ${css.figure}`} style={size} aria-label={description}>
+    <figure className={`prose-figure ${css.figure}`} style={size} aria-label={description} data-fills={!place}>
       <div ref={stage} className={css.stage} aria-busy={isBusy}>
         {hasFailed ? (
           <p className={css.failed} role="alert">
@@ -81,7 +84,14 @@ function LiveFigure({ patternId, spec: specText, description }: Props) {
       </div>
       <div className={css.bar}>
         {figure && clip && (
-          <FigureBar figure={figure} choices={choices} clip={clip} playback={playback} onChange={setChoices} />
+          <FigureBar
+            figure={figure}
+            choices={choices}
+            clip={clip}
+            playback={playback}
+            embed={place && { ...place, title: figure.pattern.card.title, size: frameSizeOf(spec) }}
+            onChange={setChoices}
+          />
         )}
       </div>
       <Scrubber player={playback.player} />
@@ -90,6 +100,16 @@ function LiveFigure({ patternId, spec: specText, description }: Props) {
       </p>
     </figure>
   )
+}
+
+/** In px, as in the stylesheet. */
+const ROW_HEIGHT = 44
+const SCRUBBER_HEIGHT = 24
+
+/** A frame has one height, so it needs that of the taller layout. On a phone, each control has a row of its own. */
+function frameSizeOf({ height, controls }: FigureSpec) {
+  const tallest = Math.max(height.wide, height.narrow + controls.length * ROW_HEIGHT)
+  return { width: FIGURE_WIDTHS.wide, height: tallest + ROW_HEIGHT + SCRUBBER_HEIGHT }
 }
 
 interface ClipPictureProps {

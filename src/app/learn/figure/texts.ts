@@ -9,6 +9,7 @@ const en = {
   time: 'Time',
   variant: 'Variant',
   failed: 'This figure could not be loaded. The computer may be busy or offline.',
+  missing: 'The lesson has no figure at this address.',
   outcome: (description: string) => `Result: ${description}`,
 }
 
@@ -22,6 +23,7 @@ const fr: typeof en = {
   time: 'Temps',
   variant: 'Variante',
   failed: 'Cette figure n’a pas pu être chargée. L’ordinateur est peut-être surchargé ou hors ligne.',
+  missing: 'La leçon n’a pas de figure à cette adresse.',
   outcome: (description) => `Résultat\u202f: ${description}`,
 }
 

@@ -1,8 +1,8 @@
 // A term's definition, in a non-modal dialog beside the term. It is made of spans, because it sits inside a paragraph.
 import { type RefObject, useId, useLayoutEffect, useRef } from 'react'
 import type { Term } from '../../../pattern-api/term.ts'
-import { isEmbedded } from '../../../session/navigation/router.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { PageLink } from '../../lab/share/PageLink.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { OtherName } from './OtherName.tsx'
 import { placePopover } from './placePopover.ts'
@@ -27,8 +27,6 @@ export function TermPopover({ term, anchor, onClose }: Props) {
   const popover = useRef<HTMLElement>(null)
   useShowBeside(popover, anchor)
   useDismiss(popover, anchor, onClose)
-  // An embedded page has no glossary, so its links open the full app in a new tab.
-  const [page, target] = isEmbedded ? [location.pathname, '_blank'] : ['', undefined]
   return (
     <span
       ref={popover}
@@ -47,13 +45,13 @@ export function TermPopover({ term, anchor, onClose }: Props) {
         {term.definition[language]}
       </span>
       <span className={css.links}>
-        <a href={page + exampleLink(term)} target={target} onClick={onClose}>
+        <PageLink hash={exampleLink(term)} onClick={onClose}>
           <Icon name="play" size={12} />
           {texts.seeExample}
-        </a>
-        <a href={page + termLink(term)} target={target} onClick={onClose}>
+        </PageLink>
+        <PageLink hash={termLink(term)} onClick={onClose}>
           {texts.openGlossary}
-        </a>
+        </PageLink>
       </span>
     </span>
   )

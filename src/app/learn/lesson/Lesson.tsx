@@ -3,7 +3,7 @@ import { useLessonProgress } from '../progress/useLessonProgress.ts'
 import './prose.css'
 import './essay.css'
 import { memo } from 'react'
-import { patternOfLesson } from '../../../runs/links/lessonLink.ts'
+import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import type { LessonVisit } from '../../../session/state.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -97,6 +97,13 @@ const LessonText = memo(function LessonText(props: { readonly lessonId: string; 
         {title}
       </SectionHeading>
     ),
-    renderFigure: (spec, description) => <LessonFigure patternId={patternId} spec={spec} description={description} />,
+    renderFigure: ({ spec, description, section, number }) => (
+      <LessonFigure
+        patternId={patternId}
+        spec={spec}
+        description={description}
+        place={{ hash: lessonLink(lessonId, section ?? undefined), figure: number }}
+      />
+    ),
   })
 })

@@ -4,6 +4,7 @@ import { createElement, Fragment, type ReactNode } from 'react'
 import { resolveLessonTarget } from '../../../runs/links/lessonLink.ts'
 import { TermButton } from '../glossary/TermButton.tsx'
 import type { TermFinder } from '../glossary/useTermFinder.ts'
+import { type FoundFigure, listFigures, specOf } from './lessonFigures.ts'
 import { Questions } from './Questions.tsx'
 
 const ALLOWED_TAGS: ReadonlySet<string> = new Set([
@@ -13,8 +14,6 @@ const ALLOWED_TAGS: ReadonlySet<string> = new Set([
 
 /** React rejects whitespace text nodes inside these elements. */
 const TABLE_CONTAINERS: ReadonlySet<string> = new Set(['table', 'thead', 'tbody', 'tr'])
-
-const FIGURE_PREFIX = 'figure:'
 
 export interface Section {
   readonly id: string
@@ -32,7 +31,7 @@ interface LessonParts {
   readonly lessonId: string
   readonly findTerm: TermFinder
   renderHeading(level: 'h2' | 'h3', id: string, title: ReactNode): ReactNode
-  renderFigure(spec: string, description: string): ReactNode
+  renderFigure(figure: FoundFigure): ReactNode
 }
 
 /** Drops the lesson's `h1`, because the page already shows the title. */
@@ -57,11 +56,6 @@ export function findSectionAbout({ body }: ParsedLesson, situation: string): str
   return block?.id
 }
 
-function specOf(image: Element | null): string | undefined {
-  const source = image?.getAttribute('src')
-  return source?.startsWith(FIGURE_PREFIX) ? source.slice(FIGURE_PREFIX.length) : undefined
-}
-
 /** Tags that are not allowed are replaced by their content. */
 export function renderLesson({ body }: ParsedLesson, parts?: LessonParts): ReactNode {
   return renderChildren(body, parts)
@@ -78,8 +72,8 @@ function renderChildren(node: Node, parts?: LessonParts): ReactNode[] {
 function renderElement(element: Element, parts?: LessonParts): ReactNode {
   const tag = element.localName
   const image = tag === 'p' ? element.querySelector('img:only-child') : null
-  const spec = specOf(image)
-  if (parts && spec !== undefined) return parts.renderFigure(spec, image?.getAttribute('alt') ?? '')
+  const figure = image && listFigures(image.ownerDocument.body).find((found) => found.image === image)
+  if (parts && figure) return parts.renderFigure(figure)
   const children = renderChildren(element, parts)
   if (parts && element.id && (tag === 'h2' || tag === 'h3')) return parts.renderHeading(tag, element.id, children)
   if (tag === 'a') {

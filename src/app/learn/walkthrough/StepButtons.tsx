@@ -31,7 +31,7 @@ export function StepButtons({ walkthrough, stepRef }: Props) {
     playing: m.walkthrough.skip,
     explaining: roleInReview(stepRef) === 'answers' ? reviewLabel : m.walkthrough.next,
     asking: m.walkthrough.showAnswer,
-    ended: offersFix ? fixIt : m.walkthrough.tryInLab,
+    ended: offersFix ? fixIt : isEmbedded ? m.walkthrough.whatIf : m.walkthrough.tryInLab,
   }[phase]
   // At any other ending, the main action is the link to what comes next.
   const isMainAction = offersFix || phase === 'explaining' || phase === 'asking'

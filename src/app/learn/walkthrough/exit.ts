@@ -8,11 +8,13 @@ import { useSession } from '../../../session/store.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { findPlanPosition, planLink } from '../course/navigation.ts'
 import { walkthroughOf } from './walkthroughStore.ts'
+import { startWhatIf } from './whatIf.ts'
 
 /** Opens the lab with the same run and playhead, and remembers the step so that the user can return to it. */
 export function switchToLab(): void {
   const { walkthrough, pattern, leaveWalkthrough } = useSession.getState()
   if (!walkthrough || !pattern) return
+  if (isEmbedded) return startWhatIf()
   if (usePlayback.getState().playing) usePlayback.getState().pause()
   useUiStore.setState({
     suspendedWalkthrough: { pattern: pattern.card.id, step: walkthrough },
@@ -33,18 +35,17 @@ export function continueAfterEnding(): void {
 
 /**
  * Returns to where the walkthrough was opened: its course plan, the lesson, the lab, the designer's home or the start
- * page. An embedded page opens the lab instead of the last two.
+ * page. An embedded story has nowhere to return to, and stays open.
  */
 export function closeWalkthrough(): void {
   const { pattern, walkthrough, openPattern } = useSession.getState()
   const { walkthroughOrigin } = useUiStore.getState()
   useUiStore.setState({ suspendedWalkthrough: null })
-  if (!pattern || !walkthrough) return
+  if (!pattern || !walkthrough || isEmbedded) return
   const position = findPlanPosition(pattern.card.id, walkthrough)
   if (position) location.hash = planLink(position.plan)
-  else if (pattern.card.id === DESIGN_ID && isEmbedded) switchToLab()
   else if (pattern.card.id === DESIGN_ID) location.hash = DESIGNER_LINK
   else if (walkthroughOrigin === 'lesson') location.hash = lessonLink(pattern.card.id)
-  else if (walkthroughOrigin === 'laboratory' || isEmbedded) void openPattern(pattern.card.id)
+  else if (walkthroughOrigin === 'laboratory') void openPattern(pattern.card.id)
   else location.hash = START_HASH
 }

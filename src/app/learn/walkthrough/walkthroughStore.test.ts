@@ -4,7 +4,15 @@ import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createFakeWorkers } from '../../../worker/fakeWorkers.ts'
-import { driveWalkthrough, goBack, goForward, replayStep, useWalkthroughStore } from './walkthroughStore.ts'
+import {
+  driveWalkthrough,
+  goBack,
+  goForward,
+  recordAnswer,
+  replayStep,
+  useWalkthroughStore,
+} from './walkthroughStore.ts'
+import { endWhatIf, startWhatIf } from './whatIf.ts'
 
 const frameCallbacks: (() => void)[] = []
 let workers = createFakeWorkers(loadPattern)
@@ -116,4 +124,30 @@ test('going forward while a step is still being simulated jumps to its end', asy
   await settle()
   expect(useWalkthroughStore.getState().narration?.step).toBe(0)
   expect(playing()).toBe(false)
+})
+
+test.each([
+  ['its first step', 0, 0, 'explaining'],
+  ['a question', 3, 0, 'asking'],
+  ['the ending', 5, 1, 'ended'],
+])('a “what if?” from %s returns there, with the answers and without its fault', async (_, step, presses, expected) => {
+  await openAndSettle('circuit-breaker', 'when-a-service-fails', step)
+  while (phase() === 'playing') advanceMs(100)
+  for (let press = 0; press < presses; press++) goForward()
+  recordAnswer(3, 2)
+  const { run } = useSession.getState()
+  const at = playhead()
+  stopDriving()
+  startWhatIf()
+  await vi.waitUntil(() => useSession.getState().walkthrough === null)
+  useSession.getState().addInterventions({ kind: 'crash', node: 'service', at })
+  await settle()
+  expect(playhead()).toBeGreaterThan(at)
+
+  endWhatIf()
+  await vi.waitUntil(() => useSession.getState().walkthrough !== null)
+  stopDriving = driveWalkthrough(false)
+  await settle()
+  expect(useSession.getState()).toMatchObject({ run, walkthrough: { step } })
+  expect([phase(), playhead(), useWalkthroughStore.getState().answers[3]]).toEqual([expected, at, 2])
 })

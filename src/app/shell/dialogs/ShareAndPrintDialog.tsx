@@ -1,7 +1,7 @@
 // The share dialog, with sections for exporting a design and for printing the worksheets of the pattern's stories.
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Run } from '../../../sim/run.ts'
-import { ShareDialog } from '../../lab/share/ShareDialog.tsx'
+import { ShareRunDialog } from '../../lab/share/ShareRunDialog.tsx'
 import { WorksheetSection } from '../../learn/worksheet/WorksheetSection.tsx'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
 
@@ -13,8 +13,9 @@ const ShareDesignSection = lazyComponent(
 
 export function ShareAndPrintDialog({ run, pattern }: { readonly run: Run; readonly pattern: Pattern }) {
   return (
-    <ShareDialog run={run} pattern={pattern} designSection={run.design && <ShareDesignSection document={run.design} />}>
+    <ShareRunDialog run={run} pattern={pattern}>
+      {run.design && <ShareDesignSection document={run.design} />}
       {pattern.walkthroughs && <WorksheetSection pattern={pattern} walkthroughs={pattern.walkthroughs} />}
-    </ShareDialog>
+    </ShareRunDialog>
   )
 }

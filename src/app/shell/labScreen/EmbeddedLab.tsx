@@ -1,21 +1,25 @@
-// The reduced lab for embedding in a slide or document: the stage (two in a comparison), the playback bar with its scrubber, and the
-// dialogs that shortcuts open.
+// The reduced lab for embedding in a slide or document: the stage (two in a comparison), which takes faults through its
+// menus, their impact, the playback bar with its scrubber, and the dialogs that shortcuts open.
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Comparison } from '../../../runs/comparison.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
+import { useHeldOutOfView } from '../../display/playback/useHeldOutOfView.ts'
+import { ImpactWatch } from '../../lab/impact/ImpactWatch.tsx'
 import { PlaybackBar } from '../../lab/playbackBar/PlaybackBar.tsx'
 import { FullPageLink } from '../../lab/share/FullPageLink.tsx'
 import { useLink } from '../../lab/share/useLink.ts'
 import { MainView } from '../../lab/stage/MainView.tsx'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { ProgramPreview } from '../../learn/exercise/lazyComponents.ts'
+import { useMedia } from '../../ui/browser/useMedia.ts'
 import { lazyComponent, lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices, SettingsWarnings } from '../../ui/notices/Notices.tsx'
 import { Dialogs } from '../dialogs/Dialogs.tsx'
 import { LoadingState } from '../loading/LoadingState.tsx'
 import { useShortcuts } from '../shortcuts/useShortcuts.ts'
+import { EmbeddedFaults } from './EmbeddedFaults.tsx'
 import css from './Lab.module.css'
 
 // If the comparison view fails to load, end the comparison so that the stage is not left blank.
@@ -31,7 +35,9 @@ export function EmbeddedLab() {
   const run = useSession((session) => session.run)
   const comparison = useSession((session) => session.comparison)
   const isUnapproved = useSession((session) => session.status === 'unapproved')
+  const isNarrow = useMedia('(max-width: 28rem)')
   useShortcuts()
+  useHeldOutOfView()
   if (!pattern || !run)
     return (
       <div className={css.embedded}>
@@ -46,16 +52,18 @@ export function EmbeddedLab() {
         ) : comparison && !comparison.pair ? (
           <CompareArea pattern={pattern} run={run} comparison={comparison} readOnly />
         ) : (
-          <MainView pattern={pattern} run={run} readOnly />
+          <MainView pattern={pattern} run={run} />
         )}
         <div className={css.notices}>
           <Notices />
         </div>
+        <ImpactWatch pattern={pattern} />
       </main>
       <LazyWhyPanel pattern={pattern} />
       <div className={css.bottom}>
         <SettingsWarnings />
-        <PlaybackBar>
+        {!isUnapproved && <EmbeddedFaults pattern={pattern} />}
+        <PlaybackBar isFolded={isNarrow}>
           <Scrubber pattern={pattern} run={run} readOnly />
           <LinkToRun pattern={pattern} run={run} comparison={comparison} />
         </PlaybackBar>

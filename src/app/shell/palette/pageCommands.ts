@@ -68,7 +68,7 @@ function shareCommands({ run }: NonNullable<CommandContext['open']>): readonly C
     {
       id: 'page.share',
       group: 'action',
-      title: toLocalizedText(({ language }) => shareTexts[language].share.title),
+      title: toLocalizedText(({ language }) => shareTexts[language].share.run.title),
       keywords: 'link copy hash command line send lien copier empreinte ligne de commande envoyer',
       icon: 'share',
       suggested: true,

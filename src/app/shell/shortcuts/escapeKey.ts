@@ -5,8 +5,8 @@ import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
 import { closeWhy } from '../../display/why/whyActions.ts'
+import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { closeProjector } from '../../teach/projector/projectorMode.ts'
-import { endWhatIf, isWhatIf } from '../../teach/projector/whatIf.ts'
 import { select, useUiStore } from '../../ui/state/uiStore.ts'
 
 function findEscapeAction(): (() => void) | null {

@@ -18,6 +18,7 @@ import { showNextView } from '../../display/views/views.ts'
 import { startNewNote } from '../../lab/notes/startNewNote.ts'
 import { stageActionTexts } from '../../lab/stage/menu/texts.ts'
 import { performAction, performTool } from '../../lab/stage/performAction.ts'
+import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
@@ -68,6 +69,7 @@ const SHORTCUTS: Readonly<Record<string, () => void>> = {
   'Ctrl y': redo,
   'Ctrl k': () => openDialog('palette'),
   '/': () => openDialog('palette'),
+  w: endWhatIf,
   f: () => openDialog('faults'),
   b: () => openDialog('branches'),
   n: startNewNote,
@@ -92,6 +94,8 @@ const SHORTCUTS_WITHOUT_RUN: ReadonlySet<string> = new Set(['Ctrl k', '/', '?'])
 /** Building a design shows no stage, so it has none of the single keys that act on one. */
 function isAvailable(combination: string): boolean {
   const { run } = useSession.getState()
+  // From a story in an embed, the palette would lead to pages that have no way back.
+  if (isEmbedded && isWhatIf() && (combination === 'Ctrl k' || combination === '/')) return false
   if (!run) return SHORTCUTS_WITHOUT_RUN.has(combination)
   return !isBuilding() || combination.startsWith('Ctrl') || SHORTCUTS_WITHOUT_RUN.has(combination)
 }

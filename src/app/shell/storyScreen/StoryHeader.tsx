@@ -1,5 +1,6 @@
-// The bar above a story: its title, its progress, and the buttons that open the lab or the projector, export the
-// step or the story, or close it.
+// The bar above a story: its title, its progress, and the buttons that open the lab or the projector, share or
+// export it, or close it. An embed has nothing that would lead its frame away from the story.
+import { useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import { type StepRef, stepIdInAddress, writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
@@ -7,6 +8,9 @@ import type { StoryPart } from '../../../runs/plans/plan.ts'
 import { isEmbedded } from '../../../session/navigation/router.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { FullPageLink } from '../../lab/share/FullPageLink.tsx'
+import { LinkOption } from '../../lab/share/LinkOption.tsx'
+import { ShareButton } from '../../lab/share/ShareButton.tsx'
+import { shareTexts } from '../../lab/share/texts.ts'
 import { findPlanPosition, planLink, walkthroughTitle } from '../../learn/course/navigation.ts'
 import { useQuestionReview } from '../../learn/progress/review.ts'
 import { closeWalkthrough, switchToLab } from '../../learn/walkthrough/exit.ts'
@@ -15,7 +19,7 @@ import { MaterialsButton } from '../../teach/materials/MaterialsButton.tsx'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
-import { useMessages, useText } from '../../ui/i18n/messages.ts'
+import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { Logo } from '../topBar/Logo.tsx'
 import css from './StoryHeader.module.css'
 
@@ -28,6 +32,7 @@ interface Props {
 export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
   const m = useMessages()
   const text = useText()
+  const { share } = useTexts(shareTexts)
   const { length: stepCount } = walkthrough.steps
   const isReview = useQuestionReview(({ questions }) => questions.length > 0)
   const { step } = stepRef
@@ -36,36 +41,45 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
   const owner = pattern.card.id
   const title = position?.part.title ?? walkthroughTitle(owner, walkthrough)
   const part: StoryPart = { kind: 'story', pattern: owner, id, title, minutes }
+  const stepId = stepIdInAddress(walkthrough, step)
+  const [sharesStep, setSharesStep] = useState(false)
+  const labTitle = isEmbedded ? m.walkthrough.whatIf : m.walkthrough.takeControl
   return (
     <header className={css.header}>
-      <span className={css.logo}>
-        <Logo />
-      </span>
+      {!isEmbedded && (
+        <span className={css.logo}>
+          <Logo />
+        </span>
+      )}
       <h1>{text(part.title)}</h1>
-      {position && (
+      {position && !isEmbedded && (
         <a className={css.planLink} href={planLink(position.plan)} title={text(position.plan.title)}>
           {m.walkthrough.part(position.index + 1, position.plan.parts.length)}
         </a>
       )}
       <div className={css.progress} data-review={isReview}>
-        {walkthrough.steps.map(({ id: stepId }, index) => (
-          <span key={stepId} data-status={index < step ? 'done' : index === step ? 'current' : 'upcoming'} />
+        {walkthrough.steps.map(({ id: key }, index) => (
+          <span key={key} data-status={index < step ? 'done' : index === step ? 'current' : 'upcoming'} />
         ))}
         <span className={css.stepNumber}>{m.walkthrough.step(step + 1, stepCount)}</span>
       </div>
-      <button
-        type="button"
-        className={`${controls.quiet} ${css.openLab}`}
-        onClick={switchToLab}
-        title={m.walkthrough.takeControl}
-      >
-        <Icon name="settings" size={20} />
-        <span>{m.walkthrough.takeControl}</span>
+      <button type="button" className={`${controls.quiet} ${css.openLab}`} onClick={switchToLab} title={labTitle}>
+        <Icon name={isEmbedded ? 'crash' : 'settings'} size={20} />
+        <span>{labTitle}</span>
       </button>
       {isEmbedded ? (
-        <FullPageLink hash={writeWalkthroughLink(owner, { ...stepRef, stepId: stepIdInAddress(walkthrough, step) })} />
+        <FullPageLink hash={writeWalkthroughLink(owner, { ...stepRef, stepId })} />
       ) : (
         <span className={css.export}>
+          <ShareButton
+            kind="story"
+            embed={{ hash: writeWalkthroughLink(owner, { id, stepId: sharesStep ? stepId : null }), title }}
+            options={
+              step > 0 && (
+                <LinkOption label={share.fromStep(step + 1)} isChecked={sharesStep} onChange={setSharesStep} />
+              )
+            }
+          />
           <StepClipButton walkthrough={walkthrough} step={step} />
           <MaterialsButton source={part} iconOnly />
         </span>
@@ -77,13 +91,15 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
         aria-keyshortcuts="P"
         onClick={openProjector}
       />
-      <IconButton
-        icon="close"
-        className={css.close}
-        title={m.walkthrough.close}
-        aria-keyshortcuts="Escape"
-        onClick={closeWalkthrough}
-      />
+      {!isEmbedded && (
+        <IconButton
+          icon="close"
+          className={css.close}
+          title={m.walkthrough.close}
+          aria-keyshortcuts="Escape"
+          onClick={closeWalkthrough}
+        />
+      )}
     </header>
   )
 }

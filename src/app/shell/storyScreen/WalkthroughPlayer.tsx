@@ -3,6 +3,7 @@
 
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { useHeldOutOfView } from '../../display/playback/useHeldOutOfView.ts'
 import { Narration } from '../../learn/walkthrough/narration/Narration.tsx'
 import { StepButtons } from '../../learn/walkthrough/StepButtons.tsx'
 import { StepView } from '../../learn/walkthrough/StepView.tsx'
@@ -44,6 +45,7 @@ export function WalkthroughPlayer() {
   useEffect(reconnectSpeaker, [])
   useWalkthroughKeys()
   useSaveOffline()
+  useHeldOutOfView()
   const walkthrough = walkthroughOf(pattern, stepRef)
   if (!pattern || !stepRef || !topology || !walkthrough) return null
   const story = { pattern, walkthrough, stepRef }

@@ -11,11 +11,12 @@ import {
   useWalkthroughStore,
   walkthroughOf,
 } from '../../learn/walkthrough/walkthroughStore.ts'
+import { startWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { goToNextSlide, goToPreviousSlide } from '../../teach/projector/clicker.ts'
 import { closeProjector, openProjector } from '../../teach/projector/projectorMode.ts'
-import { startWhatIf } from '../../teach/projector/whatIf.ts'
 import { openSpeaker } from '../../teach/speaker/openSpeaker.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
+import { hasPanels } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 
 export function useWalkthroughKeys(): void {
@@ -35,7 +36,7 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   p: () => (useUiStore.getState().projectorMode ? closeProjector() : openProjector()),
   r: replayStep,
   s: openSpeaker,
-  w: () => useUiStore.getState().projectorMode && startWhatIf(),
+  w: () => !hasPanels(useUiStore.getState()) && startWhatIf(),
   Escape: () => (useUiStore.getState().projectorMode ? closeProjector() : closeWalkthrough()),
 }
 

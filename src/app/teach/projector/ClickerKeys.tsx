@@ -2,11 +2,11 @@
 // if?”. A story has its own keys.
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
+import { isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { goToNextSlide, goToPreviousSlide, slidePosition } from './clicker.ts'
-import { endWhatIf, isWhatIf } from './whatIf.ts'
 
 /**
  * Starts listening to the remote, before the slide is painted. The listener outlives the component, because a key can
@@ -25,7 +25,6 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   ArrowLeft: goToPreviousSlide,
   PageUp: goToPreviousSlide,
   s: openSpeaker,
-  w: endWhatIf,
 }
 
 function onKeyDown(event: KeyboardEvent): void {

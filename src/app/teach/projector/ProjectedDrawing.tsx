@@ -61,7 +61,7 @@ function RunDrawing(props: DrawingProps) {
 }
 
 function Network({ pattern, run, side, step, places }: DrawingProps & { readonly run: Run }) {
-  const controls = useStageControls(side, false)
+  const controls = useStageControls(side)
   const { menu, openMenu } = useContextMenu(controls, { pattern, run, side })
   const violationMarks = useViolationMarks(side)
   if (!controls) return null

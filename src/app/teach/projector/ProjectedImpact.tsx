@@ -2,60 +2,61 @@
 // start, so that the drawing does not move under the pointer.
 import { useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { newInterventions } from '../../../session/edits.ts'
-import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
-import type { Run } from '../../../sim/run.ts'
-import { capitalize } from '../../../text/grammar.ts'
+import type { Language } from '../../../text/localizedText.ts'
 import { ImpactCard } from '../../display/impact/ImpactCard.tsx'
-import { useHasImpact } from '../../display/impact/impactStore.ts'
+import { useHasImpact, useImpact } from '../../display/impact/impactStore.ts'
+import type { ImpactReport } from '../../display/impact/report.ts'
 import { impactTexts } from '../../display/impact/texts.ts'
-import { useInterventionDescriber } from '../../display/narration/useInterventionDescriber.ts'
 import { takeStep } from '../../lab/impact/takeStep.ts'
+import { useOwnLines } from '../../lab/impact/useOwnLines.ts'
 import { useViolation } from '../../lab/impact/useViolation.ts'
 import { useSideTitles } from '../../learn/walkthrough/StepSides.tsx'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectedImpact.module.css'
-import { projectorTexts } from './texts.ts'
+import { shrinkBeyond } from './shrinkBeyond.ts'
 
 interface Props {
   readonly pattern: Pattern
-  readonly run: Run
   /** True if the drawing needs the whole width. */
   readonly isBelow: boolean
 }
 
-export function ProjectedImpact({ pattern, run, isBelow }: Props) {
-  const texts = useTexts(projectorTexts)
-  const { title } = useTexts(impactTexts)
+/** How many characters fit in the card at full size. */
+const CAPACITY = { beside: 250, below: 330 }
+/** About one line beside the drawing. */
+const LINE = 25
+
+export function ProjectedImpact({ pattern, isBelow }: Props) {
+  const m = useMessages()
+  const { title, invitation, about } = useTexts(impactTexts)
   const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
-  const past = useSession((session) => session.past)
   const hasImpact = useHasImpact()
   const violation = useViolation(pattern)
-  const describe = useInterventionDescriber()
-  // Of two runs, the impact is about the open one.
+  const length = useImpact((report) => lengthOf(report, m.language, violation !== undefined))
   const [runTitle] = useSideTitles(pattern)
   const headingId = useId()
+  const ownLines = useOwnLines(pattern)
   if (!hasImpact && !isWhatIf) return null
-  const ownLines = newInterventions(openedRunOf(run, past), run)
-  const latest = ownLines.at(-1)
   return (
     <section className={css.impact} data-below={isBelow} aria-labelledby={headingId}>
       <header>
-        <h2 id={headingId}>{isWhatIf ? texts.whatIf : title}</h2>
-        {latest && (
-          <p>
-            {capitalize(describe(latest))}
-            {ownLines.length > 1 && ` ${texts.earlier(ownLines.length - 1)}`}
-          </p>
-        )}
-        {hasImpact && runTitle && <p className={css.runTitle}>{runTitle}</p>}
+        <h2 id={headingId}>{isWhatIf ? m.walkthrough.whatIf : title}</h2>
+        {ownLines && <p>{ownLines}</p>}
+        {hasImpact && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
       </header>
       {hasImpact ? (
-        <ImpactCard layout="panel" violation={violation} onStep={(step) => takeStep(step, pattern)} />
+        <div className={css.card} style={shrinkBeyond(CAPACITY[isBelow ? 'below' : 'beside'], length)}><ImpactCard layout="panel" violation={violation} onStep={(step) => takeStep(step, pattern)} /></div>
       ) : (
-        <p className={css.invitation}>{texts.invitation}</p>
+        <p className={css.invitation}>{invitation}</p>
       )}
     </section>
   )
+}
+
+/** Counts whole pairs of lines, so that the size of the text does not follow every change in its figures. */
+function lengthOf({ impact, step }: ImpactReport, language: Language, isViolated: boolean): number {
+  const characters = [impact?.what, impact?.why, step?.says].map((text) => text?.[language] ?? '').join('').length
+  const otherLines = (step ? 1 : 0) + (isViolated ? 2 : 0) + (impact?.isTooEarly ? 2 : 0)
+  return Math.ceil((characters / LINE + otherLines) / 2) * 2 * LINE
 }

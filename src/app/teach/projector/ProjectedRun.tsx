@@ -28,7 +28,7 @@ export function ProjectedRun({ pattern }: { readonly pattern: Pattern }) {
       <div className={css.runView}>
         <ProjectedDrawing pattern={pattern} />
       </div>
-      {!isExplaining && <ProjectedImpact pattern={pattern} run={run} isBelow={hasTwoRuns || position !== null} />}
+      {!isExplaining && <ProjectedImpact pattern={pattern} isBelow={hasTwoRuns || position !== null} />}
       <LazyWhyPanel pattern={pattern} />
       <ProjectorTools pattern={pattern} run={run} />
       <ImpactWatch pattern={pattern} />

@@ -4,7 +4,8 @@ import type { ReactNode } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useFollowedPart } from '../../learn/course/followedPart.ts'
-import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { startWhatIf } from '../../learn/walkthrough/whatIf.ts'
+import { useMessages } from '../../ui/i18n/messages.ts'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
 import { ClickerKeys } from './ClickerKeys.tsx'
@@ -12,10 +13,8 @@ import { goToNextSlide, goToPreviousSlide } from './clicker.ts'
 import css from './ProjectorFrame.module.css'
 import { closeProjector, useCloseOnFullscreenExit } from './projectorMode.ts'
 import { SlideFooter } from './SlideFooter.tsx'
-import { projectorTexts } from './texts.ts'
 import { usePointerMoved } from './usePointerMoved.ts'
 import { useSlideState } from './useSlideState.ts'
-import { endWhatIf, startWhatIf } from './whatIf.ts'
 
 interface Props {
   /** The slide's name for screen readers. */
@@ -40,7 +39,6 @@ interface Props {
 export function ProjectorFrame(props: Props) {
   const { title, headline, subhead, footnote, aside, link, isWide = false, hasSlides, children, onReplay } = props
   const m = useMessages()
-  const texts = useTexts(projectorTexts)
   const isStory = useSession(({ walkthrough }) => walkthrough !== null)
   const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
   const isPointerActive = usePointerMoved()
@@ -77,14 +75,14 @@ export function ProjectorFrame(props: Props) {
       {(hasSlides || isWhatIf) && <ClickerKeys />}
       {/* A click leaves the focus where it is, because a focused button would keep the bar over the headline. */}
       <nav className={css.controls} aria-label={m.projector.controls} onMouseDown={(event) => event.preventDefault()}>
-        {(isStory || isWhatIf) && (
+        {isStory && (
           <button
             type="button"
             className={css.whatIf}
             aria-keyshortcuts="W"
-            onClick={isStory ? startWhatIf : endWhatIf}
+            onClick={startWhatIf}
           >
-            {isStory ? texts.whatIf : m.walkthrough.resume}
+            {m.walkthrough.whatIf}
           </button>
         )}
         {hasSlides && (

@@ -4,6 +4,7 @@ import type { Run } from '../../../sim/run.ts'
 import { PlaybackBar } from '../../lab/playbackBar/PlaybackBar.tsx'
 import { ToolBand } from '../../lab/stage/ToolBand.tsx'
 import { Scrubber } from '../../lab/timeline/Scrubber.tsx'
+import { EndWhatIfButton } from '../../learn/walkthrough/EndWhatIfButton.tsx'
 import css from './ProjectorTools.module.css'
 
 export function ProjectorTools({ pattern, run }: { readonly pattern: Pattern; readonly run: Run }) {
@@ -12,6 +13,7 @@ export function ProjectorTools({ pattern, run }: { readonly pattern: Pattern; re
       <ToolBand view="overview" />
       <PlaybackBar isFolded>
         <Scrubber pattern={pattern} run={run} />
+        <EndWhatIfButton />
       </PlaybackBar>
     </div>
   )

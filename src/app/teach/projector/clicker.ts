@@ -11,7 +11,7 @@ import { findPlan, followPart } from '../../learn/course/followedPart.ts'
 import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
 import { builtInSceneOf } from '../../learn/course/tasks.ts'
 import { goBack, goForward, useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
-import { endWhatIf, isWhatIf } from './whatIf.ts'
+import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 
 /** A plan's cover is at index -1. */
 export function slidePosition(): PlanPosition | null {

@@ -4,9 +4,6 @@ import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 const en = {
   keyTerms: (count: number): string => enFormat.plural(count, 'Key term', 'Key terms'),
   simulatedTime: 'Simulated time',
-  whatIf: 'What if…?',
-  invitation: 'Click a node or a link to break it.',
-  earlier: (count: number) => `(and ${count} more)`,
   upNext: 'Up next',
   endOfPlan: 'End of the course plan',
   scan: 'Scan the code to open it.',
@@ -17,9 +14,6 @@ const en = {
 const fr: typeof en = {
   keyTerms: (count) => frFormat.plural(count, 'Terme clé', 'Termes clés'),
   simulatedTime: 'Temps simulé',
-  whatIf: 'Et si…\u202f?',
-  invitation: 'Cliquez sur un nœud ou un lien pour le mettre en panne.',
-  earlier: (count) => `(et ${count} ${frFormat.plural(count, 'autre', 'autres')})`,
   upNext: 'À suivre',
   endOfPlan: 'Fin du plan de cours',
   scan: 'Scannez le code pour y accéder.',

@@ -1,5 +1,6 @@
 // Downloads the code of lazy screens and components, either on demand or ahead of time.
 import type { ComponentType } from 'react'
+import { isEmbedded } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import { retryFailedStylesheets, trackFailedStylesheets } from './failedStylesheets.ts'
 
@@ -43,6 +44,8 @@ export function createComponentLoader<Props extends object>(
  */
 export function schedulePreload(): void {
   trackFailedStylesheets()
+  // An embed loads only what it shows.
+  if (isEmbedded) return
   const unsubscribe = useSession.subscribe(({ done }) => {
     if (!done) return
     unsubscribe()

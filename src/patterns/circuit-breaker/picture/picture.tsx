@@ -174,7 +174,7 @@ function scene(props: Props): Scene<BreakerTrace> {
   const header = named('states', shownIf(settings.breaker, stateRow(props)))
   const footer = turning(panels([history(props), figures(props)]))
   return {
-    content: column([header, calls, results, centred(footer)], { gap: 'group' }),
+    content: column([header, column([calls, results], { gap: 'text' }), centred(footer)], { gap: 'group' }),
     neverTurns: true,
     links: [
       { a: 'client', b: 'breaker' },

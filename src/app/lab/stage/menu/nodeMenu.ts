@@ -14,6 +14,7 @@ import { actionTexts } from '../../../../view/input/tools/actionTexts.ts'
 import { applyTool, createKillAction, type Tool } from '../../../../view/input/tools/tools.ts'
 import type { TopologyPart } from '../../../../view/selection.ts'
 import type { MenuItem } from '../../../ui/menu/Menu.tsx'
+import { hasPanels } from '../../../ui/state/panels.ts'
 import { useUiStore } from '../../../ui/state/uiStore.ts'
 import { addAtPlayhead, interventionTime } from '../../faults/activeFaults.ts'
 import { isOffered } from '../../faults/isOffered.ts'
@@ -38,6 +39,8 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
   const { status } = frame.snapshot.nodes[id] ?? {}
   const texts = actionTexts[menuContext.m.language]
   const isMarked = useUiStore.getState().markedNodes.includes(id)
+  // Where a plain click opens this menu, the faults come first.
+  const offersMark = isMarked || hasPanels(useUiStore.getState())
   const toolItem = (tool: Tool, icon: IconName, key?: string) => {
     const action = applyTool(tool, target, frame)
     return isOffered(action, rolesOf([id], menuContext))
@@ -47,7 +50,7 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
   return [
     [
       inspectItem(target, stageActionTexts(menuContext.m).inspect(sentenceNameOf(id)), menuContext),
-      {
+      offersMark ? {
         icon: isMarked ? 'close' : 'check',
         title: isMarked ? texts.unmark(sentenceNameOf(id)) : texts.mark(sentenceNameOf(id)),
         shortcut: 'M',
@@ -55,7 +58,7 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
           useUiStore.setState(({ markedNodes }) => ({
             markedNodes: isMarked ? markedNodes.filter((other) => other !== id) : [...markedNodes, id],
           })),
-      },
+      } : null,
     ],
     [
       // The crash tool also restarts a crashed node, and makes an `away` node join the cluster.

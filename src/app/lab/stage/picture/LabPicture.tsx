@@ -45,9 +45,9 @@ function typeInField({ interventions }: PictureField, edit: TextEdit): boolean {
 }
 
 export function LabPicture(props: Props) {
-  const { pattern, run, picture, readOnly = false, side = openSide, announces = true } = props
+  const { pattern, run, picture, side = openSide, announces = true } = props
   const { stageViews } = useMessages()
-  const controls = useStageControls(side, readOnly)
+  const controls = useStageControls(side)
   const { menu, openMenu } = useContextMenu(controls, { pattern, run, side })
   const announced = useAnnouncedEvents(side, announces)
   const [selectedPart, onSelectPart] = useState<string>()
@@ -66,8 +66,8 @@ export function LabPicture(props: Props) {
           isProjected={isProjected}
           selectedPart={selectedPart}
           onSelectPart={onSelectPart}
-          buttonActions={readOnly ? undefined : BUTTON_ACTIONS}
-          onType={readOnly || findRestriction({ kind: 'ask' }) ? undefined : typeInField}
+          buttonActions={BUTTON_ACTIONS}
+          onType={findRestriction({ kind: 'ask' }) ? undefined : typeInField}
           highlighted={highlightedNodes}
           hidden={hidden}
           violationMarks={violationMarks}

@@ -3,6 +3,8 @@ import type { Pattern } from '../../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import { findLessonId, lessonLink } from '../../../../runs/links/lessonLink.ts'
 import type { StepRef } from '../../../../runs/links/walkthroughLink.ts'
+import { isEmbedded } from '../../../../session/navigation/router.ts'
+import { PageLink } from '../../../lab/share/PageLink.tsx'
 import { shareTexts } from '../../../lab/share/texts.ts'
 import { useMedia } from '../../../ui/browser/useMedia.ts'
 import controls from '../../../ui/components/controls.module.css'
@@ -41,14 +43,14 @@ export function Ending({ pattern, walkthrough, stepRef }: Props) {
       <h2 className={css.endingTitle}>{bilingualTitle(card.title, m.language)}</h2>
       <StepCaption patternId={patternId} text={text(walkthrough.limits)} />
       {walkthrough.outage && <OutageSource source={walkthrough.outage.source} />}
-      {(!walkthrough.outage || findPlanPosition(patternId, stepRef)) && (
+      {!isEmbedded && (!walkthrough.outage || findPlanPosition(patternId, stepRef)) && (
         <NextStep pattern={pattern} stepRef={stepRef} />
       )}
       <p className={css.endingLinks}>
         {findLessonId(patternId) && (
-          <a className={controls.button} href={lessonLink(patternId)}>
+          <PageLink className={controls.button} hash={lessonLink(patternId)}>
             {m.learn.readLesson}
-          </a>
+          </PageLink>
         )}
         <ReviewButton questions={missedIn(card.id, walkthrough, answers)} />
         <PrintButton pattern={pattern} walkthrough={walkthrough} label={worksheet.questions} />

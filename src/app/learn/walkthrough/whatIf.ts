@@ -1,10 +1,10 @@
-// A “what if?” takes the run of a story's step, at the instant on screen, so that the teacher can break it. The step
-// then comes back as it was.
+// A “what if?” takes the run of a story's step, at the instant on screen, so that it can be broken on the projector
+// or in an embed. The step then comes back as it was.
 import { playhead } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
-import { resumeStep, useWalkthroughStore } from '../../learn/walkthrough/walkthroughStore.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
+import { resumeStep, useWalkthroughStore } from './walkthroughStore.ts'
 
 const NOTHING_PICKED = { tool: SELECT_TOOL, selection: null, markedNodes: [], selectedIntervention: null }
 

@@ -1,0 +1,25 @@
+import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isFaultIn } from '../../../pattern-api/faultActions.ts'
+import { newInterventions } from '../../../session/edits.ts'
+import { openedRunOf } from '../../../session/origin.ts'
+import { useSession } from '../../../session/store.ts'
+import { capitalize } from '../../../text/grammar.ts'
+import { impactTexts } from '../../display/impact/texts.ts'
+import { useInterventionDescriber } from '../../display/narration/useInterventionDescriber.ts'
+import { useTexts } from '../../ui/i18n/messages.ts'
+
+/**
+ * Names the latest line that the user has added to the open run, or returns null. It also counts the run's faults,
+ * since the impact is that of them all.
+ */
+export function useOwnLines(pattern: Pattern): string | null {
+  const texts = useTexts(impactTexts)
+  const describe = useInterventionDescriber()
+  const run = useSession((session) => session.run)
+  const past = useSession((session) => session.past)
+  const latest = run && newInterventions(openedRunOf(run, past), run).at(-1)
+  if (!latest) return null
+  const faultCount = run.interventions.filter((line) => isFaultIn(pattern, line)).length
+  const name = capitalize(describe(latest))
+  return faultCount > 1 ? `${name} ${texts.faultsInAll(faultCount)}` : name
+}

@@ -1,0 +1,18 @@
+import { useSession } from '../../../session/store.ts'
+import { Icon } from '../../../view/icons.tsx'
+import controls from '../../ui/components/controls.module.css'
+import { useMessages } from '../../ui/i18n/messages.ts'
+import { endWhatIf } from './whatIf.ts'
+
+/** Shown only during a “what if?”. */
+export function EndWhatIfButton() {
+  const m = useMessages()
+  const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
+  if (!isWhatIf) return null
+  return (
+    <button type="button" className={controls.button} aria-keyshortcuts="W" onClick={endWhatIf}>
+      <Icon name="chevronLeft" size={16} />
+      {m.walkthrough.resume}
+    </button>
+  )
+}
