@@ -44,7 +44,7 @@ const fr: typeof en = {
   title: 'Ce qui s’est passé',
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count} pannes en tout)`,
-  about: (run) => `Impact sur «\u00a0${run}\u00a0»`,
+  about: (run) => `Impact sur «\u202f${run}\u202f»`,
   announce: (kind) => `Ce qui s’est passé\u202f: ${kind}`,
   waits: {
     noFault: { name: 'Pas encore de panne', says: 'La première panne survient plus tard dans l’exécution.' },

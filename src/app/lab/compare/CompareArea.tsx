@@ -85,13 +85,7 @@ export function CompareArea({ pattern, run, comparison, readOnly = false }: Prop
           <section className={css.side} aria-label={names.open}>
             <OpenHeader pattern={pattern} run={run} comparison={comparison} readOnly={readOnly} name={names.open} />
             <SideStage side={openSide}>
-              <RunView
-                view={view}
-                pattern={pattern}
-                run={run}
-                side={openSide}
-                name={m.compare.stage(names.open)}
-              />
+              <RunView view={view} pattern={pattern} run={run} side={openSide} name={m.compare.stage(names.open)} />
             </SideStage>
           </section>
         )}

@@ -26,7 +26,7 @@ export function StepView({ pattern, walkthrough, stepRef }: Props) {
   return (
     <div className={css.frame}>
       <div ref={view} className={css.view}>
-        <StepSides pattern={pattern} step={step}>
+        <StepSides step={step}>
           {(side) => (
             <StepDrawing
               pattern={pattern}

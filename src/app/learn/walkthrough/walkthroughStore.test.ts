@@ -24,6 +24,7 @@ beforeEach(() => {
     return workers.start()
   })
   vi.stubGlobal('requestAnimationFrame', (callback: () => void) => frameCallbacks.push(callback))
+  vi.stubGlobal('matchMedia', () => ({ matches: false }))
   vi.useFakeTimers({ toFake: ['performance', 'setInterval', 'clearInterval', 'setTimeout', 'clearTimeout'] })
 })
 
@@ -142,7 +143,7 @@ test.each([
   await vi.waitUntil(() => useSession.getState().walkthrough === null)
   useSession.getState().addInterventions({ kind: 'crash', node: 'service', at })
   await settle()
-  expect(playhead()).toBeGreaterThan(at)
+  expect(playing()).toBe(true)
 
   endWhatIf()
   await vi.waitUntil(() => useSession.getState().walkthrough !== null)

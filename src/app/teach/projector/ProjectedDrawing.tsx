@@ -26,9 +26,7 @@ export function ProjectedDrawing({ pattern }: { readonly pattern: Pattern }) {
   if (!comparison || !whatIf) return draw(openSide)
   return (
     <div className={css.stepSides}>
-      <StepSides pattern={pattern} step={step}>
-        {draw}
-      </StepSides>
+      <StepSides step={step}>{draw}</StepSides>
     </div>
   )
 }

@@ -4,6 +4,7 @@ import { useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Language } from '../../../text/localizedText.ts'
+import { useSideNames } from '../../display/comparison/useSideNames.ts'
 import { ImpactCard } from '../../display/impact/ImpactCard.tsx'
 import { useHasImpact, useImpact } from '../../display/impact/impactStore.ts'
 import type { ImpactReport } from '../../display/impact/report.ts'
@@ -11,7 +12,6 @@ import { impactTexts } from '../../display/impact/texts.ts'
 import { takeStep } from '../../lab/impact/takeStep.ts'
 import { useOwnLines } from '../../lab/impact/useOwnLines.ts'
 import { useViolation } from '../../lab/impact/useViolation.ts'
-import { useSideTitles } from '../../learn/walkthrough/StepSides.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectedImpact.module.css'
 import { shrinkBeyond } from './shrinkBeyond.ts'
@@ -34,7 +34,7 @@ export function ProjectedImpact({ pattern, isBelow }: Props) {
   const hasImpact = useHasImpact()
   const violation = useViolation(pattern)
   const length = useImpact((report) => lengthOf(report, m.language, violation !== undefined))
-  const [runTitle] = useSideTitles(pattern)
+  const runTitle = useSideNames().open
   const headingId = useId()
   const ownLines = useOwnLines(pattern)
   if (!hasImpact && !isWhatIf) return null
@@ -46,7 +46,9 @@ export function ProjectedImpact({ pattern, isBelow }: Props) {
         {hasImpact && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
       </header>
       {hasImpact ? (
-        <div className={css.card} style={shrinkBeyond(CAPACITY[isBelow ? 'below' : 'beside'], length)}><ImpactCard layout="panel" violation={violation} onStep={(step) => takeStep(step, pattern)} /></div>
+        <div className={css.card} style={shrinkBeyond(CAPACITY[isBelow ? 'below' : 'beside'], length)}>
+          <ImpactCard layout="panel" violation={violation} onStep={(step) => takeStep(step, pattern)} />
+        </div>
       ) : (
         <p className={css.invitation}>{invitation}</p>
       )}

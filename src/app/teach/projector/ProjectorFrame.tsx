@@ -76,12 +76,7 @@ export function ProjectorFrame(props: Props) {
       {/* A click leaves the focus where it is, because a focused button would keep the bar over the headline. */}
       <nav className={css.controls} aria-label={m.projector.controls} onMouseDown={(event) => event.preventDefault()}>
         {isStory && (
-          <button
-            type="button"
-            className={css.whatIf}
-            aria-keyshortcuts="W"
-            onClick={startWhatIf}
-          >
+          <button type="button" className={css.whatIf} aria-keyshortcuts="W" onClick={startWhatIf}>
             {m.walkthrough.whatIf}
           </button>
         )}

@@ -50,15 +50,17 @@ export function nodeGroups(id: string, menuContext: MenuContext): ItemGroups {
   return [
     [
       inspectItem(target, stageActionTexts(menuContext.m).inspect(sentenceNameOf(id)), menuContext),
-      offersMark ? {
-        icon: isMarked ? 'close' : 'check',
-        title: isMarked ? texts.unmark(sentenceNameOf(id)) : texts.mark(sentenceNameOf(id)),
-        shortcut: 'M',
-        onSelect: () =>
-          useUiStore.setState(({ markedNodes }) => ({
-            markedNodes: isMarked ? markedNodes.filter((other) => other !== id) : [...markedNodes, id],
-          })),
-      } : null,
+      offersMark
+        ? {
+            icon: isMarked ? 'close' : 'check',
+            title: isMarked ? texts.unmark(sentenceNameOf(id)) : texts.mark(sentenceNameOf(id)),
+            shortcut: 'M',
+            onSelect: () =>
+              useUiStore.setState(({ markedNodes }) => ({
+                markedNodes: isMarked ? markedNodes.filter((other) => other !== id) : [...markedNodes, id],
+              })),
+          }
+        : null,
     ],
     [
       // The crash tool also restarts a crashed node, and makes an `away` node join the cluster.
