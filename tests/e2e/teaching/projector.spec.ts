@@ -170,7 +170,7 @@ test('the teacher tries a “what if?” with the mouse or the keyboard, and ret
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('banner')).toContainText(shortCaptionOf(3))
   await expect(answers.nth(1)).toBeChecked()
-  await expect(node).not.toHaveAccessibleName(/crashed/)
+  await expect(page.getByRole('main')).not.toContainText('crashed')
 
   await page.keyboard.press('w')
   await expect(whatIf).toContainText(texts.invitation)
