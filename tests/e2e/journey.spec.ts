@@ -79,7 +79,7 @@ for (const language of sample(['en', 'fr'] as const)) {
 
       await test.step('another visitor opens the link and sees the same run', async () => {
         await lab.waitForSimulation()
-        const { link, hash } = await lab.readShareDialog()
+        const { link, hash } = await lab.readShareDialog({ opensPaused: true })
         const visitorLab = labOf(visitor, language)
         await visitor.goto(link)
         await visitorLab.waitForSimulation()

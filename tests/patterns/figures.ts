@@ -61,6 +61,9 @@ function testLessonFigures(pattern: Pattern, id: string): void {
   test('the lessons have the same figures', () => {
     const [en, fr] = [lessons.en, lessons.fr].map((lesson) => readFigureLines(lesson).map(({ spec }) => spec))
     const withoutLabels = (spec: string) => spec.replace(/(?<=&label=)[^&]+/g, '…')
+    // An embed finds a figure by its section, in either language.
+    const outlineOf = (lesson: string) => lesson.match(/^#{2,3} |\]\(figure:/gm)
+    expect(outlineOf(lessons.fr), 'they must be in the same sections').toEqual(outlineOf(lessons.en))
     expect(fr?.map(withoutLabels), 'only their labels may differ').toEqual(en?.map(withoutLabels))
   })
 

@@ -239,8 +239,12 @@ export function labOf(page: Page, language: Language = 'en') {
     },
 
     /** Returns the link and the trace hash from the Share dialog. */
-    async readShareDialog(): Promise<{ readonly link: string; readonly hash: string }> {
+    async readShareDialog({ opensPaused = false } = {}): Promise<{ readonly link: string; readonly hash: string }> {
       await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
+      if (opensPaused) {
+        await dialog.getByRole('checkbox').check()
+        await expect(dialog.getByLabel(labels.share.link, { exact: true })).toContainText('&at=')
+      }
       const link = await readOutput(dialog, labels.share.link)
       await dialog.getByText(labels.share.details).click()
       const hash = await readOutput(dialog, labels.share.hash)

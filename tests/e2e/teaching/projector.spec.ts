@@ -167,7 +167,7 @@ test('the teacher tries a “what if?” with the mouse or the keyboard, and ret
   expect(await sentence.evaluate((p) => Number.parseFloat(getComputedStyle(p).fontSize))).toBeGreaterThan(28)
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
 
-  await page.keyboard.press('PageDown')
+  await page.keyboard.press('ArrowRight')
   await expect(page.getByRole('banner')).toContainText(shortCaptionOf(3))
   await expect(answers.nth(1)).toBeChecked()
   await expect(page.getByRole('main')).not.toContainText('crashed')

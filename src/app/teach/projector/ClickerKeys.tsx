@@ -14,8 +14,18 @@ import { goToNextSlide, goToPreviousSlide, slidePosition } from './clicker.ts'
  */
 export function ClickerKeys() {
   // The capture phase comes before the lab's shortcuts, which use some of the same keys.
-  useLayoutEffect(() => addEventListener('keydown', onKeyDown, { capture: true }), [])
+  useLayoutEffect(() => {
+    addEventListener('keydown', onKeyDown, { capture: true })
+    addEventListener('pointerdown', onPointerDown, { capture: true })
+  }, [])
   return null
+}
+
+/** A click leaves the focus on a node or a tool, which must not take the remote's arrow keys. */
+let wasFocusedByPointer = false
+
+function onPointerDown(): void {
+  wasFocusedByPointer = true
 }
 
 /** Space is left to the lab, where it plays and pauses the run. */
@@ -28,15 +38,16 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
+  if (event.key === 'Tab') wasFocusedByPointer = false
   const action = KEY_ACTIONS[event.key]
   if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
   const { projectorMode, dialog } = useUiStore.getState()
   if (!projectorMode || dialog !== null || useSession.getState().walkthrough) return
   if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu]')) return
-  // A focused slider, toolbar or drawing needs the arrow keys. A presentation remote sends the page keys.
+  // A slider, a toolbar or a drawing that was reached by keyboard needs the arrow keys.
   const usesArrows =
     event.target instanceof Element && event.target.closest('input, [role=slider], [role=toolbar], [role=application]')
-  if (usesArrows && event.key.startsWith('Arrow')) return
+  if (usesArrows && !wasFocusedByPointer && event.key.startsWith('Arrow')) return
   event.preventDefault()
   if (!event.repeat) action()
 }
