@@ -3,8 +3,8 @@
 import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SITE_ZIP, zipSite } from '../src/cli/siteZip.ts'
-import { parseSiteAddress } from './lessonPages/siteAddress.ts'
-import { isUpToDate, SITE_VARIABLE } from './sourceHash.mjs'
+import { readAddresses } from './addresses.ts'
+import { isUpToDate } from './sourceHash.mjs'
 
 const root = join(import.meta.dirname, '..')
 // Disables the timing report that the bundler prints on slow machines.
@@ -12,7 +12,7 @@ const quietOptions = { rolldownOptions: { checks: { bundlerTimings: false } } }
 
 // Checked first, so that a mistake gets one clear line instead of the bundler's stack trace.
 try {
-  parseSiteAddress(process.env[SITE_VARIABLE])
+  readAddresses()
 } catch (error) {
   console.error((error as Error).message)
   process.exit(1)

@@ -40,7 +40,7 @@ export function policyFor(html: string): string {
 /**
  * Returns the hash of each inline script. Line endings are normalised first, as browsers do before they hash a script.
  */
-function inlineScriptHashes(html: string): string[] {
+export function inlineScriptHashes(html: string): string[] {
   const scripts = html.replace(/\r\n?/g, '\n').matchAll(/<script>(.*?)<\/script>/gs)
   return [...scripts].map(([, text]) => `'sha256-${createHash('sha256').update(`${text}`).digest('base64')}'`)
 }

@@ -1,5 +1,6 @@
 // What every plain HTML page has: the tags for search engines and link previews, and the top bar.
 import type { Language } from '../../src/text/localizedText.ts'
+import { coverOf, printPreviewTags } from '../previews/previewTags.ts'
 import { pageTexts } from './texts.ts'
 
 export const LANGUAGES: readonly Language[] = ['en', 'fr']
@@ -64,7 +65,8 @@ ${content}
 `
 }
 
-function printHead({ name, language, title, summary }: Page, { address, stylesheets }: Site): string {
+function printHead(page: Page, { address, stylesheets }: Site): string {
+  const { name, language, title, summary } = page
   const addressIn = (language: Language) => escapeHtml((address ?? ROOT) + pathOf({ name, language }))
   const canonical = addressIn(language)
   return [
@@ -74,11 +76,7 @@ function printHead({ name, language, title, summary }: Page, { address, styleshe
     `<title>${escapeHtml(title)} · Faultline</title>`,
     `<meta name="description" content="${escapeHtml(summary)}">`,
     `<meta property="og:type" content="${name === '' ? 'website' : 'article'}">`,
-    '<meta property="og:site_name" content="Faultline">',
-    `<meta property="og:title" content="${escapeHtml(title)}">`,
-    `<meta property="og:description" content="${escapeHtml(summary)}">`,
-    `<meta property="og:locale" content="${pageTexts[language].locale}">`,
-    '<meta name="twitter:card" content="summary">',
+    ...printPreviewTags(page, address && address + coverOf(language, name.replace('.html', ''))),
     ...(address
       ? [`<meta property="og:url" content="${canonical}">`, `<link rel="canonical" href="${canonical}">`]
       : []),

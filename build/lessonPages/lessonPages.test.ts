@@ -4,7 +4,6 @@ import { renderLesson } from '../lesson.ts'
 import { printPage } from './frame.ts'
 import { listFiles } from './lessonPages.ts'
 import { lessonPage } from './pages.ts'
-import { parseSiteAddress } from './siteAddress.ts'
 
 const ADDRESS = 'https://example.edu/~ada/faultline/'
 
@@ -37,6 +36,12 @@ describe('with the site’s address', () => {
     expect(broken).toEqual([])
   })
 
+  test('a lesson’s preview has its own picture, and an index has that of the start page', () => {
+    const imageOf = (path: string) => /og:image" content="(.*?)"/.exec(files.get(path) ?? '')?.[1]
+    expect(imageOf('lessons/fr/retry.html')).toBe(`${ADDRESS}share/fr/lesson/retry.png`)
+    expect(imageOf('lessons/en/index.html')).toBe(`${ADDRESS}share/en/home.png`)
+  })
+
   test('a lesson links to its guide, and to the new place of a section that has moved', () => {
     expect(files.get('lessons/fr/saga.html')).toContain('<a href="choosing-transactions.html">')
     expect(files.get('lessons/fr/cqrs.html')).toContain('id="costs"><a href="event-sourcing.html#costs">')
@@ -54,7 +59,7 @@ describe('a lesson’s page', () => {
     expect(html.match(/<h1>.*?<\/h1>/g)).toEqual(['<h1>A &amp; &lt;B&gt;</h1>'])
     expect(html).toContain('<meta property="og:description" content="Un &quot;résumé&quot;">')
     expect(html).toContain('hreflang="en" href="../../lessons/en/retry.html"')
-    expect(html).not.toContain('canonical')
+    expect(html).not.toMatch(/canonical|og:image/)
   })
 
   test('shows a figure’s still and links to its section, and links to a situation in the lab', () => {
@@ -63,24 +68,4 @@ describe('a lesson’s page', () => {
     expect(html).toContain('href="../../?lang=fr#/retry?situation=storm&amp;end"')
     expect(html).toContain('href="../../?lang=fr#/retry?seed=2&amp;end"')
   })
-})
-
-test.each([
-  [undefined, null],
-  [' ', null],
-  ['https://Example.edu', 'https://example.edu/'],
-  ['https://example.edu/~ada/faultline ', ADDRESS],
-  [ADDRESS, ADDRESS],
-])('reads the site’s address “%s”', (text, address) => {
-  expect(parseSiteAddress(text)).toBe(address)
-})
-
-test.each([
-  ['example.edu/faultline', 'must start with https://'],
-  ['https://', 'not a valid address'],
-  ['https://example.edu/#/', 'must not contain “?” or “#”'],
-  ['https://ada:secret@example.edu/', 'a password'],
-  ['https://example.edu/index.html', 'names a page'],
-])('refuses the site’s address “%s”', (text, problem) => {
-  expect(() => parseSiteAddress(text)).toThrow(problem)
 })

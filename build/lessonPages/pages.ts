@@ -10,12 +10,12 @@ import { lessonLink, PART_LESSONS, resolveLessonTarget } from '../../src/runs/li
 import type { Language } from '../../src/text/localizedText.ts'
 import { renderMarkdownFile } from '../lesson.ts'
 import { appLink, escapeHtml, LANGUAGES, type Page } from './frame.ts'
-import type { Stills } from './stills.ts'
+import type { FigureStills } from './stills.ts'
 import { pageTexts } from './texts.ts'
 
 const SOURCES = join(import.meta.dirname, '../../src')
 
-export function listPages(stills: Stills): Page[] {
+export function listPages(stills: FigureStills): Page[] {
   return LANGUAGES.flatMap((language) => [
     indexPage(language),
     ...listLessons(catalogue).map((card) => {
@@ -25,7 +25,12 @@ export function listPages(stills: Stills): Page[] {
   ])
 }
 
-export function lessonPage({ id, title, summary }: LessonCard, language: Language, html: string, stills: Stills): Page {
+export function lessonPage(
+  { id, title, summary }: LessonCard,
+  language: Language,
+  html: string,
+  stills: FigureStills,
+): Page {
   const liveLink = printButton(appLink(lessonLink(id), language), pageTexts[language].openLive)
   const text = replaceFigures(replaceLinks(html.replace(/<h1>.*<\/h1>/, ''), id, language), id, language, stills)
   return {
@@ -77,7 +82,7 @@ function replaceLinks(html: string, lessonId: string, language: Language): strin
 }
 
 /** A figure becomes its still and its description, with a link to its section of the live lesson. */
-function replaceFigures(html: string, lessonId: string, language: Language, stills: Stills): string {
+function replaceFigures(html: string, lessonId: string, language: Language, stills: FigureStills): string {
   const unused = [...(stills[lessonId] ?? [])]
   return html.replace(/<p><img src="figure:[^"]*" alt="([^"]*)"[^>]*><\/p>/g, (_, description: string, at: number) => {
     const section = [...html.slice(0, at).matchAll(/<h[23] id="(.*?)"/g)].at(-1)?.[1]

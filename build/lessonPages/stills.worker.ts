@@ -1,26 +1,24 @@
-// Simulates every figure of every lesson up to its still, and draws that instant as SVG.
+// Draws the stills as SVG: every figure of every lesson, and the first pictures of the app.
 import { parentPort } from 'node:worker_threads'
-import { pictureLoaderOf } from '../../src/app/display/picture/pictureLoaders.ts'
-import { stillMomentOf } from '../../src/app/learn/figure/stillMoment.ts'
-import { LESSON_IDS, lessonFolder } from '../../src/app/learn/lesson/lessonList.ts'
+import { LESSON_IDS } from '../../src/app/learn/lesson/lessonList.ts'
+import { DEMO_STILL } from '../../src/app/ui/lazy/firstStill.ts'
 import { LAYERS, type Shape } from '../../src/drawing/canvas/canvas.ts'
+import type { Size } from '../../src/drawing/canvas/geometry.ts'
 import { createComposer, type Drawing } from '../../src/drawing/compose.ts'
 import { MAX_SCALE } from '../../src/drawing/layout/fit.ts'
-import type { Picture } from '../../src/drawing/picture.ts'
-import { loadPattern } from '../../src/patterns/loadPattern.ts'
-import { clipOf, type Figure, resolveFigure, UNTOUCHED } from '../../src/runs/figures/figure.ts'
-import { FIGURE_WIDTHS, parseFigureSpec } from '../../src/runs/figures/figureSpec.ts'
-import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
+import { registry } from '../../src/patterns/registry.ts'
+import { FIGURE_WIDTHS } from '../../src/runs/figures/figureSpec.ts'
 import type { Language, LocalizedText } from '../../src/text/localizedText.ts'
 import { attributesOf } from '../../src/view/picture/paintShapes.ts'
 import { escapeHtml } from './frame.ts'
+import { demoScene, figureScene, figuresOf, openingScene, type Scene } from './scenes.ts'
 import type { Stills } from './stills.ts'
 
-const lessons = import.meta.glob<string>('/src/patterns/**/lesson.en.md', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-})
+type Areas = Readonly<Record<'wide' | 'narrow', Size>>
+
+/** The room that a picture has on a laptop and on a phone, in px. */
+const STAGE: Areas = { wide: { width: 1100, height: 600 }, narrow: { width: 390, height: 460 } }
+const DEMO: Areas = { wide: { width: 809, height: 337 }, narrow: { width: 356, height: 388 } }
 
 function printShape(shape: Shape): string {
   const attributes = Object.entries(attributesOf(shape))
@@ -36,32 +34,34 @@ function printDrawing({ width, height, shapes }: Drawing, form: string, descript
   return `<svg class="plain-${form}" viewBox="${viewBox}" role="img" aria-label="${escapeHtml(description)}">${content.join('')}</svg>`
 }
 
-function drawStill(figure: Figure, picture: Picture<unknown>): LocalizedText {
-  const { height, hidden, highlighted } = figure.spec
-  const clip = clipOf(figure, UNTOUCHED)
-  const { recording } = simulateAndRecord({ ...clip.run, until: clip.stillUs }, clip.pattern)
+function drawStill({ picture, momentIn }: Scene, areas: Areas): LocalizedText {
   const drawIn = (language: Language) => {
-    const still = stillMomentOf(picture, clip, recording, language)
-    const moment = { ...still, hidden, highlighted, selectedPart: highlighted[0] }
-    const drawings = (['wide', 'narrow'] as const).map((form) => {
-      const area = { width: FIGURE_WIDTHS[form], height: height[form], maxScale: MAX_SCALE }
-      return printDrawing(createComposer(picture)(moment, area), form, picture.describe(moment))
-    })
+    const moment = momentIn(language)
+    const drawings = Object.entries(areas).map(([form, area]) =>
+      printDrawing(createComposer(picture)(moment, { ...area, maxScale: MAX_SCALE }), form, picture.describe(moment)),
+    )
     return drawings.join('')
   }
   return { en: drawIn('en'), fr: drawIn('fr') }
 }
 
-const stills: Stills = {}
+async function drawFigures(lessonId: string): Promise<LocalizedText[]> {
+  const drawings = figuresOf(lessonId).map(async (spec) =>
+    drawStill(await figureScene(lessonId, spec), {
+      wide: { width: FIGURE_WIDTHS.wide, height: spec.height.wide },
+      narrow: { width: FIGURE_WIDTHS.narrow, height: spec.height.narrow },
+    }),
+  )
+  return Promise.all(drawings)
+}
+
+const stills: Stills = { figures: {}, firstPictures: { [DEMO_STILL]: drawStill(await demoScene(), DEMO) } }
 for (const id of LESSON_IDS) {
-  const pattern = await loadPattern(id)
-  const picture = pattern && (await pictureLoaderOf(pattern.card.id)?.())
-  if (!pattern || !picture) continue
-  const specs = lessons[`/src/${lessonFolder(id)}/lesson.en.md`]?.match(/(?<=\]\(figure:)[^)]+/g) ?? []
   try {
-    stills[id] = specs.map((spec) => drawStill(resolveFigure(parseFigureSpec(spec), pattern), picture))
+    stills.figures[id] = await drawFigures(id)
   } catch (cause) {
     throw new Error(`A figure of the lesson “${id}” cannot be drawn. ${cause}`, { cause })
   }
 }
+for (const { id } of registry) stills.firstPictures[id] = drawStill(await openingScene(id), STAGE)
 parentPort?.postMessage(stills)

@@ -2,7 +2,6 @@
 
 const en = {
   language: 'English',
-  locale: 'en_GB',
   lessons: 'Lessons',
   indexTitle: 'Lessons on distributed systems',
   indexSummary: 'How the patterns of distributed systems work and how they fail, with simulations that you can break.',
@@ -14,7 +13,6 @@ const en = {
 
 const fr: typeof en = {
   language: 'Français',
-  locale: 'fr_FR',
   lessons: 'Leçons',
   indexTitle: 'Leçons sur les systèmes distribués',
   indexSummary:

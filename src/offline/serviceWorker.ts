@@ -9,6 +9,8 @@ declare const MANIFEST: Manifest
 const INDEX_PAGE = 'index.html'
 /** A plain HTML lesson or their index (build/lessonPages). */
 const PLAIN_LESSON = /^lessons\/(\w+)\/(?:index\.html|([\w-]+)\.html)?$/
+/** A page that only forwards a shared link to the app (build/previews). */
+const FORWARDING_PAGE = /^share\/.+\.html$/
 /**
  * Browsers open up to six connections per host. Use only half of them, so that the page stays responsive during the
  * download.
@@ -31,7 +33,15 @@ self.addEventListener('fetch', (event) => {
   if (path === INDEX_PAGE || isAsset(path) || Object.hasOwn(MANIFEST.files, path))
     event.respondWith(findCachedResponse(path).then((saved) => saved ?? fetch(event.request)))
   else if (PLAIN_LESSON.test(path)) event.respondWith(fetch(event.request).catch(() => redirectToLiveLesson(path)))
+  else if (FORWARDING_PAGE.test(path)) event.respondWith(forwardSharedLink(event.request))
 })
+
+/** Browsers keep the fragment across a redirect. Only a link without one needs the page, which knows what to open. */
+async function forwardSharedLink(request: Request): Promise<Response> {
+  const { search, hash } = new URL(request.url)
+  const redirect = () => Response.redirect(scope + search)
+  return hash ? redirect() : fetch(request).catch(redirect)
+}
 
 /** The plain HTML lessons are not cached, since the app has the same text. */
 function redirectToLiveLesson(path: string): Response {

@@ -4,7 +4,7 @@ import { pictureOf } from '../../designer/picture/picture.ts'
 import { LAYERS, type Shape } from '../../drawing/canvas/canvas.ts'
 import { sizeOf } from '../../drawing/canvas/geometry.ts'
 import { textWidthOf } from '../../drawing/canvas/primitives.ts'
-import { TEXT_STYLES, type TextStyle } from '../../drawing/canvas/style.ts'
+import type { TextStyle } from '../../drawing/canvas/style.ts'
 import { createComposer } from '../../drawing/compose.ts'
 import type { Moment } from '../../drawing/moment.ts'
 import type { Picture } from '../../drawing/picture.ts'
@@ -15,11 +15,11 @@ import type { DesignDocument, Run } from '../../sim/run.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import { formatDuration } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
-import { element, openTag } from '../../text/xmlMarkup.ts'
+import { element } from '../../text/xmlMarkup.ts'
 import { createConstantPace } from '../frame.ts'
 import { createMomentBuilder } from './moment.ts'
-import { restingAttributesOf } from './paintShapes.ts'
-import { FONT_FAMILY, type SvgImage, writeSvgFile } from './svgFile.ts'
+import { lightColoursOf, printShapes } from './printShapes.ts'
+import { type SvgImage, writeSvgFile } from './svgFile.ts'
 
 /** The text of theme.css, and the font in base64. An image is always light, whatever the page's theme. */
 export interface Look {
@@ -74,13 +74,7 @@ export function drawDesignImage(recorded: RecordedRun, lang: Language, { css, fo
     element('title', {}, title),
     element('desc', {}, picture.describe(moment)),
     element('rect', { ...size, fill: colourOf('var(--paper)'), stroke: 'none' }),
-    openTag('g', {
-      'font-family': `${FONT_FAMILY}, Arial, DejaVu Sans, sans-serif`,
-      'stroke-linecap': 'round',
-      'stroke-linejoin': 'round',
-    }),
-    ...all.map((shape) => printShape(shape, colourOf)),
-    '</g>',
+    ...printShapes(all, colourOf),
   ])
   return { svg, ...size }
 }
@@ -109,24 +103,4 @@ function lineOf(content: string, style: TextStyle, y: number): Shape {
   const fill = style === 'title' ? 'var(--ink)' : 'var(--ink-soft)'
   const text = { content, style, anchor: 'start', hasHalo: false } as const
   return { key: content, layer: 'text', parts: [], x: PADDING, y, fill, text }
-}
-
-/** Returns a function that resolves a colour such as `var(--ink)`, since most viewers know no CSS variables. */
-function lightColoursOf(css: string): (colour: string) => string {
-  const declarations = [...css.matchAll(/(--[\w-]+): light-dark\((#\w+),/g)]
-  const colours = new Map(declarations.map(([, name, light]) => [`var(${name})`, light]))
-  return (colour) => colours.get(colour) ?? colour
-}
-
-function printShape(shape: Shape, colourOf: (colour: string) => string): string {
-  const { text, fill = 'none', stroke = 'none' } = shape
-  const { opacity, 'data-part': _, ...geometry } = restingAttributesOf(shape)
-  // Given a plain `opacity`, ImageMagick fills a line that has no fill.
-  const attributes = { ...geometry, fill: colourOf(fill), 'fill-opacity': fill === 'none' ? undefined : opacity }
-  const strokeOpacity = stroke === 'none' ? undefined : opacity
-  if (!text) return element('path', { ...attributes, stroke: colourOf(stroke), 'stroke-opacity': strokeOpacity })
-  // Viewers that follow SVG 1.1 know only whole hundreds as weights, and no `paint-order` to put a halo behind its text.
-  const letters = { ...attributes, 'font-weight': Math.floor(TEXT_STYLES[text.style].weight / 100) * 100 }
-  const halo = text.hasHalo ? element('text', { ...letters, stroke: colourOf('var(--paper)') }, text.content) : ''
-  return halo + element('text', { ...letters, stroke: 'none' }, text.content)
 }

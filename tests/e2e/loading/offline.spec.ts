@@ -94,7 +94,8 @@ test('an interrupted download resumes, and the app then works without the server
   await expect(page.getByRole('article', { name: lab.labels.panels.lesson })).toContainText('compensation')
   // The service worker tried the stopped server first.
   pageErrors.splice(0, pageErrors.length, ...pageErrors.filter((error) => !error.endsWith('lessons/fr/saga.html')))
-  await page.goto(`${site.origin}${BASE_PATH}#/rate-limiter?exercise=token-bucket`)
+  // A shared link needs neither the server nor its page.
+  await page.goto(`${site.origin}${BASE_PATH}share/fr/lab/rate-limiter.html#/rate-limiter?exercise=token-bucket`)
   await expect(page.getByText(exerciseTexts.fr.mark(10))).toBeAttached()
   await page.goto(`${site.origin}${BASE_PATH}#/glossary/retry-storm`)
   await expect(page.getByRole('link', { name: 'Tempête de retries' })).toBeInViewport()

@@ -15,6 +15,7 @@ import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { describeMissingGuarantee } from '../claims/unmetAssumption.ts'
+import { sharedUrl } from '../share/sharedUrl.ts'
 import { shareTexts } from '../share/texts.ts'
 import { useLink } from '../share/useLink.ts'
 import css from './Search.module.css'
@@ -71,7 +72,11 @@ export function SearchResult({ violation, pattern, claim }: Props) {
         {!violation.isProgramError && (
           <WhyButton claim={claim.id} onExplain={() => void explainViolation(run, claim.id, violation.at)} />
         )}
-        <CopyButton text={link?.url ?? ''} title={shareTexts[m.language].share.copyLink} disabled={!link} />
+        <CopyButton
+          text={link ? sharedUrl(link.url, m.language) : ''}
+          title={shareTexts[m.language].share.copyLink}
+          disabled={!link}
+        />
       </div>
     </>
   )

@@ -11,6 +11,7 @@ import { type Embed, embedCode } from './embedCode.ts'
 import { pageUrl } from './pageUrl.ts'
 import { QrCode } from './QrCode.tsx'
 import css from './Share.module.css'
+import { sharedUrl } from './sharedUrl.ts'
 import { shareTexts } from './texts.ts'
 
 interface Props {
@@ -44,7 +45,7 @@ export function ShareDialog({ kind, shared, linkHelp, options, children, details
       <CopyableSection
         title={share.link}
         help={linkHelp ?? share[kind].linkHelp}
-        text={shared?.url ?? null}
+        text={shared && sharedUrl(shared.url, language)}
         placeholder={share.building}
         copyLabel={share.copyLink}
         primary

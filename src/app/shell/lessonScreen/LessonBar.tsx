@@ -3,6 +3,7 @@ import type { Card } from '../../../pattern-api/definePattern.ts'
 import { primer } from '../../../patterns/registry.ts'
 import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
+import { sharedUrl } from '../../lab/share/sharedUrl.ts'
 import { EnglishTitle } from '../../learn/glossary/EnglishTitle.tsx'
 import { lessonTexts } from '../../learn/lesson/texts.ts'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
@@ -53,7 +54,7 @@ export function LessonBar({ card: { id, title }, onOpenLab }: Props) {
       </nav>
       <div className={bar.actions}>
         <IconButton icon="search" size={18} title={m.topBar.openPalette} onClick={() => openDialog('palette')} />
-        <CopyButton compact title={texts.copyLink} text={() => pageUrl(location.hash)} />
+        <CopyButton compact title={texts.copyLink} text={() => sharedUrl(pageUrl(location.hash), m.language)} />
         <LanguageSwitch />
         <ThemeSwitch />
       </div>

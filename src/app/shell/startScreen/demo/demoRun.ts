@@ -8,6 +8,7 @@ import type { Run } from '../../../../sim/run.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
 
 export const SERVERS = ['s1', 's2', 's3'] as const
+export const HIDDEN_PARTS = ['waiting', 'failures', ...SERVERS.map((server) => `share-${server}`)]
 
 /** By this time, requests are everywhere in the picture. */
 export const START_MS = 1500
