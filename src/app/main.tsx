@@ -8,12 +8,16 @@ import { App } from './shell/App.tsx'
 import { applyPreferences } from './shell/applyPreferences.ts'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { schedulePreload } from './ui/lazy/componentLoader.ts'
+import { fetchFirstStill } from './ui/lazy/firstStill.ts'
 
 const root = document.getElementById('root')
 // If the app cannot run here, index.html has set one of these classes and shows an explanation.
 if (root && !document.documentElement.matches('.old-browser, .opened-as-file')) {
   applyPreferences()
-  if (!isSpeakerWindow) startRouter()
+  if (!isSpeakerWindow) {
+    fetchFirstStill()
+    startRouter()
+  }
   trackLanes()
   schedulePreload()
   createRoot(root).render(

@@ -1,7 +1,7 @@
 // `npm run bench` runs every *.bench.ts in this folder, or those whose name contains one of the arguments. Each file
 // exports either `bench`, a tinybench `Bench` with its tasks, or `measure`, which returns its own tables.
 // `--raftscope FOLDER` also measures a copy of RaftScope. `--against FOLDER` also measures another checkout's
-// `simulate` or built page. `--pattern ID` restricts the impact, load, simulate and throttled benchmarks to that pattern.
+// `simulate` or built page. `--pattern ID` restricts a benchmark of many patterns to that one.
 import { readdirSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import type { Bench } from 'tinybench'

@@ -24,6 +24,19 @@ test('the page has its title, and shows no error message while it loads', async 
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
 })
 
+for (const [hash, chunk, label] of [
+  ['#/', '**/Demo-*.js', 'Server 1'],
+  ['#/retry', '**/Lab-*.js', 'Service'],
+] as const)
+  test(`a still stands in for the picture of ${hash} until its code has arrived`, async ({ page }) => {
+    const releaseChunk = await holdRequests(page, chunk)
+    await page.goto(`./${hash}`, { waitUntil: 'commit' })
+    await expect(page.getByRole('progressbar').getByText(label, { exact: true }).first()).toBeVisible()
+    releaseChunk()
+    await expect(page.getByRole('progressbar')).toHaveCount(0)
+    await expect(page.getByRole('img').getByText(label, { exact: true })).toBeVisible()
+  })
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false })
 

@@ -6,6 +6,6 @@ import { StageArea, type StageAreaProps } from './StageArea.tsx'
 
 export function OverviewArea(props: StageAreaProps) {
   const picture = usePicture(props.side)
-  if (picture === 'loading') return <LoadingMessage isOverlay />
+  if (picture === 'loading') return <LoadingMessage isOverlay still={props.run.pattern} />
   return picture ? <LabPicture {...props} picture={picture} /> : <StageArea {...props} />
 }

@@ -2,6 +2,7 @@
 import { useSession } from '../../../session/store.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
+import { linkedPath } from '../../ui/lazy/firstStill.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { UpdateNotice } from '../../ui/notices/Notices.tsx'
 import { openDialog } from '../../ui/state/uiStore.ts'
@@ -20,7 +21,7 @@ export function LoadingState({ embedded = false }: Props) {
   if (status !== 'failed')
     return (
       <main id="stage" className={css.container} data-full-page={embedded} aria-busy="true">
-        <LoadingMessage>{m.page.opening}</LoadingMessage>
+        <LoadingMessage still={linkedPath()}>{m.page.opening}</LoadingMessage>
       </main>
     )
   return (

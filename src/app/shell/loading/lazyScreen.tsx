@@ -4,6 +4,7 @@ import { type ComponentType, useCallback, useLayoutEffect, useState } from 'reac
 import controls from '../../ui/components/controls.module.css'
 import { useShellTexts } from '../../ui/i18n/useShellTexts.ts'
 import { createComponentLoader, type LoadOptions } from '../../ui/lazy/componentLoader.ts'
+import { linkedPath } from '../../ui/lazy/firstStill.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import css from './LoadingState.module.css'
 
@@ -36,7 +37,7 @@ export function lazyScreen(load: () => Promise<ComponentType>, { preload = true 
             </button>
           </>
         ) : (
-          <LoadingMessage />
+          <LoadingMessage still={linkedPath()} />
         )}
       </main>
     )

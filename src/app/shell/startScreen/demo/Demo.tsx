@@ -12,12 +12,12 @@ import { useClipPlayer } from '../../../learn/figure/useClipPlayer.ts'
 import controls from '../../../ui/components/controls.module.css'
 import { IconButton } from '../../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../../ui/i18n/messages.ts'
+import { DEMO_STILL } from '../../../ui/lazy/firstStill.ts'
 import { LoadingMessage } from '../../../ui/lazy/LoadingMessage.tsx'
 import css from './Demo.module.css'
-import { AFTER_CRASH_MS, type Crash, demoClip, phaseOf, SERVERS } from './demoRun.ts'
+import { AFTER_CRASH_MS, type Crash, demoClip, HIDDEN_PARTS, phaseOf, SERVERS } from './demoRun.ts'
 import { demoTexts } from './texts.ts'
 
-const HIDDEN_PARTS = ['waiting', 'failures', ...SERVERS.map((server) => `share-${server}`)]
 const DEFAULT_VICTIM = SERVERS[1]
 
 export function Demo({ frame }: { readonly frame: RefObject<HTMLElement | null> }) {
@@ -35,7 +35,7 @@ export function Demo({ frame }: { readonly frame: RefObject<HTMLElement | null> 
     return lastCrash ? 'crashed' : 'healthy'
   })
   if (hasFailed) return <p className={css.failed}>{m.loading.failed}</p>
-  if (!loaded) return <LoadingMessage />
+  if (!loaded) return <LoadingMessage still={DEMO_STILL} />
   const { side } = loaded
   const isBroken = phase !== 'healthy' && phase !== 'recovered'
   const victim = lastCrash?.server ?? DEFAULT_VICTIM

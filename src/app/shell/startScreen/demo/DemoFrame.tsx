@@ -3,11 +3,14 @@
 import { useRef } from 'react'
 import { useProximity } from '../../../learn/figure/useProximity.ts'
 import { useTexts } from '../../../ui/i18n/messages.ts'
-import { lazyPanel } from '../../../ui/lazy/lazyComponent.tsx'
+import { DEMO_STILL } from '../../../ui/lazy/firstStill.ts'
+import { LoadingMessage } from '../../../ui/lazy/LoadingMessage.tsx'
+import { lazyComponent } from '../../../ui/lazy/lazyComponent.tsx'
 import css from './Demo.module.css'
 import { demoTexts } from './texts.ts'
 
-const Demo = lazyPanel(async () => (await import('./Demo.tsx')).Demo, undefined, { preload: false })
+const fallback = <LoadingMessage still={DEMO_STILL} />
+const Demo = lazyComponent(async () => (await import('./Demo.tsx')).Demo, undefined, { preload: false, fallback })
 
 export function DemoFrame() {
   const texts = useTexts(demoTexts)
