@@ -4,6 +4,7 @@ import { useId, useRef } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { toggleComparison } from '../../display/comparison/comparisonActions.ts'
+import { REPOSITORY_ADDRESS } from '../../ui/browser/addresses.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { LanguageSwitch } from '../../ui/components/LanguageSwitch.tsx'
@@ -11,6 +12,7 @@ import { useMessages } from '../../ui/i18n/messages.ts'
 import { choosePanels, closeRightPanel, isRightPanelShown } from '../../ui/state/panels.ts'
 import { type DialogName, openDialog, useUiStore } from '../../ui/state/uiStore.ts'
 import css from './MoreMenu.module.css'
+import { ProjectItems } from './ProjectItems.tsx'
 import { ThemeSwitch } from './ThemeSwitch.tsx'
 
 type PanelSide = 'left' | 'right'
@@ -85,6 +87,7 @@ export function MoreMenu({ panels }: { readonly panels: readonly PanelSide[] }) 
           <Icon name="help" size={18} />
           {m.topBar.help}
         </button>
+        {REPOSITORY_ADDRESS && <ProjectItems repository={REPOSITORY_ADDRESS} onChoose={close} />}
         <div className={css.row}>
           <LanguageSwitch />
           <ThemeSwitch />
