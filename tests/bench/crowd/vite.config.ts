@@ -21,7 +21,6 @@ export default mergeConfig(
   defineConfig({
     root,
     plugins: [replaceRegistry()],
-    worker: { plugins: () => [replaceRegistry()] },
     build: { outDir: join(root, '.cache/crowd'), emptyOutDir: true },
     logLevel: 'warn',
   }),
