@@ -29,7 +29,7 @@ test('a dropped design takes a fault, survives a reload, and is compared with an
   await page.reload()
   await expect(lab.marker(/Store/)).toBeVisible()
   await page.keyboard.press('v')
-  const twin = page.getByRole('main').getByRole('region', { name: /^(.+ \(2\)|Larger shop)$/ })
+  const twin = page.getByRole('main').getByRole('region', { name: /^([^:]+ \(2\)|Larger shop)$/ })
   const file = { name: 'larger.json', mimeType: 'application/json', buffer: Buffer.from(shop('Larger shop', 2)) }
   await twin.getByLabel('Open a design…').setInputFiles(file)
   await expect(twin.getByRole('button', { name: /^Store 2/ })).toBeVisible()

@@ -110,7 +110,7 @@ test('someone else’s program waits for Run, and never replaces the draft', asy
   await visitor.goto(link)
   await expect(code).toContainText('refilledAt')
   await preview.getByRole('button', { name: texts.run }).click()
-  await expect(visitor.getByRole('region', { name: labels.compare.builtIn })).toBeVisible()
+  await expect(visitor.getByRole('region', { name: labels.compare.builtIn, exact: true })).toBeVisible()
   expect((await reader.readShareDialog()).hash).toBe(hash)
 
   await visitor.reload()
