@@ -184,7 +184,7 @@ test.describe('on a laptop, in French', () => {
     { width: 1280, height: 720 },
     { width: 1440, height: 900 },
   ])
-    test(`at ${viewport.width} px, the task is beside the editor, and leaves room for the picture and a playback bar on one row @exhaustive`, async ({
+    test(`at ${viewport.width} px, the task is beside the editor, until the timeline needs room for a playback bar on one row @exhaustive`, async ({
       page,
     }) => {
       const { code, texts, playback, timeline, button, labels } = editorOf(page, 'fr')

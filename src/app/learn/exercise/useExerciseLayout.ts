@@ -5,7 +5,7 @@ import { useCompact, useMedia } from '../../ui/browser/useMedia.ts'
 import { isRightPanelShown, revealEditor } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 
-/** Screens that are wide enough for the editor, its tabs and the stage side by side, and for the right panel as well. */
+/** Screens that fit the editor, its tabs and the stage side by side. A wide one also fits the right panel or the timeline. */
 const LAPTOP_QUERY = '(min-width: 75rem)'
 const WIDE_QUERY = '(min-width: 105rem)'
 
@@ -14,8 +14,8 @@ export function useAreTabsBeside(): boolean {
   const compact = useCompact()
   const isComparing = useSession(({ comparison }) => comparison !== null)
   const isExplaining = useSession(({ why }) => why !== null)
-  const isRightShown = useUiStore(isRightPanelShown)
-  const hasRoom = useMedia(isRightShown || isExplaining ? WIDE_QUERY : LAPTOP_QUERY)
+  const needsWidth = useUiStore((ui) => isRightPanelShown(ui) || ui.timelineOpen)
+  const hasRoom = useMedia(needsWidth || isExplaining ? WIDE_QUERY : LAPTOP_QUERY)
   return hasRoom && !compact && !isComparing
 }
 
@@ -24,12 +24,13 @@ export function useExerciseLayout(): void {
   const id = useSession(({ exercise }) => exercise?.id)
   useLayoutEffect(() => {
     if (id === undefined) return
-    const { rightOpen } = useUiStore.getState()
+    const { rightOpen, timelineOpen } = useUiStore.getState()
     revealEditor()
-    if (!matchMedia(WIDE_QUERY).matches) useUiStore.setState({ rightOpen: false })
+    if (!matchMedia(WIDE_QUERY).matches) useUiStore.setState({ rightOpen: false, timelineOpen: false })
     return () =>
       useUiStore.setState(({ leftTab, mobilePanel }) => ({
         rightOpen,
+        timelineOpen,
         leftTab: leftTab === 'exercise' ? 'lab' : leftTab,
         mobilePanel: mobilePanel === 'exercise' ? null : mobilePanel,
       }))
