@@ -32,7 +32,7 @@ export function listingsFor({ id, title, camelCase }: Names): readonly Listing[]
     },
     {
       path: 'src/app/learn/course/plans.ts',
-      after: /id: 'data',[\s\S]*?\n(?= +task\()/,
+      after: /id: 'data',[\s\S]*?\n(?= +activity\()/,
       addition: `      story('${id}/introduction', 1, 'How can a store lose a write?', 'Comment une écriture peut-elle se perdre\u202f?'),\n`,
     },
     {

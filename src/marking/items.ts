@@ -1,5 +1,7 @@
-// An item is a challenge or an exercise, named `pattern/id`.
+// An item is a challenge, a task or an exercise, named `pattern/id`.
+
 import { exerciseCards } from '../exercises/registry.ts'
+import { challengesAndTasks } from '../pattern-api/challenge.ts'
 import { loadChallenges } from '../runs/loadChallenges.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
@@ -9,13 +11,13 @@ export interface Item {
   readonly patternTitle: LocalizedText
 }
 
-/** Returns a pattern's challenges, then its exercises. Rejects if the pattern cannot be fetched. */
+/** Returns a pattern's challenges and tasks, then its exercises. Rejects if the pattern cannot be fetched. */
 export async function loadItems(patternId: string): Promise<Item[]> {
   const pattern = await loadChallenges(patternId)
   if (!pattern) return []
-  const { card, challenges } = pattern
+  const { card } = pattern
   const exercises = exerciseCards.filter((exercise) => exercise.pattern === card.id)
-  return [...challenges, ...exercises].map(({ id, title }) => ({
+  return [...challengesAndTasks(pattern), ...exercises].map(({ id, title }) => ({
     id: `${card.id}/${id}`,
     title,
     patternTitle: card.title,

@@ -22,6 +22,8 @@ export interface LinkResult {
   /** The normalized link, from `#` on, or null if it could not be read. */
   readonly link: string | null
   readonly interventions: readonly string[]
+  /** Only in a link that answers a task: the settings that the student changed, such as `R=2`. */
+  readonly settings?: readonly string[]
   /** The name of the attached file that the run or the program came from. */
   readonly file?: string
   /** Set if the link is that of a challenge or an exercise, to which the student added nothing. */

@@ -195,25 +195,28 @@ function solvedBy(results: readonly { readonly solved: readonly string[] }[]): s
 }
 
 /**
- * Groups the students who handed in the same solution. A challenge fixes the setup, so only the interventions are
- * compared. Notes, run length and line order are ignored. Programs are compared without their white space, and designs
+ * Groups the students who handed in the same solution. A challenge fixes the setup, so only the interventions, or a task's
+ * settings, are compared. Notes, run length and line order are ignored. Programs are compared without their white space, and designs
  * without their names and layout.
  */
 function findIdentical(students: readonly Student[]): IdenticalGroup[] {
   const groups = new Map<string, { readonly challenge: string; readonly members: Set<Student> }>()
   for (const student of students)
-    for (const { solved, interventions, answer, design } of student.links)
+    for (const { solved, interventions, settings = interventions, answer, design } of student.links)
       for (const challenge of solved) {
-        const work = answer?.program.replace(/\s/g, '') ?? design?.wiring ?? interventions.toSorted().join('\n')
+        const work = answer?.program.replace(/\s/g, '') ?? design?.wiring ?? settings.toSorted().join('\n')
         const key = `${challenge}\n${work}`
         const group = groups.get(key) ?? { challenge, members: new Set() }
         group.members.add(student)
         groups.set(key, group)
       }
   return [...groups.values()].flatMap(({ challenge, members }) => {
-    // Count distinct students, because a student who submitted the form twice has not copied. A row with
-    // neither a name nor an id counts as a separate student.
-    const people = new Set([...members].map(({ row, name, id }) => name + id || row))
+    const people = new Set([...members].map(personOf))
     return people.size > 1 ? [{ challenge, rows: [...members].map(({ row }) => row) }] : []
   })
+}
+
+/** Someone who submitted twice is one person. A row with neither a name nor an id counts as a separate one. */
+export function personOf({ row, name, id }: Student): string | number {
+  return name + id || row
 }

@@ -95,6 +95,11 @@ export function partialMark(mark: LocalizedText, summary: LocalizedText): Locali
   return { en: `Mark: ${mark.en}. ${summary.en}`, fr: `Note : ${mark.fr}. ${summary.fr}` }
 }
 
+export const untouchedLink: LocalizedText = {
+  en: 'This link is the assignment as it was set, with no attempt in it.',
+  fr: 'Ce lien est celui de l’énoncé : il ne contient aucun essai.',
+}
+
 export const noProgram: LocalizedText = {
   en: 'This run contains no program. It must be shared while the code is open in the editor.',
   fr: 'Cette exécution ne contient pas de programme. Il faut la partager pendant que le code est ouvert dans l’éditeur.',

@@ -1,5 +1,6 @@
 // Verifies one link by replaying and judging its run. Nothing that the link says about itself is trusted.
 
+import { findChallenge } from '../pattern-api/challenge.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun } from '../pattern-api/initialRuns.ts'
 import { formerDefaults } from '../pattern-api/settings.ts'
@@ -8,8 +9,9 @@ import { answeredExercise } from '../runs/blankPageRun.ts'
 import { DESIGN_ID } from '../runs/designOfRun.ts'
 import * as errorTexts from '../runs/errorTexts.ts'
 import { fullTrace } from '../runs/fullTrace.ts'
-import { findSetupChange } from '../runs/judging/challengeRules.ts'
+import { changedSettings, findSetupChange } from '../runs/judging/challengeRules.ts'
 import { judgeChallenges } from '../runs/judging/judgeChallenges.ts'
+import { NO_CHANGE_YET, NO_FAULT_YET } from '../runs/judging/reviewTexts.ts'
 import type { ExtractedLink } from '../runs/links/findLinks.ts'
 import { readExtractedLink, writeLink } from '../runs/links/link.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'
@@ -50,7 +52,14 @@ export async function verifyLink(job: LinkJob): Promise<LinkResult> {
     const exercise = answeredExercise(run)
     const verdict = exercise === undefined ? verifyRun(run, pattern, job) : readAnswer(run, exercise, job)
     const interventions = run.interventions.map(printIntervention)
-    return { ...verdict, link: hash, interventions, ...(isUntouched(run, pattern) && { isUntouched: true }) }
+    const settings = taskSettings(run, pattern)
+    return {
+      ...verdict,
+      link: hash,
+      interventions,
+      ...(settings.length > 0 && { settings }),
+      ...(isUntouched(run, pattern) && { isUntouched: true }),
+    }
   } catch (error) {
     return resultWithoutRun('unreadable', texts.replayFailed(String(error)))
   }
@@ -81,10 +90,15 @@ async function verifyUpperCasedLink(job: LinkJob, pattern: Pattern): Promise<Lin
     : resultWithoutRun('unreadable', errorTexts.linkInCapitals)
 }
 
+function taskSettings(run: Run, pattern: Pattern): string[] {
+  const task = pattern.tasks?.find(({ id }) => id === run.challenge)
+  return task ? changedSettings(task, pattern, run) : []
+}
+
 function isUntouched(run: Run, pattern: Pattern): boolean {
   if (run.exercise !== undefined) return run.program === undefined
-  const challenge = pattern.challenges.find(({ id }) => id === run.challenge)
-  if (!challenge) return false
+  const challenge = findChallenge(pattern, run.challenge)
+  if (!challenge || taskSettings(run, pattern).length > 0) return false
   const imposed = challengeRun(pattern, challenge).interventions.map(printIntervention)
   return run.interventions.every((intervention) => imposed.includes(printIntervention(intervention)))
 }
@@ -132,7 +146,7 @@ function verifyRun(run: Run, pattern: Pattern, { assigned, hashes, maxEvents }: 
  */
 function upgradeToCurrentEngine(run: Run, pattern: Pattern): Run {
   const formerDefaultValues = formerDefaults(pattern, run)
-  const setup = pattern.challenges.find(({ id }) => id === run.challenge)?.setup.parameters ?? {}
+  const setup = findChallenge(pattern, run.challenge)?.setup.parameters ?? {}
   const parameters = Object.entries(run.parameters).flatMap(([id, value]) => {
     const current = value === formerDefaultValues[id] ? setup[id] : value
     return current === undefined ? [] : [[id, current] as const]
@@ -142,16 +156,20 @@ function upgradeToCurrentEngine(run: Run, pattern: Pattern): Run {
 
 function judge(run: Run, pattern: Pattern, assigned: LinkJob['assigned'], trace: Iterable<TraceEvent>): Verdict {
   const nameOf = (challenge: string) => `${pattern.card.id}/${challenge}`
-  const challenges = pattern.challenges.filter(({ id }) => assigned?.includes(nameOf(id)) ?? true)
+  const namedTask = pattern.tasks?.find(({ id }) => id === run.challenge) ?? []
+  const challenges = pattern.challenges.concat(namedTask).filter(({ id }) => assigned?.includes(nameOf(id)) ?? true)
   const verdicts = judgeChallenges({ ...pattern, challenges }, run, trace)
   const solved = verdicts.filter((verdict) => verdict.solved).map(({ challenge }) => nameOf(challenge.id))
   if (solved.length > 0) return { status: 'solved', solved, why: null }
 
   // Report the reason for the challenge that the link names, or else for one whose setup it matches.
   for (const { challenge, why } of verdicts.filter((verdict) => !verdict.solved)) {
-    const isSetupChanged = findSetupChange(challengeRun(pattern, challenge), run, pattern) !== null
+    const isSetupChanged = findSetupChange(challenge, run, pattern) !== null
     if (run.challenge ? run.challenge === challenge.id : !isSetupChanged)
-      return failedVerdict(isSetupChanged ? 'altered' : 'unsolved', why)
+      return failedVerdict(
+        isSetupChanged ? 'altered' : 'unsolved',
+        [NO_FAULT_YET, NO_CHANGE_YET].includes(why) ? texts.untouchedLink : why,
+      )
   }
   return failedVerdict(
     'foreign',

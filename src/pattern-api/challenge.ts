@@ -1,5 +1,6 @@
-// A challenge is a fixed run, a goal to reach in it, and limits on the faults that a learner may add. pattern-parts/goals.ts
-// builds goals, and src/runs judges attempts. Known solutions are in tests/patterns/solutions/, so that the built page
+// A challenge is a fixed run, a goal to reach in it, and limits on the faults that a learner may add. A task is a challenge
+// in which the faults are fixed, and the learner changes settings instead. pattern-parts/goals.ts builds goals,
+// and src/runs judges attempts. Known solutions are in tests/patterns/solutions/, so that the built page
 // does not give them away.
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { Settings } from '../sim/run.ts'
@@ -12,7 +13,8 @@ export type Condition = (event: TraceEvent) => Condition | 'met'
 
 /**
  * One thing that has to happen: a claim is violated, a condition is met `needed` times, or a displayed field of a node
- * reaches the value `needed`. `says` describes it as a clause, such as "the breaker opens three times".
+ * reaches the value `needed`, or one of the pattern's metrics ends within bounds. `says` describes it as a clause,
+ * such as "the breaker opens three times".
  */
 export type GoalPart =
   | { readonly kind: 'violation'; readonly claim: string }
@@ -22,6 +24,13 @@ export type GoalPart =
       readonly needed: number
       readonly field: string
       readonly node: string | undefined
+      readonly says: LocalizedText
+    }
+  | {
+      readonly kind: 'metric'
+      readonly metric: string
+      readonly min: number
+      readonly max: number
       readonly says: LocalizedText
     }
 
@@ -53,6 +62,8 @@ interface FaultLimits {
   readonly kinds: readonly InterventionKind[]
   /** Nodes that may not be targeted. Their links may still fail. */
   readonly spared?: readonly string[]
+  /** Only in a task: the ids of the parameters that the learner may change, or `variant`. Nothing may then be added. */
+  readonly settings?: readonly string[]
 }
 
 export interface Challenge<S extends Settings = Settings> {
@@ -73,4 +84,21 @@ export interface Challenge<S extends Settings = Settings> {
    * opens", which is appended to "At 2s, before the goal is reached, ".
    */
   readonly avoid?: { readonly when: Condition; readonly says: LocalizedText }
+}
+
+interface WithChallenges<C> {
+  readonly challenges: readonly C[]
+  readonly tasks?: readonly C[]
+}
+
+export function challengesAndTasks<C>({ challenges, tasks = [] }: WithChallenges<C>): readonly C[] {
+  return [...challenges, ...tasks]
+}
+
+/** A run names a challenge and a task in the same way. */
+export function findChallenge(
+  pattern: WithChallenges<Challenge> | null,
+  id: string | undefined,
+): Challenge | undefined {
+  return pattern ? challengesAndTasks(pattern).find((challenge) => challenge.id === id) : undefined
 }

@@ -154,6 +154,8 @@ export interface Pattern extends Model {
   readonly situations: readonly Situation[]
   /** Ordered from easiest to hardest. */
   readonly challenges: readonly Challenge[]
+  /** Problems that the learner repairs by changing settings. The course plans use them. */
+  readonly tasks?: readonly Challenge[]
   readonly roles: Readonly<Record<string, Role>>
   /** The display style of every message that the roles send, by message type. */
   readonly messages: Readonly<Record<string, MessageStyle>>
@@ -206,6 +208,7 @@ interface SettingsDependentParts<S extends Settings> {
   readonly claims: readonly Claim<S>[]
   readonly remedies?: readonly Remedy<S>[]
   readonly challenges?: readonly Challenge<S>[]
+  readonly tasks?: readonly Challenge<S>[]
   readonly walkthroughs?: readonly Walkthrough<S>[]
   readonly topology: (settings: S, variant: string, seed: number) => Topology
   readonly workload?: (settings: S, variant: string) => Workload

@@ -1,6 +1,6 @@
 // The building blocks of challenges: common sets of allowed faults, conditions on the trace, and goals.
 
-import type { Condition, Goal, GoalPart } from '../pattern-api/challenge.ts'
+import type { Challenge, Condition, Goal, GoalPart } from '../pattern-api/challenge.ts'
 import type { InterventionKind } from '../sim/intervention.ts'
 import type { Outcome, TraceEvent, TraceTypes } from '../sim/trace.ts'
 import type { EventOf } from '../sim/violation.ts'
@@ -9,6 +9,11 @@ import type { LocalizedText } from '../text/localizedText.ts'
 export const LOSS: readonly InterventionKind[] = ['partition', 'cut', 'drop', 'dropMessage']
 export const DELAY: readonly InterventionKind[] = ['delay', 'delayMessage']
 export const NETWORK: readonly InterventionKind[] = [...LOSS, ...DELAY]
+
+/** The limits of a task: these settings may change, and nothing else. */
+export function onlySettings(...settings: readonly string[]): Challenge['limits'] {
+  return { most: 0, kinds: [], settings }
+}
 
 /** Met by an event of this type for which `matches` returns true. */
 export function happens<Type extends TraceEvent<TraceTypes>['type'], T extends TraceTypes = TraceTypes>(
@@ -63,6 +68,11 @@ export function times(needed: number, when: Condition, says: LocalizedText): Goa
 /** The goal of raising a displayed field of `node` (or of any node) to at least `needed`. */
 export function reaches(needed: number, { field, node }: { field: string; node?: string }, says: LocalizedText): Goal {
   return goalOf({ kind: 'level', needed, field, node, says })
+}
+
+/** The goal of ending the run with one of the pattern's metrics within bounds, which are included. */
+export function endsWith(metric: string, bounds: { min?: number; max?: number }, says: LocalizedText): Goal {
+  return goalOf({ kind: 'metric', metric, min: 0, max: Number.POSITIVE_INFINITY, ...bounds, says })
 }
 
 /** Combines single-part goals that must be reached one after another. */

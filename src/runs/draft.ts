@@ -2,6 +2,7 @@
 // checked here. Only the first problem is reported.
 
 import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
+import { challengesAndTasks } from '../pattern-api/challenge.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { challengeRun, runOfCard, situationRun } from '../pattern-api/initialRuns.ts'
 import { RoleError } from '../pattern-api/role.ts'
@@ -162,7 +163,7 @@ async function readPattern(
 
 /** Returns the starting run of the challenge that the draft names, if it names one. */
 function readChallenge(draft: RunDraft, pattern: Pattern): Run | undefined {
-  const challenge = findById('challenge', draft.challenge, pattern.challenges)
+  const challenge = findById('challenge', draft.challenge, challengesAndTasks(pattern))
   return challenge && challengeRun(pattern, challenge)
 }
 

@@ -7,6 +7,7 @@ import { DESIGN_CARD } from './designCard.ts'
 interface ChallengeList {
   readonly card: Pick<Card, 'id' | 'title'>
   readonly challenges: readonly Pick<Challenge, 'id' | 'title' | 'task'>[]
+  readonly tasks?: ChallengeList['challenges']
 }
 
 /** Resolves to null if there is no such pattern, and rejects if the code cannot be fetched. */

@@ -21,7 +21,7 @@ async function verifyAsJson(file: string | Uint8Array, options = `--challenge ${
 }
 
 test.each([
-  ['unsolved', 'No fault has been added', CHALLENGE_LINK],
+  ['unsolved', 'with no attempt in it', CHALLENGE_LINK],
   ['unsolved', 'the goal is not reached', attemptLink('do=cut+n1--n2+from+1s&until=60min')],
   ['unsolved', 'forbids this fault', attemptLink('do=crash+n5+at+1s')],
   ['altered', 'requires seed', attemptLink(`${PARTITION}&seed=123`)],

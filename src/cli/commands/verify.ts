@@ -16,6 +16,7 @@ import type { Columns } from '../../marking/reading/columns.ts'
 import { findWorksheet, type Worksheet } from '../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../marking/score.ts'
 import { asWarning, noFeedbackColumn, noPoints, notAWorksheet } from '../../marking/texts.ts'
+import { challengesAndTasks } from '../../pattern-api/challenge.ts'
 import { unknownPattern } from '../../patterns/loadPattern.ts'
 import { savedMarking } from '../../runs/errorTexts.ts'
 import { isMarkingFile } from '../../runs/files/isMarkingFile.ts'
@@ -199,7 +200,8 @@ async function resolveChallenges(reference: string): Promise<string[]> {
   const [id = '', challenge] = link ? [link.id, Object.fromEntries(link.params).challenge] : reference.split('/')
   const pattern = await loadChallenges(id)
   if (!pattern) throw new UsageError(unknownPattern(id))
-  const challengeIds = pattern.challenges.map((candidate) => candidate.id)
+  // A pattern's id stands for its challenges alone, so a task has to be named.
+  const challengeIds = (challenge ? challengesAndTasks(pattern) : pattern.challenges).map((candidate) => candidate.id)
   if (challenge && !challengeIds.includes(challenge))
     throw new UsageError(unknownName({ en: 'challenge', fr: 'de défi' }, challenge, challengeIds))
   return (challenge ? [challenge] : challengeIds).map((challengeId) => `${pattern.card.id}/${challengeId}`)

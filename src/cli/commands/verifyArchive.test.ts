@@ -110,7 +110,7 @@ describe('verify', () => {
         Identifier: 'Participant 32',
         Grade: '0',
         'Feedback comments': expect.stringMatching(
-          /^<p>.*: 0 \/ 1<br>No fault has been added yet\.<\/p><p>.*No answer/,
+          /^<p>.*: 0 \/ 1<br>This link is the assignment as it was set, with no attempt in it\.<\/p><p>.*No answer/,
         ),
       },
     ])

@@ -11,6 +11,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { variants } from './content/variants.ts'
 import { cascadingFailure } from './content/walkthroughs/cascadingFailure.ts'
 import { failingService } from './content/walkthroughs/failingService.ts'
@@ -28,6 +29,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [failingService, cascadingFailure],
   claims,

@@ -13,6 +13,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { retryingADeposit } from './content/walkthroughs/retryingADeposit.ts'
 import { parameters, warnings } from './parameters.ts'
 import { metrics } from './picture/metrics.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   remedies,
   situations,
   walkthroughs: [retryingADeposit],

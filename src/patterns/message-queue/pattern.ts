@@ -12,6 +12,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { onePaymentTwoWorkers } from './content/walkthroughs/onePaymentTwoWorkers.ts'
 import { parameters, warnings } from './parameters.ts'
 import { backlogChart, processedChart } from './picture/charts.ts'
@@ -40,6 +41,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [onePaymentTwoWorkers],
   claims,

@@ -11,6 +11,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { topology, workload } from './content/topology.ts'
 import { acksAndFailover } from './content/walkthroughs/acksAndFailover.ts'
 import { scalingAGroup } from './content/walkthroughs/scalingAGroup.ts'
@@ -35,6 +36,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [topicsAndOffsets, acksAndFailover, scalingAGroup],
   claims,

@@ -11,6 +11,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { topology } from './content/topology.ts'
 import { catchingUp } from './content/walkthroughs/catchingUp.ts'
 import { quorumOverlap } from './content/walkthroughs/quorumOverlap.ts'
@@ -48,6 +49,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [quorumOverlap, catchingUp],
   claims,

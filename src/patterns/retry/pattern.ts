@@ -11,6 +11,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { retryStorm } from './content/walkthroughs/retryStorm.ts'
 import { parameters, warnings } from './parameters.ts'
 import { charts } from './picture/charts.ts'
@@ -48,6 +49,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [retryStorm],
   claims,

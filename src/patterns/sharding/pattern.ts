@@ -10,6 +10,7 @@ import { impact } from './content/impact.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
+import { tasks } from './content/tasks.ts'
 import { topology } from './content/topology.ts'
 import { variants } from './content/variants.ts'
 import { addingAShard } from './content/walkthroughs/addingAShard.ts'
@@ -28,6 +29,7 @@ export default definePattern({
   parameters,
   warnings,
   challenges,
+  tasks,
   situations,
   walkthroughs: [addingAShard],
   claims,

@@ -10,24 +10,35 @@ import { categoryOf } from '../../sim/interventionCategory.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import { describeInterventionWithTime } from '../../sim/interventions/wording/describe.ts'
 import { createWording } from '../../sim/interventions/wording/wording.ts'
-import type { Run } from '../../sim/run.ts'
+import type { Run, Settings } from '../../sim/run.ts'
+import { formatClockSeconds } from '../../text/durations.ts'
 import type { Language, LocalizedText } from '../../text/localizedText.ts'
 import { printParameter } from '../checkRun.ts'
 import { whyForbidden } from './forbiddenFaults.ts'
-import { NO_FAULT_YET } from './reviewTexts.ts'
+import { NO_CHANGE_YET, NO_FAULT_YET } from './reviewTexts.ts'
 
-/** Describes the first rule that the run breaks, or returns null if it follows them all. */
+/** Describes the first rule that the run breaks, or returns null if it follows them all. Teachers read it too. */
 export function findBrokenRule(challenge: Challenge, pattern: Pattern, run: Run): LocalizedText | null {
-  return findSetupChange(challengeRun(pattern, challenge), run, pattern) ?? findExceededLimit(challenge, run, pattern)
+  return findSetupChange(challenge, run, pattern) ?? findExceededLimit(challenge, run, pattern)
+}
+
+/** Returns the settings in which the run differs from the challenge's setup, such as `variant=raft` or `R=2`. */
+export function changedSettings(challenge: Challenge, pattern: Pattern, run: Run): string[] {
+  const { variant, parameters } = challengeRun(pattern, challenge)
+  const original: Settings = { ...resolveSettings(pattern, run.variant, parameters), variant }
+  const current: Settings = { ...resolveSettings(pattern, run.variant, run.parameters), variant: run.variant }
+  return Object.entries(current).flatMap(([id, value]) =>
+    value === original[id] ? [] : `${id}=${printParameter(value)}`,
+  )
 }
 
 /**
  * Returns the interventions that the learner added and that count against the challenge's limits. Restarts and heals do
- * not count.
+ * not count, except in a task.
  */
 export function addedInterventions(challenge: Challenge, pattern: Pattern, run: Run): Intervention[] {
   return subtractInterventions(run.interventions, challengeRun(pattern, challenge).interventions).filter(
-    (intervention) => categoryOf(intervention) !== 'repair',
+    (intervention) => challenge.limits.settings || categoryOf(intervention) !== 'repair',
   )
 }
 
@@ -49,10 +60,13 @@ function subtractInterventions(
 
 /**
  * Describes the first way in which the run differs from the challenge's starting run, or returns null. Added
- * interventions and a different length do not count as differences.
+ * interventions and a task's settings do not count as differences, and nor does the length, unless it cuts a task short.
  */
-export function findSetupChange(start: Run, run: Run, pattern: Pattern): LocalizedText | null {
-  const { variant, seed } = start
+export function findSetupChange(challenge: Challenge, run: Run, pattern: Pattern): LocalizedText | null {
+  const start = challengeRun(pattern, challenge)
+  const { settings } = challenge.limits
+  const { seed } = start
+  const { variant } = settings?.includes('variant') ? run : start
   if (run.exercise !== undefined) return describeRequirement('the built-in roles', 'les rôles intégrés')
   const title = pattern.variants.find(({ id }) => id === variant)?.title
   if (run.variant !== variant) return describeRequirement(`the variant “${title?.en}”`, `la variante « ${title?.fr} »`)
@@ -60,7 +74,10 @@ export function findSetupChange(start: Run, run: Run, pattern: Pattern): Localiz
   const expected = resolveSettings(pattern, variant, start.parameters)
   const actual = resolveSettings(pattern, variant, run.parameters)
   const changed = pattern.parameters.find(
-    (parameter) => appliesToVariant(parameter, variant) && actual[parameter.id] !== expected[parameter.id],
+    (parameter) =>
+      appliesToVariant(parameter, variant) &&
+      !settings?.includes(parameter.id) &&
+      actual[parameter.id] !== expected[parameter.id],
   )
   if (changed) {
     const setting = `${changed.id}=${printParameter(expected[changed.id] ?? changed.default)}`
@@ -70,36 +87,40 @@ export function findSetupChange(start: Run, run: Run, pattern: Pattern): Localiz
     )
   }
   if (run.seed !== seed) return describeRequirement(`seed ${seed}`, `la graine ${seed}`)
+  if (settings && run.until < start.until) {
+    const length = formatClockSeconds(start.until)
+    return describeRequirement(`a run of ${length.en}`, `une exécution de ${length.fr}`)
+  }
 
   const [missing] = subtractInterventions(start.interventions, run.interventions).map(printIntervention)
   return missing === undefined ? null : describeRequirement(`the line “${missing}”`, `la ligne « ${missing} »`)
 }
 
 function describeRequirement(en: string, fr: string): LocalizedText {
-  return {
-    en: `This challenge requires ${en}. Undo your change, or start again.`,
-    fr: `Ce défi impose ${fr}. Annulez votre modification ou recommencez.`,
-  }
+  return { en: `This challenge requires ${en}.`, fr: `Ce défi impose ${fr}.` }
 }
 
 function findExceededLimit(challenge: Challenge, run: Run, pattern: Pattern): LocalizedText | null {
   const added = addedInterventions(challenge, pattern, run)
-  if (added.length === 0) return NO_FAULT_YET
+  if (added.length === 0 && !challenge.limits.settings) return NO_FAULT_YET
+  if (added.length === 0) return changedSettings(challenge, pattern, run).length === 0 ? NO_CHANGE_YET : null
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   for (const intervention of added) {
     const reason = whyForbidden(challenge, intervention, topology)
     if (!reason) continue
     const describe = (lang: Language) =>
       describeInterventionWithTime(intervention, createWording(pattern, topology, lang))
-    return { en: `${reason.en} Remove “${describe('en')}”.`, fr: `${reason.fr} Supprimez « ${describe('fr')} ».` }
+    return {
+      en: `${reason.en} The run contains “${describe('en')}”.`,
+      fr: `${reason.fr} L’exécution contient « ${describe('fr')} ».`,
+    }
   }
   const { most } = challenge.limits
   if (added.length <= most) return null
   const count = countAdded(added)
-  const excess = added.length - most
   return {
-    en: `You have added ${count.en}, but the limit is ${most}. Remove ${excess}.`,
-    fr: `Vous avez ajouté ${count.fr}, alors que la limite est de ${most}. Supprimez-en ${excess}.`,
+    en: `The run adds ${count.en}, but the limit is ${most}.`,
+    fr: `L’exécution ajoute ${count.fr}, alors que la limite est de ${most}.`,
   }
 }
 

@@ -10,12 +10,18 @@ export interface PlannedIntervention {
   readonly node?: string
 }
 
+const ONLY_SETTINGS: LocalizedText = {
+  en: 'In this task, only the settings may change.',
+  fr: 'Dans cette tâche, seuls les réglages peuvent changer.',
+}
+
 /** Returns the reason why the challenge forbids an intervention, or null if it allows it. */
 export function whyForbidden(
-  { limits: { kinds, spared = [] } }: Challenge,
+  { limits: { kinds, spared = [], settings } }: Challenge,
   { kind, node }: PlannedIntervention,
   topology: NamedNodes,
 ): LocalizedText | null {
+  if (settings) return ONLY_SETTINGS
   if (kind === 'restart' || kind === 'heal') return null
   if (!kinds.includes(kind)) return describeForbiddenKind(kind)
   if (node === undefined || !spared.includes(node)) return null

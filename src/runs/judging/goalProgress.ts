@@ -9,10 +9,12 @@ export interface PartProgress {
   readonly needed: number
   /** For a count: the condition to apply to the next event. */
   readonly condition?: Condition
+  /** For a metric: its value, once the run has ended. */
+  readonly measured?: number
 }
 
 export function startGoal({ parts }: Goal): readonly PartProgress[] {
-  return parts.map((part) => ({ part, reached: 0, needed: part.kind === 'violation' ? 1 : part.needed }))
+  return parts.map((part) => ({ part, reached: 0, needed: 'needed' in part ? part.needed : 1 }))
 }
 
 export function isMet({ reached, needed }: PartProgress): boolean {
@@ -26,11 +28,26 @@ export function advanceGoal(goal: Goal, progress: readonly PartProgress[], event
   )
 }
 
+/** Judges the parts that depend on the run's final metrics. */
+export function measureGoal(
+  progress: readonly PartProgress[],
+  metrics: Readonly<Record<string, unknown>>,
+): readonly PartProgress[] {
+  return progress.map((current) => {
+    const { part } = current
+    const measured = part.kind === 'metric' && metrics[part.metric]
+    if (part.kind !== 'metric' || typeof measured !== 'number') return current
+    return { ...current, measured, reached: Number(measured >= part.min && measured <= part.max) }
+  })
+}
+
 function advancePart(progress: PartProgress, event: TraceEvent): PartProgress {
   const { part, reached } = progress
   switch (part.kind) {
     case 'violation':
       return event.type === 'claim.violated' && event.claim === part.claim ? { ...progress, reached: 1 } : progress
+    case 'metric':
+      return progress
     case 'level': {
       if (event.type !== 'node.context' || (part.node ?? event.node) !== event.node) return progress
       const level = Number(event.changes[part.field])

@@ -2,13 +2,14 @@
 // setup, stays within the limits, and meets the goal by the deadline without triggering its `avoid` condition.
 import type { Challenge } from '../../pattern-api/challenge.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { findBrokenRule } from './challengeRules.ts'
-import { advanceGoal, isMet, type PartProgress, startGoal } from './goalProgress.ts'
+import { advanceGoal, isMet, measureGoal, type PartProgress, startGoal } from './goalProgress.ts'
 
 /** `at` is the time at which the goal was met (µs). `why` says why the attempt failed. */
 export type ChallengeVerdict =
@@ -53,9 +54,22 @@ export function createJudge(challenge: Challenge, pattern: Pattern, run: Run): J
   let finalVerdict = brokenRule && unsolved(brokenRule)
   let { avoid } = challenge
   let progress = startGoal(challenge.goal)
+  /** The trace so far, if the goal needs its metrics. */
+  const events: TraceEvent[] | null = challenge.goal.parts.some(({ kind }) => kind === 'metric') ? [] : null
+
+  function decideAtDeadline(): ChallengeVerdict {
+    if (events) {
+      const settings = resolveSettings(pattern, run.variant, run.parameters)
+      progress = measureGoal(progress, pattern.metrics(events, deadline, settings, run.variant))
+    }
+    return progress.every(isMet)
+      ? { challenge, solved: true, at: deadline }
+      : unsolved(describeMissedDeadline(deadline))
+  }
 
   function decide(event: TraceEvent): ChallengeVerdict | null {
-    if (event.t > deadline) return unsolved(describeMissedDeadline(deadline))
+    if (event.t > deadline) return decideAtDeadline()
+    events?.push(event)
     if (avoid) {
       const remainingCondition = avoid.when(event)
       if (remainingCondition === 'met') return unsolved(describeForbiddenEvent(event.t, avoid.says))
@@ -70,7 +84,7 @@ export function createJudge(challenge: Challenge, pattern: Pattern, run: Run): J
       finalVerdict ??= decide(event)
     },
     isDecided: () => finalVerdict !== null,
-    verdict: () => finalVerdict ?? unsolved(describeMissedDeadline(deadline)),
+    verdict: () => finalVerdict ?? decideAtDeadline(),
     progress: () => progress,
   }
 }

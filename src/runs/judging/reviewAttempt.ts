@@ -58,7 +58,7 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
   const judge = createJudge(challenge, pattern, run)
   const added = addedInterventions(challenge, pattern, run)
   const deadline = deadlineOf(challenge, run)
-  const from = Math.min(deadline, ...added.map(startTime))
+  const from = challenge.limits.settings ? 0 : Math.min(deadline, ...added.map(startTime))
   const claimId = challenge.goal.parts.find((part) => part.kind === 'violation')?.claim
   const claim = pattern.claims.find(({ id }) => id === claimId)
   const captions = pattern.captions(resolveSettings(pattern, run.variant, run.parameters), run.variant)
@@ -94,10 +94,9 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
     const verdict = judge.verdict()
     const base = { from: 0, at: 0, checklist: [], explanation: null, claim: null, evidence: [] }
     const brokenRule = findBrokenRule(challenge, pattern, run)
-    if (brokenRule) {
-      const isUntouched = brokenRule === texts.NO_FAULT_YET
-      return { ...base, outcome: isUntouched ? 'empty' : 'invalid', summary: brokenRule }
-    }
+    if (brokenRule === texts.NO_FAULT_YET || brokenRule === texts.NO_CHANGE_YET)
+      return { ...base, outcome: 'empty', summary: brokenRule }
+    if (brokenRule) return { ...base, outcome: 'invalid', summary: texts.adviseUndo(brokenRule) }
     const progress = judge.progress()
     const checklist = progress.map((part, index) => ({
       text: texts.describePart(part, pattern, challenge.goal.isOrdered && index > 0),
@@ -142,6 +141,7 @@ const LOSS_KINDS: readonly InterventionKind[] = ['partition', 'cut', 'drop', 'dr
 
 /** Points out faults that cannot have had any effect. */
 function describeIdleFault(added: readonly Intervention[], deadline: number, seen: Observations): LocalizedText | null {
+  if (added.length === 0) return null
   if (added.some((intervention) => startTime(intervention) >= deadline)) return texts.FAULT_TOO_LATE
   return !seen.hasLostMessage && added.every(({ kind }) => LOSS_KINDS.includes(kind)) ? texts.NO_MESSAGE_LOST : null
 }

@@ -12,6 +12,15 @@ export const NO_FAULT_YET: LocalizedText = {
   fr: 'Aucune panne n’a encore été ajoutée.',
 }
 
+export const NO_CHANGE_YET: LocalizedText = {
+  en: 'No setting has been changed yet.',
+  fr: 'Aucun réglage n’a encore été modifié.',
+}
+
+export function adviseUndo({ en, fr }: LocalizedText): LocalizedText {
+  return { en: `${en} Undo your change, or start again.`, fr: `${fr} Annulez votre modification ou recommencez.` }
+}
+
 export const FAULT_TOO_LATE: LocalizedText = {
   en: 'One of your faults starts after time has run out. Move it earlier on the timeline.',
   fr: 'L’une de vos pannes commence après la fin du temps imparti. Avancez-la sur la chronologie.',
@@ -29,12 +38,14 @@ export function goalReached(atUs: number): LocalizedText {
 
 /** Describes a part of the goal and, if it has a number that was not reached, how far the attempt got. */
 export function describePart(progress: PartProgress, { claims }: Pattern, followsAnother: boolean): LocalizedText {
-  const { part, reached, needed } = progress
+  const { part, reached, needed, measured } = progress
   const title = part.kind === 'violation' ? claims.find(({ id }) => id === part.claim)?.title : undefined
   const says =
     part.kind === 'violation'
       ? { en: `a violation of “${title?.en}”`, fr: `une violation de la propriété « ${title?.fr} »` }
       : part.says
+  if (measured !== undefined)
+    return { en: capitalize(`${says.en} (measured: ${measured})`), fr: capitalize(`${says.fr} (mesure : ${measured})`) }
   const showsCount = needed > 1 && !isMet(progress)
   return {
     en: capitalize(

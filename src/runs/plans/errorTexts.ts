@@ -22,6 +22,11 @@ export const tooLarge: LocalizedText = {
   fr: 'Ce plan de cours est trop volumineux : il ne peut pas dépasser 1 Mo. Demandez à son auteur de le scinder.',
 }
 
+export const lessonInsteadOfPart: LocalizedText = {
+  en: 'This is a link to a lesson, which cannot be a part of a plan. Add one of its stories or runs, or put the link in the notes.',
+  fr: 'Ce lien mène à une leçon, qui ne peut pas être une partie d’un plan. Ajoutez l’une de ses histoires ou de ses exécutions, ou mettez le lien dans les notes.',
+}
+
 export function invalidParts(max: number): LocalizedText {
   return {
     en: `The “parts” field must be a list of at most ${max} parts.`,

@@ -78,6 +78,7 @@ describe('a plan file', () => {
     ['There is no challenge “win”', fileWith({ challenge: 'saga/win', title: 'Win' })],
     ['“instructions” field is missing', fileWith({ task: 'saga/outbox', title: 'Outbox' })],
     ['not a link to a run', fileWith({ run: 'https://example.edu/', title: 'Elsewhere' })],
+    ['a link to a lesson', fileWith({ run: 'https://example.edu/#/lesson/saga', title: 'Read' })],
     ['link is incomplete', fileWith({ run: '#/saga?engine=4&seed=1', title: 'Cut' })],
   ])('is refused with “%s”', async (cause, text) => {
     expect(await readPlanFile(text)).toEqual(refusal(cause))

@@ -5,14 +5,17 @@ import type { ReadResult } from '../draft.ts'
 import { fileTooLarge } from '../errorTexts.ts'
 import { decodeText } from '../files/decodeText.ts'
 import { FILE_READ_MAX, readRunFile } from '../files/runFile.ts'
+import { readLessonLink } from '../links/lessonLink.ts'
 import { type LinkReadResult, readLink, writeLink } from '../links/link.ts'
 import { loadPatternOf } from '../patternOfRun.ts'
+import { lessonInsteadOfPart } from './errorTexts.ts'
 import { DEFAULT_MINUTES, type PlanPart } from './plan.ts'
 
 export type PartResult = PlanPart | { readonly why: LocalizedText }
 
 /** A link to a story gives a story, and any other link a saved run. */
 export async function partFromLink(text: string): Promise<PartResult> {
+  if (readLessonLink(text.slice(text.indexOf('#')))) return { why: lessonInsteadOfPart }
   return toPart(await readLink(text))
 }
 

@@ -45,7 +45,7 @@ test('a challenge opens from a link, is judged from the run, and is submitted as
   await expect(verdict).toContainText(challengeLabels.outcome.solved)
   await expect(lab.leaders()).toHaveCount(2)
   const copy = (name: string) => copyWith(task.getByRole('button', { name }))
-  expect(await copy(challengeLabels.copyTaskLink)).toMatch(/\/#\/leader-election\?challenge=two-leaders$/)
+  await expect(task.getByRole('button', { name: /^Copy/ })).toHaveCount(1)
   const link = await copy(challengeLabels.copySolutionLink)
   expect(link.replace(/&at=[^&]+/, '')).toBe((await lab.readShareDialog()).link)
 

@@ -59,7 +59,9 @@ test('a teacher adjusts marks, marks explanations and comments, and Moodle’s f
   expect(feedback.map((row) => [row.Identifier, row['Feedback comments']])).toEqual([
     [
       'Participant 12',
-      expect.stringMatching(/0\.25 \/ 1<br>No fault has been added.*<p>Try a partition &#60;3 nodes\.<\/p>$/),
+      expect.stringMatching(
+        /0\.25 \/ 1<br>This link is the assignment as it was set.*<p>Try a partition &#60;3 nodes\.<\/p>$/,
+      ),
     ],
   ])
 })

@@ -27,7 +27,8 @@ test('a plan is assembled, reordered, kept, and shared as a link and as a file',
   await dialog.getByRole('searchbox').fill('saga')
   await button(dialog, 'Add: Can others see a half-finished saga?').click()
   await dialog.getByRole('radio', { name: 'Task' }).check()
-  await button(dialog, 'Add: Why is the customer charged twice?').click()
+  await dialog.getByRole('searchbox').fill('retry')
+  await button(dialog, 'Add: How could this retry storm have been avoided?').click()
   await dialog.getByRole('radio', { name: 'Run' }).check()
   await dialog.getByLabel('Link to the run').fill('#/sagga')
   await page.keyboard.press('Enter')
@@ -46,7 +47,7 @@ test('a plan is assembled, reordered, kept, and shared as a link and as a file',
   await audit(page, 'plan editor', 'dialog')
   await button(dialog, 'Done').click()
 
-  const parts = [/^Warm-up/, /charged twice/, /half-finished saga/]
+  const parts = [/^Warm-up/, /retry storm/, /half-finished saga/]
   await page.reload()
   await expect(dialog.getByRole('listitem').getByRole('link')).toHaveText(parts)
   const [download] = await Promise.all([page.waitForEvent('download'), button(dialog, 'Save as file').click()])

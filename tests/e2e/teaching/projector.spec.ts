@@ -15,7 +15,7 @@ import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
 import { loadPattern } from '../../../src/patterns/loadPattern.ts'
 import writeAheadLog from '../../../src/patterns/write-ahead-log/pattern.ts'
 import { partLink } from '../../../src/runs/plans/partLink.ts'
-import { type Plan, type PlanPart, type StoryPart, type TaskPart, untranslated } from '../../../src/runs/plans/plan.ts'
+import { type Plan, type PlanPart, type StoryPart, untranslated } from '../../../src/runs/plans/plan.ts'
 import { readPlanLink, writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { rehearse } from '../../../src/runs/walkthroughs/rehearsal.ts'
 import { boldPhrases, stripMarkup } from '../../../src/text/markup.ts'
@@ -189,13 +189,13 @@ test('the speaker window shows the correct answer when the primer’s next step 
   await expect(correctAnswerIn(speaker)).toHaveText([/Two/])
 })
 
-const plan = plans[0] as Plan
+const plan = plans.find(({ id }) => id === 'queues') as Plan
 const [earlier, story, firstTask, secondTask] = plan.parts.slice(
-  plan.parts.findLastIndex(({ kind }) => kind === 'story') - 1,
-) as [StoryPart, StoryPart, TaskPart, TaskPart]
+  plan.parts.findIndex((part) => 'id' in part && part.id === 'catch-up') - 2,
+) as [StoryPart, StoryPart, PlanPart, PlanPart]
 const headingOf = (page: Page, { title }: PlanPart) => page.getByRole('heading', { name: title.en, exact: true })
 
-test('a remote goes from a plan’s last story through its tasks, and back @exhaustive', async ({ page }) => {
+test('a remote goes from a story through the tasks that follow it, and back @exhaustive', async ({ page }) => {
   const { labels } = labOf(page)
   const pressAndExpect = async (key: string, part: PlanPart) => {
     await page.keyboard.press(key)
@@ -217,7 +217,7 @@ test('a remote goes from a plan’s last story through its tasks, and back @exha
   await pressAndExpect('PageDown', story)
 
   await page.evaluate((hash) => location.assign(hash), partLink(firstTask, 'en'))
-  await expect(page.getByText(firstTask.instructions.en)).toBeVisible()
+  await expect(page.getByText('Bring the final lag down')).toBeVisible()
   await pressAndExpect('ArrowLeft', story)
   await finishStory(story)
   await pressAndExpect('PageDown', firstTask)
@@ -231,10 +231,8 @@ test('a task’s slide opens paused at the scene that it describes @exhaustive',
   await expect(headingOf(page, secondTask)).toBeVisible()
   await page.keyboard.press('PageUp')
   await expect(headingOf(page, firstTask)).toBeVisible()
-  // The service recovered at 7 s, and the breaker is still open.
-  await expect(page.getByRole('button', { name: 'Breaker, open' })).toBeVisible()
   await page.keyboard.press('Escape')
-  await expect(labOf(page).playhead).toHaveAttribute('aria-valuetext', /^8\.000/)
+  await expect(labOf(page).playhead).toHaveAttribute('aria-valuetext', /^20\.000/)
 })
 
 test('a remote works while a task’s slide is still loading @exhaustive', async ({ page }) => {
@@ -313,7 +311,8 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   await expect(page.getByRole('listitem')).toContainText([/^Recovery within/, /^At most \d+ workers/])
   expect(await scan()).toBe(`${baseURL}#/design?challenge=cold-start`)
   await page.keyboard.press('PageDown')
-  await expect(page.getByRole('link', { name: `#/${firstTask.pattern}?situation=${firstTask.id}` })).toBeVisible()
+  await expect(headingOf(page, firstTask)).toBeVisible()
+  expect(await scan()).toBe(`${baseURL}#/partitioned-log?challenge=catch-up`)
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: labOf(page).labels.walkthrough.replay })).toBeAttached()
 

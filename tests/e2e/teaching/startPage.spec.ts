@@ -62,7 +62,7 @@ for (const [language, symptom, expectedOption, planName] of sample([
       await page.goBack()
       await questions.last().click()
       await expect(
-        page.getByText(language === 'en' ? 'which variant is always correct' : 'quelle variante est toujours correcte'),
+        page.getByText(language === 'en' ? 'each of the other variants' : 'chacune des autres variantes'),
       ).toBeVisible()
       await lab.waitForSimulation()
       await expect(page).not.toHaveURL(/\?story=/)

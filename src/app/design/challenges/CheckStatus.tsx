@@ -17,7 +17,7 @@ import { useProgress } from '../../learn/progress/progressStore.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { outageLink } from '../outages/outageLink.ts'
-import { watchSeed } from './attempt.ts'
+import { compareWithStart, watchSeed } from './attempt.ts'
 import css from './DesignChallenge.module.css'
 import { designChallengeTexts } from './texts.ts'
 import { type Check, useCheck } from './useCheck.ts'
@@ -74,6 +74,11 @@ export function CheckStatus({ challenge, design, pattern, run, isPrimary }: Prop
           </button>
         )}
         {outcome === 'solved' && !challenge.isOutage && <SolutionLink pattern={pattern} run={run} atUs={null} />}
+        {outcome === 'solved' && (
+          <button type="button" className={controls.button} onClick={() => compareWithStart(challenge, texts.before)}>
+            {texts.compare}
+          </button>
+        )}
         {outcome === 'solved' && <NextChallengeLink solvedId={challenge.id} />}
       </div>
     </div>

@@ -2,6 +2,7 @@
 // faults, or else a count of the claims.
 import { isGraded } from '../../../exercises/exercise.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isTask } from '../../../runs/isTask.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useImpact } from '../../display/impact/impactStore.ts'
@@ -27,12 +28,15 @@ export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
   const isListShown = useUiStore(
     ({ rightOpen, rightTab }) => !compact && !isCovered && rightOpen && rightTab === 'claims',
   )
+  const run = useSession((session) => session.run)
+  const isUnsolved = useUiStore(({ solvedRun }) => run !== null && !run.design && isTask(run) && solvedRun !== run)
   if (verdicts.length === 0) return null
   const summary = summarizeVerdicts(verdicts)
   const { count } = summary
   // An exercise's only score is its mark. Claims that hold in this run say nothing about the other checks.
-  const kind = isMarked && summary.kind === 'held' ? 'open' : summary.kind
-  const label = isMarked ? claims.uncounted[kind === 'violated' ? kind : 'open'] : texts.chip[kind](count)
+  // Nor do they say that a task is solved.
+  const kind = (isMarked || isUnsolved) && summary.kind === 'held' ? 'open' : summary.kind
+  const label = isMarked ? claims.uncounted[kind === 'violated' ? kind : 'open'] : texts.chip[summary.kind](count)
   // Without its count, a cross would look like a button that closes something.
   const icon = isMarked && kind === 'violated' ? 'warning' : ICONS[kind]
   const showsImpact = status !== null && status !== 'noFault' && status !== 'unknown' && kind !== 'violated'

@@ -1,5 +1,6 @@
 // Tells the controls that inject faults what the open challenge forbids. Each function returns the reason, or null if
 // the fault is allowed or no challenge is open.
+import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { type PlannedIntervention, whyForbidden } from '../../../runs/judging/forbiddenFaults.ts'
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -8,7 +9,7 @@ import type { StageAction, Tool } from '../../../view/input/tools/tools.ts'
 
 export function findRestriction(...interventions: readonly PlannedIntervention[]): LocalizedText | null {
   const { pattern, run, topology } = useSession.getState()
-  const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
+  const challenge = findChallenge(pattern, run?.challenge)
   if (!challenge || !topology) return null
   return interventions.map((intervention) => whyForbidden(challenge, intervention, topology)).find(Boolean) ?? null
 }

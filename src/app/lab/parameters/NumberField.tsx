@@ -2,7 +2,7 @@
 // applied when it is released.
 import { type KeyboardEvent, useId, useState } from 'react'
 import { parseNumber } from '../../../text/interfaceFormats.ts'
-import { type NumberRange, validateNumber } from '../../ui/commands/numberRange.ts'
+import { type NumberRange, validateNumber, withoutUnit } from '../../ui/commands/numberRange.ts'
 import controls from '../../ui/components/controls.module.css'
 import { Slider } from '../../ui/components/Slider.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
@@ -34,10 +34,11 @@ export function NumberField({ id, describedBy, value, range, unit, sliderLabel, 
   }
 
   const displayText = draft ?? m.format.field(value)
-  const commit = (text: string) => {
+  const commit = (typed: string) => {
+    const text = withoutUnit(typed, unit)
     const message = validateNumber(text, range, m)
     setError(message)
-    setDraft(message === null ? null : text)
+    setDraft(message === null ? null : typed)
     const number = parseNumber(text)
     if (message === null && number !== value) onChange(number)
   }

@@ -2,6 +2,7 @@
 import { type ReactNode, useId } from 'react'
 import type { ChoiceParameter, Parameter, SettingsWarning } from '../../../pattern-api/parameter.ts'
 import type { ParameterValue } from '../../../sim/run.ts'
+import { stripBackticks } from '../../../text/markup.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
@@ -15,18 +16,25 @@ interface Props {
   /** The default for the open variant. */
   readonly defaultValue: ParameterValue
   readonly warnings: readonly SettingsWarning[]
+  /** Makes the help text a tooltip. Screen readers still read it. */
+  readonly isBrief?: boolean
   onChange(value: ParameterValue): void
   /** Compares the run with a copy of it (its twin) in which this parameter has another value. */
   onCompare?: (() => void) | undefined
 }
 
-export function ParameterRow({ parameter, value, defaultValue, warnings, onChange, onCompare }: Props) {
+export function ParameterRow({ parameter, value, defaultValue, warnings, isBrief, onChange, onCompare }: Props) {
   const m = useMessages()
   const text = useText()
   const id = useId()
   const title = text(parameter.title)
   return (
-    <div className={css.row} data-kind={parameter.kind}>
+    <div
+      className={css.row}
+      data-kind={parameter.kind}
+      data-brief={isBrief}
+      title={isBrief ? stripBackticks(text(parameter.help)) : undefined}
+    >
       <div className={css.header}>
         <label htmlFor={id}>{title}</label>
         {value !== defaultValue && (

@@ -50,6 +50,7 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
   useEffect(() => {
     if (outcome === 'solved') useUiStore.setState({ solvedRun: run })
   }, [outcome, run])
+  const isTask = challenge.limits.settings !== undefined
   const waitingText = typeof status === 'string' ? texts[status] : isPlaying ? texts.playing : texts.ready
   return (
     <div className={css.status} data-outcome={outcome}>
@@ -68,7 +69,7 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
             {texts.skip}
           </button>
         )}
-        {(outcome === 'failed' || outcome === 'invalid') && (
+        {((outcome === 'failed' && !isTask) || outcome === 'invalid') && (
           <button
             type="button"
             className={controls.button}
@@ -84,7 +85,7 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
             {texts.replay}
           </button>
         )}
-        {outcome === 'solved' && <NextChallenge pattern={pattern} challenge={challenge} />}
+        {outcome === 'solved' && !isTask && <NextChallenge pattern={pattern} challenge={challenge} />}
       </div>
     </div>
   )

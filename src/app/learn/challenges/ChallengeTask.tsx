@@ -1,5 +1,5 @@
-// Presents the open challenge. The task can be folded, and on a phone it folds when the learner starts an attempt. The
-// status of the attempt stays visible.
+// Presents the open challenge or task. Its instructions can be folded, and on a phone they fold when the learner
+// starts an attempt. The status of the attempt stays visible.
 
 import { useState } from 'react'
 import type { Challenge } from '../../../pattern-api/challenge.ts'
@@ -11,10 +11,7 @@ import { KIND_WORDING } from '../../../sim/interventions/wording/kinds.ts'
 import type { Run } from '../../../sim/run.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import notesCss from '../../lab/notes/Notes.module.css'
-import { LocalhostWarning } from '../../lab/share/LocalhostWarning.tsx'
-import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
-import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../ui/i18n/useNodeNames.ts'
@@ -22,6 +19,7 @@ import { AttemptStatus } from './AttemptStatus.tsx'
 import css from './Challenge.module.css'
 import { leaveChallenge } from './leaveChallenge.ts'
 import { showChallenge } from './showChallenge.ts'
+import { TaskSettings } from './TaskSettings.tsx'
 import { challengeTexts } from './texts.ts'
 import { useAutoCollapse } from './useAutoCollapse.ts'
 
@@ -38,17 +36,19 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
   const isHidden = useSession(({ why }) => compact && why !== null)
   const text = useText()
   const [isHintShown, setHintShown] = useState(false)
-  const [hasCopied, setCopied] = useState(false)
   const details = useAutoCollapse(addedInterventions(challenge, pattern, run).length > 0)
-  // A link to the challenge in its initial state, for a teacher to give to students. The URL in the address bar would
-  // include the faults that the teacher tried.
-  const taskLink = pageUrl(`#/${run.pattern}?challenge=${challenge.id}`)
+  const isTask = challenge.limits.settings !== undefined
   return (
-    <section className={`${notesCss.task} ${css.challenge}`} aria-label={texts.challenge} hidden={isHidden}>
+    <section
+      className={`${notesCss.task} ${css.challenge}`}
+      aria-label={isTask ? texts.task : texts.challenge}
+      data-task={isTask}
+      hidden={isHidden}
+    >
       <details ref={details} open={!compact}>
-        <summary>{texts.heading(text(challenge.title))}</summary>
+        <summary>{isTask ? text(challenge.title) : texts.heading(text(challenge.title))}</summary>
         <p>{text(challenge.task)}</p>
-        <Limits challenge={challenge} />
+        {isTask ? <TaskSettings task={challenge} pattern={pattern} run={run} /> : <Limits challenge={challenge} />}
         <div className={css.row}>
           <button
             type="button"
@@ -62,14 +62,10 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
             {texts.startAgain}
           </button>
           <button type="button" className={controls.link} onClick={() => leaveChallenge(run)}>
-            {texts.leave}
+            {isTask ? texts.leaveTask : texts.leave}
           </button>
         </div>
         <div aria-live="polite">{isHintShown && <Hints challenge={challenge} />}</div>
-        <div className={css.row}>
-          <CopyButton text={taskLink} title={texts.copyTaskLink} onCopy={() => setCopied(true)} />
-        </div>
-        {hasCopied && <LocalhostWarning />}
       </details>
       <AttemptStatus challenge={challenge} pattern={pattern} run={run} />
     </section>

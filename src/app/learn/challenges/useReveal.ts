@@ -33,20 +33,21 @@ export function useReveal(review: AttemptReview | null, run: Run): boolean {
  * Plays a new solution up to its goal, or jumps there if the user prefers reduced motion. Other attempts wait, because
  * the learner may want to add or end a fault at the playhead.
  */
-function usePlaySolution(review: AttemptReview | null, { interventions }: Run): void {
+function usePlaySolution(review: AttemptReview | null, { interventions, parameters, variant }: Run): void {
+  const attempt = JSON.stringify([interventions, parameters, variant])
   const opening = useSession((session) => session.opening)
   const isCovered = useUiStore((ui) => ui.dialog !== null || ui.mobilePanel !== null)
-  const previous = useRef<{ interventions: unknown; opening: unknown } | null>(null)
+  const previous = useRef<{ attempt: string; opening: unknown } | null>(null)
   // A layout effect rewinds the playhead before the browser can paint "Solved".
   useLayoutEffect(() => {
     if (!review || isCovered) return
     const isJustOpened = previous.current?.opening !== opening
     // A link that names a time opens at that time.
-    const shouldPlay = isJustOpened ? playhead() === 0 : previous.current?.interventions !== interventions
-    previous.current = { interventions, opening }
+    const shouldPlay = isJustOpened ? playhead() === 0 : previous.current?.attempt !== attempt
+    previous.current = { attempt, opening }
     if (!shouldPlay || review.outcome !== 'solved') return
     useUiStore.setState({ tool: SELECT_TOOL })
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) pauseAt(review.at)
     else playToResult(review)
-  }, [review, isCovered, interventions, opening])
+  }, [review, isCovered, attempt, opening])
 }

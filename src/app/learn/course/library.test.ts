@@ -25,6 +25,12 @@ test('finds an entry by its title and its pattern, whatever the language and acc
   expect(find('no such thing', 'story')).toEqual([])
 })
 
+test.each(['résilience', 'resilience'])('finds a whole family by "%s"', (query) => {
+  expect(find(query, 'story').map(({ part }) => part.pattern)).toEqual(
+    expect.arrayContaining(['timeout', 'load-shedding', 'retry']),
+  )
+})
+
 test.each(['designer', 'concepteur', 'conception'])('finds the design challenges by "%s"', (query) => {
   expect(find(query, 'challenge').filter(({ part }) => part.pattern === 'design')).toHaveLength(
     designChallengeCards.length,

@@ -13,7 +13,9 @@ import { DESIGN_CARD } from '../../../runs/designCard.ts'
 import type { PlanPart } from '../../../runs/plans/plan.ts'
 import { loadStoryPatterns, storiesOf } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { matchImportantWords } from '../../ui/i18n/importantWords.ts'
+import { MESSAGES } from '../../ui/i18n/messages.ts'
 import { normalizeText, tokenize } from '../../ui/i18n/tokenize.ts'
+import { ACTIVITY_MINUTES } from './activities.ts'
 import { walkthroughTitle } from './navigation.ts'
 import { blankPage, plans, primer } from './plans.ts'
 
@@ -32,13 +34,13 @@ const OUTAGES_CARD = {
 
 export interface LibraryEntry {
   readonly part: PlanPart
-  /** Only challenges and graded exercises have a difficulty. */
+  /** Only tasks, challenges and graded exercises have a difficulty. */
   readonly difficulty?: Difficulty
 }
 
 /** The entries of one pattern. */
 export interface LibraryGroup {
-  readonly card: Pick<Card, 'id' | 'title'> & Partial<Pick<Card, 'synonyms'>>
+  readonly card: Pick<Card, 'id' | 'title'> & Partial<Pick<Card, 'synonyms' | 'family'>>
   readonly entries: readonly LibraryEntry[]
 }
 
@@ -81,12 +83,20 @@ function challengeEntry(
   return { part: { kind: 'challenge', pattern, id, title, minutes: CHALLENGE_MINUTES[difficulty] }, difficulty }
 }
 
-function entriesOf({ card: { id: pattern }, walkthroughs = [], challenges }: Pattern): readonly LibraryEntry[] {
+function entriesOf({
+  card: { id: pattern },
+  walkthroughs = [],
+  tasks = [],
+  challenges,
+}: Pattern): readonly LibraryEntry[] {
   return [
     ...walkthroughs.map((story) => storyEntry(pattern, story)),
-    ...plannedParts(pattern)
-      .filter(({ kind }) => kind === 'task')
-      .map((part) => ({ part })),
+    ...tasks.map(
+      ({ id, title }): LibraryEntry => ({
+        part: { kind: 'checkedTask', pattern, id, title, minutes: ACTIVITY_MINUTES },
+        difficulty: 'easy',
+      }),
+    ),
     ...challenges.map((challenge, index) => challengeEntry(pattern, challenge, DIFFICULTIES[index] ?? 'hard')),
     ...exerciseEntries(pattern),
   ]
@@ -100,12 +110,16 @@ function exerciseEntries(pattern: string): readonly LibraryEntry[] {
   )
 }
 
+function familyNames({ family }: LibraryGroup['card']): readonly string[] {
+  return family ? Object.values(MESSAGES).map(({ families }) => families[family]) : []
+}
+
 function plannedParts(pattern: string): readonly PlanPart[] {
   return plans.flatMap(({ parts }) => parts).filter((part) => part.pattern === pattern)
 }
 
 /**
- * Keeps the entries that pass `include` and whose title or pattern has every word of the query, in either language. If
+ * Keeps the entries that pass `include` and whose title, pattern or family has every word of the query, in either language. If
  * no entry has them all, keeps those with the important words, and puts the best pattern first.
  */
 export function filterLibrary(
@@ -117,7 +131,8 @@ export function filterLibrary(
   const rows = groups.flatMap(({ card, entries }) =>
     entries.map((entry) => {
       const { en, fr } = entry.part.title
-      return { card, entry, names: [en, fr, card.id, card.title.en, card.title.fr, ...(card.synonyms ?? [])] }
+      const names = [en, fr, card.id, card.title.en, card.title.fr, ...(card.synonyms ?? [])]
+      return { card, entry, names: [...names, ...familyNames(card)] }
     }),
   )
   const complete = rows.filter(({ names }) => {

@@ -57,11 +57,12 @@ export function findRunPosition(run: Run): PartInPlan | null {
     return part.pattern === run.pattern && part.id === (part.kind === 'exercise' ? run.exercise : run.challenge)
   }
   const followedPlan = findPlan(useFollowedPart.getState().planId)
+  const isBuiltInTask = (part: PlanPart) => part.kind === 'checkedTask' && matches(part, false)
   return (
     findPart(followedPlan, matches) ??
     findPart(
-      plans.find(({ parts }) => parts.some(isTask)),
-      isTask,
+      plans.find(({ parts }) => parts.some(isBuiltInTask)),
+      isBuiltInTask,
     )
   )
 }

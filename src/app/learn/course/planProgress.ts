@@ -17,8 +17,9 @@ import {
 } from '../../../runs/progress/progress.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { patternsFrom } from '../cards/order.ts'
+import { hasBuiltInWording } from './formerTasks.ts'
 import { walkthroughTitle } from './navigation.ts'
-import { plannedStories, plans } from './plans.ts'
+import { plannedStories } from './plans.ts'
 
 /** A part has the same key in every plan that includes it, so work done in one plan counts in the others. */
 export function partKey(part: PlanPart): ProgressKey {
@@ -30,18 +31,12 @@ export function partKey(part: PlanPart): ProgressKey {
       return challengeKey(part.pattern, part.id)
     case 'exercise':
       return exerciseKey(part.id)
-    case 'task': {
-      // Teachers may set different tasks on one situation. A built-in task keeps its key if it is reworded.
-      const isBuiltIn = plans.some(({ parts }) => parts.some((other) => isSameTask(part, other)))
-      return `task:${part.pattern}/${part.id}${isBuiltIn ? '' : `/${digest(part.instructions.en)}`}`
-    }
+    case 'task':
+      // Teachers may set different tasks on one situation.
+      return `task:${part.pattern}/${part.id}${hasBuiltInWording(part) ? '' : `/${digest(part.instructions.en)}`}`
     case 'run':
       return `run:${part.pattern}/${digest(part.link)}`
   }
-}
-
-function isSameTask(first: PlanPart, second: PlanPart): boolean {
-  return first.kind === 'task' && second.kind === 'task' && first.instructions.en === second.instructions.en
 }
 
 export function isPartDone(part: PlanPart, { done }: Progress): boolean {

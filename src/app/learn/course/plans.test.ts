@@ -5,27 +5,50 @@ import { findTextProblems } from '../../../../tests/patterns/shape/texts.ts'
 import { catalogue } from '../../../patterns/catalogue.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { readLink } from '../../../runs/links/link.ts'
+import { codeOf } from '../../../runs/plans/abbreviations.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
+import { totalMinutes, untranslated } from '../../../runs/plans/plan.ts'
 import { keyframesOf } from '../cards/animate.ts'
 import { cardOfPart, thumbnailOf } from '../cards/cards.ts'
+import { BUILT_INS } from './builtIns.ts'
 import { findPlanPosition, findRunPosition, planIdFromHash, planLink, walkthroughTitle } from './navigation.ts'
-import { plans, primer } from './plans.ts'
+import { partKey } from './planProgress.ts'
+import { classPlans, plannedStories, plans, primer, topicPlans } from './plans.ts'
 
 test.each(plans.flatMap(({ parts }) => parts))('the link of the $kind $pattern/$id opens its run', async (part) => {
   for (const lang of ['en', 'fr'] as const) {
     const parsed = await readLink(partLink(part, lang))
     expect(parsed).toMatchObject({ ok: true, run: { pattern: part.pattern } })
-    if (part.kind === 'task')
-      expect(parsed).toMatchObject({ run: { notes: [{ text: `${part.title[lang]}\n${part.instructions[lang]}` }] } })
     if (part.kind === 'exercise') expect(parsed).toMatchObject({ run: { exercise: part.id } })
   }
-  if (part.kind !== 'story') return
-  const walkthroughs = (await loadPattern(part.pattern))?.walkthroughs
-  expect(walkthroughs?.find(({ id }) => id === part.id)).toMatchObject({ minutes: part.minutes })
+  if (!['story', 'checkedTask', 'challenge'].includes(part.kind)) return
+  const original = (await BUILT_INS.loadParts(part.pattern)).find((other) => codeOf(other) === codeOf(part))
+  expect(original?.title).toEqual(part.title)
+  // A class adds the time for its votes.
+  if (part.kind === 'story' && plannedStories.includes(part)) expect(part.minutes).toBe(original?.minutes)
+})
+
+test.each(plans)('the plan $id never has three stories in a row', ({ parts }) => {
+  expect(parts.map(({ kind }) => kind).join()).not.toContain('story,story,story')
+})
+
+test.each(classPlans)('the class $id lasts 90 minutes, and students act for over half of them', (plan) => {
+  expect(totalMinutes(plan.parts)).toBe(90)
+  expect(totalMinutes(plan.parts.filter(({ kind }) => kind !== 'story'))).toBeGreaterThan(45)
+  expect([plan.objectives, plan.notes]).not.toContain(undefined)
+})
+
+test('a task of 1.0.0 in a saved plan keeps its progress', () => {
+  const instructions = untranslated(
+    'There are three replicas. With R = 1 and W = 1, most reads miss the latest write. Try every value of R and W from 1 to 3. Which combinations never give a stale read? Submit a table of the nine combinations, and state the general rule.',
+  )
+  expect(partKey({ ...primer, kind: 'task', pattern: 'quorum-store', id: 'stale-reads', instructions })).toBe(
+    'task:quorum-store/stale-reads',
+  )
 })
 
 test('covers every pattern in the plans, starting with the primer and ending with the microservices shop', () => {
-  const taughtPatterns = plans.flatMap(({ parts }) =>
+  const taughtPatterns = topicPlans.flatMap(({ parts }) =>
     parts.flatMap(({ kind, pattern }) => (kind === 'story' ? pattern : [])),
   )
   expect(
@@ -36,7 +59,7 @@ test('covers every pattern in the plans, starting with the primer and ending wit
 })
 
 test.each(['logical-clocks', 'chord'])('includes every story of %s in a plan', async (pattern) => {
-  const parts = plans.flatMap((plan) => plan.parts)
+  const parts = topicPlans.flatMap((plan) => plan.parts)
   const planned = parts.flatMap((part) => (part.kind === 'story' && part.pattern === pattern ? part.id : []))
   const stories = (await loadPattern(pattern))?.walkthroughs ?? []
   expect(planned).toEqual(stories.map(({ id }) => id))
@@ -54,7 +77,7 @@ test.each(plans)('finds the position of each story and task of the plan $id from
   for (const [index, part] of plan.parts.entries()) {
     const parsed = await readLink(partLink(part, 'fr', plan))
     if (!parsed.ok) throw new Error(parsed.why.en)
-    if (part.kind === 'task') expect(findRunPosition(parsed.run)).toEqual({ plan, index, part })
+    if (part.kind === 'checkedTask') expect(findRunPosition(parsed.run)?.part.title).toEqual(part.title)
     if (part.kind !== 'story') continue
     expect(parsed.walkthrough && findPlanPosition(part.pattern, parsed.walkthrough)).toEqual({ plan, index, part })
     // A story must have the same title in every built-in plan.

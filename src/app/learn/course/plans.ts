@@ -3,8 +3,9 @@
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ExerciseCard } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'
-import type { ExercisePart, Plan, StoryPart, TaskPart } from '../../../runs/plans/plan.ts'
-import { tasks } from './tasks.ts'
+import type { ExercisePart, Plan, StoryPart } from '../../../runs/plans/plan.ts'
+import { activity } from './activities.ts'
+import { buildClasses } from './classes.ts'
 
 const EXERCISE_MINUTES = { easy: 20, medium: 40, hard: 60 }
 const LONG_EXERCISE_MINUTES: Readonly<Record<string, number>> = { 'raft-log': 180, 'raft-store': 120 }
@@ -21,10 +22,10 @@ export const primer: StoryPart = story(
 export const blankPage: ExercisePart = { kind: 'exercise', ...BLANK_PAGE, minutes: EXERCISE_MINUTES.medium }
 
 /**
- * The plans in teaching order, from the primer to the microservices shop that combines the patterns. Each lists its
- * stories first, then its tasks. The programming exercises have a plan of their own.
+ * The plans in teaching order, from the primer to the microservices shop that combines the patterns. Each alternates
+ * watching and doing, with at most two stories in a row. The programming exercises have a plan of their own.
  */
-export const plans: readonly Plan[] = [
+export const topicPlans: readonly Plan[] = [
   {
     id: 'failures',
     title: { en: 'Resilience and fault tolerance', fr: 'Résilience et tolérance aux pannes' },
@@ -36,12 +37,14 @@ export const plans: readonly Plan[] = [
         'How does one slow service cause a cascading failure?',
         'Comment un service lent provoque-t-il une panne en cascade ?',
       ),
+      activity('bulkhead/sink-the-neighbour'),
       story(
         'circuit-breaker/when-a-service-fails',
         3,
         'How does a circuit breaker work?',
         'Comment fonctionne un circuit breaker ?',
       ),
+      activity('circuit-breaker/close-sooner'),
       story(
         'timeout/working-for-nobody',
         5,
@@ -54,6 +57,7 @@ export const plans: readonly Plan[] = [
         'Can retries keep a service down?',
         'Les retries peuvent-ils prolonger une panne ?',
       ),
+      activity('retry/calm-the-storm'),
       story(
         'distributed-cache/one-hundred-for-one',
         4,
@@ -66,8 +70,7 @@ export const plans: readonly Plan[] = [
         'How do bulkheads contain a failure?',
         'Comment les bulkheads isolent-ils une panne ?',
       ),
-      task('circuit-breaker/half-open', 10),
-      task('retry/hours-after-a-hiccup', 10),
+      activity('bulkhead/refused-with-room'),
     ],
   },
   {
@@ -86,6 +89,7 @@ export const plans: readonly Plan[] = [
         'Does a queue deliver each message only once?',
         'Une file livre-t-elle chaque message une seule fois ?',
       ),
+      activity('message-queue/charge-once'),
       story(
         'partitioned-log/three-words-first',
         3,
@@ -98,12 +102,15 @@ export const plans: readonly Plan[] = [
         'Does adding consumers always help?',
         'Ajouter des consommateurs est-il toujours utile ?',
       ),
+      activity('partitioned-log/catch-up'),
+      activity('partitioned-log/clear-the-lag'),
       story(
         'partitioned-log/acknowledged-and-lost',
         4,
         'What does a Kafka acknowledgement guarantee?',
         'Que garantit un acquittement de Kafka ?',
       ),
+      activity('partitioned-log/write-once'),
       story(
         'stream-windows/when-to-stop-waiting',
         4,
@@ -111,6 +118,7 @@ export const plans: readonly Plan[] = [
         'Quand un décompte est-il complet ?',
       ),
       story('publish-subscribe/ten-seconds', 5, 'Who receives a published message?', 'Qui reçoit un message publié ?'),
+      activity('publish-subscribe/at-least-twice'),
       story(
         'pipeline/two-more-hands',
         4,
@@ -123,17 +131,14 @@ export const plans: readonly Plan[] = [
         'How does a batch job survive its workers?',
         'Comment un job survit-il aux pannes de ses workers ?',
       ),
+      activity('map-reduce/waste-an-attempt'),
       story(
         'idempotence/ask-again',
         5,
         'Is it safe to retry a payment?',
         'Peut-on réessayer un paiement sans risque ?',
       ),
-      task('message-queue/longer-than-the-lease', 10),
-      task('partitioned-log/hot-key', 10),
-      task('partitioned-log/database-down', 10),
-      task('partitioned-log/duplicates', 15),
-      task('idempotence/crash-before-the-key', 10),
+      activity('idempotence/survive-the-crash'),
     ],
   },
   {
@@ -146,12 +151,15 @@ export const plans: readonly Plan[] = [
         'Does a saved write survive a crash?',
         'Une écriture confirmée survit-elle à un crash ?',
       ),
+      activity('write-ahead-log/saved-then-gone'),
       story(
         'sharding/one-more-machine',
         5,
         'How many keys move when you add a shard?',
         'Combien de clés faut-il déplacer pour ajouter un shard ?',
       ),
+      activity('sharding/serve-the-hot-key'),
+      activity('sharding/key-in-transit'),
       story('chord/finding-a-key', 5, 'How does Chord find a key?', 'Comment Chord trouve-t-il une clé ?'),
       story(
         'chord/repairing-the-ring',
@@ -159,14 +167,14 @@ export const plans: readonly Plan[] = [
         'Can a Chord ring always repair itself?',
         'Un anneau Chord se répare-t-il toujours ?',
       ),
+      activity('chord/force-a-detour'),
       story(
         'bloom-filter/never-seen-yet-let-in',
         4,
         'How does a Bloom filter avoid lookups?',
         'Comment un filtre de Bloom évite-t-il des lectures ?',
       ),
-      task('sharding/not-there-yet', 10),
-      task('sharding/hot-key', 10),
+      activity('bloom-filter/false-positive'),
     ],
   },
   {
@@ -185,6 +193,7 @@ export const plans: readonly Plan[] = [
         'How do events become a read model?',
         'Comment passe-t-on des événements au modèle de lecture ?',
       ),
+      activity('cqrs/count-twice'),
       story(
         'physical-clocks/what-time-is-it',
         5,
@@ -197,6 +206,7 @@ export const plans: readonly Plan[] = [
         'Which event happened first?',
         'Quel événement a eu lieu en premier ?',
       ),
+      activity('physical-clocks/turn-back-time'),
       story(
         'logical-clocks/reply-and-question',
         4,
@@ -209,6 +219,7 @@ export const plans: readonly Plan[] = [
         'How can replicas agree on an order?',
         'Comment imposer le même ordre à tous les réplicas ?',
       ),
+      activity('logical-clocks/reply-before-question'),
       story(
         'leader-follower/saved-but-not-everywhere',
         6,
@@ -221,6 +232,7 @@ export const plans: readonly Plan[] = [
         'How does a chain keep its replicas consistent?',
         'Comment une chaîne garde-t-elle ses réplicas cohérents ?',
       ),
+      activity('leader-follower/miss-your-own-write'),
       story(
         'quorum-store/write-meets-read',
         4,
@@ -233,6 +245,7 @@ export const plans: readonly Plan[] = [
         'How does a replica catch up on missed writes?',
         'Comment un réplica rattrape-t-il les écritures manquées ?',
       ),
+      activity('quorum-store/overlap-the-quorums'),
       story(
         'multi-leader/two-may-write',
         5,
@@ -245,6 +258,7 @@ export const plans: readonly Plan[] = [
         'What happens to edits made offline?',
         'Que deviennent les modifications faites hors ligne ?',
       ),
+      activity('data-sync/make-a-conflict'),
       story(
         'crdt/same-text',
         4,
@@ -257,13 +271,14 @@ export const plans: readonly Plan[] = [
         'Consistency or availability during a partition?',
         'Cohérence ou disponibilité pendant une partition ?',
       ),
+      activity('cap/spend-it-twice'),
       story(
         'consistency-models/one-chat-three-judges',
         5,
         'When is a stale read allowed?',
         'Quand une lecture obsolète est-elle permise ?',
       ),
-      task('quorum-store/stale-reads', 10),
+      activity('consistency-models/effect-before-cause'),
     ],
   },
   {
@@ -282,6 +297,7 @@ export const plans: readonly Plan[] = [
         'How does gossip reach every node?',
         'Comment le gossip atteint-il tous les nœuds ?',
       ),
+      activity('heartbeat/alive-but-accused'),
       story(
         'leader-election/who-leads-now',
         4,
@@ -294,6 +310,7 @@ export const plans: readonly Plan[] = [
         'Who leads when the network splits?',
         'Qui dirige quand le réseau se coupe en deux ?',
       ),
+      activity('leader-election/two-leaders'),
       story(
         'split-brain/leader-who-overslept',
         5,
@@ -306,6 +323,7 @@ export const plans: readonly Plan[] = [
         'How does a ZooKeeper lock work?',
         'Comment fonctionne un verrou ZooKeeper ?',
       ),
+      activity('coordination-service/two-holders'),
       story('paxos/how-paxos-works', 5, 'How does Paxos choose a value?', 'Comment Paxos choisit-il une valeur ?'),
       story(
         'paxos/proposer-crash',
@@ -313,6 +331,7 @@ export const plans: readonly Plan[] = [
         'What if a proposer crashes halfway?',
         'Et si un proposant plante en plein scrutin ?',
       ),
+      activity('paxos/choose-two-values'),
       story(
         'paxos/dueling-proposers',
         3,
@@ -320,6 +339,7 @@ export const plans: readonly Plan[] = [
         'Et si deux proposants sont en concurrence ?',
       ),
       story('consensus/how-raft-works', 7, 'How does Raft work?', 'Comment fonctionne Raft ?'),
+      activity('leader-election/tenth-term'),
       story('consensus/is-it-saved', 6, 'When is a Raft entry committed?', 'Quand une entrée Raft est-elle validée ?'),
       story(
         'consensus/who-calls-elections',
@@ -327,13 +347,14 @@ export const plans: readonly Plan[] = [
         'Why does one server keep triggering elections?',
         'Pourquoi un serveur déclenche-t-il sans cesse des élections ?',
       ),
+      activity('consensus/deaf-server'),
       story(
         'byzantine-agreement/outvoting-a-traitor',
         5,
         'How can nodes agree if one of them lies?',
         'Comment s’accorder quand un nœud ment ?',
       ),
-      task('leader-election/minority-leader', 15),
+      activity('byzantine-agreement/mislead-a-lieutenant'),
     ],
   },
   {
@@ -352,6 +373,7 @@ export const plans: readonly Plan[] = [
         'What does transaction isolation guarantee?',
         'Que garantit l’isolation des transactions ?',
       ),
+      activity('database-per-service/schema-change'),
       story(
         'two-phase-commit/all-or-nothing',
         3,
@@ -359,6 +381,7 @@ export const plans: readonly Plan[] = [
         'Comment valider une transaction sur deux bases ?',
       ),
       story('two-phase-commit/nobody-knows', 4, 'What if the coordinator crashes?', 'Et si le coordinateur plante ?'),
+      activity('two-phase-commit/block-them-all'),
       story(
         'commit-timestamps/waiting-out-the-clock',
         4,
@@ -371,6 +394,7 @@ export const plans: readonly Plan[] = [
         'How does a saga undo a failed order?',
         'Comment une saga annule-t-elle une commande ?',
       ),
+      activity('saga/step-done-twice'),
       story('saga/half-done', 4, 'Can others see a half-finished saga?', 'Peut-on voir une saga inachevée ?'),
       story(
         'transactional-outbox/save-and-publish',
@@ -378,12 +402,14 @@ export const plans: readonly Plan[] = [
         'How can a service publish events reliably?',
         'Comment publier des événements de façon fiable ?',
       ),
+      activity('saga/committed-never-told'),
       story(
         'transactional-outbox/polling-or-log',
         4,
         'Why use change data capture instead of polling?',
         'Pourquoi préférer la capture des changements au polling ?',
       ),
+      activity('transactional-outbox/ship-twice'),
       story(
         'distributed-snapshot/counting-the-money',
         6,
@@ -396,8 +422,7 @@ export const plans: readonly Plan[] = [
         'Can you trust a snapshot?',
         'Peut-on se fier à un snapshot ?',
       ),
-      task('saga/charged-twice', 10),
-      task('saga/outbox', 15),
+      activity('distributed-snapshot/block-a-snapshot'),
     ],
   },
   {
@@ -416,6 +441,7 @@ export const plans: readonly Plan[] = [
         'How does a load balancer detect a failed server?',
         'Comment un load balancer détecte-t-il une panne ?',
       ),
+      activity('load-balancing/two-balancers'),
       story(
         'service-registry/silent-is-not-dead',
         5,
@@ -428,6 +454,7 @@ export const plans: readonly Plan[] = [
         'How much does a rate limiter let through?',
         'Que laisse passer un rate limiter ?',
       ),
+      activity('rate-limiter/across-the-boundary'),
       story(
         'load-shedding/busy-but-useless',
         3,
@@ -435,6 +462,7 @@ export const plans: readonly Plan[] = [
         'Pourquoi un serveur doit-il refuser du travail ?',
       ),
       story('api-gateway/one-door', 5, 'What does an API gateway do?', 'À quoi sert une API gateway ?'),
+      activity('api-gateway/order-behind-an-error'),
       story(
         'backend-for-frontend/another-screen',
         4,
@@ -447,6 +475,7 @@ export const plans: readonly Plan[] = [
         'Should one failed service break the whole page?',
         'Un service en panne doit-il bloquer toute la page ?',
       ),
+      activity('api-composition/hidden-gap'),
       story(
         'publish-subscribe/one-handler-fails',
         4,
@@ -459,6 +488,7 @@ export const plans: readonly Plan[] = [
         'How fast is a search across 100 servers?',
         'Combien de temps prend une recherche sur 100 serveurs ?',
       ),
+      activity('scatter-gather/one-straggler'),
       story(
         'message-versioning/field-that-was-not-there',
         5,
@@ -471,12 +501,14 @@ export const plans: readonly Plan[] = [
         'What does an application share with its sidecar?',
         'Que partage une application avec son sidecar ?',
       ),
+      activity('sidecar/logs-stop-the-shop'),
       story(
         'monolith-to-microservices/shop-that-grew',
         6,
         'Are microservices faster than a monolith?',
         'Les microservices sont-ils plus rapides qu’un monolithe ?',
       ),
+      activity('monolith-to-microservices/single-point'),
     ],
   },
   {
@@ -486,20 +518,18 @@ export const plans: readonly Plan[] = [
   },
 ]
 
-export const plannedStories: readonly StoryPart[] = plans.flatMap(({ parts }) =>
+export const plannedStories: readonly StoryPart[] = topicPlans.flatMap(({ parts }) =>
   parts.filter((part) => part.kind === 'story'),
 )
+
+export const classPlans = buildClasses(plannedStories)
+
+export const plans: readonly Plan[] = [...topicPlans, ...classPlans]
 
 /** `path` is `pattern/walkthrough`. `en` and `fr` are the question that the story answers, in each language. */
 function story(path: `${string}/${string}`, minutes: number, en: string, fr: string): StoryPart {
   const [pattern = '', id = ''] = path.split('/')
   return { kind: 'story', pattern, id, minutes, title: { en, fr } }
-}
-
-function task(path: keyof typeof tasks, minutes: number): TaskPart {
-  const [pattern = '', id = ''] = path.split('/')
-  const { title, instructions } = tasks[path]
-  return { kind: 'task', pattern, id, minutes, title, instructions }
 }
 
 function exercise({ id, pattern, title, difficulty }: ExerciseCard): ExercisePart {

@@ -1,3 +1,4 @@
+import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { useSession } from '../../../session/store.ts'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { useAreTabsBeside, useExerciseLayout } from '../../learn/exercise/useExerciseLayout.ts'
@@ -39,7 +40,7 @@ export function Lab() {
   const leftTab = useUiStore((ui) => ui.leftTab)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
   const areTabsBeside = useAreTabsBeside()
-  const challenge = pattern?.challenges.find(({ id }) => id === run?.challenge)
+  const challenge = findChallenge(pattern, run?.challenge)
   // The challenge's task goes in the left panel when that is open, because above the stage it would take space from the
   // nodes.
   const challengeTask = pattern && run && challenge && (

@@ -22,5 +22,5 @@ test.each<[ProgressKey, string]>([
 })
 
 test('Continue stays in the plan that the learner follows', () => {
-  expect(linkAfter('story:write-ahead-log/it-said-saved', 'data')).toMatch(/^#\/sharding\?.*plan=data/)
+  expect(linkAfter('story:write-ahead-log/it-said-saved', 'data')).toBe('#/write-ahead-log?challenge=saved-then-gone')
 })

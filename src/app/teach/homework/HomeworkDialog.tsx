@@ -1,5 +1,5 @@
 // The dialog for setting homework: the list of challenges and exercises, and the teachers' guide.
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import fr from '../../../../docs/homework.fr.md'
 import en from '../../../../docs/homework.md'
 import { Segmented } from '../../ui/components/Segmented.tsx'
@@ -19,6 +19,11 @@ export function HomeworkDialog() {
   const text = useText()
   const texts = useTexts(homeworkTexts)
   const [section, setSection] = useState<Section>('list')
+  // The dialog must not cover the challenge that a pasted link opens.
+  useEffect(() => {
+    addEventListener('hashchange', closeDialog)
+    return () => removeEventListener('hashchange', closeDialog)
+  }, [])
   return (
     <Dialog title={text(HOMEWORK_TITLE)} width="wide" onClose={closeDialog}>
       <div className={css.sections}>

@@ -1,4 +1,4 @@
-// Lists all challenges and exercises, from which a teacher copies the links to hand out.
+// Lists all tasks, challenges and exercises, from which a teacher copies the links to hand out.
 import { useState } from 'react'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import { PLAN_LIMITS, type PlanPart } from '../../../runs/plans/plan.ts'
@@ -17,7 +17,7 @@ import { partBrowserTexts } from '../partBrowser/texts.ts'
 import css from './HomeworkDialog.module.css'
 import { HOMEWORK_PLAN_TITLE, homeworkTexts } from './texts.ts'
 
-const KINDS = ['challenge', 'exercise'] as const
+const KINDS = ['checkedTask', 'challenge', 'exercise'] as const
 
 export function HomeworkList({ hidden }: { readonly hidden: boolean }) {
   const { language } = useMessages()

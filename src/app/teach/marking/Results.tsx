@@ -10,11 +10,11 @@ import type { ClassFile } from '../../../marking/reading/classFile.ts'
 import { findWorksheet } from '../../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../../marking/score.ts'
 import { HEADINGS, noFeedbackColumn, noPoints } from '../../../marking/texts.ts'
+import { findTwins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
-import { IdenticalSolutions } from './IdenticalSolutions.tsx'
 import page from './MarkingPage.module.css'
 import { checkUnjudgedAgain, pointsOf, useMarking } from './markingStore.ts'
 import { PendingRow } from './PendingRow.tsx'
@@ -36,6 +36,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
   const items = useMarking((marking) => marking.items)
   const { language } = useMessages()
   const points = useMemo(() => pointsOf(marks.challenges, typedPoints), [marks.challenges, typedPoints])
+  const twins = useMemo(() => findTwins(marks), [marks])
   const found = useMemo(() => findWorksheet(file), [file])
   const worksheet = found && !('why' in found) ? found : null
   const isWorthless = isComplete && points !== null && totalPoints(points) === 0
@@ -103,6 +104,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
       )}
       {isComplete && <Unjudged students={marks.students} onCheck={checkAgain} />}
       {undecided.length > 0 && <Undecided students={undecided} />}
+      {twins.size > 0 && <p className={page.hint}>{texts.twinsHelp}</p>}
       <table className={css.table} aria-labelledby={headingId}>
         <thead>
           <tr>
@@ -128,6 +130,7 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
                 key={submission.row}
                 student={student}
                 adjustment={adjustment}
+                twins={twins.get(student.row)}
                 challenges={marks.challenges}
                 points={points}
                 worksheet={worksheet}
@@ -143,7 +146,6 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
           })}
         </tbody>
       </table>
-      {marks.identical.length > 0 && <IdenticalSolutions marks={marks} />}
     </section>
   )
 }

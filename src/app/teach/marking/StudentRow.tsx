@@ -10,6 +10,7 @@ import { hasFeedback, moodleGradeOf } from '../../../marking/moodleWorksheet.ts'
 import { EXPLANATION, type Points } from '../../../marking/points.ts'
 import type { Worksheet } from '../../../marking/reading/worksheet.ts'
 import { scoreOf } from '../../../marking/score.ts'
+import type { Twins } from '../../../marking/twins.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
@@ -31,6 +32,7 @@ export function rowIdOf({ row }: Pick<Student, 'row'>): string {
 interface Props {
   readonly student: Student
   readonly adjustment: Adjustment
+  readonly twins: Twins | undefined
   readonly challenges: readonly string[]
   /** Null while the teacher's points are invalid. */
   readonly points: Points | null
@@ -38,7 +40,14 @@ interface Props {
 }
 
 /** Memoised, so that typing in one row does not render the whole class again. */
-export const StudentRow = memo(function StudentRow({ student, adjustment, challenges, points, worksheet }: Props) {
+export const StudentRow = memo(function StudentRow({
+  student,
+  adjustment,
+  twins,
+  challenges,
+  points,
+  worksheet,
+}: Props) {
   const { language } = useMessages()
   const texts = useTexts(markingTexts)
   const items = useMarking((marking) => marking.items)
@@ -52,6 +61,7 @@ export const StudentRow = memo(function StudentRow({ student, adjustment, challe
   const isAdjusted = score?.parts.some((part) => part.isAdjusted && part !== explanationPart)
   const isInWorksheet = worksheet?.rows.some((candidate) => candidate.row === row)
   const grade = worksheet && score && isInWorksheet ? moodleGradeOf(score, worksheet) : null
+  const namesOf = (others: readonly Student[]) => others.map((other) => other.name || texts.rowNumber(other.row))
   const hasMoodleFeedback = worksheet !== null && hasFeedback(worksheet, row)
   return (
     <>
@@ -61,11 +71,20 @@ export const StudentRow = memo(function StudentRow({ student, adjustment, challe
           {links.map((result, index) => (
             <LinkOutcome key={index} student={student} result={result} />
           ))}
+          {twins?.solutions.map(({ item, others }, index) => (
+            <p key={index} className={css.twins}>
+              {texts.sameSolution(namesOf(others))}
+              {links.length > 1 && ` (${items.get(item)?.title[language] ?? item})`}
+            </p>
+          ))}
           <Flags student={student} items={challenges} />
           {score?.isOutdated && <OutdatedFlag student={student} adjustment={adjustment} />}
         </td>
         <td className={css.explanation}>
           {explanation}
+          {twins && twins.explanation.length > 0 && (
+            <p className={css.twins}>{texts.sameExplanation(namesOf(twins.explanation))}</p>
+          )}
           {attachments.length > 0 && <small>{texts.attachments(attachments)}</small>}
           {explanationPart && (
             <PointsField

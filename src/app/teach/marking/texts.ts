@@ -17,6 +17,14 @@ export const UNREADABLE_FILE: LocalizedText = {
 const outOf = (language: Language) => (value: number, total: number) =>
   [value, total].map((number) => formatNumber(toHundredths(number), language)).join(' / ')
 
+/** Names three people at most, because a whole class can share the answer to an easy task. */
+function listNames(names: readonly string[], others: (count: number) => string): string {
+  return names.length <= 3 ? names.join(', ') : `${names.slice(0, 2).join(', ')} ${others(names.length - 2)}`
+}
+
+const namesEn = (names: readonly string[]) => listNames(names, (count) => `and ${count} others`)
+const namesFr = (names: readonly string[]) => listNames(names, (count) => `et ${count} autres`)
+
 const en = {
   privacy:
     'Your students’ answers stay on this computer, and the browser does not store them. To continue later, save the marking.',
@@ -87,6 +95,10 @@ const en = {
   undecided: (count: number) => `${count} ${enFormat.plural(count, 'student has', 'students have')} no grade yet:`,
   student: 'Student',
   moodleGrade: 'Moodle grade',
+  sameSolution: (names: readonly string[]) => `Same solution as ${namesEn(names)}`,
+  sameExplanation: (names: readonly string[]) => `Same explanation as ${namesEn(names)}`,
+  twinsHelp:
+    'Identical answers are noted in their rows. An easy challenge has few solutions, so they can match by chance.',
   rowNumber: (row: number) => `Row ${row}`,
   markByHand: 'Mark by hand',
   unchanged: 'Unchanged',
@@ -185,6 +197,10 @@ const fr: typeof en = {
   undecided: (count) => `${count} ${frFormat.plural(count, 'étudiant reste', 'étudiants restent')} sans note :`,
   student: 'Étudiant',
   moodleGrade: 'Note Moodle',
+  sameSolution: (names) => `Solution identique\u202f: ${namesFr(names)}`,
+  sameExplanation: (names) => `Explication identique\u202f: ${namesFr(names)}`,
+  twinsHelp:
+    'Les réponses identiques sont signalées dans leur ligne. Un défi facile a peu de solutions\u202f: elles peuvent coïncider par hasard.',
   rowNumber: (row) => `Ligne ${row}`,
   markByHand: 'À corriger à la main',
   unchanged: 'Inchangée',

@@ -3,7 +3,7 @@ import type { Plan } from '../../../runs/plans/plan.ts'
 import { HOSTING_LINK, START_HASH } from '../../../session/navigation/router.ts'
 import { teacherPlanLink } from '../../learn/course/navigation.ts'
 import { useMyPlans } from '../../learn/course/planStore.ts'
-import { plans } from '../../learn/course/plans.ts'
+import { classPlans, topicPlans } from '../../learn/course/plans.ts'
 import { useHash } from '../../ui/browser/useHash.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
@@ -29,7 +29,11 @@ export function CoursePlans() {
       )}
       <section className={css.plans} aria-labelledby="plans">
         <h2 id="plans">{texts.plans}</h2>
-        <PlanList plans={plans} onOpen={openPlan} />
+        <PlanList plans={topicPlans} onOpen={openPlan} />
+      </section>
+      <section className={css.plans} aria-labelledby="classes">
+        <h2 id="classes">{texts.classes}</h2>
+        <PlanList plans={classPlans} onOpen={openPlan} />
       </section>
       <OpenPlan hash={hash} replaceHash={replaceHash} />
       {hash === HOSTING_LINK && <HostingDialog onClose={() => replaceHash(START_HASH)} />}

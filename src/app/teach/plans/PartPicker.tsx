@@ -25,7 +25,7 @@ export function PartPicker({ onAdd }: { onAdd(part: PlanPart): void }) {
         <Segmented<Kind>
           label={texts.kind}
           value={kind}
-          choices={PART_KINDS.filter((value) => value !== 'checkedTask').map((value) => ({
+          choices={PART_KINDS.filter((value) => value !== 'task').map((value) => ({
             value,
             title: value === 'run' ? texts.run : text(PART_KIND_NAMES[value]),
           }))}

@@ -6,7 +6,7 @@ import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
-import { MinutesField, NotesField, RequiredTextField } from './fields.tsx'
+import { MinutesField, OptionalTextField, RequiredTextField } from './fields.tsx'
 import css from './PlanEditor.module.css'
 import { planTexts } from './texts.ts'
 
@@ -91,7 +91,7 @@ export function PartRow({ part, index, count, onChange, onMove, onRemove }: Prop
                 onChange={(instructions) => onChange({ ...part, instructions })}
               />
             )}
-            <NotesField value={part.notes} onChange={(notes) => onChange({ ...part, notes })} />
+            <OptionalTextField field="notes" value={part.notes} onChange={(notes) => onChange({ ...part, notes })} />
           </div>
         )}
       </fieldset>

@@ -8,6 +8,7 @@ import { useFollowedPart } from '../../learn/course/followedPart.ts'
 import { findRunPosition, planLink } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { partKey } from '../../learn/course/planProgress.ts'
+import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { useIsDone } from '../../learn/progress/progressStore.ts'
 import { markDone, markNotDone } from '../../learn/progress/record.ts'
 import controls from '../../ui/components/controls.module.css'
@@ -46,7 +47,9 @@ export function PlanBar({ run }: { readonly run: Run }) {
         {m.walkthrough.part(index + 1, plan.parts.length)}
       </a>
       {/* A task's title is already shown below, with its instructions. */}
-      <span className={css.title}>{text(part.kind === 'task' ? plan.title : part.title)}</span>
+      <span className={css.title}>
+        {text(part.kind === 'task' || part.kind === 'checkedTask' ? plan.title : part.title)}
+      </span>
       {(part.kind === 'task' || part.kind === 'run' || part.id === BLANK_PAGE.id) && (
         <DoneCheckbox progressKey={partKey(part)} />
       )}
@@ -65,7 +68,8 @@ export function PlanBar({ run }: { readonly run: Run }) {
       <PartAnchor className={controls.icon} plan={plan} index={index + 1} aria-label={texts.next} title={texts.next}>
         <Icon name="chevronRight" size={18} />
       </PartAnchor>
-      {part.notes && (
+      {/* A built-in plan's notes are for the teacher. */}
+      {part.notes && !builtInPlans.includes(plan) && (
         <details key={index} className={css.notes} open>
           <summary>{texts.notes}</summary>
           {text(part.notes)}
@@ -77,7 +81,7 @@ export function PlanBar({ run }: { readonly run: Run }) {
   )
 }
 
-/** Nothing judges a task, a saved run or the blank page, so the learner says when it is done. */
+/** Nothing judges a free-text task, a saved run or the blank page, so the learner says when it is done. */
 function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
   const texts = useTexts(barTexts)
   const isDone = useIsDone(progressKey)

@@ -1,6 +1,6 @@
 // Shows a course plan, built in or not, with a link to each of its parts.
 
-import { useEffect } from 'react'
+import { useEffect, useState } from 'react'
 import { exerciseCards } from '../../../exercises/registry.ts'
 import { DIFFICULTY_TITLES } from '../../../exercises/texts.ts'
 import { type Plan, totalMinutes } from '../../../runs/plans/plan.ts'
@@ -13,6 +13,7 @@ import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import { hasStarted, indexToContinue, partKey, resumeLink } from '../../learn/course/planProgress.ts'
+import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
 import { useIsDone, useProgress } from '../../learn/progress/progressStore.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
@@ -37,17 +38,36 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
+  // A built-in plan's notes are for the teacher. Those of any other plan were handed out on purpose.
+  const isBuiltIn = builtInPlans.includes(plan)
+  const [showsNotes, setShowsNotes] = useState(!isBuiltIn)
   const title = `${text(plan.title)}, ${text(formatMinutes(totalMinutes(plan.parts)))}`
   return (
     <Dialog title={title} onClose={onClose}>
       <StartButton plan={plan} />
       {hasActions && <PlanActions plan={plan} />}
-      {plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
+      {plan.objectives && (
+        <ul className={css.objectives} aria-label={texts.objectives}>
+          {text(plan.objectives)
+            .split(/\n+/)
+            .map((objective) => (
+              <li key={objective}>{objective}</li>
+            ))}
+        </ul>
+      )}
+      {isBuiltIn && plan.notes && (
+        <label className={css.notesSwitch}>
+          <input type="checkbox" checked={showsNotes} onChange={() => setShowsNotes(!showsNotes)} />
+          {texts.teacherNotes}
+        </label>
+      )}
+      {showsNotes && plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
       {plan.parts.length === 0 && <p className={css.help}>{texts.empty}</p>}
       <ol className={css.steps}>
         {plan.parts.map((part, index) => (
           <li key={index}>
             <PartEntry plan={plan} index={index} part={part} />
+            {showsNotes && part.notes && <p className={css.partNotes}>{text(part.notes)}</p>}
           </li>
         ))}
       </ol>
@@ -80,26 +100,23 @@ function PartEntry({ plan, index, part }: PartInPlan) {
   const isDone = useIsDone(partKey(part))
   const hasMisses = useMissedQuestions(part.pattern).some(({ story }) => part.kind === 'story' && story === part.id)
   return (
-    <>
-      <PartAnchor className={css.step} plan={plan} index={index} {...playbackHandlers}>
-        <span className={css.thumbnail}>
-          <Thumbnail marks={thumbnailOf(card)} player={player} />
+    <PartAnchor className={css.step} plan={plan} index={index} {...playbackHandlers}>
+      <span className={css.thumbnail}>
+        <Thumbnail marks={thumbnailOf(card)} player={player} />
+      </span>
+      <span>
+        <strong>{text(part.title)}</strong>
+        <span className={css.subtitle}>
+          {text(card.title)}
+          {part.kind !== 'story' && ` · ${text(PART_KIND_NAMES[part.kind])}`}
+          {difficulty && ` · ${text(DIFFICULTY_TITLES[difficulty])}`}
         </span>
-        <span>
-          <strong>{text(part.title)}</strong>
-          <span className={css.subtitle}>
-            {text(card.title)}
-            {part.kind !== 'story' && ` · ${text(PART_KIND_NAMES[part.kind])}`}
-            {difficulty && ` · ${text(DIFFICULTY_TITLES[difficulty])}`}
-          </span>
-        </span>
-        {isDone ? (
-          <Tick hasMisses={hasMisses} />
-        ) : (
-          <span className={css.minutes}>{text(formatMinutes(part.minutes))}</span>
-        )}
-      </PartAnchor>
-      {part.notes && <p className={css.partNotes}>{text(part.notes)}</p>}
-    </>
+      </span>
+      {isDone ? (
+        <Tick hasMisses={hasMisses} />
+      ) : (
+        <span className={css.minutes}>{text(formatMinutes(part.minutes))}</span>
+      )}
+    </PartAnchor>
   )
 }

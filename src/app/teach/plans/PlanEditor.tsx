@@ -7,7 +7,7 @@ import { deletePlan, savePlan } from '../../learn/course/planStore.ts'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
-import { NotesField, RequiredTextField } from './fields.tsx'
+import { OptionalTextField, RequiredTextField } from './fields.tsx'
 import { PartPicker } from './PartPicker.tsx'
 import { PartRow } from './PartRow.tsx'
 import { StorageStatus } from './PlanActions.tsx'
@@ -44,7 +44,8 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
     deletePlan(plan)
   }
   // A new plan that was left untouched is not worth keeping.
-  const finish = plan.title === NEW_PLAN_TITLE && !plan.notes && parts.length === 0 ? discard : onDone
+  const finish =
+    plan.title === NEW_PLAN_TITLE && !plan.notes && !plan.objectives && parts.length === 0 ? discard : onDone
   return (
     <Dialog title={texts.editor} width="full" onClose={finish}>
       <div className={css.editor}>
@@ -55,7 +56,12 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
             value={plan.title}
             onChange={(title) => savePlan({ ...plan, title })}
           />
-          <NotesField value={plan.notes} onChange={(notes) => savePlan({ ...plan, notes })} />
+          <OptionalTextField
+            field="objectives"
+            value={plan.objectives}
+            onChange={(objectives) => savePlan({ ...plan, objectives })}
+          />
+          <OptionalTextField field="notes" value={plan.notes} onChange={(notes) => savePlan({ ...plan, notes })} />
           <p className={css.help}>{texts.notesHelp}</p>
           <h3>{`${texts.parts} · ${text(formatMinutes(totalMinutes(parts)))}`}</h3>
           {parts.length === 0 && <p className={css.help}>{texts.empty}</p>}

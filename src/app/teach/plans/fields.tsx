@@ -43,12 +43,13 @@ export function RequiredTextField({ field, label, isLabelHidden = false, value, 
   )
 }
 
-interface NotesFieldProps {
+interface OptionalTextFieldProps {
+  readonly field: 'objectives' | 'notes'
   readonly value: LocalizedText | undefined
   onChange(value: LocalizedText | undefined): void
 }
 
-export function NotesField({ value, onChange }: NotesFieldProps) {
+export function OptionalTextField({ field, value, onChange }: OptionalTextFieldProps) {
   const texts = useTexts(planTexts)
   const draft = useDraft(useText()(value ?? untranslated('')), (text) => {
     onChange(text === '' ? undefined : untranslated(text))
@@ -56,8 +57,8 @@ export function NotesField({ value, onChange }: NotesFieldProps) {
   })
   return (
     <label className={css.field}>
-      <span>{texts.notes}</span>
-      <textarea className={controls.field} maxLength={PLAN_LIMITS.notes} {...draft} />
+      <span>{texts[field]}</span>
+      <textarea className={controls.field} maxLength={PLAN_LIMITS[field]} {...draft} />
     </label>
   )
 }

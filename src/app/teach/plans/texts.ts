@@ -10,6 +10,9 @@ export const PLAN_NOT_KEPT: LocalizedText = {
 
 const en = {
   plans: 'Course plans',
+  classes: '90-minute classes',
+  objectives: 'Objectives',
+  teacherNotes: 'Show the notes for the teacher',
   forTeachers: 'For teachers',
   project: 'Project',
   myPlans: 'My plans',
@@ -60,6 +63,9 @@ const en = {
 
 const fr: typeof en = {
   plans: 'Plans de cours',
+  classes: 'Séances de 90\u202fminutes',
+  objectives: 'Objectifs',
+  teacherNotes: 'Afficher les notes pour l’enseignant',
   forTeachers: 'Pour les enseignants',
   project: 'Projeter',
   myPlans: 'Mes plans',

@@ -1,4 +1,4 @@
-// The first slide of a course plan: its title, its parts, and the link that opens it. It replaces the start page while
+// The first slide of a course plan: its title, its objectives or else its parts, and the link that opens it. It replaces the start page while
 // the projector is on.
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Plan } from '../../../runs/plans/plan.ts'
@@ -22,6 +22,7 @@ export function ProjectedCover() {
 
 function Cover({ plan }: { readonly plan: Plan }) {
   const text = useText()
+  const outline = plan.objectives ? text(plan.objectives).split(/\n+/) : plan.parts.map(({ title }) => text(title))
   const [hash, setHash] = useState<string>()
   useEffect(() => void coverLink(plan).then(setHash), [plan])
   useLayoutEffect(() => {
@@ -31,9 +32,9 @@ function Cover({ plan }: { readonly plan: Plan }) {
   return (
     <ProjectorFrame title={text(plan.title)} headline={<p className={css.coverTitle}>{text(plan.title)}</p>} hasSlides>
       <div className={css.ending}>
-        <ol className={css.outline} style={shrinkBeyond(6, plan.parts.length)}>
-          {plan.parts.map(({ title }, index) => (
-            <li key={index}>{text(title)}</li>
+        <ol className={css.outline} style={shrinkBeyond(6, outline.length)}>
+          {outline.map((line, index) => (
+            <li key={index}>{line}</li>
           ))}
         </ol>
         {hash && <ProjectedLink hash={hash} isLarge />}

@@ -1,14 +1,19 @@
-import { Fragment, useMemo } from 'react'
-import { encodeQr, MAX_LARGE_QR_LENGTH } from '../../lab/share/encodeQr.ts'
+import { Fragment, useMemo, useState } from 'react'
+import { encodeQr } from '../../lab/share/encodeQr.ts'
 import { isLocalhost } from '../../lab/share/isLocalhost.ts'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
 import { QrImage } from '../../lab/share/QrCode.tsx'
+import { CopyButton } from '../../ui/components/CopyButton.tsx'
+import controls from '../../ui/components/controls.module.css'
+import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import css from './Slides.module.css'
 import { projectorTexts } from './texts.ts'
 
 /** Nobody would copy a longer address from the screen. */
 const MAX_TYPED_LENGTH = 120
+/** The capacities of QR versions 6 and 13. On a slide, a denser code is too fine for a phone across a hall. */
+const MAX_SLIDE_LENGTH = { small: 134, large: 425 }
 
 interface Props {
   readonly hash: string
@@ -16,19 +21,42 @@ interface Props {
   readonly isLarge?: boolean
 }
 
-/** The QR code and the address with which the class opens a page of this site. */
+/**
+ * The QR code and the address with which the class opens a page of this site. Any code can fill the screen, and a dense
+ * one is only shown that way. A link that is too long even for that can be copied.
+ */
 export function ProjectedLink({ hash, isLarge = false }: Props) {
   const texts = useTexts(projectorTexts)
   const link = pageUrl(hash)
-  const code = useMemo(() => encodeQr(link, isLarge ? MAX_LARGE_QR_LENGTH : undefined), [link, isLarge])
+  const code = useMemo(() => encodeQr(link), [link])
+  const [isEnlarged, setEnlarged] = useState(false)
+  const fitsSlide = code !== null && link.length <= MAX_SLIDE_LENGTH[isLarge ? 'large' : 'small']
   const isTypable = link.length <= MAX_TYPED_LENGTH
   return (
     <div className={css.link} data-class-link data-large={isLarge}>
-      {code && <QrImage code={code} />}
+      {code ? (
+        <button
+          type="button"
+          className={fitsSlide ? css.code : controls.button}
+          title={texts.enlarge}
+          onClick={() => setEnlarged(true)}
+        >
+          {fitsSlide ? <QrImage code={code} /> : texts.enlarge}
+        </button>
+      ) : (
+        <CopyButton text={link} title={texts.copy} />
+      )}
       <p>
         <a href={link}>{isTypable ? <Address link={link} /> : code ? texts.scan : texts.tooLong}</a>
         {isLocalhost(link) && <small>{texts.localOnly}</small>}
       </p>
+      {code && isEnlarged && (
+        <Dialog title={texts.scan} width="full" onClose={() => setEnlarged(false)}>
+          <div className={css.enlargedCode}>
+            <QrImage code={code} />
+          </div>
+        </Dialog>
+      )}
     </div>
   )
 }

@@ -15,7 +15,7 @@ import { shrinkBeyond } from './shrinkBeyond.ts'
 import { usePartBrief } from './usePartBrief.ts'
 
 /** In characters. A longer text fills its column, so the link goes below the drawing. */
-const MAX_SHORT_BRIEF = 220
+const MAX_SHORT_BRIEF = 250
 
 interface Props {
   readonly run: Run

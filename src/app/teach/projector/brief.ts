@@ -1,6 +1,8 @@
 // What a part of a course plan asks the class to do. The projector and the printed slides show the same text.
+
 import { setupOf } from '../../../exercises/exercise.ts'
 import { loadAnyExercise } from '../../../exercises/registry.ts'
+import { findChallenge } from '../../../pattern-api/challenge.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { DESIGN_ID } from '../../../runs/designOfRun.ts'
 import { readLink } from '../../../runs/links/link.ts'
@@ -41,6 +43,6 @@ async function loadChallengeBrief(pattern: string, id: string, lang: Language): 
     const challenge = (await import('../../design/challenges/goals.ts')).describeDesignChallenge(id, lang)
     return challenge ? { paragraphs: [challenge.task], goals: challenge.goals } : { paragraphs: [] }
   }
-  const challenge = (await loadPattern(pattern))?.challenges.find((candidate) => candidate.id === id)
+  const challenge = findChallenge(await loadPattern(pattern), id)
   return { paragraphs: challenge ? [challenge.task[lang]] : [] }
 }

@@ -4,7 +4,7 @@ import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
 import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { sharedPlanLink } from '../../learn/course/sharedPlanLink.ts'
 
-/** Leaves out a task's instructions, which are on its slide, so that the link can be typed or scanned from afar. */
+/** Leaves out a free-text task's instructions, which are on its slide, so that the link can be typed or scanned from afar. */
 export function shortPartLink(part: PlanPart): string {
   return part.kind === 'task' ? `#/${part.pattern}?situation=${part.id}` : partLink(part, 'en')
 }

@@ -1,6 +1,8 @@
 // What a presentation remote does in projector mode: it moves through a story, and then through the course plan. From a
 // “what if?”, it returns to the story.
 
+import { findChallenge } from '../../../pattern-api/challenge.ts'
+import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
 import { partLink } from '../../../runs/plans/partLink.ts'
 import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
@@ -8,8 +10,8 @@ import { loadStoryPattern } from '../../../runs/walkthroughs/loadStoryPattern.ts
 import { usePreferences } from '../../../session/persistence/preferences.ts'
 import { useSession } from '../../../session/store.ts'
 import { findPlan, followPart } from '../../learn/course/followedPart.ts'
+import { builtInSceneOf } from '../../learn/course/formerTasks.ts'
 import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
-import { builtInSceneOf } from '../../learn/course/tasks.ts'
 import { goBack, goForward, useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
 import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 
@@ -33,10 +35,17 @@ export function goToPreviousSlide(): void {
 }
 
 /** A task's slide opens paused at the scene that its instructions describe. */
-function slideLink(part: PlanPart, plan: Plan): string {
+async function slideLink(part: PlanPart, plan: Plan): Promise<string> {
   const link = partLink(part, usePreferences.getState().lang, plan)
-  const scene = part.kind === 'task' && builtInSceneOf(part)
-  return scene ? link.replace('?', `?at=${scene.atMs}ms&`) : link
+  const atMs = await sceneTimeOf(part)
+  return atMs === undefined ? link : link.replace('?', `?at=${atMs}ms&`)
+}
+
+/** A checked task is shown at its deadline, where its goal is missed. */
+async function sceneTimeOf(part: PlanPart): Promise<number | undefined> {
+  if (part.kind === 'task') return builtInSceneOf(part)?.atMs
+  if (part.kind !== 'checkedTask') return undefined
+  return findChallenge(await loadPattern(part.pattern).catch(() => null), part.id)?.setup.untilMs
 }
 
 /** Opens the next or previous part of the plan, or its cover. Going back opens a story at its last step. */
@@ -52,7 +61,7 @@ async function openAdjacentPart(offset: 1 | -1): Promise<void> {
           stepId: await lastStepOf(part.pattern, part.id),
           plan: position.plan.id,
         })
-      : slideLink(part, position.plan)
+      : await slideLink(part, position.plan)
   // The user may have gone elsewhere while the pattern was loading.
   if (slidePosition()?.index !== position.index) return
   followPart(position.plan, position.index + offset)

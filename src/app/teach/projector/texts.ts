@@ -7,7 +7,9 @@ const en = {
   upNext: 'Up next',
   endOfPlan: 'End of the course plan',
   scan: 'Scan the code to open it.',
-  tooLong: 'This link is too long for a QR code. Send it to the class.',
+  enlarge: 'Show a large QR code',
+  copy: 'Copy link',
+  tooLong: 'This link is too long for a QR code. Post it on the course page.',
   localOnly: 'This address only works on this computer.',
 }
 
@@ -17,7 +19,9 @@ const fr: typeof en = {
   upNext: 'À suivre',
   endOfPlan: 'Fin du plan de cours',
   scan: 'Scannez le code pour y accéder.',
-  tooLong: 'Ce lien est trop long pour un QR code. Envoyez-le à la classe.',
+  enlarge: 'Afficher un grand QR code',
+  copy: 'Copier le lien',
+  tooLong: 'Ce lien est trop long pour un QR code. Publiez-le sur la page du cours.',
   localOnly: 'Cette adresse ne fonctionne que sur cet ordinateur.',
 }
 

@@ -23,3 +23,14 @@ export function validateNumber(
   if (Math.abs(steps - Math.round(steps)) < 1e-6) return null
   return step === 1 ? parameters.notInteger : parameters.notMultiple(format.number(step))
 }
+
+const MS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000 }
+
+/** Removes the field's own unit from typed input, and converts a duration into it. Any other input is returned as it is. */
+export function withoutUnit(input: string, unit = ''): string {
+  const [, number = '', typedUnit = ''] = /^([^a-z%/]*)(.*)$/.exec(input.trim().toLowerCase()) ?? []
+  if (typedUnit === unit) return number
+  const [from, to] = [MS_PER_UNIT[typedUnit], MS_PER_UNIT[unit]]
+  // Rounding removes floating-point error: 1.1 × 1000 is not exactly 1100.
+  return from && to ? String(Math.round(parseNumber(number) * from * 1000) / (to * 1000)) : input
+}

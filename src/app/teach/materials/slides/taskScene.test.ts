@@ -2,7 +2,6 @@
 import { expect, test, vi } from 'vitest'
 import { instantAt } from '../../../../runs/walkthroughs/evaluateStep.ts'
 import { faultsAt } from '../../../../sim/interventions/activeFaults.ts'
-import type { tasks } from '../../../learn/course/tasks.ts'
 import { testEnvironment } from '../testing.ts'
 import { assignmentSlide } from './assignmentSlide.ts'
 
@@ -31,7 +30,7 @@ const violation = (scene: Scene) => expect(scene.hasViolation).toBe(true)
 const crashOf = (node: string) => (scene: Scene) => expect(scene.nodes[node]?.status).toBe('crashed')
 const endOfRun = (scene: Scene) => expect(scene.t).toBe(scene.run.until)
 
-const EXPECTED_SCENES: Record<keyof typeof tasks, (scene: Scene) => void> = {
+const EXPECTED_SCENES: Record<string, (scene: Scene) => void> = {
   'circuit-breaker/half-open': ({ nodes, faults }) => {
     expect(faults.fail).toEqual({})
     expect(Object.values(nodes).map(({ state }) => state)).toContain('open')

@@ -6,11 +6,11 @@ import { startTime } from '../../../../sim/intervention.ts'
 import { categoryOf, isFault } from '../../../../sim/interventionCategory.ts'
 import type { Run } from '../../../../sim/run.ts'
 import { US_PER_MS } from '../../../../sim/time.ts'
-import { builtInSceneOf } from '../../../learn/course/tasks.ts'
+import { builtInSceneOf } from '../../../learn/course/formerTasks.ts'
 import type { StillSubject } from '../../stills/still.ts'
 
 /**
- * A built-in task names its scene. Any other situation is shown at the first violation of a claim, or else at the last
+ * A task that used to be built in names its scene. Any other situation is shown at the first violation of a claim, or else at the last
  * instant of its faults, or else at its end.
  */
 export function findTaskScene(part: TaskPart, recorded: RecordedRun): Pick<StillSubject, 'atUs' | 'shows'> {
