@@ -144,4 +144,6 @@ test('a step, a figure and an explanation each have their own text @exhaustive',
   await expectClip(figureTexts.en.exportClip, 'Load balancing · Servers: 1')
   await page.goto('./#/retry?situation=ordered-twice&why=no-double-effect')
   await expectClip(whyTexts.en.exportClip, 'The service placed two orders')
+  // The last frame has the remedy, beside the diagram.
+  expect(await canvasText()).toContain(whyTexts.en.whatPreventsIt)
 })

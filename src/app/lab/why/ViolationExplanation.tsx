@@ -53,8 +53,10 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
   // On a small screen, the headline just above the sheet has the sentence, and the steps must be in view.
   const isBelowHeadline = useSession(({ comparison }) => !comparison || comparison.pair !== undefined) && compact
   const drawing = diagram && topology && <ViolationDiagram diagram={diagram} topology={topology} />
+  // A clip hides the remedies whenever the panel does.
+  const subject = { ...explanation, ...(isUnsolved && { remedies: [], remediesNote: null }), title, endUs: t }
   const writeScript: ScriptWriter = async (...options) =>
-    (await import('./explanationScript.ts')).writeExplanationScript({ ...explanation, title, endUs: t }, ...options)
+    (await import('./explanationScript.ts')).writeExplanationScript(subject, ...options)
   return (
     <>
       <section className={isBelowHeadline ? 'visually-hidden' : undefined}>
@@ -68,7 +70,7 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
         <Steps
           explanation={explanation}
           endUs={t}
-          action={<ClipButton title={texts.exportClip} writeScript={writeScript} />}
+          action={<ClipButton title={texts.exportClip} writeScript={writeScript} isDisabled={!findings && !retry} />}
         >
           {account.steps.length === 0 && <Evidence pattern={pattern} ids={evidence} />}
           {isBelowHeadline && drawing}

@@ -12,15 +12,16 @@ interface Props {
   readonly title: string
   /** It should import its code when it is called. The dialog keeps the function that it was opened with. */
   readonly writeScript: ScriptWriter
+  readonly isDisabled?: boolean
 }
 
-export function ClipButton({ title, writeScript }: Props) {
+export function ClipButton({ title, writeScript, isDisabled = false }: Props) {
   // Each click mounts a new dialog, so a click after a failed download tries again.
   const [opening, setOpening] = useState<{ readonly key: number; readonly writeScript: ScriptWriter } | null>(null)
   const open = () => setOpening({ key: (opening?.key ?? 0) + 1, writeScript })
   return (
     <>
-      <IconButton icon="film" title={title} aria-haspopup="dialog" onClick={open} />
+      <IconButton icon="film" title={title} aria-haspopup="dialog" disabled={isDisabled} onClick={open} />
       {opening && <ClipDialog key={opening.key} writeScript={opening.writeScript} onClose={() => setOpening(null)} />}
     </>
   )

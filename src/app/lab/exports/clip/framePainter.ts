@@ -1,4 +1,5 @@
-// Paints the frames of a clip: a title and a clock, the picture of each run, and the caption.
+// Paints the frames of a clip: a title and a clock, the picture of each run or a board, and the caption.
+import type { Shape } from '../../../../drawing/canvas/canvas.ts'
 import type { Size } from '../../../../drawing/canvas/geometry.ts'
 import { createComposer } from '../../../../drawing/compose.ts'
 import { resolveSettings } from '../../../../pattern-api/settings.ts'
@@ -9,6 +10,7 @@ import { wrapText } from '../../../../text/wrapText.ts'
 import { createEasing } from '../../../../view/picture/easing.ts'
 import { createMomentBuilder } from '../../../../view/picture/moment.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
+import { paintBoard } from './paintBoard.ts'
 import { paintOnCanvas, readTheme } from './paintOnCanvas.ts'
 import type { Instant, Panel, Script } from './script.ts'
 
@@ -33,7 +35,8 @@ export async function createFramePainter(
   const titleFont = theme.font(600, 22)
   const captionFont = theme.font(500, 26)
   const captions = [...new Set(shots.map(({ caption }) => caption))]
-  await loadFont(captionFont, [title, ...panels.map((panel) => panel.title), ...captions].join(''))
+  const boardTexts = shots.flatMap(({ board }) => board?.paragraphs ?? []).map(({ text }) => text)
+  await loadFont(captionFont, [title, ...panels.map((panel) => panel.title), ...captions, ...boardTexts].join(''))
   context.font = captionFont
   const fits = (line: string) => context.measureText(line).width <= TEXT_WIDTH
   const linesOf = new Map(captions.map((caption) => [caption, wrapText(caption, fits, MAX_CAPTION_LINES)]))
@@ -49,20 +52,9 @@ export async function createFramePainter(
     context.fillText(text, x, y, width)
   }
 
-  return async (instant) => {
-    const drawings = drawers.map((draw) => draw(instant))
-    await loadFont(titleFont, drawings.flatMap(({ shapes }) => shapes.map(({ text }) => text?.content)).join(''))
-    context.save()
-    context.scale(context.canvas.width / FRAME.width, context.canvas.height / FRAME.height)
-    context.fillStyle = theme.colour('var(--paper)')
-    context.fillRect(0, 0, FRAME.width, FRAME.height)
-    context.font = titleFont
-    write(title, MARGIN, 40, TEXT_WIDTH - CLOCK_WIDTH - MARGIN, 'var(--ink-soft)')
-    // A canvas has no tabular digits, so the clock would jitter if it were aligned on the right.
-    write(format.clock(instant.t), FRAME.width - CLOCK_WIDTH, 40, CLOCK_WIDTH - MARGIN, 'var(--ink-soft)')
+  function paintPanels(drawings: readonly { shapes: readonly Shape[]; scale: number }[]): void {
     context.fillStyle = theme.colour('var(--line)')
     if (panels.length > 1) context.fillRect(FRAME.width / 2 - 1, HEADER_HEIGHT, 2, captionTop - HEADER_HEIGHT - MARGIN)
-    context.textAlign = 'center'
     for (const [index, { shapes, scale }] of drawings.entries()) {
       const left = MARGIN + index * (area.width + MARGIN)
       if (panels.length > 1) write(panels[index]?.title ?? '', left + area.width / 2, top - 6, area.width, 'var(--ink)')
@@ -74,7 +66,24 @@ export async function createFramePainter(
       paintOnCanvas(context, shapes, theme)
       context.restore()
     }
-    const { caption, isQuiet } = instant.shot
+  }
+
+  return async (instant) => {
+    const { caption, isQuiet, board } = instant.shot
+    const drawings = board ? [] : drawers.map((draw) => draw(instant))
+    const shapes = board?.diagram?.shapes ?? drawings.flatMap((drawing) => drawing.shapes)
+    await loadFont(titleFont, shapes.map(({ text }) => text?.content).join(''))
+    context.save()
+    context.scale(context.canvas.width / FRAME.width, context.canvas.height / FRAME.height)
+    context.fillStyle = theme.colour('var(--paper)')
+    context.fillRect(0, 0, FRAME.width, FRAME.height)
+    context.font = titleFont
+    write(title, MARGIN, 40, TEXT_WIDTH - CLOCK_WIDTH - MARGIN, 'var(--ink-soft)')
+    // A canvas has no tabular digits, so the clock would jitter if it were aligned on the right.
+    write(format.clock(instant.t), FRAME.width - CLOCK_WIDTH, 40, CLOCK_WIDTH - MARGIN, 'var(--ink-soft)')
+    context.textAlign = 'center'
+    if (board) paintBoard(context, board, { ...area, x: MARGIN, y: top, width: TEXT_WIDTH }, theme)
+    else paintPanels(drawings)
     const colour = isQuiet ? 'var(--ink-soft)' : 'var(--ink)'
     context.font = captionFont
     for (const [index, line] of (linesOf.get(caption) ?? []).entries())

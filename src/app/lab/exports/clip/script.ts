@@ -1,5 +1,7 @@
 // A script says what an exported clip shows: which runs, and a list of shots. Each frame follows from its number alone,
 // so the file is the same however long a frame takes to draw.
+import type { Shape } from '../../../../drawing/canvas/canvas.ts'
+import type { Size } from '../../../../drawing/canvas/geometry.ts'
 import type { Picture } from '../../../../drawing/picture.ts'
 import type { RecordedRun } from '../../../../runs/walkthroughs/evaluateStep.ts'
 import type { TimedCaption } from '../../../../session/playback/captionFold.ts'
@@ -42,6 +44,18 @@ export interface Commentary {
   readonly isQuiet?: boolean
   readonly highlighted?: readonly string[] | undefined
   readonly marks?: readonly Mark[] | undefined
+  readonly board?: Board
+}
+
+/** What a shot shows instead of the runs' pictures. */
+export interface Board {
+  readonly diagram?: (Size & { readonly shapes: readonly Shape[] }) | undefined
+  readonly paragraphs?: readonly Paragraph[]
+}
+
+export interface Paragraph {
+  readonly text: string
+  readonly style: 'heading' | 'title' | 'body' | 'note' | 'warning'
 }
 
 /** A stretch that is played with one commentary. If it is empty, the picture is held. */
