@@ -25,8 +25,8 @@ export interface Camera {
   waitFor(element: Locator): Promise<void>
   /** Films one frame, and returns what it shows. */
   shoot(): Promise<Slide>
-  /** Films for this long. */
-  roll(ms: number): Promise<void>
+  /** Films for `ms`, during which `pageMs` pass in the page. A difference shortens or stretches one of its waits. */
+  roll(ms: number, pageMs?: number): Promise<void>
 }
 
 /** Call it before the page is opened. `onFrame` receives a JPEG, which is the same object if nothing has changed. */
@@ -58,8 +58,8 @@ export async function createCamera(page: Page, onFrame: (jpeg: Buffer) => Promis
     return Buffer.from((await devTools.send('Page.captureScreenshot', options)).data, 'base64')
   }
 
-  async function shoot(): Promise<Slide> {
-    let slide = await tick(FRAME_MS)
+  async function shoot(pageMs = FRAME_MS): Promise<Slide> {
+    let slide = await tick(pageMs)
     if (slide.state === 'loading') slide = await waitUntil(({ state }) => state !== 'loading')
     picture ??= await capture()
     frameCount += 1
@@ -71,8 +71,9 @@ export async function createCamera(page: Page, onFrame: (jpeg: Buffer) => Promis
     seconds: () => frameCount / FRAMES_PER_SECOND,
     waitFor: async (element) => void (await waitUntil(async () => (await element.count()) > 0)),
     shoot,
-    async roll(ms) {
-      for (let elapsedMs = 0; elapsedMs < ms; elapsedMs += FRAME_MS) await shoot()
+    async roll(ms, pageMs) {
+      const count = Math.ceil(ms / FRAME_MS)
+      for (let index = 0; index < count; index++) await shoot(pageMs === undefined ? FRAME_MS : pageMs / count)
     },
   }
 }

@@ -1,34 +1,63 @@
-// Encodes frames as a WebM video with the system's ffmpeg.
+// Encodes frames as MP4 and WebM videos with the system's ffmpeg.
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { FRAMES_PER_SECOND } from './camera.ts'
 import { type Cue, withEnds } from './vtt.ts'
 
-const QUIET = ['-y', '-loglevel', 'error']
-/** Players expect the limited range of video, and must be told that the colours are those of JPEG (BT.601). */
-const FILTERS = `-vf scale=out_range=tv,format=yuv420p,fps=${FRAMES_PER_SECOND} -colorspace bt470bg`
-/** Constant quality. The fastest setting is enough for flat drawings. */
-const CODEC = '-c:v libvpx-vp9 -crf 24 -b:v 0 -deadline realtime -cpu-used 8 -row-mt 1 -tune-content screen -g 250'
+export interface VideoFormat {
+  readonly extension: string
+  readonly encoder: string
+  readonly encoderOptions: string
+  readonly containerOptions: readonly string[]
+}
 
-/** Throws with installation advice, unless there is an ffmpeg that can encode the video. */
-export function checkFfmpeg(): void {
-  if (!spawnSync('ffmpeg', ['-encoders'], { encoding: 'utf8' }).stdout?.includes('libvpx-vp9'))
-    throw new Error(
-      'Recording a video requires ffmpeg with VP9. Install it with `apt install ffmpeg` or `brew install ffmpeg`.',
-    )
+/** Both have a constant quality. A fast setting is enough for flat drawings. */
+export const VIDEO_FORMATS: readonly VideoFormat[] = [
+  {
+    extension: 'mp4',
+    encoder: 'libx264',
+    encoderOptions: '-crf 20 -preset veryfast -tune animation',
+    // With its index at the start, the file plays while it is downloading.
+    containerOptions: ['-movflags', '+faststart'],
+  },
+  {
+    extension: 'webm',
+    encoder: 'libvpx-vp9',
+    encoderOptions: '-crf 24 -b:v 0 -deadline realtime -cpu-used 8 -row-mt 1 -tune-content screen',
+    containerOptions: [],
+  },
+]
+
+const QUIET = ['-y', '-loglevel', 'error']
+/** Converts the colours of JPEG to those that players expect of HD video: BT.709, with a limited range. */
+const FILTERS = `scale=in_color_matrix=bt601:out_color_matrix=bt709:out_range=tv,format=yuv420p,fps=${FRAMES_PER_SECOND}`
+const OUTPUT_OPTIONS = '-colorspace bt709 -color_primaries bt709 -color_trc bt709 -color_range tv -g 250'
+
+/** Returns the formats that the system's ffmpeg can encode. There is none if it is not installed. */
+export function findVideoFormats(): VideoFormat[] {
+  const { stdout } = spawnSync('ffmpeg', ['-encoders'], { encoding: 'utf8' })
+  return VIDEO_FORMATS.filter(({ encoder }) => stdout?.includes(` ${encoder} `))
 }
 
 export interface Encoder {
   /** Resolves once ffmpeg has taken the frame. */
   write(jpeg: Buffer): Promise<void>
-  /** Resolves once the file is complete. */
+  /** Resolves once the files are complete. */
   close(): Promise<void>
 }
 
-/** A frame that repeats the previous one is not sent. The next one's timestamp tells ffmpeg to fill the gap. */
-export function startEncoder(path: string): Encoder {
-  const options = `-f ivf -i - ${FILTERS} ${CODEC}`.split(' ')
-  const ffmpeg = spawn('ffmpeg', [...QUIET, ...options, path], { stdio: ['pipe', 'ignore', 'inherit'] })
+/**
+ * Writes one file per format, at `basePath` with its extension. A frame that repeats the previous one is not sent. The
+ * next one's timestamp tells ffmpeg to fill the gap.
+ */
+export function startEncoder(basePath: string, formats: readonly VideoFormat[]): Encoder {
+  const copies = formats.map(({ extension }) => `[${extension}]`).join('')
+  const input = `-f ivf -i - -filter_complex ${FILTERS},split=${formats.length}${copies}`.split(' ')
+  const outputs = formats.flatMap(({ extension, encoder, encoderOptions }) => [
+    ...`-map [${extension}] -c:v ${encoder} ${encoderOptions} ${OUTPUT_OPTIONS}`.split(' '),
+    `${basePath}.${extension}`,
+  ])
+  const ffmpeg = spawn('ffmpeg', [...QUIET, ...input, ...outputs], { stdio: ['pipe', 'ignore', 'inherit'] })
   const exit = once(ffmpeg, 'close')
   // A failed write also reports its error to its callback.
   ffmpeg.stdin.on('error', () => {}).write(ivfHeader())
@@ -69,8 +98,16 @@ function ivfFrame(jpeg: Buffer, index: number): Buffer {
   return Buffer.concat([header, jpeg])
 }
 
-/** Copies the video to `path`, adding the chapters that desktop players list. Browsers read them from a WebVTT file. */
-export function copyWithChapters(video: string, path: string, chapters: readonly Cue[], seconds: number): void {
+/**
+ * Copies a video from one base path to another, adding the chapters that desktop players list. Browsers read them from
+ * a WebVTT file.
+ */
+export function copyWithChapters(
+  { extension, containerOptions }: VideoFormat,
+  { from, to }: { readonly from: string; readonly to: string },
+  chapters: readonly Cue[],
+  seconds: number,
+): void {
   const sections = withEnds(chapters, seconds).map(({ startSeconds, endSeconds, text }) =>
     [
       '[CHAPTER]',
@@ -81,7 +118,8 @@ export function copyWithChapters(video: string, path: string, chapters: readonly
     ].join('\n'),
   )
   const input = [';FFMETADATA1', ...sections, ''].join('\n')
-  execFileSync('ffmpeg', [...QUIET, '-i', video, '-f', 'ffmetadata', '-i', '-', '-c', 'copy', path], { input })
+  const inputs = ['-i', `${from}.${extension}`, '-f', 'ffmetadata', '-i', '-']
+  execFileSync('ffmpeg', [...QUIET, ...inputs, '-c', 'copy', ...containerOptions, `${to}.${extension}`], { input })
 }
 
 /** Saves the frame at this time as an image. */

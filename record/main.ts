@@ -5,13 +5,13 @@ import { parseArgs } from 'node:util'
 import { type Browser, chromium } from '@playwright/test'
 import { serve } from '../src/cli/staticServer.ts'
 import { chromiumArgs, findChromium } from '../tests/tools/chromium.ts'
-import { checkFfmpeg } from './ffmpeg.ts'
+import { findVideoFormats, VIDEO_FORMATS, type VideoFormat } from './ffmpeg.ts'
 import { type Film, findFilms } from './films.ts'
 import { photographLesson, recordDemo } from './recordDemo.ts'
 import { writeVideo } from './writeVideo.ts'
 
 const USAGE = `npm run record -- [SUBJECT…] [--lang fr|en] [--to FOLDER] [--seconds N]
-    Records WebM videos at 1080p, with subtitles, chapters and a poster image. Needs ffmpeg. A subject is:
+    Records MP4 and WebM videos at 1080p, with subtitles, chapters and a poster image. Needs ffmpeg. A subject is:
       a pattern, for all its stories    saga, or design for the famous outages
       a story                           saga/half-done
       a course plan                     failures, or the plan's file
@@ -44,18 +44,30 @@ async function record(): Promise<void> {
   const { gifPath, lessonPath, showsHelp } = options
   if (showsHelp) return console.log(USAGE)
   const films = gifPath || lessonPath ? [] : await findFilms(options.subjects)
-  if (films.length > 0) checkFfmpeg()
+  const formats = films.length > 0 ? chooseFormats() : []
   const executablePath = await findChromium()
   const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: chromiumArgs })
   const server = await serve(join(import.meta.dirname, '../dist'), { port: 0, isPublic: false })
   try {
     if (gifPath) writePicture(gifPath, await recordDemo(browser, server.localUrl))
     else if (lessonPath) writePicture(lessonPath, await photographLesson(browser, server.localUrl))
-    else await writeVideos(browser, server.localUrl, films, options)
+    else await writeVideos(browser, server.localUrl, films, { ...options, formats })
   } finally {
     await browser.close()
     server.close()
   }
+}
+
+/** Some builds of ffmpeg leave H.264 out, because of its patents. They can still write the other format. */
+function chooseFormats(): VideoFormat[] {
+  const formats = findVideoFormats()
+  if (formats.length === 0)
+    throw new Error(
+      'Recording a video requires ffmpeg with H.264 or VP9. Install it with `apt install ffmpeg` or `brew install ffmpeg`.',
+    )
+  for (const { extension, encoder } of VIDEO_FORMATS.filter((format) => !formats.includes(format)))
+    console.error(`This ffmpeg has no ${encoder} encoder, so no .${extension} file is written.`)
+  return formats
 }
 
 function writePicture(path: string, bytes: Uint8Array): void {
@@ -64,14 +76,19 @@ function writePicture(path: string, bytes: Uint8Array): void {
   console.log(path)
 }
 
-async function writeVideos(browser: Browser, baseUrl: string, films: readonly Film[], options: Options): Promise<void> {
-  const { lang, folder, maxSeconds } = options
+async function writeVideos(
+  browser: Browser,
+  baseUrl: string,
+  films: readonly Film[],
+  options: Options & { readonly formats: readonly VideoFormat[] },
+): Promise<void> {
+  const { lang, folder, maxSeconds, formats } = options
   mkdirSync(folder, { recursive: true })
   for (const [index, film] of films.entries()) {
     const basePath = join(folder, `${film.name}.${lang}`)
     const label = `${film.name} (${index + 1} of ${films.length})`
-    await writeVideo(browser, film, resolve(basePath), { lang, baseUrl, maxSeconds, label })
-    console.log(`${basePath}.webm`)
+    await writeVideo(browser, film, resolve(basePath), { lang, baseUrl, maxSeconds, label, formats })
+    for (const { extension } of formats) console.log(`${basePath}.${extension}`)
   }
 }
 

@@ -1,29 +1,23 @@
-// Presents a film on the projector as a teacher would, with the same keys, and leaves time to read every text.
+// Presents a film on the projector as a teacher would, with the same keys, and leaves time to read every text. The
+// subtitles only repeat what is on screen, so the film can be watched without them.
 import type { Page } from '@playwright/test'
 import { planTexts } from '../src/app/teach/plans/texts.ts'
 import { loadBrief } from '../src/app/teach/projector/brief.ts'
+import type { Question, Step } from '../src/pattern-api/walkthrough.ts'
 import type { PlanPart, StoryPart } from '../src/runs/plans/plan.ts'
 import { writePlanLink } from '../src/runs/plans/planLink.ts'
+import type { StepSpan } from '../src/runs/walkthroughs/evaluateStep.ts'
 import { loadStoryPattern } from '../src/runs/walkthroughs/loadStoryPattern.ts'
 import { rehearse } from '../src/runs/walkthroughs/rehearsal.ts'
+import { leadInDelayMs } from '../src/runs/walkthroughs/stepTiming.ts'
 import type { Language } from '../src/text/localizedText.ts'
 import { stripMarkup } from '../src/text/markup.ts'
-import { type Camera, createCamera } from './camera.ts'
+import { type Camera, createCamera, FRAMES_PER_SECOND } from './camera.ts'
 import type { Film } from './films.ts'
-import { splitIntoSubtitles } from './subtitles.ts'
+import { addFilmStyle, coverHeadline, MAX_HEADLINE_LENGTH, showCountdown, showLastCard } from './overlays.ts'
+import { splitAtClauses, toSubtitles } from './subtitles.ts'
+import { CARD_MS, CONCLUSION_MS, countdownSeconds, FADE_MS, leadInWaitMs, readingMs } from './timing.ts'
 import type { Cue } from './vtt.ts'
-
-const TITLE_MS = 3000
-/** How long a question stays on screen once it has been read. */
-const THINKING_MS = 5000
-/** How long the last frame of a run stays on screen. */
-const CONCLUSION_MS = 6000
-const MIN_SUBTITLE_MS = 1500
-const READING_MS_PER_CHARACTER = 65
-
-/** Buttons are of no use in a video, and links would lead to the recorder's own server. */
-const HIDE_CONTROLS =
-  'nav, [data-class-link], :is([data-conclusion], [data-headline]) button { display: none !important }'
 
 export interface FilmOptions {
   /** The page must already have this locale. */
@@ -40,14 +34,18 @@ export interface Tracks {
   /** One for each part of a plan, or for each step of a story. */
   readonly chapters: readonly Cue[]
   readonly seconds: number
+  /** The end of the first step or run, once its caption is on screen. */
+  readonly posterSeconds: number
 }
 
 interface Studio {
   readonly page: Page
   readonly camera: Camera
   readonly lang: Language
-  /** Shows a subtitle until the next one. An empty text clears it. */
+  /** Subtitles a text until the next one. An empty text clears it. */
   subtitle(text: string): void
+  /** Offers the last frame as the poster. The first offer is taken. */
+  offerPoster(): void
   onStep(title: string, index: number, count: number): void
 }
 
@@ -56,19 +54,24 @@ class TimeIsUp extends Error {}
 export async function recordFilm(page: Page, film: Film, options: FilmOptions): Promise<Tracks> {
   const { plan, link } = film
   const { lang, baseUrl, maxSeconds, onFrame } = options
-  const subtitles: Cue[] = []
+  const texts: Cue[] = []
   const chapters: Cue[] = []
   const position = { part: '', step: '' }
+  let posterSeconds: number | undefined
   const camera: Camera = await createCamera(page, async (jpeg) => {
     await onFrame(jpeg, [position.part, position.step].filter(Boolean).join(', '))
     if (camera.seconds() >= maxSeconds) throw new TimeIsUp()
   })
   const addCue = (cues: Cue[], text: string) => void cues.push({ startSeconds: camera.seconds(), text })
+  const lastFrameSeconds = () => camera.seconds() - 1 / FRAMES_PER_SECOND
   const studio: Studio = {
     page,
     camera,
     lang,
-    subtitle: (text) => addCue(subtitles, text),
+    subtitle: (text) => addCue(texts, text),
+    offerPoster() {
+      posterSeconds ??= lastFrameSeconds()
+    },
     onStep(title, index, count) {
       position.step = `step ${index + 1} of ${count}`
       if (link) addCue(chapters, title)
@@ -86,21 +89,30 @@ export async function recordFilm(page: Page, film: Film, options: FilmOptions): 
       if (!link || part.kind !== 'story') addCue(chapters, part.title[lang])
       await showPart(studio, part)
     }
+    studio.offerPoster()
+    await showLastCard(page, lang)
+    await camera.roll(CARD_MS)
   } catch (error) {
     if (!(error instanceof TimeIsUp)) throw error
   }
-  return { subtitles, chapters, seconds: camera.seconds() }
+  const seconds = camera.seconds()
+  return {
+    subtitles: toSubtitles(texts, seconds),
+    chapters,
+    seconds,
+    posterSeconds: posterSeconds ?? lastFrameSeconds(),
+  }
 }
 
 async function showCover({ page, camera, lang }: Studio): Promise<void> {
   const project = page.getByRole('dialog').getByRole('button', { name: planTexts[lang].project, exact: true })
   await camera.waitFor(project)
-  await page.addStyleTag({ content: HIDE_CONTROLS })
+  await addFilmStyle(page)
   // Full screen would give the page the size of the screen.
   await page.evaluate(() => Reflect.deleteProperty(Element.prototype, 'requestFullscreen'))
   await project.press('Enter')
   await camera.waitFor(page.locator('[data-slide-state]'))
-  await camera.roll(TITLE_MS)
+  await camera.roll(CARD_MS)
 }
 
 /** Work for the class is only read out, since playing its run could give the answer away. */
@@ -108,37 +120,65 @@ async function showPart(studio: Studio, part: PlanPart): Promise<void> {
   if (part.kind === 'story') return showStory(studio, part)
   const { paragraphs, goals = [] } = await loadBrief(part, studio.lang)
   if (part.kind === 'run') await playRun(studio)
-  await narrate(studio, ...paragraphs, ...goals)
-  if (paragraphs.length > 0) await studio.camera.roll(THINKING_MS)
+  for (const text of [...paragraphs, ...goals]) await hold(studio, text)
 }
 
 async function showStory(studio: Studio, { pattern: patternId, id }: StoryPart): Promise<void> {
-  const { page, camera, lang } = studio
+  const { page, lang } = studio
   const pattern = await loadStoryPattern(patternId, id, { language: lang })
   const story = pattern?.walkthroughs?.find((candidate) => candidate.id === id)
   if (!pattern || !story) throw new Error(`The pattern ${patternId} has no story ${id}.`)
   const { steps } = rehearse(pattern, story)
-  for (const [index, { caption, shortCaption, outcomes }] of steps.entries()) {
-    const { leadIn, question } = story.steps[index] ?? {}
+  for (const [index, { shortCaption, outcomes, ...span }] of steps.entries()) {
+    const step = story.steps[index] as Step
     studio.onStep(stripMarkup(shortCaption[lang]), index, steps.length)
-    await narrate(studio, leadIn?.[lang] ?? '')
-    while ((await camera.shoot()).state === 'playing');
+    await playStep(studio, step, span)
+    await hold(studio, shortCaption[lang])
+    studio.offerPoster()
     // An open question has no right answer, so each answer is discussed.
-    const explanations = (outcomes ?? []).filter(({ right }) => right !== false).map(({ why }) => why[lang])
-    await narrate(studio, caption[lang], ...explanations)
-    if (question) {
+    for (const { right, why } of outcomes ?? []) if (right !== false) await explainAnswer(studio, why[lang])
+    if (step.question) {
       // The verdict on the previous question comes first.
       if (outcomes) await page.keyboard.press('PageDown')
-      await narrate(studio, question.asks[lang])
-      await camera.roll(readingMs(question.answers.map(({ says, short = says }) => short[lang]).join('')) + THINKING_MS)
+      await ask(studio, step.question)
     }
     await page.keyboard.press('PageDown')
   }
-  await narrate(studio, story.limits[lang])
+  await hold(studio, story.limits[lang])
+}
+
+/** The page's own wait before a step is made to last as long as the film's. */
+async function playStep({ camera, lang, subtitle }: Studio, step: Step, span: StepSpan): Promise<void> {
+  subtitle(step.leadIn[lang])
+  await camera.roll(FADE_MS)
+  await camera.roll(leadInWaitMs(step, span, lang) - FADE_MS, Math.max(0, leadInDelayMs(step.leadIn, lang) - FADE_MS))
+  while ((await camera.shoot()).state === 'playing');
+}
+
+/** The projector leaves it to the teacher to say why an answer is right. A film says it in the headline. */
+async function explainAnswer(studio: Studio, why: string): Promise<void> {
+  for (const text of splitAtClauses(why, MAX_HEADLINE_LENGTH)) {
+    await coverHeadline(studio.page, text)
+    await hold(studio, text)
+  }
+  await coverHeadline(studio.page, null)
+}
+
+async function ask({ page, camera, lang, subtitle }: Studio, question: Question): Promise<void> {
+  const seconds = countdownSeconds(question, lang)
+  subtitle(question.asks[lang])
+  for (let elapsed = 0; elapsed < seconds; elapsed++) {
+    // A subtitle may cover the answers, so it goes once it has been read.
+    if (elapsed * 1000 >= readingMs(question.asks[lang])) subtitle('')
+    await showCountdown(page, seconds - elapsed, lang)
+    await camera.roll(1000)
+  }
+  subtitle('')
+  await showCountdown(page, null, lang)
 }
 
 /** Plays until the run pauses by itself, on its conclusion or at its end. Its captions become the subtitles. */
-async function playRun({ page, camera, subtitle }: Studio): Promise<void> {
+async function playRun({ page, camera, subtitle, offerPoster }: Studio): Promise<void> {
   if ((await camera.shoot()).state === 'paused') await page.keyboard.press('Space')
   let caption = ''
   let isPlaying = true
@@ -150,16 +190,12 @@ async function playRun({ page, camera, subtitle }: Studio): Promise<void> {
   }
   await camera.roll(Math.max(CONCLUSION_MS, readingMs(caption)))
   subtitle('')
+  offerPoster()
 }
 
-async function narrate({ camera, subtitle }: Studio, ...texts: readonly string[]): Promise<void> {
-  for (const text of texts.filter(Boolean).flatMap(splitIntoSubtitles)) {
-    subtitle(text)
-    await camera.roll(readingMs(text))
-  }
+/** Holds the picture while a text that it shows is read. */
+async function hold({ camera, subtitle }: Studio, text: string): Promise<void> {
+  subtitle(text)
+  await camera.roll(readingMs(text))
   subtitle('')
-}
-
-function readingMs(text: string): number {
-  return Math.max(MIN_SUBTITLE_MS, text.length * READING_MS_PER_CHARACTER)
 }

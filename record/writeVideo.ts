@@ -1,10 +1,10 @@
-// Records a film into its files: the video, its subtitles, its chapters and a poster.
+// Records a film into its files: its videos, its subtitles, its chapters and a poster.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Browser } from '@playwright/test'
 import { FRAMES_PER_SECOND } from './camera.ts'
-import { copyWithChapters, saveFrame, startEncoder } from './ffmpeg.ts'
+import { copyWithChapters, saveFrame, startEncoder, type VideoFormat } from './ffmpeg.ts'
 import type { Film } from './films.ts'
 import { type FilmOptions, recordFilm } from './recordFilm.ts'
 import { formatVtt } from './vtt.ts'
@@ -17,20 +17,18 @@ const PAGE_OPTIONS = {
 } as const
 /** In seconds of video. A log gets fewer lines than a terminal, which overwrites them. */
 const PROGRESS_INTERVAL_S = process.stderr.isTTY ? 1 : 10
-/** The poster is the first step of a story, just before the second starts. */
-const POSTER_CHAPTER = 2
 
 /** `basePath` is absolute and has no extension. An earlier video is replaced only once the new one is complete. */
 export async function writeVideo(
   browser: Browser,
   film: Film,
   basePath: string,
-  options: Omit<FilmOptions, 'onFrame'> & { readonly label: string },
+  options: Omit<FilmOptions, 'onFrame'> & { readonly label: string; readonly formats: readonly VideoFormat[] },
 ): Promise<void> {
   const page = await browser.newPage({ ...PAGE_OPTIONS, locale: options.lang })
   const folder = mkdtempSync(join(tmpdir(), 'faultline-video-'))
-  const draft = join(folder, 'draft.webm')
-  const encoder = startEncoder(draft)
+  const draft = join(folder, 'draft')
+  const encoder = startEncoder(draft, options.formats)
   let frameCount = 0
   const onFrame = (jpeg: Buffer, position: string) => {
     const seconds = frameCount++ / FRAMES_PER_SECOND
@@ -39,11 +37,10 @@ export async function writeVideo(
     return encoder.write(jpeg)
   }
   try {
-    const { subtitles, chapters, seconds } = await recordFilm(page, film, { ...options, onFrame }).finally(
-      encoder.close,
-    )
-    copyWithChapters(draft, `${basePath}.webm`, chapters, seconds)
-    saveFrame(draft, Math.max(0, (chapters[POSTER_CHAPTER]?.startSeconds ?? seconds) - 1), `${basePath}.png`)
+    const tracks = await recordFilm(page, film, { ...options, onFrame }).finally(encoder.close)
+    const { subtitles, chapters, seconds, posterSeconds } = tracks
+    for (const format of options.formats) copyWithChapters(format, { from: draft, to: basePath }, chapters, seconds)
+    saveFrame(`${draft}.${options.formats[0]?.extension}`, posterSeconds, `${basePath}.png`)
     writeFileSync(`${basePath}.vtt`, formatVtt(subtitles, seconds))
     writeFileSync(`${basePath}.chapters.vtt`, formatVtt(chapters, seconds))
   } finally {

@@ -51,7 +51,7 @@ const LEAD_UP_S = 8
 const SHORTEST_OPENING_S = 0.6
 const LONGEST_OPENING_S = 5
 /** The least time in which playback reaches a place where it will pause. */
-const SHORTEST_PLAY_S = 3
+export const SHORTEST_PLAY_S = 3
 /** A user who is waiting for a story's text or for a result only glances at the captions on the way, for this long. */
 const GLANCE_S = 3
 

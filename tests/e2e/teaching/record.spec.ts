@@ -3,7 +3,7 @@ import { FRAMES_PER_SECOND } from '../../../record/camera.ts'
 import { type Film, findFilms } from '../../../record/films.ts'
 import { recordDemo } from '../../../record/recordDemo.ts'
 import { recordFilm } from '../../../record/recordFilm.ts'
-import { formatVtt } from '../../../record/vtt.ts'
+import { formatVtt, withEnds } from '../../../record/vtt.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 
 test.describe('a video', () => {
@@ -21,12 +21,36 @@ test.describe('a video', () => {
     })
 
     expect(frames).toHaveLength(8 * FRAMES_PER_SECOND)
-    // The title card lasts 3 s. Its first frames may be captured again, as its hidden link arrives.
-    expect(new Set(frames.slice(0, 3 * FRAMES_PER_SECOND)).size).toBeLessThan(FRAMES_PER_SECOND)
+    // The title card lasts 2.5 s. Its first frames may be captured again, as its hidden link arrives.
+    expect(new Set(frames.slice(0, 2 * FRAMES_PER_SECOND)).size).toBeLessThan(FRAMES_PER_SECOND)
     const lastSecond = frames.slice(-FRAMES_PER_SECOND).map((jpeg) => jpeg.toString('base64'))
     expect(new Set(lastSecond).size).toBe(FRAMES_PER_SECOND)
-    expect(formatVtt(subtitles, seconds)).toMatch(/^WEBVTT\n\n00:00:03\.000 --> 00:00:0\d\.\d{3}\nFollow a call/)
-    expect(chapters.map(({ startSeconds }) => startSeconds)).toEqual([0, 3])
+    expect(formatVtt(subtitles, seconds)).toMatch(/^WEBVTT\n\n00:00:02\.520 --> 00:00:0\d\.\d{3}\nFollow a call/)
+    expect(chapters.map(({ startSeconds }) => startSeconds)).toEqual([0, 2.52])
+  })
+
+  test('subtitles what is on screen, counts down, and ends on the name @exhaustive', async ({ page, baseURL }) => {
+    const [film] = await findFilms(['design/slack-2022'])
+    const screens: Awaited<ReturnType<typeof readScreen>>[] = []
+    const { subtitles, seconds } = await recordFilm(page, film as Film, {
+      lang: 'fr',
+      baseUrl: baseURL ?? '',
+      maxSeconds: Number.POSITIVE_INFINITY,
+      onFrame: async () => void screens.push(await page.evaluate(readScreen)),
+    })
+
+    const cues = withEnds(subtitles, seconds)
+    expect(cues.length).toBeGreaterThan(10)
+    for (const { text, startSeconds, endSeconds } of cues) {
+      expect(text.length / (endSeconds - startSeconds), text).toBeLessThanOrEqual(20)
+      // The recorder learns that a step has ended from the first frame of its caption.
+      for (const at of [startSeconds, endSeconds - 2 / FRAMES_PER_SECOND])
+        expect(screens[Math.round(at * FRAMES_PER_SECOND)]?.text).toContain(text.replace(/\s/g, ''))
+    }
+    const counts = new Set(screens.flatMap(({ count }) => count ?? []))
+    expect([...counts].slice(-5)).toEqual(['5', '4', '3', '2', '1'])
+    expect(screens.flatMap(({ buttons }) => buttons)).toEqual([])
+    await expect(page.getByRole('heading', { name: 'Faultline' })).toBeVisible()
   })
 })
 
@@ -42,6 +66,15 @@ test('records the demo as a looping GIF whose frames differ @exhaustive', async 
   expect(new Set(frameHashes).size).toBe(4)
   expect(loops).toBe(true)
 })
+
+/** Runs in the page. Returns its text without spaces, the countdown, and the buttons that can be seen, other than terms. */
+function readScreen() {
+  const { filmText = '', filmCount } = document.querySelector<HTMLElement>('[data-film-text]')?.dataset ?? {}
+  const buttons = [...document.querySelectorAll('button:not(p button)')]
+    .filter((button) => button.checkVisibility({ opacityProperty: true }))
+    .map(({ outerHTML }) => outerHTML)
+  return { text: (filmText + document.body.innerText).replace(/\s/g, ''), count: filmCount, buttons }
+}
 
 /** Decodes a GIF with the browser's decoder. Returns a hash of each frame's pixels, and whether it loops forever. */
 async function decodeGif(base64: string) {

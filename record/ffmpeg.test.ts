@@ -1,0 +1,67 @@
+// Encodes a few frames with the system's ffmpeg, and reads the files back.
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createCanvas } from '@napi-rs/canvas'
+import { PNG } from 'pngjs'
+import { expect, test } from 'vitest'
+import { FRAMES_PER_SECOND } from './camera.ts'
+import { copyWithChapters, findVideoFormats, saveFrame, startEncoder, VIDEO_FORMATS } from './ffmpeg.ts'
+
+/** Each is held for a second. */
+const COLOURS = [
+  [191, 59, 34],
+  [28, 95, 176],
+]
+const CHAPTERS = [
+  { startSeconds: 0, text: 'R + W = 4; N = 3' },
+  { startSeconds: 1, text: 'Après la panne' },
+]
+
+test('both videos hold each still frame, with its colours and chapters', { tags: ['long'] }, async (context) => {
+  if (findVideoFormats().length < VIDEO_FORMATS.length) {
+    context.task.meta.warning =
+      'The encoding of videos was not tested, because ffmpeg with H.264 and VP9 is not installed. On Debian, run `sudo apt-get install ffmpeg`.'
+    context.skip(context.task.meta.warning)
+  }
+  const folder = mkdtempSync(join(tmpdir(), 'faultline videos '))
+  context.onTestFinished(() => rmSync(folder, { recursive: true }))
+  const paths = { from: join(folder, 'draft'), to: join(folder, 'film') }
+  const encoder = startEncoder(paths.from, VIDEO_FORMATS)
+  for (const jpeg of COLOURS.map(paintJpeg))
+    for (let frame = 0; frame < FRAMES_PER_SECOND; frame++) await encoder.write(jpeg)
+  await encoder.close()
+  for (const format of VIDEO_FORMATS) copyWithChapters(format, paths, CHAPTERS, COLOURS.length)
+
+  for (const [extension, codec] of Object.entries({ mp4: 'h264', webm: 'vp9' })) {
+    const video = `${paths.to}.${extension}`
+    const { streams, chapters } = probe(video)
+    expect(streams[0]).toMatchObject({ codec_name: codec, pix_fmt: 'yuv420p', color_space: 'bt709' })
+    expect(Number(streams[0].nb_read_frames)).toBe(COLOURS.length * FRAMES_PER_SECOND)
+    expect(chapters).toMatchObject(
+      CHAPTERS.map(({ startSeconds, text }) => ({ start_time: startSeconds.toFixed(6), tags: { title: text } })),
+    )
+    for (const [index, colour] of COLOURS.entries()) {
+      saveFrame(video, index + 1 - 1 / FRAMES_PER_SECOND, `${paths.to}.png`)
+      const { data } = PNG.sync.read(readFileSync(`${paths.to}.png`))
+      // To within 5 of 255, which the wrong colour matrix would exceed.
+      expect([...data.subarray(0, 3)]).toEqual(colour.map((value) => expect.closeTo(value, -1)))
+    }
+  }
+  // The index comes before the frames.
+  expect(readFileSync(`${paths.to}.mp4`, 'latin1').match(/moov|mdat/g)).toEqual(['moov', 'mdat'])
+})
+
+function paintJpeg(colour: readonly number[]): Buffer {
+  const canvas = createCanvas(128, 72)
+  const context = canvas.getContext('2d')
+  context.fillStyle = `rgb(${colour.join()})`
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  return canvas.toBuffer('image/jpeg', 92)
+}
+
+function probe(video: string) {
+  const options = '-loglevel error -of json -count_frames -show_streams -show_chapters'.split(' ')
+  return JSON.parse(execFileSync('ffprobe', [...options, video], { encoding: 'utf8' }))
+}

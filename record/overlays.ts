@@ -1,0 +1,81 @@
+// What a film adds to the projector's slides, and what it hides.
+import { readFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
+import type { Language } from '../src/text/localizedText.ts'
+
+const en = {
+  countdown: 'What do you think?',
+  invitation: 'Crash a server, cut the network, and see what happens.',
+  about: 'An open-source playground for distributed systems',
+}
+
+const fr: typeof en = {
+  countdown: 'Qu’en pensez-vous\u202f?',
+  invitation: 'Faites planter un serveur, coupez le réseau et observez les conséquences.',
+  about: 'Un laboratoire open source de systèmes distribués',
+}
+
+const TEXTS = { en, fr }
+
+/** The most that fits on the two lines of the headline. */
+export const MAX_HEADLINE_LENGTH = 130
+
+const HEADLINE = '[data-slide-state] > header'
+
+const STYLE = `
+  /* Buttons are of no use in a video, and links would lead to the recorder's own server. */
+  nav, [data-class-link], :is([data-conclusion], [data-headline]) button { display: none !important }
+
+  [data-film-text] { position: relative }
+  [data-film-text] > * { visibility: hidden }
+  [data-film-text]::before {
+    content: attr(data-film-text);
+    position: absolute; inset: 0; display: flex; align-items: center; padding: inherit;
+    font-size: 1.2em; font-weight: 450; line-height: 1.22;
+  }
+  [data-film-count]::after {
+    content: attr(data-film-count);
+    position: absolute; inset: 0 0.75em 0 auto; display: grid; place-items: center;
+    width: 1.8em; height: 1.8em; margin-block: auto; border-radius: 50%;
+    color: var(--accent-ink); background: var(--accent); font-size: 1.6em; font-weight: 700;
+  }
+
+  .film-card {
+    position: fixed; inset: 0; z-index: 100; display: grid; place-content: center; gap: 0.6em;
+    background: var(--paper); font-size: 4vh; text-align: center;
+  }
+  .film-card > * { margin: 0 }
+  .film-card h1 { display: flex; align-items: center; justify-content: center; gap: 0.25em; font-size: 3.2em }
+  .film-card svg { width: 1.1em }
+  .film-card p + p { color: var(--ink-soft) }`
+
+export async function addFilmStyle(page: Page): Promise<void> {
+  await page.addStyleTag({ content: STYLE })
+}
+
+/** Shows a text in place of the slide's headline. Null brings the headline back. */
+export function coverHeadline(page: Page, text: string | null): Promise<void> {
+  return setOnHeadline(page, 'data-film-text', text)
+}
+
+/** Shows the seconds that are left to answer a question, in place of the headline. Null brings the headline back. */
+export async function showCountdown(page: Page, seconds: number | null, lang: Language): Promise<void> {
+  await coverHeadline(page, seconds === null ? null : TEXTS[lang].countdown)
+  await setOnHeadline(page, 'data-film-count', seconds === null ? null : String(seconds))
+}
+
+export async function showLastCard(page: Page, lang: Language): Promise<void> {
+  const logo = readFileSync(new URL('../public/favicon.svg', import.meta.url), 'utf8')
+  const { about, invitation } = TEXTS[lang]
+  const card = `<div class="film-card"><h1>${logo}Faultline</h1><p>${about}</p><p>${invitation}</p></div>`
+  await page.evaluate((html) => document.body.insertAdjacentHTML('beforeend', html), card)
+}
+
+function setOnHeadline(page: Page, attribute: string, value: string | null): Promise<void> {
+  return page
+    .locator(HEADLINE)
+    .evaluate(
+      (headline, [name, text]) => (text === null ? headline.removeAttribute(name) : headline.setAttribute(name, text)),
+      [attribute, value] as const,
+    )
+}

@@ -1,0 +1,38 @@
+// How long a film holds each of its texts. A film is silent, so a text is held for as long as it takes to read.
+import type { Question, Step } from '../src/pattern-api/walkthrough.ts'
+import type { StepSpan } from '../src/runs/walkthroughs/evaluateStep.ts'
+import { MAX_STEP_S } from '../src/runs/walkthroughs/stepTiming.ts'
+import { SHORTEST_PLAY_S } from '../src/session/playback/pace.ts'
+import { US_PER_S } from '../src/sim/time.ts'
+import type { Language } from '../src/text/localizedText.ts'
+import { stripMarkup } from '../src/text/markup.ts'
+
+/** Subtitles usually run at 15 to 20. This is the limit for adults in Netflix's English Timed Text Style Guide. */
+const CHARACTERS_PER_SECOND = 20
+/** The time to notice a new text. */
+const NOTICE_MS = 300
+const MIN_READING_MS = 1500
+const MIN_COUNTDOWN_S = 5
+
+/** How long the title card and the last card are shown. */
+export const CARD_MS = 2500
+/** The least time for which a run rests on its last picture. */
+export const CONCLUSION_MS = 3000
+/** The time in which a step's picture and its lead-in fade in. */
+export const FADE_MS = 600
+
+export function readingMs(text: string): number {
+  return Math.max(MIN_READING_MS, NOTICE_MS + (1000 * stripMarkup(text).length) / CHARACTERS_PER_SECOND)
+}
+
+/** The wait before a step plays. Its lead-in stays while it plays, so the wait only makes up for a short step. */
+export function leadInWaitMs({ leadIn, speed }: Step, { from, to }: StepSpan, lang: Language): number {
+  const playS = speed === undefined ? SHORTEST_PLAY_S : Math.min(MAX_STEP_S, (to - from) / US_PER_S / speed)
+  return Math.max(FADE_MS + NOTICE_MS, readingMs(leadIn[lang]) - (to > from ? 1000 * playS : 0))
+}
+
+/** The time to read a question and its answers, in whole seconds. They stay while the next step plays. */
+export function countdownSeconds({ asks, answers }: Question, lang: Language): number {
+  const texts = [asks, ...answers.map(({ says, short = says }) => short)]
+  return Math.max(MIN_COUNTDOWN_S, Math.ceil(readingMs(texts.map((text) => text[lang]).join(' ')) / 1000))
+}
