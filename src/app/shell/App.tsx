@@ -38,8 +38,10 @@ export function App() {
   const isLesson = useSession((session) => session.status === 'lesson')
   usePatternTitle(!isStartPage && !isLesson)
   const hasWalkthrough = useSession((session) => session.walkthrough !== null)
+  const isOpening = useSession(({ run, status }) => !run && (status === 'empty' || status === 'loading'))
   if (isSpeakerWindow) return <LazySpeakerView />
-  if (hasWalkthrough) return <LazyWalkthroughPlayer />
+  // An embedded story does not download the screen of a run while its pattern loads.
+  if (hasWalkthrough || (isEmbedded && isOpening && location.hash.includes('story='))) return <LazyWalkthroughPlayer />
   if (isLesson) return embeddedFigure === null ? <LazyLessonScreen /> : <LazyEmbeddedFigure />
   if (isEmbedded) return <LazyEmbeddedLab />
   return isStartPage ? <LazyStartPage /> : <LazyLab />

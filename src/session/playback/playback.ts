@@ -211,7 +211,8 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     const event = runEventIn(state, before)
     const isChanged = event && before.run && state.run ? divergenceTime(before.run, state.run) !== NEVER : false
     if (concluded) return isChanged || state.comparison !== before.comparison || state.walkthrough !== null
-    return !playing && pausedBy === 'app' && event === 'edited' && isChanged && isFreeRun(state)
+    const isBreakable = isFreeRun(state) || state.opening.whatIf !== undefined
+    return !playing && pausedBy === 'app' && event === 'edited' && isChanged && isBreakable
   }
 
   session.useSession.subscribe((state, before) => {

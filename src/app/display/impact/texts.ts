@@ -8,7 +8,7 @@ import type { Wait } from './report.ts'
 const en = {
   title: 'What happened',
   invitation: 'Choose a node or a link to break it.',
-  faultsInAll: (count: number) => `(${count} faults in all)`,
+  faultsInAll: (count: number) => `(${count}\u00a0faults in all)`,
   /** Says which of two runs the impact is about. */
   about: (run: string) => `Impact on “${run}”`,
   announce: (kind: string) => `What happened: ${kind}`,
@@ -43,7 +43,7 @@ const en = {
 const fr: typeof en = {
   title: 'Ce qui s’est passé',
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
-  faultsInAll: (count) => `(${count} pannes en tout)`,
+  faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
   about: (run) => `Impact sur «\u202f${run}\u202f»`,
   announce: (kind) => `Ce qui s’est passé\u202f: ${kind}`,
   waits: {

@@ -11,10 +11,11 @@ import { PlaybackBar } from '../../lab/playbackBar/PlaybackBar.tsx'
 import { FullPageLink } from '../../lab/share/FullPageLink.tsx'
 import { useLink } from '../../lab/share/useLink.ts'
 import { MainView } from '../../lab/stage/MainView.tsx'
+import { Scrubber } from '../../lab/timeline/Scrubber.tsx'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { ProgramPreview } from '../../learn/exercise/lazyComponents.ts'
 import { useMedia } from '../../ui/browser/useMedia.ts'
-import { lazyComponent, lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
+import { lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices, SettingsWarnings } from '../../ui/notices/Notices.tsx'
 import { Dialogs } from '../dialogs/Dialogs.tsx'
 import { LoadingState } from '../loading/LoadingState.tsx'
@@ -27,8 +28,6 @@ const CompareArea = lazyPanel(
   async () => (await import('../../lab/compare/CompareArea.tsx')).CompareArea,
   () => useSession.getState().compare(null),
 )
-
-const Scrubber = lazyComponent(async () => (await import('../../lab/timeline/Scrubber.tsx')).Scrubber)
 
 export function EmbeddedLab() {
   const pattern = useSession((session) => session.pattern)

@@ -45,7 +45,7 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
   const [sharesStep, setSharesStep] = useState(false)
   const labTitle = isEmbedded ? m.walkthrough.whatIf : m.walkthrough.takeControl
   return (
-    <header className={css.header}>
+    <header className={css.header} data-embedded={isEmbedded}>
       {!isEmbedded && (
         <span className={css.logo}>
           <Logo />
