@@ -23,8 +23,12 @@ const [en, fr] = [sharedEn, sharedFr].map(({ language: lang, ...shared }) => ({
   ...exportTexts[lang],
   shortcuts: shortcutTexts[lang],
   details: detailTexts[lang],
-  // `leaders` and `sent` take a list, so they cannot be called with dummy numbers.
-  differences: { ...differenceTexts[lang], leaders: differenceTexts[lang].leaders(['n1']) },
+  // `sentence`, `leaders` and `sent` take a list, so they cannot be called with dummy numbers.
+  differences: {
+    ...differenceTexts[lang],
+    sentence: differenceTexts[lang].sentence('3', ['3', '3']),
+    leaders: differenceTexts[lang].leaders(['n1']),
+  },
   log: logTexts[lang],
   clip: clipTexts[lang],
   why: whyTexts[lang],
