@@ -7,7 +7,6 @@ import { Icon } from '../../../view/icons.tsx'
 import { isClassFile, openClassFile } from '../../teach/marking/openClassFile.ts'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
 import css from './Open.module.css'
-import { openFile } from './openRun.ts'
 
 export function DropTarget() {
   const m = useMessages()
@@ -46,7 +45,14 @@ function listenForDrags(setDragging: (isDragging: boolean) => void): () => void 
     const files = event.dataTransfer?.files
     const [file] = files ?? []
     if (!file || files?.length !== 1) useSession.getState().showNotice(toLocalizedText((m) => m.open.tooManyFiles))
-    else void (isClassFile(file) ? openClassFile(file) : openFile(file))
+    else void (isClassFile(file) ? openClassFile(file) : openDropped(file))
   })
   return () => controller.abort()
+}
+
+/** The readers are loaded on demand, because few visits open a file. */
+async function openDropped(file: File): Promise<void> {
+  const opener = await import('./openRun.ts').catch(() => null)
+  if (opener) await opener.openFile(file)
+  else useSession.getState().showNotice(toLocalizedText((m) => m.loading.failed))
 }
