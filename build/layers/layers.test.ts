@@ -114,10 +114,12 @@ test.each([
   expect(findImportProblems(file, importOf(forbidden))).toHaveLength(1)
 })
 
-test('outside the patterns, only the exercises and the app may import a particular pattern', () => {
+test('outside the patterns, only the exercises, the practice and the app may import a particular pattern', () => {
   const importers = paths.filter((path) => path.endsWith('/') && path !== 'patterns/')
   const allowed = importers.filter(
     (path) => findImportProblems(`${path}a.ts`, importOf('/src/patterns/saga/pattern.ts')).length === 0,
   )
-  expect(allowed).toEqual(importers.filter((path) => path === 'exercises/' || path.startsWith('app/')))
+  expect(allowed).toEqual(
+    importers.filter((path) => ['exercises/', 'practice/'].includes(path) || path.startsWith('app/')),
+  )
 })

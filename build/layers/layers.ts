@@ -30,6 +30,7 @@ export const LAYERS: readonly Layer[] = [
   { path: 'patterns/', packages: ['xstate'] },
   { path: 'templates/', packages: ['xstate'], avoids: ['patterns/'] },
   { path: 'exercises/' },
+  { path: 'practice/', avoids: ['exercises/'] },
   {
     path: 'sandbox/',
     packages: ['quickjs-emscripten-core', '@jitl/quickjs-wasmfile-release-sync', '@lezer/javascript', 'sucrase'],

@@ -1,0 +1,287 @@
+// Phase 1 of Paxos: the acceptors' replies, and the value that is then proposed ("Paxos Made Simple", §2.2).
+import { type AcceptorState, acceptorFields, BLANK } from '../../patterns/paxos/protocol/acceptor.ts'
+import { ballotOf, numberOf, roundOf } from '../../patterns/paxos/protocol/messages.ts'
+import type { PaxosTrace } from '../../patterns/paxos/protocol/trace.ts'
+import { type Random, shuffle } from '../../sim/random.ts'
+import { US_PER_MS } from '../../sim/time.ts'
+import type { TraceEvent } from '../../sim/trace.ts'
+import { joinWithAnd } from '../../text/grammar.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import type { Kind } from '../kind.ts'
+import type { Answer, Field } from '../question.ts'
+import { toOptions } from '../wording.ts'
+
+interface Acceptor extends AcceptorState {
+  readonly id: string
+  readonly isReached: boolean
+}
+
+interface Facts {
+  readonly ballot: number
+  readonly ownValue: string
+  readonly acceptors: readonly Acceptor[]
+}
+
+type MistakeId = 'ownValue' | 'seesAll' | 'mostFrequent' | 'ignoresPromise' | 'noMajority'
+type Reply = 'empty' | 'report' | 'nack'
+
+/** A proposer's ballot. Its Prepare reaches exactly a majority, so the order of the replies does not matter. */
+interface Attempt {
+  readonly proposer: string
+  readonly value: string
+  readonly ballot: number
+  readonly prepared: readonly string[]
+  readonly accepting: readonly string[]
+}
+
+const PROPOSERS = ['p1', 'p2', 'p3']
+const ACCEPTORS = ['a1', 'a2', 'a3', 'a4', 'a5']
+const VALUES = ['A', 'B', 'C']
+const MAJORITY = 3
+const LATENCY_MS = 20
+const TIMEOUT_MS = 200
+const startMsOf = (turn: number) => 500 + 2 * TIMEOUT_MS * turn
+
+function drawAttempts(random: Random, caseId: string): Attempt[] {
+  const values = shuffle(random, VALUES)
+  const [low, middle, high] = PROPOSERS.map((proposer, at) => ({
+    proposer,
+    value: values[at] as string,
+    ballot: ballotOf(random.int(1, 3), proposer),
+  })).sort((first, second) => first.ballot - second.ballot)
+  const proposers = (caseId === 'outbid' ? [low, high, middle] : [low, middle, high]) as Attempt[]
+  // Two values need majorities that overlap in just the right way, which chance seldom provides.
+  const order = shuffle(random, ACCEPTORS)
+  const overlapping = [order.slice(0, 3), order.slice(2).reverse(), [...order.slice(0, 2), ...order.slice(4)]]
+  return proposers.map((proposer, turn) => {
+    const prepared = (caseId === 'two-values' && overlapping[turn]) || shuffle(random, ACCEPTORS).slice(0, MAJORITY)
+    const count = caseId === 'two-values' && turn === 0 ? 2 : random.int(turn === 0 ? 1 : 0, 2)
+    return { ...proposer, prepared, accepting: prepared.slice(0, count) }
+  })
+}
+
+function connect(proposer: string, acceptors: readonly string[], atMs: number): string {
+  const others = (all: readonly string[]) => all.filter((id) => id !== proposer && !acceptors.includes(id)).join(',')
+  return `partition ${[proposer, ...acceptors].join(',')} | ${others(ACCEPTORS)} | ${others(PROPOSERS)} at ${atMs}ms`
+}
+
+/** A proposer reaches its round by timing out while it is cut off. All but the last crash half-way through phase 2. */
+function toInterventions(attempts: readonly Attempt[]): string[] {
+  const lines = attempts.flatMap(({ proposer, value, ballot, prepared, accepting }, turn) => {
+    const startMs = startMsOf(turn)
+    const phase1 = [
+      `ask ${proposer} propose value=${value} at ${startMs - (roundOf(ballot) - 1) * TIMEOUT_MS}ms`,
+      connect(proposer, prepared, startMs - 10),
+    ]
+    if (turn === attempts.length - 1) return phase1
+    return [...phase1, connect(proposer, accepting, startMs + 55), `crash ${proposer} at ${startMs + 100}ms`]
+  })
+  return [`partition ${PROPOSERS.join(',')} | ${ACCEPTORS.join(',')} at 0s`, ...lines]
+}
+
+function readAcceptors(trace: readonly TraceEvent<PaxosTrace>[], { prepared }: Attempt, atMs: number): Acceptor[] {
+  return ACCEPTORS.map((id) => {
+    const changes = trace.filter(
+      (event) => event.type === 'node.context' && event.node === id && event.t < atMs * US_PER_MS,
+    )
+    const state: AcceptorState = Object.assign({}, BLANK, ...changes.map(acceptorFields.changedBy))
+    return { ...state, id, isReached: prepared.includes(id) }
+  })
+}
+
+function readKey(trace: readonly TraceEvent<PaxosTrace>[], { ballot }: Attempt): Answer {
+  const sent = trace.flatMap((event) =>
+    event.type === 'message.sent' && event.message.ballot === ballot ? [event] : [],
+  )
+  const replies = ACCEPTORS.flatMap((id): Reply[] => {
+    const reply = sent.find(({ from }) => from === id)?.message
+    if (reply?.type === 'Promise') return [reply.acceptedValue === null ? 'empty' : 'report']
+    return reply ? ['nack'] : []
+  })
+  const [value = 'nothing'] = sent.flatMap(({ message }) => (message.type === 'Accept' ? [String(message.value)] : []))
+  return [...replies, value]
+}
+
+const reachedOf = ({ acceptors }: Facts) => acceptors.filter(({ isReached }) => isReached)
+
+function replyOf({ promised, acceptedBallot }: Acceptor, ballot: number, mistake?: MistakeId): Reply {
+  if (ballot < (mistake === 'ignoresPromise' ? acceptedBallot : promised)) return 'nack'
+  return acceptedBallot > 0 ? 'report' : 'empty'
+}
+
+/** Returns the acceptor whose value is adopted, if any has accepted one. */
+function findAdopted(acceptors: readonly Acceptor[], mistake?: MistakeId): Acceptor | undefined {
+  const copiesOf = ({ acceptedValue }: Acceptor) =>
+    mistake === 'mostFrequent' ? acceptors.filter((other) => other.acceptedValue === acceptedValue).length : 0
+  return acceptors
+    .filter(({ acceptedBallot }) => acceptedBallot > 0)
+    .sort((a, b) => copiesOf(b) - copiesOf(a) || b.acceptedBallot - a.acceptedBallot)[0]
+}
+
+function proposedValue(facts: Facts, mistake?: MistakeId): string {
+  const promising = reachedOf(facts).filter((acceptor) => replyOf(acceptor, facts.ballot, mistake) !== 'nack')
+  if (promising.length < MAJORITY && mistake !== 'noMajority') return 'nothing'
+  if (mistake === 'ownValue') return facts.ownValue
+  return String(
+    findAdopted(mistake === 'seesAll' ? facts.acceptors : promising, mistake)?.acceptedValue ?? facts.ownValue,
+  )
+}
+
+const nameOf = (id: string) => ({ en: `Acceptor ${numberOf(id)}`, fr: `Accepteur ${numberOf(id)}` })
+
+function explainReply(acceptor: Acceptor, ballot: number): LocalizedText {
+  const { id, promised, acceptedBallot, acceptedValue } = acceptor
+  const reply = replyOf(acceptor, ballot)
+  if (reply === 'nack')
+    return {
+      en: `Acceptor ${numberOf(id)} has promised ${promised}, which is higher than ${ballot}, so it sends a Nack.`,
+      fr: `L’accepteur ${numberOf(id)} a fait une promesse pour le scrutin ${promised}, supérieur à ${ballot} : il envoie donc un Nack.`,
+    }
+  const report =
+    reply === 'report'
+      ? {
+          en: `reports ${acceptedValue} from ballot ${acceptedBallot}`,
+          fr: `signale ${acceptedValue}, du scrutin ${acceptedBallot}`,
+        }
+      : { en: 'has no value to report', fr: 'n’a aucune valeur à signaler' }
+  return {
+    en: `Acceptor ${numberOf(id)} has promised nothing above ${ballot}. It promises, and ${report.en}.`,
+    fr: `L’accepteur ${numberOf(id)} n’a rien promis au-delà de ${ballot}. Il promet, et ${report.fr}.`,
+  }
+}
+
+function explainValue(facts: Facts): LocalizedText {
+  const value = proposedValue(facts)
+  if (value === 'nothing')
+    return {
+      en: `With fewer than ${MAJORITY} promises, the proposer cannot send Accept in ballot ${facts.ballot}. It must try a higher ballot.`,
+      fr: `Avec moins de ${MAJORITY} promesses, le proposant ne peut pas envoyer Accept au scrutin ${facts.ballot}. Il doit tenter un scrutin plus élevé.`,
+    }
+  const adopted = findAdopted(reachedOf(facts))
+  if (!adopted)
+    return {
+      en: `A majority has promised without reporting a value, so the proposer is free to propose its own, ${value}.`,
+      fr: `Une majorité a promis sans signaler de valeur : le proposant est donc libre de proposer la sienne, ${value}.`,
+    }
+  return {
+    en: `A majority has promised. The highest ballot reported is ${adopted.acceptedBallot}, so the proposer must adopt that ballot’s value, ${value}.`,
+    fr: `Une majorité a promis. Le plus haut scrutin signalé est ${adopted.acceptedBallot} : le proposant doit donc en reprendre la valeur, ${value}.`,
+  }
+}
+
+const REPLIES = [
+  { value: 'empty', label: { en: 'Promise, no value', fr: 'Promise, sans valeur' } },
+  { value: 'report', label: { en: 'Promise with a value', fr: 'Promise avec une valeur' } },
+  { value: 'nack', label: 'Nack' },
+]
+
+export const proposal: Kind<Facts, MistakeId> = {
+  cases: {
+    'one-report': { catches: 'ownValue' },
+    unreported: { catches: 'seesAll' },
+    'two-values': { catches: 'mostFrequent' },
+    outbid: { catches: 'ignoresPromise' },
+  },
+  corrections: {
+    ownValue: {
+      en: 'A proposer gives up its own value as soon as one promise reports another.',
+      fr: 'Un proposant renonce à sa valeur dès qu’une promesse en signale une autre.',
+    },
+    seesAll: {
+      en: 'A proposer only knows the values in the promises that it receives.',
+      fr: 'Un proposant ne connaît que les valeurs des promesses qu’il reçoit.',
+    },
+    mostFrequent: {
+      en: 'The value from the highest ballot wins, not the most frequent one.',
+      fr: 'C’est la valeur du plus haut scrutin qui l’emporte, et non la plus fréquente.',
+    },
+    ignoresPromise: {
+      en: 'An acceptor compares the ballot with its promise, not with the last ballot that it accepted.',
+      fr: 'Un accepteur compare le scrutin à sa promesse, et non au dernier scrutin qu’il a accepté.',
+    },
+    noMajority: {
+      en: 'Phase 2 needs promises from a majority of all the acceptors.',
+      fr: 'La phase 2 exige les promesses d’une majorité de tous les accepteurs.',
+    },
+  },
+  figure: 'speed=0.012&height=460,460&hide=learner',
+
+  observe(random, simulate, caseId) {
+    const attempts = drawAttempts(random, caseId)
+    const last = attempts.at(-1) as Attempt
+    const startMs = startMsOf(attempts.length - 1)
+    const script = {
+      variant: 'singleDecree',
+      parameters: {
+        proposers: 3,
+        acceptors: 5,
+        latency: LATENCY_MS,
+        jitter: 0,
+        timeout: TIMEOUT_MS,
+        randomBackoff: false,
+      },
+      untilMs: startMs + 1000,
+      interventions: toInterventions(attempts),
+    }
+    const trace = simulate<PaxosTrace>(script)
+    const facts = { ballot: last.ballot, ownValue: last.value, acceptors: readAcceptors(trace, last, startMs) }
+    const key = readKey(trace, last)
+    const hops = key.includes('nack') ? 2 : 3.5
+    return [{ facts, key, script, fromMs: startMs - 2, toMs: startMs + hops * LATENCY_MS }]
+  },
+
+  ask(facts) {
+    const { ballot, ownValue, acceptors } = facts
+    const reached = reachedOf(facts).map(({ id }) => String(numberOf(id)))
+    const nothing = { value: 'nothing', label: { en: 'No Accept', fr: 'Pas d’Accept' } }
+    return {
+      prompt: {
+        en: `How do the acceptors reply, and which value is proposed in ballot ${ballot}?`,
+        fr: `Que répondent les accepteurs, et quelle valeur est proposée au scrutin ${ballot} ?`,
+      },
+      setting: {
+        en: `A proposer whose own value is ${ownValue} sends Prepare for ballot ${ballot}. It reaches only acceptors ${joinWithAnd(reached, 'en')}.`,
+        fr: `Un proposant, dont la propre valeur est ${ownValue}, envoie Prepare pour le scrutin ${ballot}. Seuls les accepteurs ${joinWithAnd(reached, 'fr')} le reçoivent.`,
+      },
+      given: {
+        type: 'table',
+        head: [
+          { en: 'Acceptor', fr: 'Accepteur' },
+          { en: 'Promised ballot', fr: 'Scrutin promis' },
+          { en: 'Accepted ballot', fr: 'Scrutin accepté' },
+          { en: 'Accepted value', fr: 'Valeur acceptée' },
+        ],
+        rows: acceptors.map(({ id, promised, acceptedBallot, acceptedValue }) =>
+          [numberOf(id), promised, acceptedBallot, acceptedValue].map((cell) => String(cell || '–')),
+        ),
+      },
+      convention: {
+        en: 'An acceptor sends a Nack only if the ballot is lower than its promise. It promises again for an equal ballot.',
+        fr: 'Un accepteur n’envoie un Nack que si le scrutin est inférieur à sa promesse. Pour un scrutin égal, il promet de nouveau.',
+      },
+      fields: [
+        ...reachedOf(facts).map(({ id }): Field => ({ type: 'choice', options: REPLIES, label: nameOf(id) })),
+        {
+          type: 'choice',
+          options: [...toOptions(VALUES), nothing],
+          label: { en: 'Value sent in Accept', fr: 'Valeur envoyée dans Accept' },
+        },
+      ],
+    }
+  },
+
+  solve: (facts, mistake) => [
+    ...reachedOf(facts).map((acceptor) => replyOf(acceptor, facts.ballot, mistake)),
+    proposedValue(facts, mistake),
+  ],
+
+  explain: (facts) => [
+    ...reachedOf(facts).map((acceptor) => explainReply(acceptor, facts.ballot)),
+    explainValue(facts),
+  ],
+
+  describeReplay: ({ ballot }) => ({
+    en: `Ballot ${ballot} begins, and the three acceptors reply.`,
+    fr: `Le scrutin ${ballot} commence, et les trois accepteurs répondent.`,
+  }),
+}

@@ -1,0 +1,122 @@
+// The checks that every kind of question must pass.
+import { beforeAll, describe, expect, test } from 'vitest'
+import { practiceCards } from '../../src/practice/cards.ts'
+import { findQuestion, loadPractice, type Practice } from '../../src/practice/findQuestion.ts'
+import { markAnswer } from '../../src/practice/mark.ts'
+import { range } from '../../src/practice/numbers.ts'
+import type { Question, Value } from '../../src/practice/question.ts'
+import { readValue } from '../../src/practice/readValue.ts'
+import { formatValue, labelText, toTable } from '../../src/practice/wording.ts'
+import { clipOf, resolveFigure, UNTOUCHED } from '../../src/runs/figures/figure.ts'
+import { parseFigureSpec } from '../../src/runs/figures/figureSpec.ts'
+import { fullTrace } from '../../src/runs/fullTrace.ts'
+import type { Language } from '../../src/text/localizedText.ts'
+import { sampleSize } from '../tools/level.ts'
+import { solve } from './solvers.ts'
+
+const SEEDS = range(1, sampleSize(4, 40))
+
+/** The mistake for which each kind is best known. */
+const CLASSIC_MISTAKES: Readonly<Record<string, string>> = {
+  timestamps: 'senderEntryOnly',
+  bucket: 'noCapacity',
+  calls: 'neverSlides',
+  offsets: 'afterProcessed',
+  vote: 'longerWins',
+  append: 'alwaysTruncates',
+  election: 'longestWins',
+  proposal: 'mostFrequent',
+  compensations: 'skipsSilent',
+}
+
+function textsOf({ prompt, setting, given, convention, fields, working, mistakes, replay }: Question, lang: Language) {
+  const { head, rows } = toTable(given)
+  const labels = [prompt, setting, convention, ...head, ...rows.flat(), ...fields.map(({ label }) => label)]
+  const feedback = [...working, ...mistakes.map(({ correction }) => correction), replay.description]
+  return [...labels, ...feedback].map((label) => labelText(label, lang))
+}
+
+const clipFor = ({ replay }: Question, { pattern }: Practice) =>
+  clipOf(resolveFigure(parseFigureSpec(`?${replay.options}`), pattern, replay.run), UNTOUCHED)
+
+describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
+  let practice: Practice
+  const questions: Question[] = []
+
+  beforeAll(async () => {
+    practice = await loadPractice(card)
+    for (const { id } of card.cases) for (const seed of SEEDS) questions.push(await findQuestion(practice, id, seed))
+  })
+
+  test('has the cases that its card lists', () => {
+    expect(Object.keys(practice.kind.cases)).toEqual(card.cases.map(({ id }) => id))
+  })
+
+  test('a solver that sees only the question agrees with every key', () => {
+    for (const question of questions) expect(solve(card.id, question), JSON.stringify(question)).toEqual(question.key)
+  })
+
+  test('the key can be entered as it is shown, and is marked right', () => {
+    for (const question of questions) {
+      const answer = question.fields.map((field, at) => {
+        const value = question.key[at] as Value
+        const reading = readValue(
+          field,
+          'options' in field ? [value].flat().map(String) : formatValue(field, value, 'fr'),
+        )
+        return 'value' in reading ? reading.value : reading.why.en
+      })
+      expect(markAnswer(question, answer)).toMatchObject({ isRight: true, mistake: undefined })
+    }
+  })
+
+  test('every question of a case catches that case’s mistake, and names it', () => {
+    for (const question of questions) {
+      const id = practice.kind.cases[question.caseId]?.catches
+      const answer = question.mistakes.find((mistake) => mistake.id === id)?.answer ?? question.key
+      expect(markAnswer(question, answer)).toMatchObject({ isRight: false, mistake: { id } })
+    }
+    expect(Object.values(practice.kind.cases).map(({ catches }) => catches)).toContain(CLASSIC_MISTAKES[card.id])
+  })
+
+  test('no constant answer is right more than two times in five', () => {
+    const keys = questions.map(({ key }) => JSON.stringify(key))
+    const best = Math.max(...keys.map((key) => keys.filter((other) => other === key).length))
+    expect(best / keys.length).toBeLessThanOrEqual(0.4)
+  })
+
+  test('the French has the same values as the English, and its own spacing', () => {
+    const numbersIn = (text: string) => [...new Set(text.replace(/(\d),5\b(?![,\]])/g, '$1.5').match(/\d+/g))].sort()
+    for (const question of questions) {
+      const [en, fr] = [textsOf(question, 'en'), textsOf(question, 'fr')]
+      expect(fr.map(numbersIn)).toEqual(en.map(numbersIn))
+      expect([...en, ...fr].join('\n')).not.toMatch(/undefined|null|NaN|\[object/)
+      expect(fr.join('\n')).not.toMatch(/[^\u202f][:;?%]/)
+    }
+  })
+
+  test('the replay is a stretch of a valid run', () => {
+    for (const question of questions)
+      expect(clipFor(question, practice).toUs).toBeLessThanOrEqual(question.replay.run.until)
+  })
+
+  test('a seed gives the same question again, unless it is to be avoided', async () => {
+    const [first] = questions as [Question]
+    expect(await findQuestion(practice, first.caseId, 1)).toEqual(first)
+    expect(await findQuestion(practice, first.caseId, 1, { avoid: [first] })).not.toEqual(first)
+  })
+
+  if (card.id === 'election')
+    test('the candidate in the replay wins if, and only if, the key says that it can', () => {
+      for (const question of questions) {
+        const { run, fromUs, toUs } = clipFor(question, practice)
+        const candidate = /s\d/.exec(question.replay.description.en)?.[0] ?? ''
+        const winners = [...fullTrace(run, practice.pattern)].flatMap((event) =>
+          event.type === 'node.state' && event.state === 'leader' && event.t > fromUs && event.t <= toUs
+            ? [event.node]
+            : [],
+        )
+        expect(winners).toEqual((question.key[0] as string[]).filter((id) => id === candidate))
+      }
+    })
+})

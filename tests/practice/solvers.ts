@@ -1,0 +1,154 @@
+// Solves each kind of question from its English statement alone, as a student would. These solvers share no rule with
+// the patterns or with the kinds, and never see a run.
+import type { Answer, Statement } from '../../src/practice/question.ts'
+import { labelText, toTable } from '../../src/practice/wording.ts'
+
+interface Printed {
+  readonly text: string
+  readonly rows: readonly (readonly string[])[]
+}
+
+export function solve(kind: string, { prompt, setting, given }: Statement): Answer {
+  const rows = toTable(given).rows.map((row) => row.map((cell) => labelText(cell, 'en')))
+  return (SOLVERS[kind] as (printed: Printed) => Answer)({ text: `${prompt.en} ${setting.en}`, rows })
+}
+
+const numbersIn = (text = '') => (text.match(/\d+(\.\d+)?/g) ?? []).map(Number)
+
+function numberAfter(words: string, text = ''): number {
+  const [, found] = new RegExp(`${words} (\\d+(\\.\\d+)?)`).exec(text) ?? []
+  if (found === undefined) throw new Error(`“${text}” has no number after “${words}”.`)
+  return Number(found)
+}
+
+const logOf = (row: readonly string[] = []) => row.slice(1).filter(Boolean).map(Number)
+/** A higher rank is a more up-to-date log. */
+const rankOf = (log: readonly number[]) => 100 * (log.at(-1) ?? 0) + log.length
+
+/** Uses the definitions: a Lamport timestamp is the longest chain to an event, and a vector counts its past. */
+function timestamps({ text, rows }: Printed): Answer {
+  const nodes = ['n1', 'n2', 'n3']
+  const past = new Map<string, Set<string>>()
+  const depth = new Map<string, number>()
+  const eventsOn = (node: string) => rows.filter((row) => row[1] === node).map(([name = '']) => name)
+  for (const [name = '', node = '', action = ''] of rows) {
+    const own = eventsOn(node)
+    const causes = [own[own.indexOf(name) - 1], /sent at (\w)/.exec(action)?.[1]].filter((cause) => cause !== undefined)
+    past.set(name, new Set([name, ...causes.flatMap((cause) => [...(past.get(cause) ?? [])])]))
+    depth.set(name, 1 + Math.max(0, ...causes.map((cause) => depth.get(cause) ?? 0)))
+  }
+  if (text.includes('Lamport')) return nodes.map((node) => eventsOn(node).map((name) => depth.get(name) ?? 0))
+  const knows = (name: string, other: string) => past.get(name)?.has(other)
+  const [, subject] = /concurrent with (\w)/.exec(text) ?? []
+  if (subject) return [[...past.keys()].filter((name) => !knows(name, subject) && !knows(subject, name))]
+  return nodes.map((node) =>
+    nodes.map((other) => eventsOn(other).filter((name) => knows(eventsOn(node).at(-1) ?? '', name)).length),
+  )
+}
+
+/** Counts thousandths of a token, one millisecond at a time. */
+function bucket({ text, rows }: Printed): Answer {
+  const full = 1000 * numberAfter('capacity of', text)
+  const rate = numberAfter('gains', text)
+  const rejected: number[] = []
+  let [level, now] = [full, 0]
+  for (const [time, requests] of rows) {
+    for (; now < Number(numbersIn(time)[0]); now++) level = Math.min(full, level + rate)
+    for (const request of numbersIn(requests))
+      if (level >= 1000) level -= 1000
+      else rejected.push(request)
+  }
+  return [rejected]
+}
+
+function calls({ text, rows }: Printed): Answer {
+  const [size = 0, minimum = 0, threshold = 0, wait = 0, probeCount = 0] = numbersIn(text)
+  const results = (rows[0] ?? []).slice(1)
+  const rejected: number[] = []
+  const probes: number[] = []
+  let [state, since] = ['closed', 1]
+  for (let call = 1; call <= results.length; call++) {
+    if (state === 'open' && call < since + wait) {
+      rejected.push(call)
+      continue
+    }
+    if (state === 'open') [state, since] = ['halfOpen', call]
+    if (state === 'halfOpen') probes.push(call)
+    const window = results.slice(Math.max(since - 1, call - size), call)
+    if (window.length < (state === 'closed' ? minimum : probeCount)) continue
+    if ((100 * window.filter((result) => result === '✗').length) / window.length >= threshold)
+      [state, since] = ['open', call]
+    else if (state === 'halfOpen') [state, since] = ['closed', call + 1]
+  }
+  return [rejected, probes, state]
+}
+
+function offsets({ text, rows }: Printed): Answer {
+  const covered = text.includes('has fetched') ? 'Fetches' : 'Processes'
+  const steps = rows.map(([, step = '']) => step)
+  const endOf = (verb: string, until: number) =>
+    Number(numbersIn(steps.slice(0, until).findLast((step) => step.startsWith(verb))).at(-1) ?? -1) + 1
+  const resumed = endOf(covered, steps.lastIndexOf('Commits'))
+  const done = endOf('Processes', steps.length)
+  const all = [...Array(100).keys()]
+  return [resumed, all.filter((at) => at >= resumed && at < done), all.filter((at) => at >= done && at < resumed)]
+}
+
+function vote({ text, rows: [candidate, voter] }: Printed): Answer {
+  const [asked, own] = [numberAfter('in term', text), numberAfter('term', voter?.[0])]
+  const isFree = asked > own || (asked === own && voter?.[0]?.includes('has not voted'))
+  return [isFree && rankOf(logOf(candidate)) >= rankOf(logOf(voter)) ? 'yes' : 'no', Math.max(asked, own)]
+}
+
+/** Steps 1 to 4 of the receiver's implementation, in figure 2 of the paper. */
+function append({ text, rows: [sent, follower] }: Printed): Answer {
+  const log = logOf(follower)
+  const previous = numberAfter('prevLogIndex', text)
+  if (numberAfter('has term', text) < numberAfter('term', follower?.[0])) return ['no', log]
+  if (log[previous - 1] !== numberAfter('prevLogTerm', text)) return ['no', log]
+  for (const [offset, term] of logOf(sent).entries())
+    if (log[previous + offset] !== term) log.splice(previous + offset, log.length, term)
+  return ['yes', log]
+}
+
+/** A server can win if its log is at least as up to date as the median one. */
+function election({ rows }: Printed): Answer {
+  const median = rows.map((row) => rankOf(logOf(row))).sort((a, b) => a - b)[2] ?? 0
+  return [rows.filter((row) => rankOf(logOf(row)) >= median).map(([id = '']) => id)]
+}
+
+function proposal({ text, rows }: Printed): Answer {
+  const ballot = numberAfter('for ballot', text)
+  const reached = numbersIn(text.split('only acceptors')[1])
+  let [highest, value] = [0, /own value is (\w)/.exec(text)?.[1] ?? '']
+  const replies = rows
+    .filter(([number]) => reached.includes(Number(number)))
+    .map(([, promised, accepted, acceptedValue = '']) => {
+      if (Number(promised) > ballot) return 'nack'
+      if (Number(accepted) > highest) [highest, value] = [Number(accepted), acceptedValue]
+      return accepted === '–' ? 'empty' : 'report'
+    })
+  return [...replies, 2 * replies.filter((reply) => reply !== 'nack').length > rows.length ? value : 'nothing']
+}
+
+function compensations({ text, rows }: Printed): Answer {
+  const stack: number[] = []
+  for (const [number, , service = ''] of rows) {
+    if (service.startsWith('Rejects')) return [stack, 'compensated']
+    stack.unshift(Number(number))
+    if ((numbersIn(service)[0] ?? 0) >= numberAfter('up to', text)) return [stack, 'compensated']
+  }
+  return [[], 'completed']
+}
+
+const SOLVERS: Readonly<Record<string, (printed: Printed) => Answer>> = {
+  timestamps,
+  bucket,
+  calls,
+  offsets,
+  vote,
+  append,
+  election,
+  proposal,
+  compensations,
+}
