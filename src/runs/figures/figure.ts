@@ -42,10 +42,10 @@ export interface Press {
 
 export const UNTOUCHED: Choices = { values: {}, presses: [] }
 
-/** Throws an error that says how to fix the figure's line. */
-export function resolveFigure(spec: FigureSpec, pattern: Pattern): Figure {
+/** Throws an error that says how to fix the figure's line. `run` replaces the situation that the line names. */
+export function resolveFigure(spec: FigureSpec, pattern: Pattern, run?: Run): Figure {
   const controls = spec.controls.map((control) => resolveControl(control, pattern))
-  const figure = { spec, pattern, run: initialRunOf(spec, pattern), controls }
+  const figure = { spec, pattern, run: run ?? initialRunOf(spec, pattern), controls }
   assertValid(figure, UNTOUCHED)
   for (const control of controls) if (control.kind !== 'button') assertValidControl(figure, control)
   return figure

@@ -6,6 +6,10 @@ test.each([
   [lessonLink('retry', 'the-problem'), { id: 'retry', section: 'the-problem' }],
   ['#/Lesson/Retry/.', { id: 'retry', section: null }],
   ['#/lesson/retry/jitter?utm_source=mail', { id: 'retry', section: 'jitter' }],
+  [
+    '#/practice/consensus/Vote/shorter.',
+    { id: 'consensus', section: null, practice: { id: 'vote', caseId: 'shorter' } },
+  ],
   ['#/lesson/cqrs/costs', { id: 'event-sourcing', section: 'costs' }],
   ['#/lesson/cqrs/in-short', { id: 'cqrs', section: 'in-short' }],
   ['#/retry', null],

@@ -1,4 +1,5 @@
-// Links to a lesson, such as `#/lesson/retry`, or to a place in it, such as `#/lesson/retry/the-problem`.
+// Links to a lesson, such as `#/lesson/retry`, or to a place in it, such as `#/lesson/retry/the-problem`. Its practice
+// questions share its screen, at `#/practice/consensus/vote`.
 import { primer, registry } from '../../patterns/registry.ts'
 import { END_MARKER } from './findLinks.ts'
 
@@ -7,6 +8,8 @@ export interface LessonRef {
   readonly id: string
   /** The id of a heading, which is the same in both languages, or of a situation that the lesson discusses. */
   readonly section: string | null
+  /** Shown instead of the lesson: a kind of question, and the case to start with. */
+  readonly practice?: { readonly id: string; readonly caseId: string | undefined }
 }
 
 /** The parts that have a lesson of their own, which runs on their pattern's protocol. */
@@ -40,8 +43,19 @@ export function lessonLink(id: string, section?: string): string {
   return section ? `#/lesson/${id}/${section}` : `#/lesson/${id}`
 }
 
+export function practiceLink(pattern: string, id: string, caseId?: string): string {
+  return `#/practice/${pattern}/${id}${caseId ? `/${caseId}` : ''}`
+}
+
+export function writeLessonLink({ id, section, practice }: LessonRef): string {
+  return practice ? practiceLink(id, practice.id, practice.caseId) : lessonLink(id, section ?? undefined)
+}
+
 /** Ignores capitals, and what a sentence or another site has appended. Returns null for any other kind of link. */
 export function readLessonLink(hash: string): LessonRef | null {
+  const [, pattern, kind = '', caseId] =
+    /^#\/practice\/([\w-]+)(?:\/([\w-]+))?(?:\/([\w-]+))?/.exec(hash.toLowerCase()) ?? []
+  if (pattern) return { id: pattern, section: null, practice: { id: kind, caseId } }
   const [, id, section = null] = /^#\/lesson\/([\w-]+)(?:\/([\w-]+))?/.exec(hash.toLowerCase()) ?? []
   if (id === undefined) return null
   const partLesson = PART_LESSONS.find(

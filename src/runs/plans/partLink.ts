@@ -3,6 +3,7 @@ import type { Run } from '../../sim/run.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { exerciseLink } from '../links/exerciseLink.ts'
 import { END_MARKER } from '../links/findLinks.ts'
+import { practiceLink } from '../links/lessonLink.ts'
 import { writeWalkthroughLink } from '../links/walkthroughLink.ts'
 import { NOTE_TEXT_MAX } from '../notes.ts'
 import type { Plan, PlanPart, TaskPart } from './plan.ts'
@@ -22,6 +23,8 @@ export function partLink(part: PlanPart, lang: Language, plan?: Pick<Plan, 'id'>
     case 'checkedTask':
     case 'challenge':
       return `#/${part.pattern}?challenge=${part.id}`
+    case 'practice':
+      return practiceLink(part.pattern, part.id)
     case 'exercise':
       return exerciseLink(part)
     case 'run':

@@ -15,9 +15,9 @@ export interface Plan extends PlanContent {
   readonly id: string
 }
 
-export const PART_KINDS = ['story', 'task', 'checkedTask', 'challenge', 'exercise', 'run'] as const
+export const PART_KINDS = ['story', 'task', 'checkedTask', 'challenge', 'practice', 'exercise', 'run'] as const
 
-export type PlanPart = StoryPart | TaskPart | ChallengePart | ExercisePart | RunPart
+export type PlanPart = StoryPart | TaskPart | ChallengePart | PracticePart | ExercisePart | RunPart
 
 interface BasePart {
   /** The pattern's id, or `primer` for the primer's story. */
@@ -50,6 +50,12 @@ interface ChallengePart extends BasePart {
 }
 
 /** A programming exercise. */
+/** One kind of the pattern's practice questions. It opens no run. */
+export interface PracticePart extends BasePart {
+  readonly kind: 'practice'
+  readonly id: string
+}
+
 export interface ExercisePart extends BasePart {
   readonly kind: 'exercise'
   readonly id: string

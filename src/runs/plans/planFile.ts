@@ -18,6 +18,7 @@ const FIRST_VERSION: Readonly<Record<PlanPart['kind'], number>> = {
   exercise: 1,
   run: 1,
   checkedTask: 2,
+  practice: 2,
 }
 
 export function writePlanFile(plan: PlanContent): string {

@@ -1,5 +1,7 @@
 // Reads a course plan that comes from outside, and checks that each of its parts opens. Nothing is simulated, so a
 // program in a saved run is not executed.
+import { practiceCards } from '../../practice/cards.ts'
+import { unknownName } from '../../sim/interventions/syntax/unknownName.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { readLink } from '../links/link.ts'
 import * as errorTexts from './errorTexts.ts'
@@ -21,6 +23,11 @@ export async function readPlanFile(text: string): Promise<PlanResult> {
 
 /** Returns the part, with a saved run's link repaired if it was mangled. */
 async function checkPart(part: PlanPart): Promise<PlanPart | { readonly why: LocalizedText }> {
+  if (part.kind === 'practice') {
+    const paths = practiceCards.map(({ pattern, id }) => `${pattern}/${id}`)
+    const path = `${part.pattern}/${part.id}`
+    return paths.includes(path) ? part : { why: unknownName({ en: 'practice', fr: 'd’entraînement' }, path, paths) }
+  }
   if (part.kind !== 'run') {
     const result = await readLink(partLink(part, 'en'))
     return result.ok ? part : result

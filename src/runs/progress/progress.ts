@@ -17,7 +17,7 @@ export interface Place extends Dated {
   readonly plan?: string
 }
 
-/** The learner's latest answer to a story's question. A skipped question is recorded as not right. */
+/** The learner's latest answer to a story's question, or to a case of practice. A skipped question is recorded as not right. */
 export interface Answer extends Dated {
   readonly right: boolean
 }
@@ -36,6 +36,11 @@ export const lessonKey = (pattern: string): ProgressKey => `lesson:${pattern}`
 export const storyKey = (pattern: string, story: string): ProgressKey => `story:${pattern}/${story}`
 export const challengeKey = (pattern: string, challenge: string): ProgressKey => `challenge:${pattern}/${challenge}`
 export const exerciseKey = (exercise: string): ProgressKey => `exercise:${exercise}`
+export const practiceKey = (pattern: string, kind: string): ProgressKey => `practice:${pattern}/${kind}`
+
+export function caseKey(pattern: string, kind: string, caseId: string): ProgressKey {
+  return `case:${pattern}/${kind}/${caseId}`
+}
 
 export function questionKey(pattern: string, story: string, step: string): ProgressKey {
   return `question:${pattern}/${story}/${step}`

@@ -5,7 +5,13 @@
 import { loadPattern, PATTERN_NOT_LOADED } from '../../patterns/loadPattern.ts'
 import { primer } from '../../patterns/registry.ts'
 import type { PatternLoader } from '../../runs/draft.ts'
-import { type LessonRef, lessonLink, patternOfLesson, readLessonLink } from '../../runs/links/lessonLink.ts'
+import {
+  type LessonRef,
+  lessonLink,
+  patternOfLesson,
+  readLessonLink,
+  writeLessonLink,
+} from '../../runs/links/lessonLink.ts'
 import { describeLeftOut } from '../../runs/partialRead.ts'
 import { isPlanLink } from '../../runs/plans/isPlan.ts'
 import { currentBranch } from '../branches/tree.ts'
@@ -155,7 +161,7 @@ export function createRouter(deps: RouterDeps): Router {
   function openLesson(lesson: LessonRef, knownEntryId: number | null): void {
     const entryId = knownEntryId ?? browser.newEntryId()
     const patternId = patternOfLesson(lesson.id) ?? lesson.id
-    browser.replace(lessonLink(lesson.id, lesson.section ?? undefined), entryId)
+    browser.replace(writeLessonLink(lesson), entryId)
     const isFromLab = store.getState().run?.pattern === patternId
     store.getState().showLesson({ ...lesson, entryId, isFromLab, openLab: () => void reopenLab(patternId) })
   }

@@ -62,10 +62,6 @@ const CHALLENGES = {
   'byzantine-agreement/mislead-a-lieutenant': { en: 'Mislead a loyal lieutenant', fr: 'Trompez un lieutenant loyal' },
   'cap/spend-it-twice': { en: 'Withdraw the same money twice', fr: 'Retirez deux fois le même argent' },
   'chord/force-a-detour': { en: 'Force a detour', fr: 'Imposez un détour' },
-  'circuit-breaker/open-though-well': {
-    en: 'Trip the breaker on a healthy service',
-    fr: 'Ouvrez le disjoncteur alors que le service est sain',
-  },
   'consensus/deaf-server': { en: 'Keep deposing the leader', fr: 'Renversez les leaders à répétition' },
   'consistency-models/effect-before-cause': {
     en: 'Show an effect before its cause',

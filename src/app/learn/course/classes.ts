@@ -2,6 +2,7 @@
 // Students can read the notes, so they give no solution.
 import type { Plan, StoryPart } from '../../../runs/plans/plan.ts'
 import { activity } from './activities.ts'
+import { practice } from './practiceParts.ts'
 
 /** `stories` are those of the other plans, which give each story its title. */
 export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
@@ -63,7 +64,7 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
             fr: 'Notez les valeurs au tableau, et demandez pourquoi on ne choisit pas toujours la plus petite.',
           },
         },
-        activity('circuit-breaker/open-though-well', 8),
+        practice('circuit-breaker/calls', 8),
         story('bulkhead/ship-that-does-not-sink', 6),
         {
           ...activity('design/slow-recommendations', 22),
@@ -125,7 +126,7 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
             fr: 'Demandez ce que les producteurs auraient subi s’ils écrivaient eux-mêmes dans la base.',
           },
         },
-        activity('partitioned-log/clear-the-lag', 9),
+        practice('partitioned-log/offsets', 9),
         story('partitioned-log/acknowledged-and-lost', 6),
         {
           ...activity('design/flash-sale', 26),
@@ -182,7 +183,7 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         story('api-composition/one-part-is-missing', 7),
         activity('api-composition/hidden-gap', 8),
         story('saga/last-step-first', 5),
-        activity('saga/step-done-twice', 8),
+        practice('saga/compensations', 8),
         story('load-balancing/who-serves-now', 7),
         {
           ...activity('design/lose-a-server', 20),

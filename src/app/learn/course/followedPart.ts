@@ -49,9 +49,10 @@ export function followPart(plan: Plan, index: number): void {
   else requested = followed
 }
 
-useSession.subscribe(({ run, status }, previous) => {
+useSession.subscribe(({ run, lesson, status }, previous) => {
   if (status === 'start' && previous.status !== 'start') useFollowedPart.setState({ index: -1 })
-  if (!requested || !run || run === previous.run) return
+  const hasOpened = (run && run !== previous.run) || (lesson?.practice && lesson !== previous.lesson)
+  if (!requested || !hasOpened) return
   useFollowedPart.setState(requested)
   requested = null
 })

@@ -18,6 +18,7 @@ import { normalizeText, tokenize } from '../../ui/i18n/tokenize.ts'
 import { ACTIVITY_MINUTES } from './activities.ts'
 import { walkthroughTitle } from './navigation.ts'
 import { blankPage, plans, primer } from './plans.ts'
+import { practiceParts } from './practiceParts.ts'
 
 export type Difficulty = ExerciseCard['difficulty']
 
@@ -98,6 +99,7 @@ function entriesOf({
       }),
     ),
     ...challenges.map((challenge, index) => challengeEntry(pattern, challenge, DIFFICULTIES[index] ?? 'hard')),
+    ...practiceParts.filter((part) => part.pattern === pattern).map((part) => ({ part })),
     ...exerciseEntries(pattern),
   ]
 }

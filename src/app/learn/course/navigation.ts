@@ -78,9 +78,12 @@ export function findPlanPosition(pattern: string, { id, plan }: StepRef): PartIn
   return findPart(findPlan(plan), isStory(pattern, id))
 }
 
-/** Returns the position of the open story or run in its course plan, or null if it is not part of one. */
+/** Returns the position of the open story, run or practice in its course plan, or null if it is not part of one. */
 export function currentPlanPosition(): PartInPlan | null {
-  const { walkthrough, run } = useSession.getState()
+  const { walkthrough, run, status, lesson } = useSession.getState()
+  const isOpenPractice = (part: PlanPart) =>
+    part.kind === 'practice' && part.pattern === lesson?.id && part.id === lesson.practice?.id
+  if (status === 'lesson') return findPart(findPlan(useFollowedPart.getState().planId), isOpenPractice)
   if (!run) return null
   return walkthrough ? findPlanPosition(run.pattern, walkthrough) : findRunPosition(run)
 }

@@ -7,6 +7,7 @@ export const PART_KIND_NAMES: Readonly<Record<PlanPart['kind'], LocalizedText>> 
   task: { en: 'Task', fr: 'Tâche' },
   checkedTask: { en: 'Task', fr: 'Tâche' },
   challenge: { en: 'Challenge', fr: 'Défi' },
+  practice: { en: 'Practice', fr: 'Entraînement' },
   exercise: { en: 'Exercise', fr: 'Exercice' },
   run: { en: 'Saved run', fr: 'Exécution enregistrée' },
 }

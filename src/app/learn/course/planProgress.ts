@@ -12,6 +12,7 @@ import {
   listNewestFirst,
   type Progress,
   type ProgressKey,
+  practiceKey,
   splitKey,
   storyKey,
 } from '../../../runs/progress/progress.ts'
@@ -29,6 +30,8 @@ export function partKey(part: PlanPart): ProgressKey {
     case 'checkedTask':
     case 'challenge':
       return challengeKey(part.pattern, part.id)
+    case 'practice':
+      return practiceKey(part.pattern, part.id)
     case 'exercise':
       return exerciseKey(part.id)
     case 'task':

@@ -14,8 +14,11 @@ import { BUILT_INS } from './builtIns.ts'
 import { findPlanPosition, findRunPosition, planIdFromHash, planLink, walkthroughTitle } from './navigation.ts'
 import { partKey } from './planProgress.ts'
 import { classPlans, plannedStories, plans, primer, topicPlans } from './plans.ts'
+import { practiceParts } from './practiceParts.ts'
 
-test.each(plans.flatMap(({ parts }) => parts))('the link of the $kind $pattern/$id opens its run', async (part) => {
+const partsWithRun = plans.flatMap(({ parts }) => parts).filter(({ kind }) => kind !== 'practice')
+
+test.each(partsWithRun)('the link of the $kind $pattern/$id opens its run', async (part) => {
   for (const lang of ['en', 'fr'] as const) {
     const parsed = await readLink(partLink(part, lang))
     expect(parsed).toMatchObject({ ok: true, run: { pattern: part.pattern } })
@@ -26,6 +29,10 @@ test.each(plans.flatMap(({ parts }) => parts))('the link of the $kind $pattern/$
   expect(original?.title).toEqual(part.title)
   // A class adds the time for its votes.
   if (part.kind === 'story' && plannedStories.includes(part)) expect(part.minutes).toBe(original?.minutes)
+})
+
+test('every kind of practice is in a topic’s plan', () => {
+  expect(topicPlans.flatMap(({ parts }) => parts)).toEqual(expect.arrayContaining([...practiceParts]))
 })
 
 test.each(plans)('the plan $id never has three stories in a row', ({ parts }) => {
@@ -75,6 +82,7 @@ test.each(catalogue.flatMap((card) => [card, ...(card.parts ?? [])].map(({ id })
 test.each(plans)('finds the position of each story and task of the plan $id from its link', async (plan) => {
   expect(planIdFromHash(planLink(plan))).toBe(plan.id)
   for (const [index, part] of plan.parts.entries()) {
+    if (part.kind === 'practice') continue
     const parsed = await readLink(partLink(part, 'fr', plan))
     if (!parsed.ok) throw new Error(parsed.why.en)
     if (part.kind === 'checkedTask') expect(findRunPosition(parsed.run)?.part.title).toEqual(part.title)

@@ -6,6 +6,7 @@ import { exerciseCards } from '../../../exercises/registry.ts'
 import type { ExercisePart, Plan, StoryPart } from '../../../runs/plans/plan.ts'
 import { activity } from './activities.ts'
 import { buildClasses } from './classes.ts'
+import { practice } from './practiceParts.ts'
 
 const EXERCISE_MINUTES = { easy: 20, medium: 40, hard: 60 }
 const LONG_EXERCISE_MINUTES: Readonly<Record<string, number>> = { 'raft-log': 180, 'raft-store': 120 }
@@ -45,6 +46,7 @@ export const topicPlans: readonly Plan[] = [
         'Comment fonctionne un circuit breaker ?',
       ),
       activity('circuit-breaker/close-sooner'),
+      practice('circuit-breaker/calls'),
       story(
         'timeout/working-for-nobody',
         5,
@@ -111,6 +113,7 @@ export const topicPlans: readonly Plan[] = [
         'Que garantit un acquittement de Kafka ?',
       ),
       activity('partitioned-log/write-once'),
+      practice('partitioned-log/offsets'),
       story(
         'stream-windows/when-to-stop-waiting',
         4,
@@ -220,6 +223,7 @@ export const topicPlans: readonly Plan[] = [
         'Comment imposer le même ordre à tous les réplicas ?',
       ),
       activity('logical-clocks/reply-before-question'),
+      practice('logical-clocks/timestamps'),
       story(
         'leader-follower/saved-but-not-everywhere',
         6,
@@ -332,6 +336,7 @@ export const topicPlans: readonly Plan[] = [
         'Et si un proposant plante en plein scrutin ?',
       ),
       activity('paxos/choose-two-values'),
+      practice('paxos/proposal'),
       story(
         'paxos/dueling-proposers',
         3,
@@ -340,6 +345,8 @@ export const topicPlans: readonly Plan[] = [
       ),
       story('consensus/how-raft-works', 7, 'How does Raft work?', 'Comment fonctionne Raft ?'),
       activity('leader-election/tenth-term'),
+      practice('consensus/vote'),
+      practice('consensus/append'),
       story('consensus/is-it-saved', 6, 'When is a Raft entry committed?', 'Quand une entrée Raft est-elle validée ?'),
       story(
         'consensus/who-calls-elections',
@@ -348,6 +355,7 @@ export const topicPlans: readonly Plan[] = [
         'Pourquoi un serveur déclenche-t-il sans cesse des élections ?',
       ),
       activity('consensus/deaf-server'),
+      practice('consensus/election'),
       story(
         'byzantine-agreement/outvoting-a-traitor',
         5,
@@ -395,6 +403,7 @@ export const topicPlans: readonly Plan[] = [
         'Comment une saga annule-t-elle une commande ?',
       ),
       activity('saga/step-done-twice'),
+      practice('saga/compensations'),
       story('saga/half-done', 4, 'Can others see a half-finished saga?', 'Peut-on voir une saga inachevée ?'),
       story(
         'transactional-outbox/save-and-publish',
@@ -455,6 +464,7 @@ export const topicPlans: readonly Plan[] = [
         'Que laisse passer un rate limiter ?',
       ),
       activity('rate-limiter/across-the-boundary'),
+      practice('rate-limiter/bucket'),
       story(
         'load-shedding/busy-but-useless',
         3,

@@ -4,6 +4,7 @@ import type { Picture } from '../../../drawing/picture.ts'
 import { clipOf, UNTOUCHED } from '../../../runs/figures/figure.ts'
 import { FIGURE_WIDTHS, type FigureSpec, parseFigureSpec } from '../../../runs/figures/figureSpec.ts'
 import type { Side } from '../../../session/side.ts'
+import type { Run } from '../../../sim/run.ts'
 import area from '../../display/picture/PictureArea.module.css'
 import { SidePicture } from '../../display/picture/SidePicture.tsx'
 import type { Embed } from '../../lab/share/embedCode.ts'
@@ -23,9 +24,11 @@ interface Props {
   readonly patternId: string
   /** What follows `figure:` in the lesson (see runs/figures/figureSpec.ts). The lessons' tests check it. */
   readonly spec: string
+  /** Played instead of a situation. It must keep its identity between renders. */
+  readonly run?: Run
   /** The text alternative. */
   readonly description: string
-  /** Where it is in its lesson, for sharing it. Left out in a figure's own embed, which it then fills. */
+  /** Where it is in its lesson, for sharing it. Without it or a `run`, the figure is in its own embed, and fills it. */
   readonly place?: Pick<Embed, 'hash' | 'figure'>
 }
 
@@ -34,11 +37,11 @@ export function LessonFigure(props: Props) {
   return <LiveFigure key={`${props.patternId} ${props.spec}`} {...props} />
 }
 
-function LiveFigure({ patternId, spec: specText, description, place }: Props) {
+function LiveFigure({ patternId, spec: specText, run, description, place }: Props) {
   const m = useMessages()
   const texts = useTexts(figureTexts)
   const spec = useMemo(() => parseFigureSpec(specText), [specText])
-  const [loading, retryLoading] = useFigure(patternId, spec)
+  const [loading, retryLoading] = useFigure(patternId, spec, run)
   const { figure, picture } = typeof loading === 'string' ? {} : loading
   const [choices, setChoices] = useState(UNTOUCHED)
   const clip = useMemo(() => (figure ? clipOf(figure, choices) : null), [figure, choices])
@@ -65,7 +68,7 @@ function LiveFigure({ patternId, spec: specText, description, place }: Props) {
     '--controls': spec.controls.length,
   } as CSSProperties
   return (
-    <figure className={`prose-figure ${css.figure}`} style={size} aria-label={description} data-fills={!place}>
+    <figure className={`prose-figure ${css.figure}`} style={size} aria-label={description} data-fills={!place && !run}>
       <div ref={stage} className={css.stage} aria-busy={isBusy}>
         {hasFailed ? (
           <p className={css.failed} role="alert">

@@ -1,4 +1,4 @@
-// The end of a lesson: the pattern's stories, challenges and exercises, its lab, and the next lesson.
+// The end of a lesson: the pattern's stories, practice, challenges and exercises, its lab, and the next lesson.
 import { loadPattern, PATTERN_NOT_LOADED } from '../../../patterns/loadPattern.ts'
 import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import { LESSONS_LINK } from '../../../session/navigation/router.ts'
@@ -11,6 +11,7 @@ import { ExerciseList } from './ExerciseList.tsx'
 import { LoadError } from './LoadError.tsx'
 import { listLessons } from './lessonList.ts'
 import css from './NextSteps.module.css'
+import { PracticeList } from './PracticeList.tsx'
 import { lessonTexts } from './texts.ts'
 import { createDownloadHook } from './useDownload.ts'
 import { WalkthroughList } from './WalkthroughList.tsx'
@@ -31,6 +32,7 @@ export function NextSteps({ lessonId, onOpenLab }: { readonly lessonId: string; 
       {pattern && (
         <div className={css.lists}>
           <WalkthroughList pattern={pattern} />
+          <PracticeList patternId={pattern.card.id} />
           {pattern.challenges.length > 0 && <ChallengeList pattern={pattern} />}
           <ExerciseList patternId={pattern.card.id} />
         </div>

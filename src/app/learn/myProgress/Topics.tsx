@@ -4,9 +4,10 @@ import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import { PATTERN_NOT_LOADED } from '../../../patterns/loadPattern.ts'
 import { card as primer } from '../../../patterns/primer/content/card.ts'
+import { practiceCards } from '../../../practice/cards.ts'
 import { DESIGN_CARD } from '../../../runs/designCard.ts'
-import { findLessonId, lessonLink } from '../../../runs/links/lessonLink.ts'
-import { lessonKey, type ProgressKey, storyKey } from '../../../runs/progress/progress.ts'
+import { findLessonId, lessonLink, practiceLink } from '../../../runs/links/lessonLink.ts'
+import { lessonKey, type ProgressKey, practiceKey, storyKey } from '../../../runs/progress/progress.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
@@ -18,6 +19,7 @@ import { LoadError } from '../lesson/LoadError.tsx'
 import { lessonsOf } from '../lesson/lessonList.ts'
 import { createDownloadHook } from '../lesson/useDownload.ts'
 import type { MissedQuestion } from '../progress/missedQuestions.ts'
+import { missedCases } from '../progress/practiceProgress.ts'
 import { useProgress } from '../progress/progressStore.ts'
 import { ReviewButton } from '../progress/ReviewButton.tsx'
 import { Tick } from '../progress/Tick.tsx'
@@ -92,8 +94,23 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
     title: part.title,
     href: resumeLink(part, progress, language),
   }))
-  const items = findLessonId(id) ? [...lessonItems, ...partItems] : partItems
-  const hasMisses = (key: ProgressKey) => missed.some(({ story }) => storyKey(id, story) === key)
+  const practiceItems = practiceCards
+    .filter(({ pattern }) => pattern === id)
+    .map((practice) => {
+      const cases = missedCases(practice, progress)
+      return {
+        key: practiceKey(id, practice.id),
+        kind: texts.practice(cases.map((one) => text(one.title))),
+        title: practice.title,
+        href: practiceLink(id, practice.id, cases[0]?.id),
+        misses: cases.length,
+      }
+    })
+  const items = findLessonId(id) ? [...lessonItems, ...partItems, ...practiceItems] : partItems
+  const missCount = practiceItems.reduce((count, { misses }) => count + misses, missed.length)
+  const hasMisses = (key: ProgressKey) =>
+    missed.some(({ story }) => storyKey(id, story) === key) ||
+    practiceItems.some((item) => item.key === key && item.misses > 0)
   const doneCount = items.filter(({ key }) => key in progress.done && !hasMisses(key)).length
   return (
     <details className={css.topic} open={isOpen}>
@@ -101,7 +118,7 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
         <Icon name="chevronRight" size={16} />
         <strong>{text(title)}</strong>{' '}
         <small>
-          {missed.length > 0 && <b>{toReview(missed.length)} · </b>}
+          {missCount > 0 && <b>{toReview(missCount)} · </b>}
           {parts && texts.counts(doneCount, items.length - doneCount)}
         </small>
       </summary>

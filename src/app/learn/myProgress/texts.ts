@@ -4,6 +4,7 @@ const en = {
   empty: 'Read a lesson or start a story, and its topic will appear here.',
   counts: (done: number, left: number) => `${done} done · ${left} left`,
   left: 'to do',
+  practice: (missed: readonly string[]) => (missed.length > 0 ? `Practice · Missed: ${missed.join('; ')}` : 'Practice'),
   notStarted: (count: number) => `Topics not started (${count})`,
   storage: {
     saved: 'Your progress is saved in this browser only. To continue on another device, export it and import it there.',
@@ -19,8 +20,7 @@ const en = {
   unchanged: 'Your progress has not changed.',
   erase: 'Erase',
   cancel: 'Cancel',
-  eraseWarning:
-    'This erases your ticks and your answers to the stories’ questions. Your code and your course plans stay.',
+  eraseWarning: 'This erases your ticks and your answers to questions. Your code and your course plans stay.',
   confirmErase: 'Erase my progress',
 }
 
@@ -28,6 +28,7 @@ const fr: typeof en = {
   empty: 'Lisez une leçon ou commencez une histoire\u00a0: son sujet apparaîtra ici.',
   counts: (done, left) => `${done} ${done > 1 ? 'terminés' : 'terminé'} · ${left} à faire`,
   left: 'à faire',
+  practice: (missed) => (missed.length > 0 ? `Entraînement · À revoir : ${missed.join(' ; ')}` : 'Entraînement'),
   notStarted: (count) => `Sujets non commencés (${count})`,
   storage: {
     saved:
@@ -45,7 +46,7 @@ const fr: typeof en = {
   erase: 'Effacer',
   cancel: 'Annuler',
   eraseWarning:
-    'Vos coches et vos réponses aux questions des histoires seront effacées. Votre code et vos plans de cours seront conservés.',
+    'Vos coches et vos réponses aux questions seront effacées. Votre code et vos plans de cours seront conservés.',
   confirmErase: 'Effacer ma progression',
 }
 

@@ -22,7 +22,9 @@ async function findMissedQuestions(
   answers: Progress['answers'],
   patternId?: string,
 ): Promise<readonly MissedQuestion[]> {
-  const wrongAnswers = listNewestFirst(answers).filter(([, { right }]) => !right)
+  const wrongAnswers = listNewestFirst(answers).filter(
+    ([key, { right }]) => !right && splitKey(key).kind === 'question',
+  )
   const patterns = new Set(wrongAnswers.map(([key]) => splitKey(key).ids[0] ?? ''))
   const missed = await Promise.all(
     [...patterns]

@@ -1,4 +1,4 @@
-// The screen of a lesson: the essay, under the same top bar as the pattern's lab. No run is open.
+// The screen of a lesson: the essay or its practice questions, under the same top bar as the pattern's lab. No run is open.
 import { useEffect, useMemo } from 'react'
 import type { Card } from '../../../pattern-api/definePattern.ts'
 import { unknownPattern } from '../../../patterns/loadPattern.ts'
@@ -9,6 +9,7 @@ import { useSession } from '../../../session/store.ts'
 import { Lesson } from '../../learn/lesson/Lesson.tsx'
 import { listLessons } from '../../learn/lesson/lessonList.ts'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
+import { lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { useSaveOffline } from '../../ui/offline/useSaveOffline.ts'
 import { showLeftTab } from '../../ui/state/panels.ts'
@@ -20,6 +21,8 @@ import { useShortcuts } from '../shortcuts/useShortcuts.ts'
 import { LessonBar } from './LessonBar.tsx'
 import css from './LessonScreen.module.css'
 import { useLightPrint } from './useLightPrint.ts'
+
+const LazyPractice = lazyPanel(async () => (await import('./PracticeScreen.tsx')).PracticeScreen)
 
 export function LessonScreen() {
   const visit = useSession((session) => session.lesson)
@@ -71,7 +74,11 @@ function LessonPage({ visit }: { readonly visit: LessonVisit }) {
   return (
     <>
       <LessonBar card={card} onOpenLab={openLab} />
-      <Lesson key={card.id} card={card} visit={visitAtPart} onOpenLab={() => openLab('lab')} />
+      {visit.practice ? (
+        <LazyPractice key={visit.entryId} visit={visit} />
+      ) : (
+        <Lesson key={card.id} card={card} visit={visitAtPart} onOpenLab={() => openLab('lab')} />
+      )}
     </>
   )
 }

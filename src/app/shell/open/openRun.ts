@@ -6,7 +6,7 @@ import { decodeText, decodeWithFallback } from '../../../runs/files/decodeText.t
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
 import { isRunFile, readRunFile } from '../../../runs/files/runFile.ts'
 import { describeDropped } from '../../../runs/lateInterventions.ts'
-import { lessonLink, readLessonLink } from '../../../runs/links/lessonLink.ts'
+import { readLessonLink, writeLessonLink } from '../../../runs/links/lessonLink.ts'
 import { isPlanFile, isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { isProgressFile } from '../../../runs/progress/isProgressFile.ts'
 import { openLink as openLinkInSession } from '../../../session/navigation/openLink.ts'
@@ -22,7 +22,7 @@ export async function openLink(text: string): Promise<boolean> {
   if (isPlanLink(text)) return openPlan('openPlanLink', text)
   const lesson = readLessonLink(text.slice(text.indexOf('#/')))
   if (lesson) {
-    location.hash = lessonLink(lesson.id, lesson.section ?? undefined)
+    location.hash = writeLessonLink(lesson)
     return true
   }
   return text.trim() === '' ? showError(toLocalizedText((m) => m.open.empty)) : openLinkInSession(useSession, text)

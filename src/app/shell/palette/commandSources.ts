@@ -19,6 +19,7 @@ import { challengeCommands } from '../../learn/challenges/challengeCommands.ts'
 import { exerciseCommands } from '../../learn/exercise/exerciseCommands.ts'
 import { glossaryCommands } from '../../learn/glossary/glossaryCommands.ts'
 import { guideCommands } from '../../learn/guides/guideCommands.ts'
+import { practiceCommands } from '../../learn/practice/practiceCommands.ts'
 import type { Command, CommandContext, CommandSource } from '../../ui/commands/command.ts'
 import { panelCommands } from '../panels/panelCommands.ts'
 import { pageCommands } from './pageCommands.ts'
@@ -47,6 +48,7 @@ const SOURCES: readonly CommandSource[] = [
   exerciseCommands,
   designerCommands,
   guideCommands,
+  practiceCommands,
 ]
 
 export function collectCommands(context: CommandContext): readonly Command[] {

@@ -5,7 +5,7 @@ import type { ProgressKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useFollowedPart } from '../../learn/course/followedPart.ts'
-import { findRunPosition, planLink } from '../../learn/course/navigation.ts'
+import { currentPlanPosition, findRunPosition, planLink } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { partKey } from '../../learn/course/planProgress.ts'
 import { plans as builtInPlans } from '../../learn/course/plans.ts'
@@ -31,13 +31,14 @@ const barTexts = {
   },
 }
 
-export function PlanBar({ run }: { readonly run: Run }) {
+/** Practice has no run. */
+export function PlanBar({ run }: { readonly run?: Run }) {
   const m = useMessages()
   const text = useText()
   const texts = useTexts(barTexts)
   const { planId } = useFollowedPart()
   const projectorMode = useUiStore((ui) => ui.projectorMode)
-  const position = findRunPosition(run)
+  const position = run ? findRunPosition(run) : currentPlanPosition()
   if (position?.plan.id !== planId) return null
   const { plan, index, part } = position
   const projectorLabel = { 'aria-label': m.projector.open, title: m.projector.open }

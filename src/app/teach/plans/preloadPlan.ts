@@ -3,6 +3,7 @@
 // HTTPS.
 import { loadAnyExercise } from '../../../exercises/registry.ts'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
+import { findPracticeCard } from '../../../practice/cards.ts'
 import { DESIGN_ID } from '../../../runs/designOfRun.ts'
 import type { Plan } from '../../../runs/plans/plan.ts'
 import { loadStoryPatterns } from '../../../runs/walkthroughs/loadStoryPattern.ts'
@@ -15,7 +16,16 @@ export async function preloadPlan({ parts }: Plan): Promise<void> {
   useSession.getState().preload(patterns)
   // Ignore failures. Anything missing is loaded again when its part opens, and any error is reported then.
   const exercises = parts.flatMap((part) => (part.kind === 'exercise' ? loadAnyExercise(part.id) : []))
-  await Promise.allSettled([...exercises, ...patterns.map(loadPattern), ...patterns.map(preloadDrawings), preloadAll()])
+  const kinds = parts.flatMap((part) =>
+    part.kind === 'practice' ? findPracticeCard(part.pattern, part.id)?.load() : [],
+  )
+  await Promise.allSettled([
+    ...exercises,
+    ...kinds,
+    ...patterns.map(loadPattern),
+    ...patterns.map(preloadDrawings),
+    preloadAll(),
+  ])
   if (patterns.includes(DESIGN_ID)) await preloadDesigner()
 }
 

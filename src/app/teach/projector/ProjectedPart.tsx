@@ -18,10 +18,11 @@ import { usePartBrief } from './usePartBrief.ts'
 const MAX_SHORT_BRIEF = 250
 
 interface Props {
-  readonly run: Run
+  /** Practice has no run, and shows a question in its place. */
+  readonly run?: Run
   readonly position: PartInPlan
   /** The latest caption, which is shown if the part has no instructions. */
-  readonly caption: ReactNode
+  readonly caption?: ReactNode
   /** The drawing of the run. */
   readonly children: ReactNode
 }

@@ -16,6 +16,11 @@ export interface Brief {
   readonly goals?: readonly string[]
 }
 
+const PRACTICE_BRIEF = {
+  en: 'Open the link, and work out one question of each case by hand. Everyone gets different questions.',
+  fr: 'Ouvrez le lien, et résolvez à la main une question de chaque cas. Chacun reçoit des questions différentes.',
+}
+
 /** A story has no paragraphs, and nor has a saved run without a note. */
 export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> {
   switch (part.kind) {
@@ -26,6 +31,8 @@ export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> 
     case 'checkedTask':
     case 'challenge':
       return loadChallengeBrief(part.pattern, part.id, lang)
+    case 'practice':
+      return { paragraphs: [PRACTICE_BRIEF[lang]] }
     case 'exercise': {
       const exercise = await loadAnyExercise(part.id)
       return { paragraphs: exercise ? setupOf(exercise).task.map((paragraph) => stripBackticks(paragraph[lang])) : [] }

@@ -6,7 +6,7 @@ import { useMessages } from '../../ui/i18n/messages.ts'
 import { type Brief, loadBrief } from './brief.ts'
 
 /** Returns null while the text is loading. A task's comes from its run, where the teacher may have reworded it. */
-export function usePartBrief(part: PlanPart, run: Run): Brief | null {
+export function usePartBrief(part: PlanPart, run: Run | undefined): Brief | null {
   const { language } = useMessages()
   const [loaded, setLoaded] = useState<{ readonly part: PlanPart; readonly brief: Brief }>()
   useEffect(() => {
@@ -19,6 +19,6 @@ export function usePartBrief(part: PlanPart, run: Run): Brief | null {
       isCurrent = false
     }
   }, [part, language])
-  if (part.kind === 'task') return { paragraphs: taskOf(run).instructions.split(/\n+/) }
+  if (part.kind === 'task' && run) return { paragraphs: taskOf(run).instructions.split(/\n+/) }
   return loaded?.part === part ? loaded.brief : null
 }

@@ -8,6 +8,7 @@ import type { AnswerOutcome, StepTexts } from '../../../runs/walkthroughs/evalua
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { currentPlanPosition, type PartInPlan, walkthroughTitle } from '../../learn/course/navigation.ts'
+import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import { shownQuestion } from '../../learn/walkthrough/slide.ts'
 import { useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
 import { previewStep } from './previewStep.ts'
@@ -34,16 +35,15 @@ export async function previewNextStep(onReady: () => void): Promise<void> {
 /** Returns null unless a story or another part of a course plan is open. */
 export function buildCue(): Cue | null {
   const { pattern, walkthrough: stepRef } = useSession.getState()
-  if (!pattern) return null
   const position = currentPlanPosition()
   const plan = position && planProgressOf(position)
   const walkthrough = walkthroughOf(pattern, stepRef)
   const part = position?.part
-  if (stepRef && walkthrough)
+  if (pattern && stepRef && walkthrough)
     return { ...storyCue(pattern, walkthrough, stepRef), ...(part && { title: part.title }), plan }
   if (!part) return null
   return {
-    pattern: pattern.card.title,
+    pattern: pattern?.card.title ?? PART_KIND_NAMES[part.kind],
     title: part.title,
     progress: null,
     caption: null,

@@ -55,7 +55,12 @@ function connect(pageId: string): void {
   }
   useWalkthroughStore.subscribe(sendCue)
   useSession.subscribe((session, previous) => {
-    if (session.walkthrough !== previous.walkthrough || session.run !== previous.run) sendCue()
+    if (
+      session.walkthrough !== previous.walkthrough ||
+      session.run !== previous.run ||
+      session.lesson !== previous.lesson
+    )
+      sendCue()
   })
   channel.onmessage = ({ data }: MessageEvent<SpeakerMessage>) => {
     if (data === 'opened' || data === 'closed') {

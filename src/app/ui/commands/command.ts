@@ -23,6 +23,7 @@ export const GROUPS = [
   'term',
   'situation',
   'challenge',
+  'practice',
   'action',
   'view',
   'setting',

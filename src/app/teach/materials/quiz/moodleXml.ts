@@ -1,13 +1,17 @@
 // Writes questions in the Moodle XML format. The reference is Moodle's importer: `import_headers`, `import_multichoice`,
-// `import_essay` and `import_category` in https://github.com/moodle/moodle/blob/00e93a99/question/format/xml/format.php
+// `import_essay`, `import_multianswer` and `import_category` in
+// https://github.com/moodle/moodle/blob/00e93a99/question/format/xml/format.php
 import { element, openTag } from '../../../../text/xmlMarkup.ts'
 
-export interface QuizCategory {
+export interface QuizCategory<Question = QuizQuestion> {
   /** The names of its parent categories, followed by its own. */
   readonly path: readonly string[]
   readonly description: string
-  readonly questions: readonly QuizQuestion[]
+  readonly questions: readonly Question[]
 }
+
+/** Its text contains its blanks, which determine its marks. */
+type ClozeQuestion = Omit<QuizQuestion, 'choices'>
 
 export interface QuizQuestion {
   /** Only teachers see the name. */
@@ -34,13 +38,13 @@ export interface RichText {
 /** Moodle replaces this prefix with the address at which it serves the files of the same text. */
 export const fileUrl = (name: string) => `@@PLUGINFILE@@/${name}`
 
-export function toMoodleXml(categories: readonly QuizCategory[]): string {
+export function toMoodleXml(categories: readonly QuizCategory<QuizQuestion | ClozeQuestion>[]): string {
   const entries = categories.flatMap((category) => [writeCategory(category), ...category.questions.map(writeQuestion)])
   return `<?xml version="1.0" encoding="UTF-8"?>\n${parent('quiz', {}, entries)}\n`
 }
 
 /** A category is written as a dummy question, and applies to the questions after it. */
-function writeCategory({ path, description }: QuizCategory): string {
+function writeCategory({ path, description }: QuizCategory<unknown>): string {
   // A slash in a name is doubled. The spaces keep it apart from a separator, and `split_category_path`, in Moodle's
   // question/format.php, trims them.
   const names = path.map((name) => name.replaceAll('/', '//').replace(/^\//, ' /').replace(/\/$/, '/ '))
@@ -50,11 +54,16 @@ function writeCategory({ path, description }: QuizCategory): string {
   ])
 }
 
-function writeQuestion({ name, text, feedback, choices }: QuizQuestion): string {
+function writeQuestion(question: QuizQuestion | ClozeQuestion): string {
+  const header = [
+    parent('name', {}, [element('text', {}, question.name)]),
+    parent('questiontext', HTML, writeRichText(question.text)),
+    parent('generalfeedback', HTML, writeRichText(question.feedback)),
+  ]
+  if (!('choices' in question)) return parent('question', { type: 'cloze' }, header)
+  const { choices } = question
   return parent('question', { type: choices ? 'multichoice' : 'essay' }, [
-    parent('name', {}, [element('text', {}, name)]),
-    parent('questiontext', HTML, writeRichText(text)),
-    parent('generalfeedback', HTML, writeRichText(feedback)),
+    ...header,
     element('defaultgrade', {}, choices ? '1' : '0'),
     ...(choices ? writeChoices(choices) : ESSAY_OPTIONS),
   ])

@@ -31,7 +31,7 @@ export async function assignmentSlide(
     heading: part.title[lang],
     link: baseUrl + (baseUrl.length + hash.length <= MAX_QR_LENGTH ? hash : shortPartLink(part)),
     ...(await loadBrief(part, lang)),
-    stills: part.kind === 'exercise' ? [] : await drawLinkedRun(part, hash, environment),
+    stills: part.kind === 'exercise' || part.kind === 'practice' ? [] : await drawLinkedRun(part, hash, environment),
   }
 }
 

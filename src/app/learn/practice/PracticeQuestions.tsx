@@ -1,0 +1,111 @@
+// Takes the learner through the cases of one kind of question: a question, its feedback, the run, and the next question.
+import { type ReactNode, useEffect, useRef } from 'react'
+import type { Practice } from '../../../practice/findQuestion.ts'
+import type { Mark } from '../../../practice/mark.ts'
+import type { Question } from '../../../practice/question.ts'
+import { lessonLink } from '../../../runs/links/lessonLink.ts'
+import controls from '../../ui/components/controls.module.css'
+import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
+import { LessonFigure } from '../figure/LessonFigure.tsx'
+import { LoadError } from '../lesson/LoadError.tsx'
+import { markCase, remainingCases } from '../progress/practiceProgress.ts'
+import { useProgress } from '../progress/progressStore.ts'
+import { AnswerForm } from './AnswerForm.tsx'
+import css from './Practice.module.css'
+import { StatementView } from './StatementView.tsx'
+import { practiceTexts } from './texts.ts'
+import { useAttempt } from './useAttempt.ts'
+
+interface Props {
+  readonly practice: Practice
+  /** The id of the browser's history entry. */
+  readonly entryId: number
+  readonly firstCaseId: string | undefined
+}
+
+export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
+  const text = useText()
+  const texts = useTexts(practiceTexts)
+  const { card } = practice
+  const { attempt, retry, update, repeatCase, nextCase } = useAttempt(practice, entryId, firstCaseId)
+  const isComplete = useProgress(({ progress }) => remainingCases(card, progress).length === 0)
+  if (retry) return <LoadError message={texts.failed} retry={retry} />
+  if (!attempt) return <LoadingMessage />
+  const { number, question, entries, mark } = attempt
+  const { run, options, description } = question.replay
+  const caseIndex = card.cases.findIndex(({ id }) => id === question.caseId)
+  const caseTitle = mark && card.cases[caseIndex]?.title
+  const trail = [texts.practice, text(card.title), texts.caseNumber(caseIndex + 1, card.cases.length)]
+
+  function check(given: Mark): void {
+    markCase(card, question.caseId, given.isRight)
+    update({ number, question, entries, mark: given })
+  }
+
+  return (
+    <div key={number}>
+      <p className={css.trail}>{trail.join(' · ')}</p>
+      <Heading>{text(question.prompt)}</Heading>
+      <StatementView statement={question} />
+      <AnswerForm attempt={attempt} onChange={(changed) => update({ ...attempt, entries: changed })} onCheck={check} />
+      {mark && (
+        <>
+          <Feedback question={question} mark={mark} />
+          <p className={css.note}>
+            {caseTitle && <b>{`${text(caseTitle)}. `}</b>}
+            {text(description)}
+          </p>
+          <LessonFigure patternId={card.pattern} spec={`?${options}`} run={run} description={text(description)} />
+          <div className={css.actions}>
+            <button type="button" className={mark.isRight ? controls.button : controls.primary} onClick={repeatCase}>
+              {texts.another}
+            </button>
+            <button type="button" className={mark.isRight ? controls.primary : controls.button} onClick={nextCase}>
+              {texts.next}
+            </button>
+            {isComplete && (
+              <p>
+                {texts.allRight} <a href={lessonLink(card.pattern)}>{texts.backToLesson}</a>
+              </p>
+            )}
+          </div>
+        </>
+      )}
+    </div>
+  )
+}
+
+/** Each new question takes the focus, because the button that asked for it is gone. */
+function Heading({ children }: { readonly children: ReactNode }) {
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => {
+    heading.current?.focus()
+    scrollTo(0, 0)
+  }, [])
+  return (
+    <h1 ref={heading} className={css.prompt} tabIndex={-1}>
+      {children}
+    </h1>
+  )
+}
+
+function Feedback({ question, mark }: { readonly question: Question; readonly mark: Mark }) {
+  const text = useText()
+  const texts = useTexts(practiceTexts)
+  const section = useRef<HTMLElement>(null)
+  useEffect(() => section.current?.focus(), [])
+  const verdict = mark.isRight ? texts.right : texts.wrong
+  return (
+    <section ref={section} className={css.feedback} tabIndex={-1} aria-labelledby="verdict">
+      <h2 id="verdict" data-right={mark.isRight}>
+        {mark.mistake ? `${verdict} ${text(mark.mistake.correction)}` : verdict}
+      </h2>
+      <ol>
+        {question.working.map((step) => (
+          <li key={step.en}>{text(step)}</li>
+        ))}
+      </ol>
+    </section>
+  )
+}

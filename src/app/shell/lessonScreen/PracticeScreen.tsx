@@ -1,0 +1,62 @@
+// A lesson's practice: its questions, and under them what a teacher can make of them. In a projected plan, it is a slide.
+import { findPracticeCard, practiceCards } from '../../../practice/cards.ts'
+import { loadPractice } from '../../../practice/findQuestion.ts'
+import type { LessonVisit } from '../../../session/state.ts'
+import { useFollowedPart } from '../../learn/course/followedPart.ts'
+import { currentPlanPosition } from '../../learn/course/navigation.ts'
+import { LoadError } from '../../learn/lesson/LoadError.tsx'
+import { PracticeList } from '../../learn/lesson/PracticeList.tsx'
+import { createDownloadHook } from '../../learn/lesson/useDownload.ts'
+import { PracticeQuestions } from '../../learn/practice/PracticeQuestions.tsx'
+import { practiceTexts } from '../../learn/practice/texts.ts'
+import { PlanBar } from '../../teach/plans/PlanBar.tsx'
+import { Handouts } from '../../teach/practice/Handouts.tsx'
+import { ProjectedPart } from '../../teach/projector/ProjectedPart.tsx'
+import { useTexts } from '../../ui/i18n/messages.ts'
+import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
+import { useUiStore } from '../../ui/state/uiStore.ts'
+import css from './LessonScreen.module.css'
+
+const usePractice = createDownloadHook(async (kindId) => {
+  const card = practiceCards.find(({ id }) => id === kindId)
+  return card && loadPractice(card)
+})
+
+export function PracticeScreen({ visit }: { readonly visit: LessonVisit }) {
+  const texts = useTexts(practiceTexts)
+  const card = findPracticeCard(visit.id, visit.practice?.id ?? '')
+  const caseId = visit.practice?.caseId
+  const isKnown = card !== undefined && (caseId === undefined || card.cases.some(({ id }) => id === caseId))
+  const { value: practice, retry } = usePractice(isKnown ? card.id : null)
+  useFollowedPart()
+  const position = currentPlanPosition()
+  const isProjected = useUiStore((ui) => ui.projectorMode)
+  const questions = (
+    <>
+      {retry && <LoadError message={texts.failed} retry={retry} />}
+      {isKnown && !practice && !retry && <LoadingMessage />}
+      {practice && <PracticeQuestions practice={practice} entryId={visit.entryId} firstCaseId={caseId} />}
+    </>
+  )
+  if (isProjected && position)
+    return (
+      <ProjectedPart position={position}>
+        <div className={css.projected}>{questions}</div>
+      </ProjectedPart>
+    )
+  return (
+    <>
+      <PlanBar />
+      <main id="stage" className={css.practice} tabIndex={-1}>
+        {!isKnown && (
+          <>
+            <p role="alert">{texts.unknown}</p>
+            <PracticeList patternId={visit.id} />
+          </>
+        )}
+        {questions}
+        {practice && <Handouts practice={practice} />}
+      </main>
+    </>
+  )
+}

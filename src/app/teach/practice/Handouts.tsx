@@ -1,0 +1,87 @@
+// Lets a teacher print numbered sheets with their key, or export a question bank for Moodle.
+import { type FormEvent, useEffect, useRef, useState } from 'react'
+import type { Practice } from '../../../practice/findQuestion.ts'
+import { saveFile } from '../../ui/browser/saveFile.ts'
+import controls from '../../ui/components/controls.module.css'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { drawVersions, type Version } from './drawVersions.ts'
+import css from './Handouts.module.css'
+import { writeBank } from './moodleBank.ts'
+import { Sheets } from './Sheets.tsx'
+import { handoutTexts } from './texts.ts'
+
+const DEFAULT_VERSIONS = 10
+const MAX_VERSIONS = 60
+
+export function Handouts({ practice }: { readonly practice: Practice }) {
+  const { language } = useMessages()
+  const texts = useTexts(handoutTexts)
+  const [job, setJob] = useState<{ readonly done: number; readonly count: number } | 'failed' | null>(null)
+  const [printed, setPrinted] = useState<readonly Version[] | null>(null)
+  const form = useRef<HTMLFormElement>(null)
+  const isBusy = job !== null && job !== 'failed'
+
+  useEffect(() => {
+    if (!printed) return
+    const onAfterPrint = () => setPrinted(null)
+    addEventListener('afterprint', onAfterPrint)
+    window.print()
+    return () => removeEventListener('afterprint', onAfterPrint)
+  }, [printed])
+
+  async function prepare(count: number, use: 'print' | 'export'): Promise<void> {
+    const versions: Version[] = []
+    setJob({ done: 0, count })
+    for await (const version of drawVersions(practice, count)) {
+      // The teacher has left the page.
+      if (!form.current) return
+      setJob({ done: versions.push(version), count })
+    }
+    setJob(null)
+    if (use === 'print') return setPrinted(versions)
+    const bank = writeBank(practice, versions.flat(), language)
+    saveFile(texts.fileName(practice.card.id), new Blob([bank], { type: 'application/xml' }))
+  }
+
+  function submit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault()
+    if (isBusy) return
+    const data = new FormData(event.currentTarget, (event.nativeEvent as SubmitEvent).submitter)
+    prepare(Number(data.get('count')), data.has('export') ? 'export' : 'print').catch(() => setJob('failed'))
+  }
+
+  return (
+    <details className={css.handouts}>
+      <summary>{texts.title}</summary>
+      <p>{texts.about(practice.card.cases.length)}</p>
+      <p>
+        <strong>{texts.warning}</strong>
+      </p>
+      <form ref={form} onSubmit={submit}>
+        <label>
+          {texts.versions}{' '}
+          <input
+            className={controls.field}
+            name="count"
+            type="number"
+            min={1}
+            max={MAX_VERSIONS}
+            defaultValue={DEFAULT_VERSIONS}
+            required
+          />
+        </label>
+        <button type="submit" className={controls.button} aria-disabled={isBusy}>
+          {texts.print}
+        </button>
+        <button type="submit" name="export" className={controls.button} aria-disabled={isBusy}>
+          {texts.export}
+        </button>
+      </form>
+      <p role="status">
+        {job === 'failed' && texts.failed}
+        {isBusy && texts.progress(Math.min(job.done + 1, job.count), job.count)}
+      </p>
+      {printed && <Sheets practice={practice} versions={printed} />}
+    </details>
+  )
+}
