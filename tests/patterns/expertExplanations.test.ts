@@ -77,6 +77,31 @@ const CASES: readonly Case[] = [
     says: ['the network between this client and its own backend'],
   },
   {
+    title: 'leader-election shows the crash that erased the vote, among many others',
+    claim: 'votes-survive-restart',
+    run: {
+      pattern: 'leader-election',
+      variant: 'raft',
+      parameters: { votesOnDisk: false },
+      seed: 84487,
+      until: '2s',
+      interventions: [
+        'crash n3 at 225ms',
+        'crash n1 at 308ms',
+        'crash n2 at 354ms',
+        'crash n5 at 495ms',
+        'crash client at 526ms',
+        'crash n4 at 590ms',
+        'restart n3 at 701ms',
+        'restart n5 at 755ms',
+        'restart n2 at 765ms',
+        'crash n3 at 897ms',
+        'restart n4 at 2.451s',
+      ],
+    },
+    says: ['n3 crashes'],
+  },
+  {
     title: 'bulkhead blames the crash that made this violation',
     claim: 'a-unharmed',
     run: {

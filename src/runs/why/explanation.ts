@@ -106,12 +106,28 @@ export function explain(run: Run, pattern: Pattern, account: Account, findings?:
     what,
     marks,
     diagram,
-    steps: [...faults.slice(events.length - STEPS_MAX), ...events].sort((a, b) => a.at - b.at),
+    steps: [...chooseFaults(faults, account, run), ...events].sort((a, b) => a.at - b.at),
     faults,
     faultsNote: findings ? noteOnFaults(findings) : null,
     remedies: account.wantsNoRemedy ? [] : (findings?.remedies ?? []),
     remediesNote: findings ? noteOnRemedies(findings, account) : null,
   }
+}
+
+/** The faults for which the steps have room: the crashes that a step speaks of, then the latest. */
+function chooseFaults(faults: readonly Step[], { steps }: Account, { interventions }: Run): Step[] {
+  const told = steps.map(({ event }) => {
+    const isLostToCrash = event.type === 'message.dropped' && event.reason === 'crashed'
+    const [actor] = nodesInvolvedIn(event)
+    const isRestart = interventions.some(
+      (line) => line.kind === 'restart' && line.at === event.t && line.node === actor,
+    )
+    const node = isLostToCrash ? event.to : isRestart && actor
+    return faults.findLast(({ fault, at }) => fault?.kind === 'crash' && fault.node === node && at <= event.t)
+  })
+  const ranked = [...faults.filter((fault) => !told.includes(fault)), ...faults.filter((fault) => told.includes(fault))]
+  const chosen = ranked.slice(steps.length - STEPS_MAX)
+  return faults.filter((fault) => chosen.includes(fault))
 }
 
 function stepOf({ fault, otherwise, sent }: NeededFault, pattern: Pattern, topology: Topology): Step {
