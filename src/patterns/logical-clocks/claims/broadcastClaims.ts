@@ -25,6 +25,9 @@ const NO_CRASH_OR_LOSS: readonly InterventionKind[] = [
   'drift',
 ]
 
+const LOSS: readonly InterventionKind[] = ['drop', 'dropMessage', 'cut', 'partition']
+
+const isLossless = (interventions: readonly Intervention[]) => interventions.every(({ kind }) => !LOSS.includes(kind))
 const isFifo = (interventions: readonly Intervention[]) => interventions.every(({ kind }) => kind !== 'reorder')
 
 /** Monitors that `evidenceOf` finds nothing in any delivery. The claim is tested once one passes `exercises`. */
@@ -52,14 +55,16 @@ export const broadcastClaims: readonly Claim<ClockSettings>[] = [
       fr: 'Si un nœud diffuse ou livre un message A, puis diffuse un message B, aucun nœud ne livre B avant A.',
     },
     assumes: {
-      en: 'The hold-back queue is on, no node crashes and no message is lost. Total order broadcast also needs FIFO links, which keep messages in order.',
-      fr: 'La file de rétention est active, aucun nœud ne plante et aucun message n’est perdu. La diffusion totalement ordonnée exige aussi des liens FIFO, qui conservent l’ordre des messages.',
+      en: 'The hold-back queue is on, and no node crashes. Total order broadcast also needs links that lose no message and keep them in order (FIFO).',
+      fr: 'La file de rétention est active, et aucun nœud ne plante. La diffusion totalement ordonnée exige aussi des liens qui ne perdent aucun message et en conservent l’ordre (FIFO).',
     },
-    tolerates: NO_CRASH_OR_LOSS,
+    // In causal broadcast, a lost message blocks those that depend on it, which keeps them in order.
+    tolerates: [...NO_CRASH_OR_LOSS, ...LOSS],
     counterexample: 'reply-first',
     explain: explainMissingCause,
     variants: BROADCAST_VARIANTS,
-    promised: ({ holdBack }, variant, faults) => holdBack && (variant === 'causalBroadcast' || isFifo(faults)),
+    promised: ({ holdBack }, variant, faults) =>
+      holdBack && (variant === 'causalBroadcast' || (isFifo(faults) && isLossless(faults))),
     monitor: everyDelivery(
       ({ missingCause }) => missingCause && Object.values(missingCause.deliveries),
       ({ message }) => message.causes.length > 0,
