@@ -21,6 +21,8 @@ export interface Remedy<S extends Settings = Settings> {
   readonly improves?: readonly Measure[]
   /** What the change costs in any run, as a sentence: "Each read waits for a round of heartbeats." */
   readonly cost: LocalizedText
+  /** Set if the requests that it refuses should never have succeeded, so that fewer successes are no cost. */
+  readonly refusesWrongRequests?: true
   /** The variants in which its title is true. Default: all. */
   readonly offeredIn?: readonly string[]
   readonly variant?: string

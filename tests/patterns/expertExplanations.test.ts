@@ -96,7 +96,6 @@ const CASES: readonly Case[] = [
         'restart n5 at 755ms',
         'restart n2 at 765ms',
         'crash n3 at 897ms',
-        'restart n4 at 2.451s',
       ],
     },
     says: ['n3 crashes'],
@@ -255,6 +254,198 @@ const CASES: readonly Case[] = [
     says: ['as a backup task'],
     omits: 'another attempt',
   },
+  {
+    title: 'load-shedding counts the queue, and not the requests that a paused server has yet to read',
+    claim: 'critical-first',
+    run: {
+      pattern: 'load-shedding',
+      variant: 'bounded',
+      seed: 1,
+      interventions: ['slow server x5 from 8s', 'pause server from 5s to 7s'],
+    },
+    says: ['with 5 waiting', '7000 Sheddable request 31 joins'],
+  },
+  {
+    title: 'publish-subscribe shows the loss that broke the connection',
+    claim: 'at-most-once',
+    run: { pattern: 'publish-subscribe', variant: 'mqtt', seed: 1, interventions: ['drop 10% on * from 12s to 22s'] },
+    says: ['A PINGREQ packet from Subscriber 1', 'breaks their connection'],
+  },
+  {
+    title: 'chain-replication says that the lost version is not resent along the new link',
+    claim: 'writes-resume',
+    run: {
+      pattern: 'chain-replication',
+      variant: 'anyNode',
+      parameters: { resend: false },
+      seed: 1,
+      interventions: ['crash s2 at 4s'],
+    },
+    says: ['links Server 1 directly to Server 3, but version 4 is never resent'],
+  },
+  {
+    title: 'scatter-gather follows the retry',
+    claim: 'answers-in-time',
+    run: {
+      pattern: 'scatter-gather',
+      variant: 'all',
+      parameters: { gaps: 'refused' },
+      seed: 1,
+      interventions: [
+        'partition w2 | client,root,w1,w3,w4,w5 at 5s',
+        'heal at 10s',
+        'crash w3 at 6s',
+        'restart w3 at 8s',
+        'crash root at 1s',
+        'restart root at 6s',
+      ],
+    },
+    says: ['the same part from Leaf 3', 'because Leaf 3 is down'],
+  },
+  {
+    title: 'distributed-snapshot accounts for the whole gap',
+    claim: 'conservation',
+    run: {
+      pattern: 'distributed-snapshot',
+      variant: 'chandyLamport',
+      parameters: { recordChannels: false },
+      seed: 1,
+      interventions: ['partition n3 | n1,n2 at 5s', 'heal at 7s'],
+    },
+    says: ['€50 short. It misses transfers of €20, '],
+  },
+  {
+    title: 'publish-subscribe leaves out a call that succeeded',
+    claim: 'handlers-isolated',
+    run: {
+      pattern: 'publish-subscribe',
+      variant: 'inTurn',
+      seed: 1,
+      interventions: ['crash gift at 2s', 'restart gift at 12s'],
+    },
+    says: ['The call to the Gifts service fails'],
+    omits: 'Email',
+  },
+  {
+    title: 'leader-follower tells both failovers',
+    claim: 'acked-survives-failover',
+    run: {
+      pattern: 'leader-follower',
+      variant: 'async',
+      seed: 1,
+      interventions: [
+        'crash leader at 4s',
+        'restart leader at 7s',
+        'partition f1,client | leader,f2,monitor at 7s',
+        'heal at 12s',
+      ],
+    },
+    says: ['Server B is promoted', 'no longer hears from Server B'],
+  },
+  {
+    title: 'crdt says that the edits were concurrent',
+    claim: 'strong-convergence',
+    run: {
+      pattern: 'crdt',
+      variant: 'byIndex',
+      parameters: { antiEntropy: false },
+      seed: 1,
+      interventions: ['traffic x2 from 10s to 15s', 'drop 50% on e1--* from 10s to 11s', 'pause e1 from 9s to 14s'],
+    },
+    says: ['Cleo types “s” at index 3, without having seen the insertion of “u” by Ben'],
+  },
+  {
+    title: 'physical-clocks blames the drift, and not harmless delays',
+    claim: 'monotonic-time',
+    run: {
+      pattern: 'physical-clocks',
+      variant: 'ntp',
+      parameters: { slewing: false },
+      seed: 1,
+      interventions: ['slow n2 x10 from 1s to 3s', 'skew n2 +1s at 4s', 'partition n2 | n1,n3,server at 4s'],
+    },
+    says: ['ahead. The clock runs 4% fast, which adds 47'],
+    omits: 'reaches the time server',
+  },
+  {
+    title: 'transactional-outbox does not blame a pause that only shifted the timing',
+    claim: 'no-lost-event',
+    run: {
+      pattern: 'transactional-outbox',
+      variant: 'logTailing',
+      parameters: { awaitAck: false },
+      seed: 1,
+      interventions: ['pause broker from 7s to 10s', 'drop 10% on * from 9s to 11s', 'slow service x10 from 9s to 10s'],
+    },
+    says: ['9000 Every link now drops', 'only shifts the timing'],
+    omits: '7000 The broker is paused',
+  },
+  {
+    title: 'multi-leader does not call a later write concurrent',
+    claim: 'no-update-silently-lost',
+    run: {
+      pattern: 'multi-leader',
+      variant: 'allToAll',
+      seed: 1,
+      interventions: ['slow lyon x2 from 5s', 'skew lyon -5s at 1s', 'drop 20% on * from 1s'],
+    },
+    says: ['Lyon has already seen that write', 'First remedy: Order writes with version vectors'],
+    omits: 'had not seen',
+  },
+  {
+    title: 'bulkhead says that the shop itself is down',
+    claim: 'a-unharmed',
+    run: {
+      pattern: 'bulkhead',
+      variant: 'shared',
+      seed: 1,
+      interventions: ['crash app at 4s', 'pause b from 7s to 9s'],
+    },
+    says: ['the shop itself is down'],
+  },
+  {
+    title: 'logical-clocks guarantees causal order although messages are lost',
+    claim: 'causal-order',
+    run: {
+      pattern: 'logical-clocks',
+      variant: 'causalBroadcast',
+      parameters: { holdBack: false },
+      seed: 1,
+      interventions: ['drop 50% on n1--* from 3s to 5s'],
+    },
+    says: ['First remedy: Hold messages back'],
+    omits: 'does not guarantee',
+  },
+  {
+    title: 'heartbeat offers an acceptable pause, at the cost of slower detection',
+    claim: 'accuracy',
+    run: {
+      pattern: 'heartbeat',
+      variant: 'phiAccrual',
+      seed: 1,
+      interventions: ['pause n2 from 14s to 20s', 'traffic x2 from 2s to 8s'],
+    },
+    says: ['accept pauses of up to 10 s', 'detected 10 s later'],
+  },
+  {
+    title: 'consistency-models turns anti-entropy back on first, even without a guarantee',
+    claim: 'causal',
+    run: {
+      pattern: 'consistency-models',
+      variant: 'eventual',
+      parameters: { antiEntropy: false },
+      seed: 1,
+      interventions: ['crash cleo at 2s', 'restart cleo at 4s'],
+    },
+    says: ['First remedy: Turn on anti-entropy'],
+  },
+  {
+    title: 'api-gateway does not count rejected forgeries as a cost',
+    claim: 'only-authenticated-pass',
+    run: { pattern: 'api-gateway', variant: 'gateway', parameters: { authentication: false } },
+    says: ['First remedy: Check the token'],
+    omits: 'successful requests falls',
+  },
 ]
 
 test.each(CASES)('$title', { tags: 'long' }, async ({ claim, run: description, says, omits }) => {
@@ -262,11 +453,12 @@ test.each(CASES)('$title', { tags: 'long' }, async ({ claim, run: description, s
   const { violations } = await reportViolations(run, pattern)
   const text = violations
     .filter((violation) => violation.claim === claim)
-    .flatMap(({ what, steps, remedies, remediesNote }) => [
+    .flatMap(({ what, steps, faultsNote, remedies, remediesNote }) => [
       what.en,
-      ...steps.map((step) => step.says.en),
+      ...steps.map((step) => `${step.at} ${step.says.en}`),
+      faultsNote?.en,
       remedies[0] && `First remedy: ${remedies[0].text.en}`,
-      ...remedies.flatMap((remedy) => [remedy.text, remedy.gain, ...remedy.caveats].map(({ en }) => en)),
+      ...remedies.flatMap((remedy) => [remedy.text, remedy.gain, remedy.cost, ...remedy.caveats].map(({ en }) => en)),
       remediesNote?.en,
     ])
     .join('\n')

@@ -1,5 +1,5 @@
 // A message is recorded as delivered even if its receiver is paused, so an account must look for pauses itself.
-import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
+import type { MessageDelivered, TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { Violation } from '../../sim/violation.ts'
 
 /** How long the node was paused between two instants. All three are in µs. */
@@ -16,6 +16,13 @@ export function timePaused({ trace }: Violation, node: string, from: number, to:
     }
   }
   return total + overlapUntil(to)
+}
+
+/** The first thing that its receiver did with a message, which a pause postpones. Default: the delivery itself. */
+export function handlingOf(violation: Violation, delivery: MessageDelivered<TraceTypes>): TraceEvent<TraceTypes> {
+  if (!isPausedAt(violation, delivery.to, delivery)) return delivery
+  const id = violation.trace.lastIndexOf(delivery)
+  return violation.trace.find(({ cause }) => cause === id) ?? delivery
 }
 
 export const isPausedAt = (violation: Violation, node: string, { t }: TraceEvent<TraceTypes>): boolean =>

@@ -5,6 +5,7 @@ import type { MessageSent } from '../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { pluralize } from '../../text/pluralize.ts'
+import { joinSentences } from '../../text/sentences.ts'
 import { type GathererReply, type GatherTrace, gathererTimers } from '../roles/gatherTrace.ts'
 import { operationOf, required } from './events.ts'
 import { explainFailedOperation } from './failedOperation.ts'
@@ -12,6 +13,7 @@ import { lostMessageStep } from './lostMessage.ts'
 
 type GatherViolation = Violation<Settings, GatherTrace>
 type Reply = MessageSent<GatherTrace> & { readonly message: GathererReply }
+type PartCall = { readonly event: MessageSent<GatherTrace>; readonly part: string }
 
 /** `count` is the number of parts in a complete response. */
 export function explainHiddenGap(violation: GatherViolation, count: number): Account {
@@ -104,7 +106,12 @@ function describeGathering(
   return {
     marks: [mark, ...(missing ? [{ node: missing.node, label: NO_PART }] : [])],
     steps: [
-      ...(missing ? followPart(violation, missing.event, missing.part) : []),
+      ...(missing
+        ? followPart(
+            violation,
+            calls.filter(({ part }) => part === missing.part),
+          )
+        : []),
       ...deadline,
       { event: reply, says },
     ],
@@ -120,21 +127,36 @@ function describeGathering(
   }
 }
 
-/** The request for a part that never arrived, and what became of it. */
-function followPart({ all }: GatherViolation, request: MessageSent<GatherTrace>, part: string): AccountStep[] {
-  const { from, to } = request
+/** What became of the request for a part that never arrived, and of its last retry at another source. */
+function followPart(violation: GatherViolation, requests: readonly PartCall[]): AccountStep[] {
+  const first = required(requests[0])
+  const { from, to } = first.event
+  const says = { en: `@${from} requests a part from @${to}.`, fr: `@${from} demande une partie à @${to}.` }
+  const failure = findFailure(violation, first)
+  const retry = requests.findLast(({ event }) => event.to !== to)
+  if (!retry) return [{ event: first.event, says }, ...(failure ? [failure] : [])]
+  const retries = {
+    en: `@${from} tries to get the same part from @${retry.event.to}.`,
+    fr: `@${from} tente d’obtenir la même partie auprès de @${retry.event.to}.`,
+  }
+  return [
+    { event: first.event, says: joinSentences([says, failure?.says]) },
+    { event: retry.event, says: joinSentences([retries, findFailure(violation, retry)?.says]) },
+  ]
+}
+
+function findFailure({ all }: GatherViolation, { event: request, part }: PartCall): AccountStep | undefined {
+  const { to } = request
   const isAboutIt = ({ message, ...link }: Pick<typeof request, 'message' | 'from' | 'to'>) =>
     message.type !== 'request' &&
     message.type !== 'response' &&
     message.call === request.message.call &&
     message.part === part &&
     [link.from, link.to].includes(to)
-  const says = { en: `@${from} requests a part from @${to}.`, fr: `@${from} demande une partie à @${to}.` }
   const lost = all('message.dropped').find(isAboutIt)
-  if (lost) return [{ event: request, says }, lostMessageStep(lost)]
-  const error = all('message.sent').find((event) => event.message.type === 'error' && isAboutIt(event))
-  const failure = { en: `@${to} responds with an error.`, fr: `@${to} répond par une erreur.` }
-  return [{ event: request, says }, ...(error ? [{ event: error, says: failure }] : [])]
+  if (lost) return lostMessageStep(lost)
+  const event = all('message.sent').find((sent) => sent.message.type === 'error' && isAboutIt(sent))
+  return event && { event, says: { en: `@${to} responds with an error.`, fr: `@${to} répond par une erreur.` } }
 }
 
 function findDeadline({ trace }: GatherViolation, { cause = -1, from }: Reply): AccountStep[] {

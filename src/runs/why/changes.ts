@@ -1,5 +1,5 @@
 // Lists the changes of settings that are worth simulating as remedies. A change that merely makes one run pass is often
-// luck, so each must guarantee the claim, be a setting that it assumes, or be one of its own candidates.
+// luck, so each must restore a safeguard, guarantee the claim, be a setting that it assumes, or be one of its candidates.
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../pattern-api/parameter.ts'
@@ -18,6 +18,7 @@ export interface Change {
   /** Empty for a change that the pattern's `remedies` do not describe. */
   readonly costs: readonly LocalizedText[]
   readonly improves: readonly Measure[]
+  readonly refusesWrongRequests?: boolean | undefined
   readonly comparison: Comparison
 }
 
@@ -43,9 +44,20 @@ export function listChanges(run: Run, pattern: Pattern, claim: Claim): Change[] 
     .filter(isValid)
   const singles = [...remedies, ...singleChanges(run, pattern).filter(isValid)]
   const candidates: Change[] = remedies.filter((change) => claim.candidates?.includes(change.id) || isAssumed(change))
+  // A safeguard that guarantees nothing under these faults could only help by luck.
+  const guaranteesAnotherClaim = ({ comparison }: Change) =>
+    pattern.claims.some(
+      (other) =>
+        claimAppliesTo(other, run.variant) &&
+        !assumptionsHoldIn(run, pattern, other) &&
+        assumptionsHoldIn(twinOf(run, comparison, pattern), pattern, other),
+    )
   const restoring = singles
     .filter((change) => restoresSafeguard(change, run, pattern))
-    .filter((change) => guarantees(change) || isAssumed(change) || candidates.includes(change))
+    .filter(
+      (change) =>
+        guarantees(change) || isAssumed(change) || candidates.includes(change) || guaranteesAnotherClaim(change),
+    )
   const guaranteeing = singles.filter(guarantees)
   const combined = guaranteeing.length === 0 ? combine(singles, (change) => isValid(change) && guarantees(change)) : []
   return [...new Set([...restoring, ...remedies.filter(guarantees), ...candidates, ...guaranteeing, ...combined])]
@@ -69,7 +81,7 @@ export function includesChange(larger: Comparison, { variant = larger.variant, p
 
 /** Leaves out whatever the run already has. */
 function changeOf(
-  { title, cost, improves = [], variant, parameters = {} }: Remedy,
+  { title, cost, improves = [], refusesWrongRequests, variant, parameters = {} }: Remedy,
   run: Run,
   pattern: Pattern,
 ): Change {
@@ -79,7 +91,7 @@ function changeOf(
     pattern.parameters.some((parameter) => parameter.id === id && appliesToVariant(parameter, twin.variant))
   const changed = Object.entries(parameters).filter(([id, value]) => applies(id) && settings[id] !== value)
   const comparison = { parameters: Object.fromEntries(changed), ...(twin.variant !== run.variant && { variant }) }
-  return { title, costs: [cost], improves, comparison }
+  return { title, costs: [cost], improves, refusesWrongRequests, comparison }
 }
 
 /** Each switch flipped, each other choice and variant, and each changed number back at its default. */
@@ -117,6 +129,7 @@ function combine(changes: readonly Change[], works: (change: Change) => boolean)
         title: joinTitles(first.title, second.title),
         costs: [...first.costs, ...second.costs],
         improves: [...new Set([...first.improves, ...second.improves])],
+        refusesWrongRequests: first.refusesWrongRequests || second.refusesWrongRequests,
         comparison: { ...a, ...b, parameters: { ...a.parameters, ...b.parameters } },
       }
       if (includesChange(pair.comparison, a) && works(pair)) return [pair]

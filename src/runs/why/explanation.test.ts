@@ -72,8 +72,8 @@ describe('the remedies', () => {
   test('include a change without a guarantee only if the claim names it', { tags: 'long' }, () => {
     const text = { en: 'Check', fr: 'Vérifier' }
     const remedies = [{ id: 'checks', title: text, cost: text, parameters: { healthChecks: true } }]
-    const [pattern, spec] = [{ ...balancing, remedies }, withoutChecks(['crash s2 at 2s'])]
     const neverGuaranteed = { ...onlyHealthy, promised: () => false, candidates: [] }
+    const [pattern, spec] = [{ ...balancing, remedies, claims: [neverGuaranteed] }, withoutChecks(['crash s2 at 2s'])]
     expect(explainSpec(pattern, neverGuaranteed, spec)).toMatchObject({ remedies: [], remediesNote: expect.anything() })
     const named = explainSpec(pattern, { ...neverGuaranteed, candidates: ['checks'] }, spec)
     expect(named.remedies).toMatchObject([{ text, guaranteed: false }])

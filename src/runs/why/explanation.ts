@@ -4,7 +4,7 @@ import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { describeFaultAction, isFaultIn } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Claim } from '../../sim/claim.ts'
-import { type Intervention, startTime } from '../../sim/intervention.ts'
+import { type Intervention, type InterventionKind, startTime } from '../../sim/intervention.ts'
 import { describeFault } from '../../sim/interventions/wording/describeFault.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { Run } from '../../sim/run.ts'
@@ -15,6 +15,7 @@ import { resolveMentions } from '../../text/mentions.ts'
 import { joinSentences } from '../../text/sentences.ts'
 import type { CodeQuery } from '../code/handledEvent.ts'
 import { describeBrokenAssumption } from './brokenAssumption.ts'
+import { findIncidentalFaults } from './incidentalFaults.ts'
 import { findNeededFaults, type NeededFault, withOnlyFaults } from './neededFaults.ts'
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
@@ -25,6 +26,7 @@ import {
   FAULTS_NOT_TESTED,
   NO_FAULT_NEEDED,
   NO_REMEDY,
+  ONLY_TIMING,
   REMEDIES_NOT_TESTED,
 } from './texts.ts'
 
@@ -50,8 +52,9 @@ export function testViolation(run: Run, pattern: Pattern, claim: Claim, at: numb
   const kept = neededFaults?.map(({ fault }) => fault) ?? run.interventions.filter((line) => startTime(line) <= at)
   const reduced = withOnlyFaults(run, pattern, kept)
   const remedies = hasRemedies(run) ? testRemedies({ run, reduced }, pattern, claim, replayer) : null
+  const incidental = neededFaults ? findIncidentalFaults(run, pattern, claim, kept) : []
   return {
-    neededFaults,
+    neededFaults: neededFaults?.map((found) => ({ ...found, isIncidental: incidental.includes(found.fault) })) ?? null,
     remedies,
     areAllRemediesTested: replayer.isComplete(),
     brokenAssumption: remedies?.length === 0 ? describeBrokenAssumption(reduced, pattern, claim) : null,
@@ -73,9 +76,9 @@ export interface Step {
 
 export interface Explanation extends Pick<Account, 'what' | 'marks' | 'diagram'> {
   readonly steps: readonly Step[]
-  /** Every needed fault, including those for which `steps` has no room. */
+  /** Every fault that is a cause, including those for which `steps` has no room. */
   readonly faults: readonly Step[]
-  /** Says that no fault was needed, or that this was not tested. */
+  /** Says that no fault was needed, that one only shifts the timing, or that this was not tested. */
   readonly faultsNote: LocalizedText | null
   readonly remedies: readonly TestedRemedy[]
   /** Says why nothing prevents the violation, or that not everything was tested. */
@@ -86,7 +89,9 @@ export interface Explanation extends Pick<Account, 'what' | 'marks' | 'diagram'>
 export function explain(run: Run, pattern: Pattern, account: Account, findings?: Findings): Explanation {
   const { what, marks, diagram } = account
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
-  const needed = (findings?.neededFaults ?? []).map((found) => stepOf(found, pattern, topology))
+  const found = findings?.neededFaults ?? []
+  const needed = found.filter(({ isIncidental }) => !isIncidental).map((one) => stepOf(one, pattern, topology))
+  const incidental = found.filter(({ isIncidental }) => isIncidental).map((one) => stepOf(one, pattern, topology))
   // An account often tells an operator's action in its own words, and then only lacks the note.
   const tellingOf = ({ fault, at }: Step) =>
     fault?.kind === 'do' &&
@@ -108,13 +113,13 @@ export function explain(run: Run, pattern: Pattern, account: Account, findings?:
     diagram,
     steps: [...chooseFaults(faults, account, run), ...events].sort((a, b) => a.at - b.at),
     faults,
-    faultsNote: findings ? noteOnFaults(findings) : null,
+    faultsNote: findings ? noteOnFaults(findings, incidental) : null,
     remedies: account.wantsNoRemedy ? [] : (findings?.remedies ?? []),
     remediesNote: findings ? noteOnRemedies(findings, account) : null,
   }
 }
 
-/** The faults for which the steps have room: the crashes that a step speaks of, then the latest. */
+/** The faults for which the steps have room: the crashes and lost disks that a step speaks of, then the latest. */
 function chooseFaults(faults: readonly Step[], { steps }: Account, { interventions }: Run): Step[] {
   const told = steps.map(({ event }) => {
     const isLostToCrash = event.type === 'message.dropped' && event.reason === 'crashed'
@@ -123,7 +128,10 @@ function chooseFaults(faults: readonly Step[], { steps }: Account, { interventio
       (line) => line.kind === 'restart' && line.at === event.t && line.node === actor,
     )
     const node = isLostToCrash ? event.to : isRestart && actor
-    return faults.findLast(({ fault, at }) => fault?.kind === 'crash' && fault.node === node && at <= event.t)
+    const earlier = faults.filter(({ fault, at }) => fault && 'node' in fault && fault.node === node && at <= event.t)
+    const latest = (...kinds: InterventionKind[]) =>
+      earlier.findLast(({ fault }) => fault && kinds.includes(fault.kind))
+    return (isRestart ? latest('diskLose', 'diskCorrupt') : undefined) ?? latest('crash')
   })
   const ranked = [...faults.filter((fault) => !told.includes(fault)), ...faults.filter((fault) => told.includes(fault))]
   const chosen = ranked.slice(steps.length - STEPS_MAX)
@@ -146,8 +154,9 @@ function stepOf({ fault, otherwise, sent }: NeededFault, pattern: Pattern, topol
   }
 }
 
-function noteOnFaults({ neededFaults }: Findings): LocalizedText | null {
+function noteOnFaults({ neededFaults }: Findings, incidental: readonly Step[]): LocalizedText | null {
   if (!neededFaults) return FAULTS_NOT_TESTED
+  if (incidental.length > 0) return joinSentences(incidental.flatMap(({ says }) => [says, ONLY_TIMING]))
   return neededFaults.length === 0 ? NO_FAULT_NEEDED : null
 }
 

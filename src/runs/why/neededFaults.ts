@@ -18,6 +18,8 @@ export interface NeededFault {
   /** It can be an operator's action, since some of those stand for a failure, such as a worker that gets stuck. */
   readonly fault: Intervention
   readonly otherwise: Otherwise
+  /** True if it only shifts the timing. It is needed to reproduce this run, but is no cause. */
+  readonly isIncidental?: boolean
   /** For a fault on a single message: the event that sent it, or that made this copy. */
   readonly sent?: EventOf<'message.sent' | 'message.duplicated'> | undefined
 }

@@ -84,9 +84,9 @@ const NO_MEASURED_COST: LocalizedText = {
   fr: 'Aucun coût n’a été mesuré dans cette exécution.',
 }
 
-export function describeCost({ costs }: Change, trial: Trial): LocalizedText {
+export function describeCost({ costs, refusesWrongRequests }: Change, trial: Trial): LocalizedText {
   const measured = [
-    describeShift(SUCCESSES, trial, 'worse'),
+    refusesWrongRequests ? undefined : describeShift(SUCCESSES, trial, 'worse'),
     describeShift(LATENCY, trial, 'worse'),
     describeExtraMessages(trial),
   ]

@@ -93,6 +93,11 @@ export const NO_FAULT_NEEDED: LocalizedText = {
   fr: 'La propriété est violée même sans panne.',
 }
 
+export const ONLY_TIMING: LocalizedText = {
+  en: 'This only shifts the timing: with another seed, the claim is violated in the same way without it.',
+  fr: 'Cela ne fait que décaler les événements : avec une autre graine, la même violation se produit sans cette panne.',
+}
+
 export function describeAction(
   { node, action }: Extract<Intervention, { kind: 'do' }>,
   pattern: Pattern,

@@ -28,9 +28,9 @@ export interface ViolationReport {
   readonly at: number
   readonly what: LocalizedText
   readonly steps: readonly { readonly at: number; readonly says: LocalizedText; readonly note?: LocalizedText }[]
-  /** The lines of as few faults as make this same violation. */
+  /** The lines of as few faults as make this same violation, without those that only shift its timing. */
   readonly neededFaults: readonly string[]
-  /** Says that no fault was needed, or that the faults could not be tested. */
+  /** Says that no fault was needed, that one only shifts the timing, or that the faults could not be tested. */
   readonly faultsNote: LocalizedText | null
   readonly remedies: readonly {
     readonly text: LocalizedText

@@ -19,6 +19,7 @@ export const remedies: readonly Remedy<GatewaySettings>[] = [
       en: 'Tokens must be issued and renewed, and checking one adds work to every request.',
       fr: 'Il faut émettre et renouveler les jetons, et leur vérification alourdit chaque requête.',
     },
+    refusesWrongRequests: true,
     parameters: { authentication: true },
   },
   {

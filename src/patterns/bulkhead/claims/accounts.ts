@@ -69,26 +69,30 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
 }
 
 /** `holdUp` is what kept the request, or an earlier call, from being answered. */
-function describeLimit({ nodes }: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
-  const { status } = required(nodes().a)
-  const state = status === 'crashed' ? { en: 'down', fr: 'en panne' } : { en: 'paused', fr: 'en pause' }
-  const ofRunningService =
-    holdUp?.type === 'message.dropped'
-      ? {
-          en: 'Here, messages on the way to or from @a are lost.',
-          fr: 'Ici, des messages se perdent sur le trajet qui mène à @a.',
-        }
-      : {
-          en: 'It does not help if the requests for @a are themselves too many, too slow or failing.',
-          fr: 'Il ne sert à rien si les requêtes pour @a sont elles-mêmes trop nombreuses, trop lentes ou en échec.',
-        }
-  const cause =
-    status === 'up'
-      ? ofRunningService
-      : { en: `Here, @a itself is ${state.en}.`, fr: `Ici, c’est @a qui est ${state.fr}.` }
+function describeLimit(violation: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
+  const purpose = {
+    en: 'A bulkhead only keeps one service from using up the other’s permits.',
+    fr: 'Un bulkhead empêche seulement un service d’épuiser les permis de l’autre.',
+  }
+  return joinSentences([purpose, describeCause(violation, holdUp)])
+}
+
+function describeCause({ nodes }: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
+  const lost = holdUp?.type === 'message.dropped' ? holdUp : undefined
+  const stopped = lost?.reason === 'crashed' ? lost.to : ['a', 'app'].find((node) => nodes()[node]?.status !== 'up')
+  if (stopped) {
+    const isDown = lost?.reason === 'crashed' || nodes()[stopped]?.status === 'crashed'
+    const state = isDown ? { en: 'down', fr: 'en panne' } : { en: 'paused', fr: 'en pause' }
+    return { en: `Here, @${stopped} itself is ${state.en}.`, fr: `Ici, c’est @${stopped} qui est ${state.fr}.` }
+  }
+  if (lost)
+    return {
+      en: `Here, messages between @${lost.from} and @${lost.to} are lost.`,
+      fr: `Ici, des messages se perdent entre @${lost.from} et @${lost.to}.`,
+    }
   return {
-    en: `A bulkhead only keeps one service from using up the other’s permits. ${cause.en}`,
-    fr: `Un bulkhead empêche seulement un service d’épuiser les permis de l’autre. ${cause.fr}`,
+    en: 'It does not help if the requests for @a are themselves too many, too slow or failing.',
+    fr: 'Il ne sert à rien si les requêtes pour @a sont elles-mêmes trop nombreuses, trop lentes ou en échec.',
   }
 }
 

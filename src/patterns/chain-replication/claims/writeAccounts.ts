@@ -3,8 +3,8 @@ import { messagesOfType, required } from '../../../pattern-parts/accounts/events
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'
 import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import { timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
-import type { Account } from '../../../sim/violation.ts'
-import { SERVERS } from '../protocol/trace.ts'
+import type { Account, AccountStep } from '../../../sim/violation.ts'
+import { predecessorOf, SERVERS } from '../protocol/trace.ts'
 import { hasStored, historiesFold, historyOf } from './histories.ts'
 import { type ChainViolation, formatValue, responseTo } from './readAccount.ts'
 
@@ -64,6 +64,22 @@ function findGap(violation: ChainViolation, call: number) {
   return missing < event.message.version ? { event, missing } : undefined
 }
 
+/** Finds the change of chain that took out the server to which a version was last sent, and put `node` in its place. */
+function findRelink(violation: ChainViolation, node: string, removed: string, version: number): AccountStep[] {
+  const event = messagesOfType(violation.all('message.delivered'), 'configure').find(
+    ({ to, message: { chain } }) => predecessorOf(chain, node) === to && !chain.includes(removed),
+  )
+  const isResent = messagesOfType(violation.all('message.sent'), 'forward').some(
+    ({ to, message }) => to === node && message.version === version,
+  )
+  if (!event || isResent) return []
+  const says = {
+    en: `@${event.from} links @${event.to} directly to @${node}, but version ${version} is never resent.`,
+    fr: `@${event.from} relie directement @${event.to} à @${node}, mais la version ${version} n’est jamais renvoyée.`,
+  }
+  return [{ event, says }]
+}
+
 export function explainStuckWrite(violation: ChainViolation): Account {
   const call = required(violation.cited('operation.invoked')[0]).id
   const losses = messagesOfType(violation.all('message.dropped'), 'put', 'forward', 'saved')
@@ -86,8 +102,11 @@ export function explainStuckWrite(violation: ChainViolation): Account {
     fr: `@${node} ne peut pas enregistrer la version ${message.version} (${value}), car il lui manque la version ${missing}.`,
   }
   const account = explainFailedOperation(violation, [...(loss ? [lostMessageStep(loss, name)] : []), { event, says }])
+  const relink = loss ? findRelink(violation, node, loss.to, missing) : []
   return {
     ...account,
+    // The change of chain takes the place of the request's start.
+    steps: [...relink, ...account.steps.slice(relink.length)],
     what: {
       en: `The write ${value} had to succeed, but it stopped at @${node}, which lacked an earlier write.`,
       fr: `L’écriture ${value} devait aboutir, mais elle est restée bloquée devant @${node}, auquel il manquait une écriture antérieure.`,

@@ -62,6 +62,25 @@ function editMilestone({ all }: CrdtViolation, edit: Edit): Milestone {
   }
 }
 
+/** The edits in order of time. Each says if its author had not yet seen an earlier one, since that is the conflict. */
+function tellEdits(violation: CrdtViolation, edits: readonly Edit[]): Milestone[] {
+  const told = edits
+    .map((edit) => ({ edit, step: editMilestone(violation, edit) }))
+    .sort((a, b) => byTime(a.step, b.step))
+  return told.map(({ edit, step }, index) => {
+    const author = authorOf(edit.id)
+    const { logged } = copyOf(violation.fold(copiesFold, step.event), author)
+    const unseen = told.slice(0, index).findLast(({ edit: { id } }) => !logged[id] && authorOf(id) !== author)?.edit
+    if (!unseen) return step
+    const [other, { en, fr }] = [authorOf(unseen.id), nameEdit(unseen)]
+    const says = {
+      en: `${step.says.en.slice(0, -1)}, without having seen ${en} by @${other}.`,
+      fr: `${step.says.fr.slice(0, -1)}, sans avoir vu ${fr} par @${other}.`,
+    }
+    return { ...step, says }
+  })
+}
+
 /** The edit that went wrong, the earlier one that had changed its place in that copy, and what the editor then did. */
 function tellMishap(violation: CrdtViolation, mishap: Mishap | undefined): Milestone[] {
   if (!mishap) return []
@@ -75,8 +94,7 @@ function tellMishap(violation: CrdtViolation, mishap: Mishap | undefined): Miles
       kind === 'discarded' ? action === 'delete' && anchor === edit.anchor : !seen[id] && index <= edit.index,
     )
   const label = kind === 'discarded' ? { en: 'discards', fr: 'écarte' } : { en: 'wrong place', fr: 'mauvais endroit' }
-  const edits = rival ? [editMilestone(violation, rival), authored] : [authored]
-  return [...edits.toSorted(byTime), { event, node: event.node, label, says }]
+  return [...tellEdits(violation, rival ? [rival, edit] : [edit]), { event, node: event.node, label, says }]
 }
 
 /**
@@ -95,7 +113,7 @@ function tellSwap(violation: CrdtViolation, { tiles, applied }: Copy, peer: Copy
   const edits = deletion && violation.variant === 'rga' ? [...insertions, deletion] : insertions
   const [a, b] = [quote(first.character), quote(second.character)]
   return {
-    steps: edits.map((edit) => editMilestone(violation, edit)).toSorted(byTime),
+    steps: tellEdits(violation, edits),
     order: { en: `has put ${a.en} before ${b.en}, and `, fr: `a placé ${a.fr} avant ${b.fr}, et ` },
   }
 }

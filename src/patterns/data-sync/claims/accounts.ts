@@ -169,12 +169,16 @@ export function explainSilentOverwrite(violation: SyncViolation): Account {
         en: `@${node} drops ${lost.en}, and reports no conflict.`,
         fr: `@${node} écarte ${lost.fr}, sans signaler de conflit.`,
       }
+  const hadSeenWinner = kept && includes(originOf(stored, key, item.version).history, originOf(stored, key, kept))
+  const relation = hadSeenWinner
+    ? { en: 'which it was meant to replace', fr: 'qu’elle devait pourtant remplacer' }
+    : { en: 'whose author had not seen it', fr: 'dont l’auteur ne l’avait pas vue' }
   const mark = { node, label: { en: 'write discarded', fr: 'écriture écartée' }, isWrong: true }
   return {
     what: winner
       ? {
-          en: `@${node} discarded ${lost.en} and kept ${winner.en}, whose author had not seen it.`,
-          fr: `@${node} a écarté ${lost.fr} et gardé ${winner.fr}, dont l’auteur ne l’avait pas vue.`,
+          en: `@${node} discarded ${lost.en} and kept ${winner.en}, ${relation.en}.`,
+          fr: `@${node} a écarté ${lost.fr} et gardé ${winner.fr}, ${relation.fr}.`,
         }
       : {
           en: `@${node} discarded ${lost.en}, without any newer version to replace it.`,

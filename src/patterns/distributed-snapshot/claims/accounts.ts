@@ -9,10 +9,11 @@ import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatClockSeconds, formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatAmount } from '../../../text/numbers.ts'
+import { joinPhrases, joinSentences } from '../../../text/sentences.ts'
 import { expectedTotal, type SnapshotSettings } from '../parameters.ts'
-import { type BankMessage, snapshotOf } from '../protocol/messages.ts'
+import { type BankMessage, snapshotOf, sum } from '../protocol/messages.ts'
 import { ACCOUNT_KEY, recordIn, resultIn, type SnapshotTrace } from '../protocol/trace.ts'
-import { countTransfers, findMiscountedTransfer } from './transferCounts.ts'
+import { countTransfers, errorOf, findMiscountedTransfers } from './transferCounts.ts'
 import { diagramOf, stepsOf } from './transferSteps.ts'
 
 type Run = Violation<SnapshotSettings, SnapshotTrace>
@@ -32,7 +33,8 @@ export function explainWrongTotal(violation: Run): Account {
   const { total } = required(resultIn(completed))
   const error = total - expectedTotal(violation.settings)
   const [found, expected, gap] = [formatAmount(total), formatAmount(total - error), formatAmount(Math.abs(error))]
-  const culprit = findMiscountedTransfer(violation, completed.id, error)
+  const miscounted = findMiscountedTransfers(violation, completed.id, error)
+  const culprit = miscounted.find((transfer) => Math.sign(errorOf(transfer)) === Math.sign(error))
   const says =
     error < 0
       ? {
@@ -53,11 +55,32 @@ export function explainWrongTotal(violation: Run): Account {
       ...(culprit
         ? stepsOf(violation, culprit)
         : [startStep(operationOf(violation, completed.id).invoked), ...findLostAccount(violation)]),
-      { event: completed, says },
+      { event: completed, says: joinSentences([says, ...describeErrors(miscounted.map(errorOf))]) },
     ],
     diagram: culprit && diagramOf(violation, culprit),
     limit: limitOf(violation),
   }
+}
+
+const LISTED_MAX = 4
+
+/** The steps follow one transfer, so this accounts for the whole gap if there are several. */
+function describeErrors(errors: readonly number[]): LocalizedText[] {
+  if (errors.length < 2) return []
+  const list = (amounts: readonly number[]) => {
+    if (amounts.length > LISTED_MAX) {
+      const { en, fr } = formatAmount(sum(amounts))
+      return { en: `${amounts.length} transfers worth ${en}`, fr: `${amounts.length} virements, soit ${fr}` }
+    }
+    const { en, fr } = joinPhrases(amounts.map((amount) => formatAmount(amount)))
+    return amounts.length === 1
+      ? { en: `a transfer of ${en}`, fr: `un virement de ${fr}` }
+      : { en: `transfers of ${en}`, fr: `des virements de ${fr}` }
+  }
+  const [missing, extra] = [errors.filter((error) => error < 0).map(Math.abs), errors.filter((error) => error > 0)]
+  const misses = { en: `It misses ${list(missing).en}.`, fr: `Il y manque ${list(missing).fr}.` }
+  const repeats = { en: `It double-counts ${list(extra).en}.`, fr: `Il compte en double ${list(extra).fr}.` }
+  return [...(missing.length > 0 ? [misses] : []), ...(extra.length > 0 ? [repeats] : [])]
 }
 
 function findLostAccount(violation: Run): AccountStep[] {

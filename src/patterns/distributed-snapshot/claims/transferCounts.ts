@@ -74,13 +74,14 @@ export function countTransfers({ trace, all, settings, variant }: Run, snapshot:
   })
 }
 
+/** What a transfer adds to the snapshot's total by mistake. It is negative if the transfer is missing. */
+export const errorOf = ({ amount, count }: CountedTransfer): number => amount * (count - 1)
+
 /**
- * A transfer that has pushed the total in the direction of `error`. There is none unless the transfers explain the whole
- * error, which they may not after a crash or the loss of a disk.
+ * The transfers that were not counted exactly once. There are none unless they explain the whole `error`, which they may
+ * not after a crash or the loss of a disk.
  */
-export function findMiscountedTransfer(violation: Run, snapshot: number, error: number): CountedTransfer | undefined {
-  const transfers = countTransfers(violation, snapshot)
-  const errorOf = ({ amount, count }: CountedTransfer) => amount * (count - 1)
-  if (sum(transfers.map(errorOf)) !== error) return undefined
-  return transfers.find((transfer) => Math.sign(errorOf(transfer)) === Math.sign(error))
+export function findMiscountedTransfers(violation: Run, snapshot: number, error: number): CountedTransfer[] {
+  const transfers = countTransfers(violation, snapshot).filter((transfer) => errorOf(transfer) !== 0)
+  return sum(transfers.map(errorOf)) === error ? transfers : []
 }

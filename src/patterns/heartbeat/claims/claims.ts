@@ -90,7 +90,7 @@ export const claims: readonly Claim<HeartbeatSettings>[] = [
     tolerates: ['crash', 'pause', 'cut', 'duplicate', 'skew', 'diskSlow', 'diskLose', 'diskCorrupt'],
     counterexample: 'slow-line',
     explain: explainFalsePositive,
-    candidates: ['pause-detection', 'long-timeout', 'phi-accrual', 'indirect-probes'],
+    candidates: ['pause-detection', 'long-timeout', 'phi-accrual', 'acceptable-pause', 'indirect-probes'],
     promised: (settings, variant, faults) =>
       isTimeoutLongEnough(settings, variant) && toleratesFaults(settings, variant, faults),
     monitor: hasNoFalsePositives,

@@ -52,6 +52,20 @@ export const remedies: readonly Remedy<HeartbeatSettings>[] = [
     variant: 'phiAccrual',
   },
   {
+    id: 'acceptable-pause',
+    title: {
+      en: 'Let phi accrual accept pauses of up to 10 s',
+      fr: 'Faire tolérer à phi accrual des pauses de 10 s au plus',
+    },
+    improves: [FALSE_POSITIVES],
+    cost: {
+      en: 'Every real crash is then detected 10 s later.',
+      fr: 'Chaque vrai crash est alors détecté 10 s plus tard.',
+    },
+    variant: 'phiAccrual',
+    parameters: { pause: 10_000 },
+  },
+  {
     id: 'indirect-probes',
     title: {
       en: 'Ask other servers to probe a silent one, as SWIM does',

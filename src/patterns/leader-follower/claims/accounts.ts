@@ -2,12 +2,12 @@
 
 import { diskLossLimit, findRestarts } from '../../../pattern-parts/accounts/dataLoss.ts'
 import { arrowOf } from '../../../pattern-parts/accounts/diagrams.ts'
-import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
+import { causesOf, messagesOfType, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import type { ReadAnomaly } from '../../../pattern-parts/accounts/readAnomaly.ts'
 import { entryLabel, formatEntry } from '../../../pattern-parts/accounts/typedValues.ts'
 import { idsOf } from '../../../pattern-parts/topologies.ts'
 import type { MessageSent, NodeContext, NodeState, TraceEvent, TraceTypes } from '../../../sim/trace.ts'
-import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
+import { type Account, type AccountStep, MAX_ACCOUNT_STEPS, type Violation } from '../../../sim/violation.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import { serverFields } from '../protocol/context.ts'
@@ -63,6 +63,13 @@ export function explainLostWrite(violation: ReplicationViolation): Account {
     says: { en: `@${restart.node} comes back without ${write}.`, fr: `@${restart.node} revient sans ${write}.` },
   }
   const cause = forgets ?? findUnheardHolder(violation, term, holdersAt(takeover), acknowledgement.from, write)
+  const steps = [
+    acknowledgementStep(violation, acknowledgement, holders, write),
+    ...(cause ? [cause] : []),
+    { event: takeover, says: takesOver },
+    ...(isLate ? [{ event: completed, says: arrives }] : []),
+  ]
+  const background = [...findFalseAlarm(violation, takeover), ...findPromotion(violation, acknowledgement)]
   return {
     what: isLate
       ? {
@@ -77,12 +84,7 @@ export function explainLostWrite(violation: ReplicationViolation): Account {
       { node: leader, label: { en: `lacks ${label}`, fr: `n’a pas ${label}` }, isWrong: true },
       { node: 'client', label: { en: `wrote ${label}`, fr: `a écrit ${label}` } },
     ],
-    steps: [
-      acknowledgementStep(violation, acknowledgement, holders, write),
-      ...(cause ? [cause] : []),
-      { event: takeover, says: takesOver },
-      ...(isLate ? [{ event: completed, says: arrives }] : []),
-    ],
+    steps: [...steps, ...background].slice(0, MAX_ACCOUNT_STEPS),
     diagram: {
       kind: 'lanes',
       arrows: [arrowOf(violation, acknowledgement, { label: `${label} OK` })],
@@ -92,6 +94,34 @@ export function explainLostWrite(violation: ReplicationViolation): Account {
     },
     limit: diskLossLimit(violation, restart, NEEDS_DISKS),
   }
+}
+
+/** The latest promotion of a follower, up to this time (µs). */
+const lastPromotion = ({ all }: ReplicationViolation, until: number) =>
+  all('node.state').findLast(({ state, previous, t }) => state === 'leader' && previous === 'follower' && t <= until)
+
+/** Tells how the server that acknowledged a write came to lead, if it was not the first leader. */
+function findPromotion(violation: ReplicationViolation, { from, t }: MessageSent<ReplicationTrace>): AccountStep[] {
+  const event = lastPromotion(violation, t)
+  const says = { en: `@${from} is promoted to leader.`, fr: `@${from} est promu leader.` }
+  return event?.node === from ? [{ event, says }] : []
+}
+
+/** Tells why the monitor began the failover that led to this takeover, if the leader had not crashed. */
+function findFalseAlarm(violation: ReplicationViolation, takeover: NodeState): AccountStep[] {
+  const { all, trace } = violation
+  const event = all('node.state').findLast(({ state, t }) => state === 'choosing' && t <= takeover.t)
+  if (!event || trace[event.cause ?? -1]?.type !== 'timer.fired') return []
+  const news = messagesOfType(all('message.sent'), 'news').findLast(({ t }) => t < event.t)
+  // A monitor that has restarted runs a failover in any case.
+  if (!news || all('node.restarted').some(({ node, t }) => node === 'monitor' && t >= news.t)) return []
+  const { leader } = news.message
+  if (violation.nodes(event)[leader]?.status === 'crashed') return []
+  const says = {
+    en: `@monitor no longer hears from @${leader}, takes it for dead, and starts a failover.`,
+    fr: `Sans nouvelles de @${leader}, @monitor le croit en panne et lance un failover.`,
+  }
+  return [{ event, says }]
 }
 
 function acknowledgementStep(
@@ -186,19 +216,19 @@ export function findStaleReplica(
     en: `@${server} answers the read from its own log, which does not have ${write}.`,
     fr: `@${server} répond à la lecture d’après son propre journal, où ${write} ne figure pas.`,
   }
-  const failover = violation
-    .all('node.state')
-    .findLast(
-      ({ state, previous, t }) =>
-        state === 'leader' && previous === 'follower' && t > missed.invoked.t && t <= response.t,
-    )
-  const isWrittenBefore = ({ t }: NodeState) => written !== undefined && written.t < t
-  if (!failover || holdersAt(failover).includes(failover.node) || !isWrittenBefore(failover))
+  const failover = lastPromotion(violation, response.t)
+  if (!failover || !written || written.node === failover.node || holdersAt(failover).includes(failover.node))
     return [{ event: response, says }]
-  const loses = {
-    en: `@${failover.node} becomes the leader without ${write}.`,
-    fr: `@${failover.node} devient leader sans avoir ${write}.`,
-  }
+  const loses =
+    written.t < failover.t
+      ? {
+          en: `@${failover.node} becomes the leader without ${write}.`,
+          fr: `@${failover.node} devient leader sans avoir ${write}.`,
+        }
+      : {
+          en: `@${failover.node} becomes the leader, but @${written.node} does not know it, and keeps accepting writes.`,
+          fr: `@${failover.node} devient leader, mais @${written.node} l’ignore et continue d’accepter des écritures.`,
+        }
   return [
     { event: failover, says: loses },
     { event: response, says },

@@ -3,15 +3,15 @@
 import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
 import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
 import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
-import { isPausedAt, timePaused } from '../../../pattern-parts/accounts/pauses.ts'
+import { handlingOf, isPausedAt, timePaused } from '../../../pattern-parts/accounts/pauses.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatClockSeconds, formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinSentences } from '../../../text/sentences.ts'
 import type { SheddingSettings } from '../parameters.ts'
+import { serverFields } from '../protocol/server.ts'
 import { type SheddingTrace, timers } from '../protocol/trace.ts'
-import { ledgerFold } from './ledger.ts'
 import { GOODPUT_SHARE, goodputMonitor, PERIOD_US, possibleIn } from './monitors.ts'
 
 type Run = Violation<SheddingSettings, SheddingTrace>
@@ -213,7 +213,7 @@ export function explainShedCritical(run: Run): Account {
   const [kept, refused] = [required(run.cited('message.delivered')[0]), required(run.cited('message.delivered')[1])]
   const refusal = required(messagesOfType(run.cited('message.sent'), 'refusal')[0])
   const [sheddable, critical] = [kept.message.call, refused.message.call]
-  const waiting = run.fold(ledgerFold(run.settings)).waiting.size
+  const { waiting = 0 } = serverFields.of(run.nodes(refusal).server)
   const shed = { en: `${critical} shed`, fr: `${critical} refusée` }
   return {
     what: {
@@ -223,7 +223,7 @@ export function explainShedCritical(run: Run): Account {
     marks: [{ node: 'server', label: { en: 'critical request shed', fr: 'requête critique refusée' }, isWrong: true }],
     steps: [
       {
-        event: kept,
+        event: handlingOf(run, kept),
         says: {
           en: `Sheddable request ${sheddable} joins the queue.`,
           fr: `La requête délestable ${sheddable} entre dans la file.`,

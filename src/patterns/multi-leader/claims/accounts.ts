@@ -173,6 +173,22 @@ export function explainLostUpdate(violation: SiteViolation): Account {
         en: `@${city} keeps only one of the two writes, and reports no conflict.`,
         fr: `@${city} ne garde qu’une des deux écritures, sans signaler de conflit.`,
       }
+  // The two writes are then not concurrent, and the one that was made last has lost.
+  const hadSeenWinner = violation
+    .all('disk.written')
+    .some(
+      (write) =>
+        write.node === lost.city &&
+        write.t < lost.event.t &&
+        productIn(write).values[key]?.some((version) => version.op === op),
+    )
+  const relation = hadSeenWinner
+    ? { en: 'which it was meant to replace', fr: 'qu’elle devait pourtant remplacer' }
+    : { en: 'whose author had not seen it', fr: 'dont l’auteur ne l’avait pas vue' }
+  const overwrites = {
+    en: `@${lost.city} has already seen that write, and accepts ${lost.name.en} to replace it.`,
+    fr: `@${lost.city} a déjà vu cette écriture, et accepte ${lost.name.fr} pour la remplacer.`,
+  }
   const mark = { node: city, label: { en: 'update discarded', fr: 'écriture écartée' }, isWrong: true }
   return {
     what:
@@ -182,11 +198,15 @@ export function explainLostUpdate(violation: SiteViolation): Account {
             fr: `@${city} a gardé ${key}=${value}, un total qui ignore une mise à jour faite à @${lost.city}.`,
           }
         : {
-            en: `@${city} discarded ${lost.name.en} and kept ${kept.en}, whose author had not seen it.`,
-            fr: `@${city} a écarté ${lost.name.fr} et gardé ${kept.fr}, dont l’auteur ne l’avait pas vue.`,
+            en: `@${city} discarded ${lost.name.en} and kept ${kept.en}, ${relation.en}.`,
+            fr: `@${city} a écarté ${lost.name.fr} et gardé ${kept.fr}, ${relation.fr}.`,
           },
     marks: [mark],
-    steps: [acceptStep(lost), acceptStep(winner), { event, says }],
+    steps: [
+      hadSeenWinner ? { event: lost.event, says: overwrites } : acceptStep(lost),
+      acceptStep(winner),
+      { event, says },
+    ],
     diagram: { kind: 'lanes', points: [pointOf(lost), pointOf(winner), { ...mark, t: event.t }] },
     limit: hasLostDisk ? DISK_LOSS : undefined,
   }

@@ -10,7 +10,10 @@ const LOST_UPDATES: Measure = {
 export const remedies: readonly Remedy<MultiLeaderSettings>[] = [
   {
     id: 'siblings',
-    title: { en: 'Keep concurrent writes as siblings', fr: 'Conserver toutes les écritures concurrentes' },
+    title: {
+      en: 'Order writes with version vectors, and keep any siblings',
+      fr: 'Ordonner les écritures par vecteurs de versions, et garder celles qui sont concurrentes',
+    },
     improves: [LOST_UPDATES],
     cost: {
       en: 'A read can return several values, which the application must merge.',
@@ -20,7 +23,10 @@ export const remedies: readonly Remedy<MultiLeaderSettings>[] = [
   },
   {
     id: 'manual',
-    title: { en: 'Resolve conflicts manually', fr: 'Résoudre les conflits à la main' },
+    title: {
+      en: 'Order writes with version vectors, and resolve conflicts manually',
+      fr: 'Ordonner les écritures par vecteurs de versions, et résoudre les conflits à la main',
+    },
     improves: [LOST_UPDATES],
     cost: {
       en: 'Writes to a key in conflict are rejected until someone chooses a value.',

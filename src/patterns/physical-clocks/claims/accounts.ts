@@ -19,7 +19,9 @@ type ClockViolation = Violation<ClockSettings, ClockTrace>
 
 const DIAGRAM_SPAN_US = 8 * US_PER_S
 
+/** The shares of an error from which the drift, and the sample, are worth telling. */
 const MIN_DRIFT_SHARE = 0.25
+const MIN_SAMPLE_SHARE = 0.1
 
 const wrongReading = ({ fold, evidence }: ClockViolation) => required(fold(readingsFold, evidence.at(-1)).latest)
 
@@ -31,17 +33,35 @@ function exchangeOf({ all }: ClockViolation, node: string, t1: number | null) {
   return request && reply && { request, reply }
 }
 
-/** Tells how the client got the sample that its clock follows, if it has one. */
-function sampleSteps(violation: ClockViolation, { node, bestT1 }: Reading): AccountStep[] {
+/** The exchange that the clock follows, and what can make its sample wrong (ms). */
+function sampleOf(violation: ClockViolation, { node, bestT1 }: Reading) {
   const exchange = exchangeOf(violation, node, bestT1)
-  if (!exchange) return []
+  if (!exchange) return undefined
   const { request, reply } = exchange
-  const tripOf = (delivery: typeof request | typeof reply) =>
-    formatMs((delivery.t - arrowOf(violation, delivery, { label: '' }).sentAt) / US_PER_MS)
-  const [out, back] = [tripOf(request), tripOf(reply)]
-  const serverError = describeError(reply.message.t3 - arrowOf(violation, reply, { label: '' }).sentAt / US_PER_MS)
-  const held = formatMs(reply.message.t3 - reply.message.t2)
+  const sentAtMs = (delivery: typeof request | typeof reply) =>
+    arrowOf(violation, delivery, { label: '' }).sentAt / US_PER_MS
+  const [outMs, backMs] = [request.t / US_PER_MS - sentAtMs(request), reply.t / US_PER_MS - sentAtMs(reply)]
+  const serverErrorMs = reply.message.t3 - sentAtMs(reply)
   // Only Cristian's algorithm turns the server's processing time into an error.
+  const heldMs = violation.variant === 'cristian' ? reply.message.t3 - reply.message.t2 : 0
+  return { ...exchange, outMs, backMs, serverErrorMs, heldMs, errorMs: serverErrorMs + (outMs + heldMs - backMs) / 2 }
+}
+
+/** Tells how the client got its sample, with the delays only if they have a part in an error of `errorMs`. */
+function sampleSteps(violation: ClockViolation, reading: Reading, errorMs: number): AccountStep[] {
+  const sample = sampleOf(violation, reading)
+  if (!sample) return []
+  const { node } = reading
+  const { request, reply } = sample
+  if (Math.abs(sample.errorMs / errorMs) < MIN_SAMPLE_SHARE) {
+    const says = {
+      en: `@${node} gets a good sample of the time from @server.`,
+      fr: `@${node} obtient de @server une bonne mesure de l’heure.`,
+    }
+    return [{ event: reply, says }]
+  }
+  const [out, back, held] = [formatMs(sample.outMs), formatMs(sample.backMs), formatMs(sample.heldMs)]
+  const serverError = describeError(sample.serverErrorMs)
   const wait =
     violation.variant === 'cristian'
       ? { en: `, and waits there for ${held.en}`, fr: `, et y attend ${held.fr}` }
@@ -125,6 +145,18 @@ export function explainBackwardStep(violation: ClockViolation): Account {
   const exchange = isAdjustment && exchangeOf(violation, node, reading.bestT1)
   const [first, second] = [formatReading(reading.reading + wentBack), formatReading(reading.reading)]
   const amount = formatMs(wentBack)
+  const before = required(violation.trace[required(previousId)])
+  const previous = required(violation.fold(readingsFold, before).byClient[node])
+  const error = describeError(previous.error)
+  // The drift has built up since the sample before the one that causes this step.
+  const bestT1 = (exchange ? violation.fold(readingsFold, exchange.reply).byClient[node]?.bestT1 : null) ?? null
+  const drift = exchange && previous.error > 0 && describeDrift(violation, { ...previous, bestT1 })
+  const reads = isAdjustment
+    ? {
+        en: `@${node} reads ${first.en} on its clock, which is ${error.en}.`,
+        fr: `@${node} lit ${first.fr} sur son horloge, qui est ${error.fr}.`,
+      }
+    : { en: `@${node} reads ${first.en} on its clock.`, fr: `@${node} lit ${first.fr} sur son horloge.` }
   const mark = { node, label: { en: `went back ${amount.en}`, fr: `recul de ${amount.fr}` }, isWrong: true }
   return {
     what: {
@@ -133,11 +165,8 @@ export function explainBackwardStep(violation: ClockViolation): Account {
     },
     marks: [mark],
     steps: [
-      ...(isAdjustment ? sampleSteps(violation, reading) : []),
-      {
-        event: required(violation.trace[required(previousId)]),
-        says: { en: `@${node} reads ${first.en} on its clock.`, fr: `@${node} lit ${first.fr} sur son horloge.` },
-      },
+      ...(isAdjustment ? sampleSteps(violation, reading, wentBack) : []),
+      { event: before, says: joinSentences([reads, drift]) },
       {
         event,
         says: isAdjustment
@@ -188,7 +217,7 @@ function explainError(violation: ClockViolation, reading: Reading, value: number
     // In the past tense, because the bead beside it shows the present error.
     marks: [{ node, label: { en: `was ${error.en}`, fr: `était ${error.fr}` }, isWrong: true }],
     steps: [
-      ...sampleSteps(violation, reading),
+      ...sampleSteps(violation, reading, reading.error),
       ...[...missedSampleSteps(violation, reading), ...findLostSample(violation, reading)].slice(0, 1),
       { event: required(violation.trace[id]), says: joinSentences([says, describeDrift(violation, reading)]) },
     ],
@@ -242,9 +271,8 @@ export function explainMissedTarget(violation: ClockViolation): Account {
 }
 
 function findAccuracyLimit(violation: ClockViolation, reading: Reading): LocalizedText {
-  const reply = exchangeOf(violation, reading.node, reading.bestT1)?.reply
-  const serverError = reply ? reply.message.t3 - arrowOf(violation, reply, { label: '' }).sentAt / US_PER_MS : 0
-  if (2 * Math.abs(serverError) > violation.settings.target)
+  const { serverErrorMs = 0, errorMs = 0 } = sampleOf(violation, reading) ?? {}
+  if (2 * Math.abs(serverErrorMs) > violation.settings.target)
     return {
       en: 'A client must assume that its time server is right, and this one was not.',
       fr: 'Un client doit supposer que son serveur de temps est à l’heure, et celui-ci ne l’était pas.',
@@ -257,5 +285,5 @@ function findAccuracyLimit(violation: ClockViolation, reading: Reading): Localiz
     en: 'The client must also assume that both directions take equally long.',
     fr: 'Le client doit en outre supposer que l’aller dure autant que le retour.',
   }
-  return joinSentences([drift, reply && findLostSample(violation, reading).length === 0 && symmetry])
+  return joinSentences([drift, Math.abs(errorMs / reading.error) >= MIN_SAMPLE_SHARE && symmetry])
 }

@@ -1,9 +1,11 @@
 // What went wrong when a subscriber processes a message twice.
 
 import { messagesOfType, required } from '../../../pattern-parts/accounts/events.ts'
+import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
 import { lossMilestone, type Milestone, timelineOf } from '../../../pattern-parts/accounts/timeline.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, Violation } from '../../../sim/violation.ts'
+import { joinSentences } from '../../../text/sentences.ts'
 import { publisherOf } from '../content/topology.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import type { DeliveryStep, PubSubTrace } from '../protocol/trace.ts'
@@ -19,6 +21,26 @@ export function publicationsOf({ all, variant }: PubSubViolation, value: number)
     ({ from, message }) => message.value === value && (from === publisherOf(variant) || !message.retain),
   )
 }
+
+/** The first packet that was lost on the connection that carried this one, in either direction. */
+export function findBrokenConnection(
+  { all }: PubSubViolation,
+  { from, to, message }: MessageSent<PubSubTrace>,
+): Milestone | undefined {
+  if (!('line' in message)) return undefined
+  const event = all('message.dropped').find(
+    (lost) =>
+      [lost.from, lost.to].every((node) => node === from || node === to) &&
+      'line' in lost.message &&
+      lost.message.line === message.line,
+  )
+  if (!event || event.reason === 'crashed') return undefined
+  const { type } = event.message
+  const { says } = lostMessageStep(event, { en: `A ${type} packet`, fr: `Un paquet ${type}` })
+  return { event, label: type, says: joinSentences([says, BREAKS_CONNECTION]) }
+}
+
+const BREAKS_CONNECTION = { en: 'This breaks their connection.', fr: 'Cette perte rompt leur connexion.' }
 
 export function explainDuplicate(violation: PubSubViolation): Account {
   const event = required(violation.cited('node.context')[0])
@@ -87,7 +109,8 @@ function findResend(violation: PubSubViolation, node: string, value: number): (M
   }
   return [
     released ??
-      lossMilestone(lostAck, { en: 'The acknowledgement', fr: 'L’acquittement' }, lostAck?.message.type ?? ''),
+      lossMilestone(lostAck, { en: 'The acknowledgement', fr: 'L’acquittement' }, lostAck?.message.type ?? '') ??
+      findBrokenConnection(violation, original),
     { event: resend, label: { en: 'resent', fr: 'renvoi' }, says },
   ]
 }

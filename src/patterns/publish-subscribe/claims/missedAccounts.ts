@@ -15,7 +15,7 @@ import { HANDLERS, publisherOf } from '../content/topology.ts'
 import { outgoingRecords, QOS_LEVELS } from '../protocol/session.ts'
 import { serialNumberIn } from '../protocol/trace.ts'
 import { deliveriesFold, receiverOf } from './deliveries.ts'
-import { explainDuplicate, type PubSubViolation, publicationsOf } from './duplicateAccount.ts'
+import { explainDuplicate, findBrokenConnection, type PubSubViolation, publicationsOf } from './duplicateAccount.ts'
 import { findOverdueReceiver, persistentSubscribers } from './monitors.ts'
 
 /** Services exchange events, and MQTT clients exchange messages. Both nouns are masculine in French. */
@@ -51,8 +51,8 @@ export function explainDuplicateOrGap(violation: PubSubViolation): Account {
 
 /** The bus is not offered if a fault strikes Gifts, which is absent from that variant until it joins. */
 const DIRECT_CALLS = {
-  en: 'With direct calls, nothing keeps an event for a handler that cannot take it yet. That is the job of an event bus. In this lab, @gift must first join the bus before a fault can strike it there.',
-  fr: 'Avec des appels directs, rien ne conserve un événement pour un gestionnaire indisponible. C’est le rôle d’un bus d’événements. Dans ce labo, @gift doit d’abord rejoindre le bus pour pouvoir y subir une panne.',
+  en: 'With direct calls, nothing keeps an event for a handler that cannot take it yet. That is the job of an event bus.',
+  fr: 'Avec des appels directs, rien ne conserve un événement pour un gestionnaire indisponible. C’est le rôle d’un bus d’événements.',
 }
 
 export function explainOverdueMessage(violation: PubSubViolation): Account {
@@ -73,8 +73,11 @@ export function explainOverdueMessage(violation: PubSubViolation): Account {
     label: numberOf(value),
     says: { en: `@${node} receives ${name.en}.`, fr: `@${node} reçoit ${name.fr}.` },
   }
-  const causes = variant === 'inTurn' ? [findFailedCall(violation, node, value)] : findLoss(violation, node, value)
-  const earlier = [findPublication(violation, value), received, ...causes]
+  const publication = findPublication(violation, value)
+  const earlier =
+    variant === 'inTurn'
+      ? [findFailedCall(violation, node, value) ?? publication, received]
+      : [publication, received, ...findLoss(violation, node, value)]
   return {
     what: {
       en: `@${node} had to process ${name.en} by ${deadline.en}, but ${state.en}.`,
@@ -145,12 +148,16 @@ function findLoss(violation: PubSubViolation, node: string, value: number): (Mil
     return [{ event: dropped, label: LOST, says }]
   }
   const arrival = violation.all('message.delivered').find(isLatest)
+  const lastPacket = violation
+    .all('message.sent')
+    .findLast(({ from, to, t }) => from === broker && to === node && t <= publishedAt)
+  const disconnection = lastPacket && latest.to === broker ? findBrokenConnection(violation, lastPacket) : undefined
   if (arrival && latest.to === broker && qos === 0) {
     const says = {
       en: `@${broker} sends no copy to @${node}, and with QoS 0, it does not keep one for later.`,
       fr: `@${broker} n’envoie pas de copie à @${node}, et en QoS 0, n’en garde aucune pour plus tard.`,
     }
-    return [{ event: arrival, node: broker, label: { en: 'not queued', fr: 'non conservé' }, says }]
+    return [disconnection, { event: arrival, node: broker, label: { en: 'not queued', fr: 'non conservé' }, says }]
   }
   const newSession = messagesOfType(violation.all('message.sent'), 'CONNACK').find(
     ({ to, t, message }) => to === node && t >= publishedAt && !message.present,
@@ -168,7 +175,7 @@ function findLoss(violation: PubSubViolation, node: string, value: number): (Mil
   const hasArrived = violation
     .all('message.delivered')
     .some(({ to, message }) => to === latest.to && serialNumberIn(message) === value)
-  if (hasArrived) return [noSession]
+  if (hasArrived) return [disconnection, noSession]
   const subject =
     violation.variant === 'mqtt' ? { en: 'The message', fr: 'Le message' } : { en: 'The event', fr: 'L’événement' }
   return [lossMilestone(dropped, subject, LOST), findLostCopy(violation, latest, value) ?? noSession]

@@ -11,6 +11,7 @@ export const remedies: readonly Remedy<SplitBrainSettings>[] = [
   {
     id: 'fencing',
     title: { en: 'Make the storage check fencing tokens', fr: 'Faire vérifier les fencing tokens par le stockage' },
+    refusesWrongRequests: true,
     improves: [STALE_WRITES],
     cost: {
       en: 'The storage must save the highest token, and a former leader’s pending sales fail.',
