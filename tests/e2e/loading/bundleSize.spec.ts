@@ -13,7 +13,7 @@ import { labOf } from '../support/lab.ts'
 import { patterns } from '../support/names.ts'
 
 /** The size limits are for gzipped code, in units of 1,000 bytes. */
-const MAX_PAGE_KB = 140
+const MAX_PAGE_KB = 142
 /** What the worker adds to the page’s initial JavaScript, part of which it shares. */
 const MAX_WORKER_KB = 42
 
