@@ -79,6 +79,7 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
         await page.find('button', new RegExp(`^${node}, .*crashed`))
         await page.click('button', exactly(en.topBar.share))
         const link = await page.find('status', exactly(shareTexts.en.share.link))
+        await page.click('button', exactly(shareTexts.en.share.details))
         const hash = await page.find('status', exactly(shareTexts.en.share.hash))
         expect(hash.text).toBe(await hashLinkInNode(link.text))
       },

@@ -3,7 +3,7 @@ import { vi } from 'vitest'
 import type { BrowserSession } from './driver.ts'
 
 const SELECTORS = {
-  button: 'button, [role=button]',
+  button: 'button, summary, [role=button]',
   menuitem: '[role=menuitem]',
   radio: 'input[type=radio]',
   slider: '[role=slider]',
@@ -83,6 +83,7 @@ function findElement(selector: string, name: string): FoundElement | null {
     const label = element instanceof HTMLInputElement ? element.labels?.[0] : undefined
     const text = (element.getAttribute('aria-label') ?? (label ?? element).textContent ?? '').trim()
     if (!new RegExp(name).test(text) || element.getAttribute('aria-busy') === 'true') continue
+    element.scrollIntoView({ block: 'nearest', inline: 'nearest' })
     const { x, y, width, height } = (label ?? element).getBoundingClientRect()
     if (width > 0) return { text: element.textContent?.trim() ?? '', x: x + width / 2, y: y + height / 2 }
   }
