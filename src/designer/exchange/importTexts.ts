@@ -102,6 +102,14 @@ export const notANumber: LocalizedText = {
   en: 'The value is not a whole number.',
   fr: 'La valeur n’est pas un entier.',
 }
+export const concurrency: LocalizedText = {
+  en: 'This option is not read. Set the component’s workers to the number of requests or jobs that one replica handles at once.',
+  fr: 'Cette option n’est pas lue. Réglez les workers du composant sur le nombre de requêtes ou de tâches qu’un réplica traite à la fois.',
+}
+export const containerCheck: LocalizedText = {
+  en: 'Compose marks a container as unhealthy, but does not take traffic away from it. If your proxy does, turn on its health check in the design.',
+  fr: 'Compose signale un conteneur défaillant, mais ne lui retire pas le trafic. Si votre proxy le fait, activez son health check dans l’architecture.',
+}
 export const response: LocalizedText = {
   en: 'Responses need no connection of their own.',
   fr: 'Les réponses n’ont pas besoin de leur propre connexion.',
@@ -237,6 +245,18 @@ export const assumedRead: LocalizedText = {
   en: 'This route is assumed only to read. If it writes, say so in the client’s settings.',
   fr: 'Cette route est supposée ne faire que des lectures. Si elle écrit, indiquez-le dans les réglages du client.',
 }
+export const readsByMethod: LocalizedText = {
+  en: 'Its requests only read, according to the HTTP methods on its arrows.',
+  fr: 'Ses requêtes ne font que lire, d’après les méthodes HTTP de ses flèches.',
+}
+export const writesByMethod: LocalizedText = {
+  en: 'It receives writes, according to the HTTP methods on its arrows.',
+  fr: 'Ce composant reçoit des écritures, d’après les méthodes HTTP de ses flèches.',
+}
+export const methodsNotApplied: LocalizedText = {
+  en: 'The HTTP methods on its arrows were not applied, because its requests come through a queue, or through a service and then a proxy.',
+  fr: 'Les méthodes HTTP de ses flèches n’ont pas été appliquées, car ses requêtes passent par une file, ou par un service puis un proxy.',
+}
 export const assumedOnWrites: LocalizedText = {
   en: 'The file does not say which requests make this call, so only writes are assumed to. You can change that in the caller’s steps.',
   fr: 'Le fichier ne dit pas quelles requêtes font cet appel : on suppose que seules les écritures le font. Vous pouvez le changer dans les étapes de l’appelant.',
@@ -247,8 +267,8 @@ export const assumedOnAllRoutes: LocalizedText = {
 }
 
 export const nextServer: LocalizedText = {
-  en: 'A failed call is retried on the next server, as nginx does by default. Unlike nginx, the model also retries error responses and writes that were already sent.',
-  fr: 'Un appel en échec est retenté sur le serveur suivant, comme le fait nginx par défaut. Contrairement à nginx, le modèle retente aussi après une réponse d’erreur ou une écriture déjà envoyée.',
+  en: 'A failed call is retried on the next server, as nginx does by default. Unlike nginx, the model also retries error responses and writes that were already sent, which can duplicate them. The timeout is a guess: by default, nginx waits 60 s for a silent server.',
+  fr: 'Un appel en échec est retenté sur le serveur suivant, comme le fait nginx par défaut. Contrairement à nginx, le modèle retente aussi après une réponse d’erreur ou une écriture déjà envoyée, ce qui peut la dupliquer. Le timeout est supposé : par défaut, nginx attend 60 s un serveur qui ne répond plus.',
 }
 
 export const unreached: LocalizedText = {

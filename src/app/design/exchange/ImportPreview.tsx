@@ -36,8 +36,9 @@ export function ImportPreview({ result, isPending }: Props) {
           ))}
         </div>
       )}
-      {document && <DesignThumbnail document={document} />}
       {design?.guessed && <p className={css.reason}>{texts.guesses}</p>}
+      <Notes kind="adapted" notes={notes} />
+      {document && <DesignThumbnail document={document} />}
       <Notes kind="skipped" notes={notes} />
       {restorable.length > 0 && <KeepBoxes restorable={restorable} />}
       <Notes kind="unreached" notes={notes} />
@@ -50,7 +51,6 @@ export function ImportPreview({ result, isPending }: Props) {
           })}
         </ul>
       )}
-      <Notes kind="adapted" notes={notes} />
     </>
   )
 }

@@ -296,3 +296,12 @@ test('a replica that follows its primary is a standby of the same database', () 
   )
   expect([kinds.main, wiring]).toEqual(['database × 2', ['Users > api', 'api > main']])
 })
+
+test('the settings of capacity and health that are not read are named', () => {
+  const { notes } = imported(
+    compose('web: { command: "gunicorn app --workers 4 --threads=2", healthcheck: { test: "curl -f localhost" } }'),
+  )
+  expect(notes).toContain('web --workers 4: This option is not read')
+  expect(notes).toContain('web --threads=2: This option is not read')
+  expect(notes).toContain('web.healthcheck: Compose marks')
+})

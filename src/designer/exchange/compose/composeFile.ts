@@ -27,6 +27,7 @@ export interface ComposeService {
   /** Undefined if the file gives something other than a number. */
   readonly replicas: number | undefined
   readonly hasPorts: boolean
+  readonly hasHealthCheck: boolean
   readonly isDeployedAsJob: boolean
   /** Their names are in lower case. */
   readonly labels: ReadonlyMap<string, string>
@@ -102,6 +103,7 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
     environment: merged('environment').map(([variable, value]) => [variable, textOf(value)]),
     replicas: /^\d+$/.test(replicas) ? Number(replicas) : undefined,
     hasPorts: merged('ports').length > 0,
+    hasHealthCheck: Boolean(fields.healthcheck),
     isDeployedAsJob: textOf(deploy.get('mode')).endsWith('-job'),
     labels: new Map(labels.map(([label, value]) => [label.toLowerCase(), textOf(value)])),
     externalFields: [

@@ -25,8 +25,11 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
   return arrows.length > ARROWS_MAX ? { why: texts.tooLarge } : { name, boxes, arrows, notes }
 }
 
+/** Whether these count processes, threads or event loops depends on the server. */
+const CONCURRENCY_OPTION = /(?<=^|\s)--(?:workers|threads|concurrency|processes)[ =]\d+/g
+
 function unreadParts(service: ComposeService, all: readonly ComposeService[]): ImportNote[] {
-  const { name, dependencies, externalFields, replicas, hasUnsetImage, unsetVariables } = service
+  const { name, dependencies, externalFields, replicas, hasUnsetImage, unsetVariables, command } = service
   const hasUnsetAddress = unsetVariables.some((variable) => ADDRESS_VARIABLE.test(variable))
   return [
     ...dependencies
@@ -34,6 +37,8 @@ function unreadParts(service: ComposeService, all: readonly ComposeService[]): I
       .map((dependency) => skipped(`${name} → ${dependency}`, texts.unknownService)),
     ...externalFields.map((field) => skipped(`${name}.${field}`, texts.otherFile)),
     ...(replicas === undefined ? [skipped(`${name}.replicas`, texts.notANumber)] : []),
+    ...(command.match(CONCURRENCY_OPTION) ?? []).map((option) => skipped(`${name} ${option}`, texts.concurrency)),
+    ...(service.hasHealthCheck ? [skipped(`${name}.healthcheck`, texts.containerCheck)] : []),
     ...(hasUnsetImage ? [skipped(`${name}.image`, texts.unsetVariable)] : []),
     ...(hasUnsetAddress ? [skipped(`${name}.environment`, texts.unsetVariable)] : []),
   ]

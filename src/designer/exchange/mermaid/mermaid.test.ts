@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { requireDesign } from '../../document/readDesign.ts'
+import { clientsOf, findComponent } from '../../document/wiring.ts'
 import { designOfTemplate } from '../../templates/template.ts'
 import { TEMPLATES } from '../../templates/templates.ts'
 import { designOf } from '../../testing.ts'
@@ -191,4 +192,43 @@ test('an arrow that consumes from a queue makes a worker, and the import says so
 
 test('a cache warmer is not a cache', () => {
   expect(chart('User --> API --> Redis\nb[Cache warmer] --> Redis').kinds['Cache warmer']).toBe('service')
+})
+
+describe('HTTP methods on arrows', () => {
+  const gateway = (first: string, second: string) =>
+    chart(`Users --> Gateway
+      Gateway -->|${first} /search| Search --> Index[(Index)]
+      Gateway -->|${second} /book| Booking --> MySQL & Redis`)
+
+  test('decide which routes write', () => {
+    const { design, notes } = gateway('GET', 'POST')
+    const [users, booking] = ['users', 'booking'].map((id) => findComponent(design, id))
+    expect(users).toHaveProperty('routes', { read: 80, booking: 50 })
+    expect(users).toHaveProperty('writes', ['booking'])
+    expect(booking).toMatchObject({ routes: { booking: [{ call: 'mysql', cache: 'redis' }, { call: 'mysql' }] } })
+    expect(booking).not.toHaveProperty('routes.booking.1.cache')
+    expect(notes).toContain('Booking: It receives writes')
+    expect(notes).not.toMatch(/not interpreted|assumed only to read/)
+  })
+
+  test.each([
+    ['POST', ['write', 'booking']],
+    ['GET, PUT', ['read', 'write', 'booking']],
+  ])('%s leaves the routes %j', (methods, routes) => {
+    const { design, notes } = gateway(methods, 'GET')
+    expect(Object.keys(clientsOf(design)[0]?.routes ?? {})).toEqual(routes)
+    expect(clientsOf(design)[0]?.writes).toEqual(['write'])
+    expect(notes).not.toContain('assumed only to read')
+  })
+
+  test('between two services, only decide that call', () => {
+    const [users, orders] = chart('Users --> Orders -->|GET /stock| Stock').design.components
+    expect(users).toHaveProperty('writes', ['write'])
+    expect(orders).toMatchObject({ routes: { write: [{ call: 'stock', write: false }] } })
+  })
+
+  test('are named when they cannot be applied', () => {
+    expect(chart('Users --> Web --> Gateway -->|GET /a| Stock').notes).toContain('Stock: The HTTP methods')
+    expect(chart('Users -->|GET /a| Web\nAdmin --> Web').notes).toContain('GET /a: Such arrow labels')
+  })
 })

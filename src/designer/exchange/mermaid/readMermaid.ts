@@ -5,6 +5,7 @@ import * as texts from '../importTexts.ts'
 import { kindOfName, mentionsNginx, wordsOf } from '../sketch/guessKind.ts'
 import { isTool } from '../sketch/guessTool.ts'
 import {
+  type Access,
   ARROWS_MAX,
   type Arrow,
   adapted,
@@ -45,17 +46,20 @@ export function readMermaid(source: FlowchartSource): Sketch | { readonly why: L
   }
   const arrows: Arrow[] = []
   const understood = new Set<Link>()
+  const incoming = new Map(boxes.map((box) => [box, [] as Link[]]))
   for (const { from, to, link } of edges) {
     const targets = entrancesOf(to)
     for (const box of boxesAt(from))
       for (const target of targets) {
         arrows.push(orient(box, target, link))
+        incoming.get(target)?.push(link)
         if (!consumes(box, target, link)) continue
         understood.add(link)
         notes.push(adapted(arrowName(box, target), texts.pulledFromQueue))
       }
     if (arrows.length > ARROWS_MAX) return { why: texts.tooLarge }
   }
+  for (const links of incoming.values()) if (accessOf(links)) for (const link of links) understood.add(link)
   const linkedGroups = [...nodes.values()].filter(
     ({ id }) => isGroup(id) && edges.some(({ from, to }) => from === id || to === id),
   )
@@ -64,7 +68,7 @@ export function readMermaid(source: FlowchartSource): Sketch | { readonly why: L
   const title = parseDocument(source.frontMatter, { schema: 'failsafe' }).get('title')
   return {
     ...(typeof title === 'string' && { name: title }),
-    boxes,
+    boxes: [...incoming].map(([box, links]) => ({ ...box, access: accessOf(links) })),
     arrows,
     notes: [
       ...notes,
@@ -183,6 +187,20 @@ function consumes(from: Box, to: Box, link: Link): boolean {
   if (to.kind !== 'queue' || (from.kind !== 'service' && from.kind !== 'worker')) return false
   const words = wordsOf(linesOf(link.label).join(' '))
   return CONSUMING.test(words) && !PRODUCING.test(words)
+}
+
+/** The safe methods only read (RFC 9110, section 9.2.1). */
+const READING_METHOD = /\b(?:GET|HEAD|OPTIONS)\b/
+const WRITING_METHOD = /\b(?:POST|PUT|PATCH|DELETE)\b/
+
+/** Undefined unless each of the links names an HTTP method. */
+function accessOf(links: readonly Link[]): Access | undefined {
+  const [reads, writes] = [READING_METHOD, WRITING_METHOD].map((method) =>
+    links.some(({ label }) => method.test(label)),
+  )
+  if (!links.every(({ label }) => READING_METHOD.test(label) || WRITING_METHOD.test(label))) return undefined
+  if (reads) return writes ? 'both' : 'read'
+  return writes ? 'write' : undefined
 }
 
 /** A link without a direction leads away from the users, or else as it is written. */

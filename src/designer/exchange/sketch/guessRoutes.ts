@@ -20,9 +20,9 @@ export function withPublishingAsWrites(design: Design): Design {
   }, design)
 }
 
-export function assumedReadNotes(design: Design): ImportNote[] {
+export function assumedReadNotes(design: Design, knownRoutes: readonly string[]): ImportNote[] {
   const routes = new Set(clientsOf(design).flatMap(addedRoutes))
-  return [...routes].map((route) => adapted(route, texts.assumedRead))
+  return [...routes].filter((route) => !knownRoutes.includes(route)).map((route) => adapted(route, texts.assumedRead))
 }
 
 function addedRoutes({ routes, writes }: Client): string[] {

@@ -4,6 +4,8 @@ import type { Component } from '../../design.ts'
 
 export type Kind = Component['kind']
 
+export type Access = 'read' | 'write' | 'both'
+
 export interface Box {
   /** Unique within the sketch. */
   readonly key: string
@@ -26,6 +28,8 @@ export interface Box {
   /** The image that it runs, or what that is built from. */
   readonly software?: string
   readonly isNginx?: boolean
+  /** What its requests do. Set only if every arrow to it names an HTTP method. */
+  readonly access?: Access | undefined
   /** Why it is left out, unless the user keeps it. */
   readonly whySkipped?: LocalizedText | undefined
   readonly isKept?: boolean
