@@ -13,7 +13,7 @@ import { mustSurvive } from '../../src/designer/objectives/assumptions.ts'
 import { designOfTemplate } from '../../src/designer/templates/template.ts'
 import { TEMPLATES } from '../../src/designer/templates/templates.ts'
 import { allFaultsOf, interventionsOf } from '../../src/search/weakPoints/faults.ts'
-import { harmOf, worstViolation } from '../../src/search/weakPoints/ranking.ts'
+import { byHarm, worstViolation } from '../../src/search/weakPoints/ranking.ts'
 import { inCatalogueOrder } from '../../src/search/weakPoints/remedies/catalogue.ts'
 import { findRemedies } from '../../src/search/weakPoints/remedies/findRemedies.ts'
 import { judgeCase, type Table } from '../../src/search/weakPoints/table.ts'
@@ -38,7 +38,7 @@ async function requiredFailures(table: Table) {
   )
   const cases = await Promise.all(faults.map(async (fault) => ({ fault, result: await judgeCase(table, fault) })))
   return cases
-    .sort((a, b) => harmOf(b.result) - harmOf(a.result))
+    .sort((a, b) => byHarm(a.result, b.result))
     .flatMap(({ fault, result }) => {
       const worst = worstViolation(result)
       return worst

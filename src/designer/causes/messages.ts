@@ -37,6 +37,8 @@ export function causeOfBacklog(design: Design, withinMs: number, violation: Trac
   const isLong = longest && !isBlocked && lengthUs(longest) > Math.min(leaseUs, (untilUs - fromUs) / 2)
   const worker = components.get(longest?.delivery.to ?? node)?.id as string
   const fate = isLong ? texts.longJob(worker, lengthUs(longest), leaseUs) : texts.deliveries(jobs.length, lastFailure)
+  // Workers that have time to spare and finish their jobs quickly are not held up by what they call.
+  const harmfulWaits = isBlocked || isLong ? waits : []
 
   const isDead = violation.evidence.length > 1
   const label = isDead ? account.LABELS.deadLetter : account.LABELS.lateMessage
@@ -61,7 +63,7 @@ export function causeOfBacklog(design: Design, withinMs: number, violation: Trac
       texts.backlogReached(measured.components[queue.id]?.backlog?.maxMessages ?? 0),
       ...(bottleneck
         ? describeBottleneck(design, bottleneck, measured)
-        : waits.map((wait) => texts.waited(wait, false))),
+        : harmfulWaits.map((wait) => texts.waited(wait, false))),
     ]),
     bottleneck,
     failures: lastFailure ? [{ ...lastFailure, count: 1 }] : [],

@@ -15,6 +15,8 @@ export const MISSES_MIN = 5
 /** A recovery needs this gain in log-likelihood, and this many misses before it. Steady losses very rarely have both. */
 const GAIN_MIN = 6
 const MISSES_BEFORE_MIN = 3
+/** Even in a total outage, a request that starts just before the repair gets through. */
+const TOTAL_PERCENT = 99
 
 /** A request is missed if it fails or is late. */
 export interface Sample {
@@ -59,7 +61,8 @@ export function measureLosses(design: Design, outcomes: Outcomes, period: Period
   const isTotal =
     routeCount > 1 &&
     routes.length === routeCount &&
-    routes.every((one) => one.missed > 0 && one.missed === one.requests)
+    routes.every((one) => one.missed > 0 && one.endedAfterMs === null) &&
+    lostPercent({ requests: total('requests'), missed: total('missed') }) >= TOTAL_PERCENT
   const outage = worst && isTotal && worst.successPercent !== null ? { ...worst, isTotal } : worst
   return { requests: total('requests'), missed: total('missed'), routes, outage: outage ?? null }
 }

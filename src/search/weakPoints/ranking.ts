@@ -17,31 +17,53 @@ const COLUMNS: readonly FaultKind[] = ['kill', 'crash', 'slow', 'all-slow', 'cut
 const OTHER_HARM = 25
 const COLLAPSE_HARM = 200
 
-function harmOfViolation({ severity: { unit, value } }: ObjectiveViolation): number {
+const isRate = ({ severity }: ObjectiveViolation): boolean => severity.unit === 'success-percent'
+
+/** Missed requests count as the share that the worst route loses. */
+function harmOfViolation(violation: ObjectiveViolation, outage: Outcome['outage']): number {
+  const { value } = violation.severity
   // The fraction stays below 1, so it only orders the cases that share a unit.
-  return unit === 'success-percent' ? 100 - value : OTHER_HARM + value / (value + 1)
+  if (!isRate(violation)) return OTHER_HARM + value / (value + 1)
+  return outage && outage.successPercent !== null ? lostPercent(outage) : 100 - value
 }
 
 /** The one that a cell shows. */
-export function worstViolation({ violations }: Pick<Case, 'violations'>): ObjectiveViolation | undefined {
-  return violations.toSorted((a, b) => harmOfViolation(b) - harmOfViolation(a))[0]
+export function worstViolation({
+  violations,
+  outage,
+}: Pick<Case, 'violations' | 'outage'>): ObjectiveViolation | undefined {
+  return violations.toSorted((a, b) => harmOfViolation(b, outage) - harmOfViolation(a, outage))[0]
 }
 
-/** The share of its requests that the worst route loses, plus any other harm. A collapse outweighs a passing failure. */
-export function harmOf({ violations, collapse, outage }: Outcome): number {
-  const rates = violations.filter(({ severity }) => severity.unit === 'success-percent')
-  const others = violations.filter((violation) => !rates.includes(violation))
-  const isMeasured = outage !== null && outage.successPercent !== null
-  return (
-    Math.max(0, ...rates.map((violation) => (isMeasured ? lostPercent(outage) : harmOfViolation(violation)))) +
-    Math.max(0, ...others.map(harmOfViolation)) +
-    (collapse ? COLLAPSE_HARM : 0)
-  )
+/** A collapse outweighs a passing failure. */
+function harmsOf({ violations, collapse, outage }: Outcome): Record<'requests' | 'other' | 'collapse', number> {
+  const largest = (some: readonly ObjectiveViolation[]) =>
+    Math.max(0, ...some.map((violation) => harmOfViolation(violation, outage)))
+  return {
+    requests: largest(violations.filter(isRate)),
+    other: largest(violations.filter((violation) => !isRate(violation))),
+    collapse: collapse ? COLLAPSE_HARM : 0,
+  }
+}
+
+/** All that a case suffers, to compare it before and after a change. */
+export function harmOf(outcome: Outcome): number {
+  const { requests, other, collapse } = harmsOf(outcome)
+  return requests + other + collapse
+}
+
+/** What a cell shows decides, so that two lesser harms do not add up to outrank a total outage. */
+export function byHarm(a: Outcome, b: Outcome): number {
+  const shown = (outcome: Outcome) => {
+    const { requests, other, collapse } = harmsOf(outcome)
+    return Math.max(requests, other) + collapse + (outcome.outage?.isTotal ? 1 : 0)
+  }
+  return shown(b) - shown(a) || harmOf(b) - harmOf(a)
 }
 
 /** The faults that the design must survive come first, and then the worst. */
 export function byImportance(a: Outcome & { mustSurvive: boolean }, b: typeof a): number {
-  return Number(b.mustSurvive) - Number(a.mustSurvive) || harmOf(b) - harmOf(a)
+  return Number(b.mustSurvive) - Number(a.mustSurvive) || byHarm(a, b)
 }
 
 /** Returns the cases worth showing, in order of importance. */

@@ -33,7 +33,7 @@ export const formatPercent = (value: number): LocalizedText => ({
 const formatFactor = (factor: number): LocalizedText => inBoth((lang) => `${formatNumber(factor, lang)}×`)
 
 /** `short` fits in a cell, and `long` is a clause. */
-function describeSeverity({ unit, value, isLowerBound }: Severity): Record<'short' | 'long', LocalizedText> {
+export function describeSeverity({ unit, value, isLowerBound }: Severity): Record<'short' | 'long', LocalizedText> {
   const isDuration = unit === 'wait-ms' || unit === 'stale-ms'
   const number = isDuration ? formatDuration(value * US_PER_MS) : inBoth((lang) => formatNumber(value, lang))
   const sign = isLowerBound ? '≥' : ''

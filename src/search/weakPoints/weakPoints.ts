@@ -85,7 +85,7 @@ export interface Outage {
   readonly successPercent: number | null
   /** How long the outage lasted, to the second, if it clearly ended while the fault went on. */
   readonly endedAfterMs: number | null
-  /** Set if the design has other routes, and they too lose every request. */
+  /** Set if the design has other routes, and at least 99% of all the requests are missed. */
   readonly isTotal?: true
 }
 

@@ -3,8 +3,11 @@ import { crash, HEALTHY, tableOf, tryCase } from '../../../../tests/tools/weakPo
 import type { WrittenDesign } from '../../../designer/document/schema.ts'
 import { STARTING_OUTAGE_MS } from '../../../designer/objectives/tolerance.ts'
 import type { Fault } from '../faults.ts'
+import { judgeDesign } from '../judgeDesign.ts'
+import { byHarm, worstViolation } from '../ranking.ts'
 import { judgeCase } from '../table.ts'
 import { inCatalogueOrder } from './catalogue.ts'
+import { findRemedies } from './findRemedies.ts'
 
 describe('slow workers', { tags: 'long' }, () => {
   const jobs = (worker: object, withinMs = 10_000): WrittenDesign => ({
@@ -81,7 +84,26 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     ])
   })
 
-  test('that is enough for an objective that tolerates a short outage', async () => {
+  test('a health check by clients says what does it in practice', async () => {
+    expect((await firstFor(paying(), crash('api')))?.effect.en).toContain('a floating IP or DNS failover')
+  })
+
+  test('the errors of a slow provider are put down to the timeout', async () => {
+    const design = system(
+      [
+        { id: 'api', kind: 'service', routes: { read: [{ call: 'bank' }] } },
+        { id: 'bank', kind: 'third-party', timeMs: 100 },
+      ],
+      [
+        { from: 'users', to: 'api', timeoutMs: 3000 },
+        { from: 'api', to: 'bank', timeoutMs: 1000 },
+      ],
+    )
+    const { obstacle } = await tryCase(design, { component: 'bank', kind: 'slow' })
+    expect(obstacle?.en).toContain('the errors come from the timeout of api')
+  })
+
+  test('a health check is enough for an objective that tolerates a short outage', async () => {
     const tolerant = paying({ objectives: [{ kind: 'success', maxOutageMs: STARTING_OUTAGE_MS }] })
     expect(await firstFor(tolerant, crash('api'))).toMatchObject({ id: 'health-check', fixes: ['success'] })
   })
@@ -96,7 +118,10 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
 
   test('no route is singled out when all of them are down', async () => {
     const design = system([{ id: 'api', kind: 'service' }], [{ from: 'users', to: 'api', timeoutMs: 500 }])
-    const { outage } = await judgeCase(await tableOf(design), crash('api'))
+    design.components[0] = { id: 'users', kind: 'client', rate: 100, routes: { read: 4, write: 1 } }
+    const { outage, losses } = await judgeCase(await tableOf({ ...design, network: { latencyMs: 30 } }), crash('api'))
+    // The last requests arrive after the repair.
+    expect(losses.missed).toBeLessThan(losses.requests)
     expect(outage?.text.en).toBe('All requests fail or are late during the fault.')
   })
 
@@ -164,5 +189,66 @@ describe('the advice of an engineer', { tags: 'long' }, () => {
     )
     const { remedies } = await tryCase(design, crash('partner'))
     expect(remedies.map(({ id }) => id)).toContain('fewer-workers')
+  })
+})
+
+describe('a shop with a queue', { tags: 'long' }, () => {
+  const shop = (callee: string, objectives: object[] = []) => ({
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 25, routes: { read: 4, write: 1 } },
+      { id: 'web', kind: 'service', routes: { read: [], write: [{ call: 'db' }, { publish: 'jobs' }] } },
+      { id: 'db', kind: 'database' },
+      { id: 'jobs', kind: 'queue', leaseMs: 2000 },
+      { id: 'worker', kind: 'worker', timeMs: 300, shape: 'fixed', steps: [{ call: callee }] },
+      ...(callee === 'bank' ? [{ id: 'bank', kind: 'third-party', timeMs: 500, shape: 'fixed' }] : []),
+    ],
+    connections: [
+      { from: 'users', to: 'web', timeoutMs: 3000 },
+      { from: 'web', to: 'db', timeoutMs: 500 },
+      { from: 'web', to: 'jobs', timeoutMs: 500 },
+      { from: 'jobs', to: 'worker' },
+      { from: 'worker', to: callee, timeoutMs: 1000 },
+    ],
+    objectives: [
+      { kind: 'success', maxOutageMs: STARTING_OUTAGE_MS },
+      { kind: 'backlog', withinMs: 6000 },
+      ...objectives,
+    ],
+  })
+
+  test('a dead queue shows its failed writes, ranks below a total outage, and blames nothing healthy', async () => {
+    const table = await tableOf(shop('bank'))
+    const [queue, web] = await Promise.all([judgeCase(table, crash('jobs')), judgeCase(table, crash('web'))])
+    expect(queue.verdicts).toEqual({ success: 'violated', backlog: 'violated' })
+    expect(worstViolation(queue)?.objective).toBe('success')
+    expect(byHarm(web, queue)).toBeLessThan(0)
+    expect(queue.violations.map(({ cause }) => cause.text.en).join()).not.toContain('bank')
+  })
+
+  test('each remedy for a dead queue gives its own figure, and its limits', async () => {
+    const { remedies, mitigations, obstacle } = await tryCase(
+      shop('bank', [{ kind: 'no-duplicate-write' }]),
+      crash('jobs'),
+    )
+    const effectOf = (id: string) => [...remedies, ...mitigations].find((remedy) => remedy.id === id)?.effect.en
+    expect(effectOf('idempotency-key')).toMatch(/^Without this change, \d+ duplicate .* that objective is met\.$/)
+    expect(effectOf('replica')).toContain('a dead one strands its messages')
+    expect(obstacle?.en).toContain('a replicated (quorum) queue, which is not modelled')
+  })
+
+  test('messages that need a dead provider are told to wait for it', async () => {
+    expect((await tryCase(shop('bank'), crash('bank'))).obstacle?.en).toContain('waits until it is back')
+  })
+
+  test('a failover that outlasts the limit of a backlog gets no credit for a lucky run', async () => {
+    const hasFailover = (design: unknown) => JSON.stringify(design).includes('failover')
+    const table = await tableOf(shop('db'), async (job) => {
+      const result = await judgeDesign(hasFailover(job.run.design) ? { run: job.run } : job)
+      return hasFailover(job.run.design) ? { ...result, verdicts: { ...result.verdicts, backlog: 'held' } } : result
+    })
+    expect((await judgeCase(table, crash('db'))).verdicts.backlog).toBe('violated')
+    const advice = inCatalogueOrder(await findRemedies(table, crash('db')))
+    expect(advice.find(({ id }) => id === 'failover')?.fixes).toEqual([])
   })
 })

@@ -1,16 +1,23 @@
-// What a remedy costs under faults that it was not tested with. These follow from the design's settings.
+// What a remedy costs under faults that it was not tested with, or in a real system. These follow from the design's settings.
 import { nameComponents } from '../../../designer/causes/componentNames.ts'
 import type { Design } from '../../../designer/design.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from './remedyTexts.ts'
+import { kindOf } from './symptom.ts'
 
 export function describeRisks(before: Design, after: Design): LocalizedText[] {
-  const risks = after.components.flatMap((database, index) => {
+  const risks = after.components.flatMap((server, index) => {
     const old = before.components[index]
-    if (database.kind !== 'database' || old?.kind !== 'database' || !database.failover) return []
-    if (old.failover && old.lagMs === database.lagMs) return []
-    if (database.lagMs !== undefined) return nameComponents(texts.losesLag(database.id, database.lagMs), after)
-    return database.replicas > 2 && database.failover.anyStandby ? [] : texts.STALLS_WITHOUT_STANDBY
+    if (server.kind === 'queue' && old?.kind === 'queue' && server.replicas > old.replicas)
+      return nameComponents(texts.onlyPartitions(server.id), after)
+    if (server.kind !== 'database' || old?.kind !== 'database' || !server.failover) return []
+    if (old.failover && old.lagMs === server.lagMs) return []
+    if (server.lagMs !== undefined) return nameComponents(texts.losesLag(server.id, server.lagMs), after)
+    return server.replicas > 2 && server.failover.anyStandby ? [] : texts.STALLS_WITHOUT_STANDBY
   })
-  return [...new Set(risks)]
+  const makesClientCheck = after.connections.some(
+    ({ from, healthCheck }, index) =>
+      healthCheck && !before.connections[index]?.healthCheck && kindOf(after, from) === 'client',
+  )
+  return [...new Set(risks), ...(makesClientCheck ? [texts.CLIENTS_DO_NOT_CHECK] : [])]
 }

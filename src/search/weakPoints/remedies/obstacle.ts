@@ -31,11 +31,18 @@ function obstacleTo(design: Design, fault: Fault | null, violation: ObjectiveVio
         return longJob.meanMs > queue.leaseMs ? texts.leaseTooShort(longJob.at, queue.id, queue.leaseMs) : null
       return violation.needsFault ? null : texts.jobsTooLong(longJob.at)
     }
-    return faulty?.kind === 'queue' && !isSlowdown(fault) ? texts.strandedMessages(faulty.id) : null
+    if (isSlowdown(fault)) return null
+    if (faulty?.kind === 'third-party' && violation.severity.unit === 'wait-ms')
+      return texts.waitsForProvider(faulty.id)
+    return faulty?.kind === 'queue' ? texts.strandedMessages(faulty.id) : null
   }
   if (objective?.kind !== 'success') return null
-  const culprit = faulty ?? findComponent(design, violation.cause.failures[0]?.at)
-  if (culprit?.kind === 'third-party') return texts.outOfReach(culprit.id)
+  const [failure] = violation.cause.failures
+  const culprit = faulty ?? findComponent(design, failure?.at)
+  if (culprit?.kind === 'third-party') {
+    const impatient = isSlowdown(fault) && failure?.cause === 'timeout' && failure.at === culprit.id && failure.caller
+    return impatient ? texts.slowProvider(culprit.id, impatient) : texts.outOfReach(culprit.id)
+  }
   if (faulty && (isProvided(design, faulty) || (faulty.kind === 'load-balancer' && faulty.replicas === 1)))
     return texts.mayBeManaged(faulty.id)
   if (faulty?.kind === 'service' && couldBeOptional(design, faulty.id)) return texts.mayBeOptional(faulty.id)

@@ -19,6 +19,13 @@ export function fewerLateMessages(before: number, after: number): LocalizedText 
   }
 }
 
+export function nowMet({ en, fr }: LocalizedText): LocalizedText {
+  return {
+    en: `Without this change, ${en}. With it, that objective is met.`,
+    fr: `Sans cette modification, ${fr}. Avec elle, cet objectif est atteint.`,
+  }
+}
+
 export function remains({ en, fr }: LocalizedText): LocalizedText {
   return { en: `At worst, ${en}.`, fr: `Au pire, ${fr}.` }
 }
@@ -51,6 +58,18 @@ export function leaseTooShort(worker: string, queue: string, leaseMs: number): L
 export const STALLS_WITHOUT_STANDBY: LocalizedText = {
   en: 'If a standby goes silent, writes wait until it is given up.',
   fr: 'Si un réplica de secours ne répond plus, les écritures l’attendent jusqu’à ce qu’il soit écarté.',
+}
+
+export const CLIENTS_DO_NOT_CHECK: LocalizedText = {
+  en: 'Browsers and phones do not check health. In practice, a managed load balancer, a floating IP or DNS failover does it for them, and DNS takes longer.',
+  fr: 'Les navigateurs et les téléphones ne font pas de health checks. En pratique, un répartiteur managé, une IP flottante ou un basculement DNS s’en charge, et le DNS est plus lent.',
+}
+
+export function onlyPartitions(id: string): LocalizedText {
+  return {
+    en: `The replicas of @${id} are partitions, without copies: a dead one strands its messages. A replicated (quorum) queue would not, but is not modelled.`,
+    fr: `Les réplicas de @${id} sont des partitions, sans copie : celui qui tombe bloque ses messages. Une file répliquée (à quorum) l’éviterait, mais n’est pas modélisée.`,
+  }
 }
 
 export function losesLag(id: string, lagMs: number): LocalizedText {
@@ -94,10 +113,24 @@ export function outOfReach(id: string): LocalizedText {
   }
 }
 
+export function slowProvider(id: string, caller: string): LocalizedText {
+  return {
+    en: `@${id} is only slow: the errors come from the timeout of @${caller}, and those calls may still take effect. Check that timeout against the provider’s real latency. A longer one only helps if the objective allows that time. Otherwise, call it from a queue.`,
+    fr: `@${id} est seulement lent : les erreurs viennent du timeout de @${caller}, et ces appels peuvent tout de même aboutir. Comparez ce timeout à la latence réelle du fournisseur. L’allonger n’aide que si l’objectif accorde ce délai. Sinon, appelez-le depuis une file.`,
+  }
+}
+
+export function waitsForProvider(id: string): LocalizedText {
+  return {
+    en: `A message that needs @${id} waits until it is back, and then for its next delivery, so allow more time than that. More workers, with the quota for them, only clear the rest of the backlog sooner.`,
+    fr: `Un message qui a besoin de @${id} attend son retour, puis sa prochaine livraison : accordez un délai plus long. Ajouter des workers, avec le quota nécessaire, ne fait que résorber plus vite le reste du retard.`,
+  }
+}
+
 export function strandedMessages(id: string): LocalizedText {
   return {
-    en: `The messages in a replica of @${id} wait until it is back, because no other has a copy. Allow them more time, or accept this fault.`,
-    fr: `Les messages d’un réplica de @${id} attendent son retour, car aucun autre n’en a de copie. Accordez-leur plus de temps, ou acceptez cette panne.`,
+    en: `The messages in a replica of @${id} wait until it is back, because no other has a copy. The usual remedy is a replicated (quorum) queue, which is not modelled. If you run one, accept this fault. Otherwise, allow them more time.`,
+    fr: `Les messages d’un réplica de @${id} attendent son retour, car aucun autre n’en a de copie. Le remède habituel est une file répliquée (à quorum), qui n’est pas modélisée. Si vous en avez une, acceptez cette panne. Sinon, accordez-leur plus de temps.`,
   }
 }
 

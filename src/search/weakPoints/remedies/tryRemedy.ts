@@ -10,13 +10,14 @@ import { findHeadroom, trySpike } from '../headroom.ts'
 import type { DesignJobResult } from '../judgeDesign.ts'
 import { type Losses, lostPercent, MISSES_MIN } from '../outage.ts'
 import { type DesignRun, judgeCase, type Table } from '../table.ts'
-import { describeOutage } from '../tableTexts.ts'
+import { describeOutage, describeSeverity } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
-import { idsWith, type Remedy } from '../weakPoints.ts'
+import { idsWith, type ObjectiveViolation, type Remedy } from '../weakPoints.ts'
 import type { Candidate } from './catalogue.ts'
 import { describeChanges } from './describeChanges.ts'
 import { describeRisks } from './describeRisks.ts'
 import * as texts from './remedyTexts.ts'
+import { serverOf } from './symptom.ts'
 
 export interface TestedRemedy extends Omit<Remedy, 'design' | 'link'> {
   /** The run of the design with the remedy, under the same fault. */
@@ -58,8 +59,9 @@ export async function tryRemedy(
   if (!result.isComplete || breaksObjective(before, result) || (before.recovers && !hasRecovered(result, normal)))
     return null
   const credited = fixesOnlyTargets ? targets : violated
-  const growing = growingBacklogs(design).map(({ objective }) => objective)
-  const held = credited.filter((objective) => result.verdicts[objective] === 'held' && !growing.includes(objective))
+  const lucky = before.violations.filter((violation) => failsOverTooLate(table.design, design, violation))
+  const doomed = [...growingBacklogs(design), ...lucky].map(({ objective }) => objective)
+  const held = credited.filter((objective) => result.verdicts[objective] === 'held' && !doomed.includes(objective))
   if (held.length === 0 && !helps(result)) return null
 
   // A seed is an unsigned 32-bit integer.
@@ -79,9 +81,14 @@ export async function tryRemedy(
   const [lostBefore, lostAfter] = [Math.ceil(lostPercent(before.losses)), Math.ceil(lostPercent(losses))]
   // With one route and no recovery, the outage would only repeat that figure.
   const outage = fault && (losses.routes.length > 1 || losses.outage?.endedAfterMs) ? losses.outage : null
+  const fixed = before.violations.filter(({ objective }) => fixes.includes(objective)).map(({ severity }) => severity)
+  const others = fixed.filter(({ unit }) => unit !== 'success-percent')
+  const changesRequests =
+    missesRequests && (others.length < fixed.length || savesRequests(result) || lostAfter > lostBefore)
   const effect = joinSentences([
-    missesRequests && lostAfter !== lostBefore && texts.lossesChange(lostBefore, lostAfter),
-    missesRequests && outage && nameComponents(texts.remains(describeOutage(design, outage)), design),
+    ...others.map((severity) => texts.nowMet(describeSeverity(severity).long)),
+    changesRequests && lostAfter !== lostBefore && texts.lossesChange(lostBefore, lostAfter),
+    changesRequests && outage && nameComponents(texts.remains(describeOutage(design, outage)), design),
     savesMessages(result) && texts.fewerLateMessages(before.lateMessages, result.lateMessages),
     fault && faultEndUs(design) > faultEndUs(table.design) && texts.longerFault(faultEndUs(design)),
     before.collapse && (hasRecovered(result, normal) ? texts.RECOVERS : texts.STAYS_DOWN),
@@ -90,6 +97,16 @@ export async function tryRemedy(
   ])
   const changes = describeChanges(table.design, design)
   return { id, text: joinSentences(changes), changes, effect, successPercent, fixes, run: { ...run, until } }
+}
+
+/** A failover that outlasts a backlog's limit only meets it if, by luck, no message was under way when the primary died. */
+function failsOverTooLate(before: Design, after: Design, { objective, cause }: ObjectiveViolation): boolean {
+  const target = objectivesById(after).get(objective)
+  const [old, added] = [before, after]
+    .map((design) => serverOf(design, cause.failures[0]?.at))
+    .map((server) => server?.kind === 'database' && server.failover)
+  if (target?.kind !== 'backlog' || old || !added) return false
+  return added.detectMs + added.promoteMs > target.withinMs
 }
 
 /** True if the change ends an outage that lasted, or halves the losses of a route. */
