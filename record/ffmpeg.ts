@@ -29,8 +29,9 @@ export const VIDEO_FORMATS: readonly VideoFormat[] = [
 ]
 
 const QUIET = ['-y', '-loglevel', 'error']
-/** Converts the colours of JPEG to those that players expect of HD video: BT.709, with a limited range. */
-const FILTERS = `scale=in_color_matrix=bt601:out_color_matrix=bt709:out_range=tv,format=yuv420p,fps=${FRAMES_PER_SECOND}`
+/** From the colours of JPEG to those of HD video: BT.709, with a limited range. Quick rounding would tint the paper. */
+const COLOURS = 'in_color_matrix=bt601:out_color_matrix=bt709:out_range=tv:flags=accurate_rnd+full_chroma_int'
+const FILTERS = `scale=${COLOURS},format=yuv420p,fps=${FRAMES_PER_SECOND}`
 const OUTPUT_OPTIONS = '-colorspace bt709 -color_primaries bt709 -color_trc bt709 -color_range tv -g 250'
 
 /** Returns the formats that the system's ffmpeg can encode. There is none if it is not installed. */

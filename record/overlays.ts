@@ -24,7 +24,8 @@ const HEADLINE = '[data-slide-state] > header'
 
 const STYLE = `
   /* Buttons are of no use in a video, and links would lead to the recorder's own server. */
-  nav, [data-class-link], :is([data-conclusion], [data-headline]) button { display: none !important }
+  nav, [data-projector-tools], [data-class-link],
+  :is([data-conclusion], [data-headline]) button { display: none !important }
 
   [data-film-text] { position: relative }
   [data-film-text] > * { visibility: hidden }

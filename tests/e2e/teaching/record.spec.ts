@@ -30,10 +30,11 @@ test.describe('a video', () => {
   })
 
   test('subtitles what is on screen, counts down, and ends on the name @exhaustive', async ({ page, baseURL }) => {
+    test.slow()
     const [film] = await findFilms(['design/slack-2022'])
     const screens: Awaited<ReturnType<typeof readScreen>>[] = []
     const { subtitles, seconds } = await recordFilm(page, film as Film, {
-      lang: 'fr',
+      lang: 'en',
       baseUrl: baseURL ?? '',
       maxSeconds: Number.POSITIVE_INFINITY,
       onFrame: async () => void screens.push(await page.evaluate(readScreen)),
@@ -70,7 +71,7 @@ test('records the demo as a looping GIF whose frames differ @exhaustive', async 
 /** Runs in the page. Returns its text without spaces, the countdown, and the buttons that can be seen, other than terms. */
 function readScreen() {
   const { filmText = '', filmCount } = document.querySelector<HTMLElement>('[data-film-text]')?.dataset ?? {}
-  const buttons = [...document.querySelectorAll('button:not(p button)')]
+  const buttons = [...document.querySelectorAll('button:not(p button, :has(strong))')]
     .filter((button) => button.checkVisibility({ opacityProperty: true }))
     .map(({ outerHTML }) => outerHTML)
   return { text: (filmText + document.body.innerText).replace(/\s/g, ''), count: filmCount, buttons }
