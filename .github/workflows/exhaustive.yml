@@ -28,11 +28,11 @@ jobs:
           node-version: lts/*
           cache: npm
       - run: npm ci
-      - name: Install Chromium and WebKit
+      - name: Install Chromium, WebKit and ffmpeg
         if: contains(matrix.stages, 'engines') || contains(matrix.stages, 'e2e')
         run: |
           npx playwright install --with-deps --only-shell chromium
-          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg
       - run: npm run test:exhaustive -- ${{ matrix.stages }}
         env:
           # The runner comes with Firefox.
