@@ -67,6 +67,11 @@ test('an embed plays only once it is in view @exhaustive', async ({ page, baseUR
   await expect(clock).not.toHaveText(/^0\.000/)
 })
 
+test('an embedded run answers the faults of its author', async ({ page }) => {
+  await page.goto('./?embed#/consensus?do=crash+s1+at+1s&do=crash+s2+at+1s&do=crash+s3+at+1s&until=8s&at=5s')
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText('Down')
+})
+
 test('the embed code shows the run in another page, takes a fault, links to the full page, and fits even in 480 × 320', async ({
   page,
   visitor,

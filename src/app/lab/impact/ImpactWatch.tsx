@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { ImpactKind } from '../../../pattern-api/impact.ts'
 import { isTask } from '../../../runs/isTask.ts'
+import { isEmbedded } from '../../../session/navigation/router.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { selectApprovedRun } from '../../../session/programs/approval.ts'
 import { useSession } from '../../../session/store.ts'
@@ -19,9 +20,15 @@ import { useViolation } from './useViolation.ts'
 export function ImpactWatch({ pattern }: { readonly pattern: Pattern }) {
   const run = useAnsweredRun()
   const isLab = useUiStore(hasPanels)
-  const isSilent = useSession(({ origin, past }) => origin?.isEdited === false || (!isLab && past.length === 0))
+  // The faults of an embedded run are often the point of the page around it.
+  const hasAuthorsFaults = useSession(
+    ({ opening, comparison }) => isEmbedded && !opening.whatIf && !comparison && Boolean(run?.interventions.length),
+  )
+  const isSilent = useSession(
+    ({ origin, past }) => origin?.isEdited === false || (!isLab && !hasAuthorsFaults && past.length === 0),
+  )
   const isAboutToAct = useUiStore(({ tool, selection }) => tool.kind !== 'select' || selection?.kind === 'node')
-  // An unedited situation keeps its own texts, and so does any unedited run on the projector or in an embed. Its worker
+  // An unedited situation keeps its own texts, and so does a projected run or a story before the first edit. Its worker
   // only starts early, so that a first fault is answered sooner.
   if (!run || (isSilent && !isAboutToAct)) return null
   return <Watch pattern={pattern} run={run} isSilent={isSilent} />
