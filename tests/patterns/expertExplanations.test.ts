@@ -446,6 +446,121 @@ const CASES: readonly Case[] = [
     says: ['First remedy: Check the token'],
     omits: 'successful requests falls',
   },
+  {
+    title: 'consistency-models tells the restart, and that nothing resends a lost update',
+    claim: 'linearizable',
+    run: {
+      pattern: 'consistency-models',
+      variant: 'eventual',
+      parameters: { antiEntropy: false },
+      seed: 1,
+      interventions: ['slow cleo x10 from 2s to 3s', 'crash dan at 1s', 'restart dan at 4s'],
+    },
+    says: ['Dan crashes, and restarts at 4', 'nothing resends it', 'Needed: crash dan at 1s, restart dan at 4s'],
+  },
+  {
+    title: 'timeout tells that a paused server reads a call late, and starts its budget afresh',
+    claim: 'no-work-for-nobody',
+    run: { pattern: 'timeout', variant: 'deadline', seed: 1, interventions: ['pause bank from 5s to 10s'] },
+    says: ['waits there unread', 'afresh'],
+    omits: 'worker busy',
+  },
+  {
+    title: 'timeout links a partition to the busy worker',
+    claim: 'no-work-for-nobody',
+    run: {
+      pattern: 'timeout',
+      variant: 'fixed',
+      seed: 1,
+      interventions: ['partition payment | client,shop,bank at 6s', 'heal at 11s'],
+    },
+    says: ['is lost in the partition', 'waiting for the Payments service'],
+  },
+  {
+    title: 'timeout follows the chain of waits to a crashed server',
+    claim: 'no-work-for-nobody',
+    run: { pattern: 'timeout', variant: 'fixed', seed: 1, interventions: ['crash bank at 1s', 'restart bank at 4s'] },
+    says: ['lose it in a crash', 'which is waiting for the bank'],
+    omits: 'restarts',
+  },
+  {
+    title: 'distributed-cache names request coalescing when the cache is down',
+    claim: 'one-loader-per-key',
+    run: { pattern: 'distributed-cache', variant: 'cacheAside', seed: 1, interventions: ['crash cache at 6s'] },
+    says: ['Request coalescing'],
+  },
+  {
+    title: 'heartbeat offers a longer timeout before another detector',
+    claim: 'accuracy',
+    run: {
+      pattern: 'heartbeat',
+      variant: 'fixed',
+      seed: 1,
+      interventions: ['crash n4 at 10s', 'pause n2 from 8s to 14s'],
+    },
+    says: ['First remedy: Use a fixed timeout of 10', 'Use phi accrual as the detector'],
+  },
+  {
+    title: 'transactional-outbox offers the outbox beside a safeguard that only dual writes have',
+    claim: 'no-phantom-event',
+    run: {
+      pattern: 'transactional-outbox',
+      variant: 'dualWrite',
+      parameters: { publishAfterCommit: false },
+      seed: 1,
+      interventions: ['drop 20% on * from 3s to 8s'],
+    },
+    says: ['Write events to an outbox'],
+  },
+  {
+    title: 'api-composition shows the call that used up the time',
+    claim: 'answers-in-time',
+    run: {
+      pattern: 'api-composition',
+      variant: 'sequential',
+      parameters: { gaps: 'refused' },
+      seed: 1,
+      interventions: ['slow order x10 from 5s'],
+    },
+    says: ['calls the Orders service, and waits for its part. This uses 8'],
+  },
+  {
+    title: 'chord tells that one lost request evicted a live node',
+    claim: 'ring-converges',
+    run: {
+      pattern: 'chord',
+      variant: 'fingerTable',
+      seed: 1,
+      interventions: ['drop 20% on * from 5s to 10s', 'crash n56 at 4s'],
+    },
+    says: ['n14 is alive, but one lost request'],
+  },
+  {
+    title: 'backend-for-frontend says that BFFs could not be tested with a crash of the shared backend',
+    claim: 'others-unharmed',
+    run: {
+      pattern: 'backend-for-frontend',
+      variant: 'generic',
+      parameters: { mayMiss: false },
+      seed: 1,
+      interventions: ['crash backend at 1s'],
+    },
+    says: ['could not test it with this fault'],
+  },
+  {
+    title: 'bulkhead does not expect a service that is down to respond',
+    claim: 'a-unharmed',
+    run: { pattern: 'bulkhead', variant: 'semaphore', seed: 1, interventions: ['crash a at 2s'] },
+    says: ['while that service was down'],
+    omits: 'had to succeed',
+  },
+  {
+    title: 'physical-clocks expects no reply when no request is sent',
+    claim: 'accuracy',
+    run: { pattern: 'physical-clocks', variant: 'unsynchronised', seed: 1 },
+    says: ['never synchronized'],
+    omits: 'no reply',
+  },
 ]
 
 test.each(CASES)('$title', { tags: 'long' }, async ({ claim, run: description, says, omits }) => {
@@ -453,9 +568,10 @@ test.each(CASES)('$title', { tags: 'long' }, async ({ claim, run: description, s
   const { violations } = await reportViolations(run, pattern)
   const text = violations
     .filter((violation) => violation.claim === claim)
-    .flatMap(({ what, steps, faultsNote, remedies, remediesNote }) => [
+    .flatMap(({ what, steps, neededFaults, faultsNote, remedies, remediesNote }) => [
       what.en,
       ...steps.map((step) => `${step.at} ${step.says.en}`),
+      `Needed: ${neededFaults.join(', ')}`,
       faultsNote?.en,
       remedies[0] && `First remedy: ${remedies[0].text.en}`,
       ...remedies.flatMap((remedy) => [remedy.text, remedy.gain, remedy.cost, ...remedy.caveats].map(({ en }) => en)),

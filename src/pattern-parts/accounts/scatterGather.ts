@@ -3,6 +3,7 @@
 import type { Settings } from '../../sim/run.ts'
 import type { MessageSent } from '../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../sim/violation.ts'
+import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { joinSentences } from '../../text/sentences.ts'
@@ -102,16 +103,20 @@ function describeGathering(
   const missing = calls.find(({ to }) => to === null)
   const answered = calls.filter(({ to, node, from }) => to !== null && to >= from && node !== missing?.node).slice(0, 2)
   const deadline = findDeadline(violation, reply)
+  const followed = missing
+    ? followPart(
+        violation,
+        calls.filter(({ part }) => part === missing.part),
+      )
+    : []
+  // A part that was lost or refused would be missing however much time was left.
+  const isOnlyLate = missing && deadline.length > 0 && followed.length === 1
   const mark = { node: reply.from, label, isWrong: true }
   return {
     marks: [mark, ...(missing ? [{ node: missing.node, label: NO_PART }] : [])],
     steps: [
-      ...(missing
-        ? followPart(
-            violation,
-            calls.filter(({ part }) => part === missing.part),
-          )
-        : []),
+      ...(isOnlyLate ? findSlowPart(calls, missing.from, reply.t) : []),
+      ...followed,
       ...deadline,
       { event: reply, says },
     ],
@@ -125,6 +130,25 @@ function describeGathering(
       ...(deadline.length > 0 && { line: { t: reply.t, label: { en: 'deadline', fr: 'deadline' } } }),
     },
   }
+}
+
+/** The slowest part that arrived before the missing one was requested, if it took longer than the time then left. */
+function findSlowPart(
+  calls: readonly (PartCall & { readonly to: number | null })[],
+  requestedAt: number,
+  deadlineAt: number,
+): AccountStep[] {
+  const [slowest] = calls
+    .flatMap(({ event, to }) => (to !== null && to <= requestedAt ? { event, took: to - event.t } : []))
+    .sort((a, b) => b.took - a.took)
+  if (!slowest || slowest.took <= deadlineAt - requestedAt) return []
+  const { event } = slowest
+  const [took, left] = [formatDuration(slowest.took), formatDuration(deadlineAt - event.t)]
+  const says = {
+    en: `@${event.from} calls @${event.to}, and waits for its part. This uses ${took.en} of the ${left.en} left before the deadline.`,
+    fr: `@${event.from} appelle @${event.to} et attend sa partie. Cela prend ${took.fr}, sur un délai restant de ${left.fr}.`,
+  }
+  return [{ event, says }]
 }
 
 /** What became of the request for a part that never arrived, and of its last retry at another source. */

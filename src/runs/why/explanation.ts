@@ -20,6 +20,7 @@ import { findNeededFaults, type NeededFault, withOnlyFaults } from './neededFaul
 import { createReplayer } from './replay.ts'
 import { type TestedRemedy, testRemedies } from './testRemedies.ts'
 import {
+  addRestart,
   describeAction,
   describeMessageFault,
   describeOtherwise,
@@ -70,6 +71,8 @@ export interface Step {
   /** Set if the step is a needed fault. `note` says what the run would be without it. */
   readonly fault?: Intervention
   readonly note?: LocalizedText
+  /** For a crash or a kill: the restart after which the node takes part in the steps again. */
+  readonly restart?: Intervention
   /** Where to look in a learner's program, if the run has one. */
   readonly code?: CodeQuery | undefined
 }
@@ -90,7 +93,9 @@ export function explain(run: Run, pattern: Pattern, account: Account, findings?:
   const { what, marks, diagram } = account
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
   const found = findings?.neededFaults ?? []
-  const needed = found.filter(({ isIncidental }) => !isIncidental).map((one) => stepOf(one, pattern, topology))
+  const needed = found
+    .filter(({ isIncidental }) => !isIncidental)
+    .map((one) => withRestart(stepOf(one, pattern, topology), account, run))
   const incidental = found.filter(({ isIncidental }) => isIncidental).map((one) => stepOf(one, pattern, topology))
   // An account often tells an operator's action in its own words, and then only lacks the note.
   const tellingOf = ({ fault, at }: Step) =>
@@ -152,6 +157,21 @@ function stepOf({ fault, otherwise, sent }: NeededFault, pattern: Pattern, topol
         : sent && { message: sent.id },
     note: describeOtherwise(otherwise, isAction),
   }
+}
+
+/** If a crashed node is back in a later step, says when it restarts, unless the account does. */
+function withRestart(step: Step, { steps }: Account, { interventions }: Run): Step {
+  const { fault, says } = step
+  if (fault?.kind !== 'crash' && fault?.kind !== 'kill') return step
+  const [restart] = interventions
+    .filter((line) => line.kind === 'restart' && line.node === fault.node && line.at >= fault.at)
+    .sort((a, b) => startTime(a) - startTime(b))
+  if (!restart) return step
+  const at = startTime(restart)
+  const later = steps.filter(({ event }) => event.t >= at && nodesInvolvedIn(event).includes(fault.node))
+  if (later.length === 0) return step
+  const isTold = later.some(({ event }) => event.t === at)
+  return { ...step, restart, says: isTold ? says : addRestart(says, fault.kind, at) }
 }
 
 function noteOnFaults({ neededFaults }: Findings, incidental: readonly Step[]): LocalizedText | null {

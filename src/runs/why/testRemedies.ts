@@ -2,7 +2,7 @@
 // all the faults of the run.
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { resolveSettings } from '../../pattern-api/settings.ts'
+import { appliesToVariant, resolveSettings } from '../../pattern-api/settings.ts'
 import { type Claim, isMetSince } from '../../sim/claim.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -48,13 +48,20 @@ export function testRemedies(runs: Runs, pattern: Pattern, claim: Claim, replaye
     // A change that the pattern does not describe may only make the scenario milder, so it is not added to real remedies.
     if (remedies.length > 0 && change.costs.length === 0) continue
     // A variant that has an earlier remedy among its defaults is only that remedy again.
-    const { variant, parameters } = twinOf(runs.run, change.comparison, pattern)
-    const settings = { variant, parameters: resolveSettings(pattern, variant, parameters) }
+    const settings = settingsInUse(twinOf(runs.run, change.comparison, pattern), pattern)
     if ([...remedies, ...lastResorts].some((remedy) => includesChange(settings, remedy.comparison))) continue
     const tested = testChange(change)
     if (tested) (tested.isLastResort ? lastResorts : remedies).push(tested.remedy)
   }
   return remedies.length > 0 ? remedies : lastResorts.slice(0, REMEDIES_MAX)
+}
+
+/** Leaves out the parameters that the run's variant ignores. */
+function settingsInUse({ variant, parameters }: Run, pattern: Pattern): Comparison {
+  const isUsed = (id: string) =>
+    pattern.parameters.some((parameter) => parameter.id === id && appliesToVariant(parameter, variant))
+  const settings = Object.entries(resolveSettings(pattern, variant, parameters))
+  return { variant, parameters: Object.fromEntries(settings.filter(([id]) => isUsed(id))) }
 }
 
 /** Returns a function that tests a change. It returns null if the change is no remedy, or if the budget has run out. */

@@ -55,6 +55,16 @@ export function describeMessageFault(
   }
 }
 
+/** Extends the text that tells a crash or a kill. `at` is in µs. */
+export function addRestart({ en, fr }: LocalizedText, kind: 'crash' | 'kill', at: number): LocalizedText {
+  const time = formatClockSeconds(at)
+  if (kind === 'kill') return { en: `${en} It restarts at ${time.en}.`, fr: `${fr} Il redémarre à ${time.fr}.` }
+  return {
+    en: `${en.slice(0, -1)}, and restarts at ${time.en}.`,
+    fr: `${fr.slice(0, -1)}, puis redémarre à ${time.fr}.`,
+  }
+}
+
 const OTHERWISE = {
   fault: {
     holds: {

@@ -28,7 +28,10 @@ export interface ViolationReport {
   readonly at: number
   readonly what: LocalizedText
   readonly steps: readonly { readonly at: number; readonly says: LocalizedText; readonly note?: LocalizedText }[]
-  /** The lines of as few faults as make this same violation, without those that only shift its timing. */
+  /**
+   * The lines of as few faults as make this same violation, without those that only shift its timing. A crash is followed
+   * by its restart if the node takes part in the steps again.
+   */
   readonly neededFaults: readonly string[]
   /** Says that no fault was needed, that one only shifts the timing, or that the faults could not be tested. */
   readonly faultsNote: LocalizedText | null
@@ -82,8 +85,10 @@ export async function reportViolation(run: Run, pattern: Pattern, claim: Claim, 
     at: at / US_PER_MS,
     what: explanation.what,
     steps: explanation.steps.map(({ at: t, says, note }) => ({ at: t / US_PER_MS, says, ...(note && { note }) })),
-    neededFaults: explanation.faults.flatMap(({ fault }) =>
-      fault && isFaultIn(pattern, fault) ? [printIntervention(fault)] : [],
+    neededFaults: explanation.faults.flatMap(({ fault, restart }) =>
+      fault && isFaultIn(pattern, fault)
+        ? (restart ? [fault, restart] : [fault]).map((line) => printIntervention(line))
+        : [],
     ),
     faultsNote: explanation.faultsNote,
     remedies: await Promise.all(remedies),

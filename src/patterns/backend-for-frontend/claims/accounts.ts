@@ -135,8 +135,8 @@ function findPricing(violation: BffViolation, shown: OperationCompleted<BffTrace
 }
 
 const SHARED_BACKEND = {
-  en: 'Clients that share one backend all fail when it does. With a BFF for each, a crash affects only one client.',
-  fr: 'Les clients qui partagent un backend tombent tous en panne avec lui. Si chacun a son BFF, une panne ne touche qu’un seul client.',
+  en: 'Clients that share one backend all fail when it does. A BFF for each client is meant to confine such a crash, but we could not test it with this fault, because that variant has no shared backend to crash.',
+  fr: 'Les clients qui partagent un backend tombent tous en panne avec lui. Un BFF par client sert à circonscrire un tel crash, mais nous n’avons pas pu le tester avec cette panne, car cette variante n’a pas de backend partagé.',
 }
 
 const CUT_OFF = {

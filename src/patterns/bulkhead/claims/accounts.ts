@@ -46,11 +46,15 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
           fr: `Au bout de ${fr}, @client n’a toujours aucun résultat.`,
         }
   const lost = violation.all('message.dropped').find(({ message }) => message.call === id)
+  const outage =
+    violation.nodes().a?.status === 'crashed'
+      ? { en: ', while that service was down', fr: ', alors que ce service était en panne' }
+      : { en: '', fr: '' }
   const stuck = reply && isRejected && !lost ? findStuckCall(violation, reply) : []
   return {
     what: {
-      en: `A request for @a had to succeed, but ${ending.en}.`,
-      fr: `Une requête pour @a devait aboutir, mais elle ${ending.fr}.`,
+      en: `A request for @a ${ending.en}${outage.en}.`,
+      fr: `Une requête pour @a ${ending.fr}${outage.fr}.`,
     },
     marks: [{ node: 'client', label, isWrong: true }],
     steps: [

@@ -10,7 +10,7 @@ import { bootstrapOf, successorAmong } from '../protocol/ring.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
 import { convergenceFold, findBrokenNode } from './convergence.ts'
 import { REPAIR_S } from './monitors.ts'
-import { findArrival, findSilentSuccessor, RINGS_NEVER_MERGE, withChordTransit } from './ringChanges.ts'
+import { findArrival, findSilentSuccessor, RINGS_NEVER_MERGE, withFateOfCall } from './ringChanges.ts'
 import { misdirectedNodes, type RingView, ringFold, ringsOf } from './ringView.ts'
 
 type Run = Violation<ChordSettings, ChordTrace>
@@ -38,7 +38,7 @@ export function explainUnrepairedRing(violation: Run): Account {
     steps: [
       ...(isMisdirected ? findArrival(violation, next) : []),
       ...(isStranded || isMisdirected ? findSilentSuccessor(violation, node, changed) : []),
-      withChordTransit(violation, { event: changed, says: describePointer(violation, changed, node, ring) }),
+      withFateOfCall(violation, { event: changed, says: describePointer(violation, changed, node, ring) }),
       {
         event: violation.event,
         says: isSplit ? STILL_SPLIT : violation.settings.stabilize ? STILL_BROKEN : NEVER_CHECKED,

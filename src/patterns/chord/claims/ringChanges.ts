@@ -3,6 +3,8 @@
 import { withTransit } from '../../../pattern-parts/accounts/inTransit.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { AccountStep, Violation } from '../../../sim/violation.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { joinSentences } from '../../../text/sentences.ts'
 import type { ChordSettings } from '../parameters.ts'
 import { nodeFields } from '../protocol/calls.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
@@ -17,8 +19,37 @@ export function findArrival({ all }: Run, node: string): AccountStep[] {
   return event && event === states.at(-1) ? [{ event, says }] : []
 }
 
-export const withChordTransit = (violation: Run, step: AccountStep) =>
-  withTransit(violation, step, ['FindSuccessorReply', 'Neighbors', 'Pong'])
+const REPLIES = ['FindSuccessorReply', 'Neighbors', 'Pong']
+
+/** If the step is the effect of a timeout, adds what became of the call: it was lost, or is still in transit. */
+export function withFateOfCall(violation: Run, step: AccountStep): AccountStep {
+  const loss = describeLoss(violation, step)
+  return loss ? { ...step, says: joinSentences([step.says, loss]) } : withTransit(violation, step, REPLIES)
+}
+
+/** Says so if the node that was called is alive, and the network lost the request or its reply. */
+function describeLoss({ trace, all, nodes }: Run, { event }: AccountStep): LocalizedText | undefined {
+  const timeout = trace[event.cause ?? -1]
+  if (timeout?.type !== 'timer.fired') return undefined
+  const calledAt = trace[timeout.cause ?? -1]?.t ?? 0
+  const lost = all('message.dropped').find(
+    ({ t, from, to, message, reason }) =>
+      t >= calledAt &&
+      t <= timeout.t &&
+      reason !== 'crashed' &&
+      (REPLIES.includes(message.type) ? to : from) === timeout.node &&
+      'call' in message &&
+      timeout.timer.endsWith(` ${message.call}`),
+  )
+  if (!lost) return undefined
+  const isReply = lost.to === timeout.node
+  const callee = isReply ? lost.from : lost.to
+  if (nodes(event)[callee]?.status !== 'up') return undefined
+  return {
+    en: `@${callee} is alive, but one lost ${isReply ? 'reply' : 'request'} is enough to evict it.`,
+    fr: `@${callee} est pourtant actif, mais une seule ${isReply ? 'réponse' : 'requête'} perdue suffit à l’évincer.`,
+  }
+}
 
 /** The first of the successors that the node has dropped in a row, up to the event `until`. */
 export function findSilentSuccessor(violation: Run, node: string, until: TraceEvent<ChordTrace>): AccountStep[] {
@@ -34,7 +65,7 @@ export function findSilentSuccessor(violation: Run, node: string, until: TraceEv
     en: `@${silent} does not reply in time, so @${node} drops it from its successor list.`,
     fr: `@${silent} ne répond pas à temps, et @${node} le retire donc de sa liste de successeurs.`,
   }
-  return [withChordTransit(violation, { event: dropped, says })]
+  return [withFateOfCall(violation, { event: dropped, says })]
 }
 
 export const RINGS_NEVER_MERGE = {

@@ -44,6 +44,11 @@ const LOWER_VERSION = {
   fr: 'Son réplica numérote cette écriture avec une horloge de Lamport, qui n’a pas vu la précédente.',
 }
 
+const NEVER_RESENT = {
+  en: 'Without anti-entropy, nothing resends it.',
+  fr: 'Sans anti-entropie, rien ne la renvoie.',
+}
+
 function explainFinding(violation: StoreViolation, history: History, finding: Finding): Account {
   const story = describeAnomaly(required(isViolation(finding) ? finding : null), history, writesOf(violation))
   const update = findLateUpdate(violation, story)
@@ -158,7 +163,10 @@ function findLateUpdate(violation: StoreViolation, { missed, ops }: Story) {
     return undefined
   const entry = formatEntry(missed.key, valuesOf(missed.value))
   const lost = violation.all('message.dropped').find(isUpdate)
-  if (lost) return { sent, step: lostMessageStep(lost, { en: `The update ${entry}`, fr: `La mise à jour ${entry}` }) }
+  if (lost) {
+    const { says } = lostMessageStep(lost, { en: `The update ${entry}`, fr: `La mise à jour ${entry}` })
+    return { sent, step: { event: lost, says: joinSentences([says, !violation.settings.antiEntropy && NEVER_RESENT]) } }
+  }
   const says = {
     en: `The update ${entry} has not reached @${invoked.client}’s replica yet.`,
     fr: `La mise à jour ${entry} n’a pas encore atteint le réplica de @${invoked.client}.`,

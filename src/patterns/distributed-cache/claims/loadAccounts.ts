@@ -47,8 +47,8 @@ export function explainSecondLoad(violation: Run): Account {
 }
 
 const LEASES_NEED_THE_CACHE = {
-  en: 'Only @cache can tell a reader that another is already loading the value. An app that gets no reply from it goes straight to @db.',
-  fr: 'Seul @cache peut signaler à un lecteur qu’un autre charge déjà la valeur. Une application qui n’en reçoit pas de réponse interroge directement @db.',
+  en: 'Leases need @cache, so an app that gets no reply from it goes straight to @db. Request coalescing within each app would allow only one query per app and key at a time, but this lab does not have it.',
+  fr: 'Les baux dépendent de @cache : une application qui n’en reçoit pas de réponse interroge directement @db. Regrouper les requêtes dans chaque application (request coalescing) n’en laisserait qu’une à la fois par application et par clé, mais ce labo ne le propose pas.',
 }
 
 /** The first query that was lost between two instants (µs), during which the key was missing from the cache. */

@@ -29,14 +29,14 @@ export const remedies: readonly Remedy<HeartbeatSettings>[] = [
   },
   {
     id: 'long-timeout',
-    title: { en: 'Wait for 5 s of silence before a verdict', fr: 'Attendre 5 s de silence avant de conclure' },
+    title: { en: 'Use a fixed timeout of 10 s', fr: 'Utiliser un timeout fixe de 10 s' },
     improves: [FALSE_POSITIVES],
     cost: {
-      en: 'A real crash then goes unnoticed for up to 5 s.',
-      fr: 'Un vrai crash passe alors inaperçu pendant 5 s au plus.',
+      en: 'A real crash then goes unnoticed for up to 10 s.',
+      fr: 'Un vrai crash passe alors inaperçu pendant 10 s au plus.',
     },
     variant: 'fixed',
-    parameters: { timeout: 5000 },
+    parameters: { timeout: 10_000 },
   },
   {
     id: 'phi-accrual',
@@ -54,8 +54,8 @@ export const remedies: readonly Remedy<HeartbeatSettings>[] = [
   {
     id: 'acceptable-pause',
     title: {
-      en: 'Let phi accrual accept pauses of up to 10 s',
-      fr: 'Faire tolérer à phi accrual des pauses de 10 s au plus',
+      en: 'Use phi accrual as the detector, and let it accept pauses of up to 10 s',
+      fr: 'Utiliser le détecteur phi accrual, en tolérant des pauses de 10 s au plus',
     },
     improves: [FALSE_POSITIVES],
     cost: {

@@ -9,7 +9,7 @@ import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatTenths } from '../../../text/numbers.ts'
 import { joinSentences } from '../../../text/sentences.ts'
-import type { ClockSettings } from '../parameters.ts'
+import { type ClockSettings, SYNCHRONIZED } from '../parameters.ts'
 import { quartzOf } from '../protocol/clock.ts'
 import type { ClockTrace } from '../protocol/trace.ts'
 import { type Reading, readingsFold } from './readings.ts'
@@ -194,15 +194,20 @@ export function explainBackwardStep(violation: ClockViolation): Account {
   }
 }
 
+function describeClock({ variant }: ClockViolation, { bestT1 }: Reading): LocalizedText {
+  if (!SYNCHRONIZED.includes(variant))
+    return { en: 'its clock, which is never synchronized', fr: 'son horloge, qui n’est jamais synchronisée' }
+  return bestT1 === null
+    ? { en: 'its clock, which no reply has corrected yet', fr: 'son horloge, qu’aucune réponse n’a encore corrigée' }
+    : { en: 'its clock', fr: 'son horloge' }
+}
+
 /** What the two claims about a reading's error have in common. */
 function explainError(violation: ClockViolation, reading: Reading, value: number, label: LocalizedText) {
   const { node, t, id } = reading
   const error = describeError(reading.error)
   const [shown, truth] = [formatReading(reading.reading), formatReading(t / US_PER_MS)]
-  const clock =
-    reading.bestT1 === null
-      ? { en: 'its clock, which no reply has corrected yet', fr: 'son horloge, qu’aucune réponse n’a encore corrigée' }
-      : { en: 'its clock', fr: 'son horloge' }
+  const clock = describeClock(violation, reading)
   const says = {
     en: `@${node} reads ${shown.en} on ${clock.en}, when the true time is ${truth.en}.`,
     fr: `@${node} lit ${shown.fr} sur ${clock.fr}, alors que l’heure exacte est ${truth.fr}.`,

@@ -3,6 +3,7 @@
 import { barOf } from '../../../pattern-parts/accounts/diagrams.ts'
 import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { handlingOf, isPausedAt } from '../../../pattern-parts/accounts/pauses.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { MessageDelivered, MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
@@ -36,7 +37,16 @@ export function explainWastedWork(violation: TimeoutViolation): Account {
   const arrivals = arrivalsOf(violation, call)
   const arrival = required(arrivals.findLast(({ to }) => to === server))
   const delay = formatDuration(violation.event.t - abandoned.t)
-  const { did, does } = describeWaste(call, sent, holders[0]?.isQueued === true)
+  const reading = handlingOf(violation, arrival)
+  const wasUnread = reading.t > arrival.t
+  const isJustRead = wasUnread && !sent && reading.t === violation.event.t
+  const { did, does } = isJustRead
+    ? { did: { en: `accepted call ${call}`, fr: `a accepté l’appel ${call}` }, does: describeLateReading(arrival) }
+    : describeWaste(call, sent, holders[0]?.isQueued === true, describeWaits(violation, server, call))
+  const ofServer = ({ en, fr }: LocalizedText) => ({ en: `@${server} ${en}.`, fr: `@${server} ${fr}.` })
+  const delays = wasUnread
+    ? [{ event: reading, says: ofServer(describeLateReading(arrival)) }]
+    : findHoldUp(violation, call).filter(({ event }) => !sent && event !== arrival)
   const label = { en: `call ${call}`, fr: `appel ${call}` }
   return {
     what: {
@@ -48,7 +58,8 @@ export function explainWastedWork(violation: TimeoutViolation): Account {
       { node: 'client', label: { en: 'gave up', fr: 'abandon' } },
     ],
     steps: [
-      { event: arrival, says: describeArrival(arrival) },
+      { event: arrival, says: wasUnread ? describeUnread(arrival) : describeArrival(arrival) },
+      ...(isJustRead ? [] : delays),
       {
         event: abandoned,
         says: {
@@ -56,7 +67,7 @@ export function explainWastedWork(violation: TimeoutViolation): Account {
           fr: `@client abandonne l’appel ${call}, sans envoyer de message pour le signaler.`,
         },
       },
-      { event: sent ?? violation.event, says: { en: `@${server} ${does.en}.`, fr: `@${server} ${does.fr}.` } },
+      { event: sent ?? violation.event, says: ofServer(does) },
     ],
     diagram: {
       kind: 'lanes',
@@ -65,7 +76,7 @@ export function explainWastedWork(violation: TimeoutViolation): Account {
         ...SERVERS.filter((node) => node === server || holders.some((holder) => holder.server === node)).map(
           (node) => ({
             node,
-            from: required(arrivals.findLast(({ to }) => to === node)).t,
+            from: handlingOf(violation, required(arrivals.findLast(({ to }) => to === node))).t,
             to: node === sent?.from ? sent.t : null,
             label,
             isWrong: node === server,
@@ -85,7 +96,12 @@ export function explainWastedWork(violation: TimeoutViolation): Account {
 }
 
 /** The same fact in the past and in the present, without its subject. */
-function describeWaste(call: number, sent: MessageSent<TimeoutTrace> | undefined, isQueued: boolean) {
+function describeWaste(
+  call: number,
+  sent: MessageSent<TimeoutTrace> | undefined,
+  isQueued: boolean,
+  waits: LocalizedText,
+) {
   if (sent?.message.type === 'request')
     return {
       did: { en: `forwarded call ${call}`, fr: `a transmis l’appel ${call}` },
@@ -103,8 +119,44 @@ function describeWaste(call: number, sent: MessageSent<TimeoutTrace> | undefined
       }
     : {
         did: { en: `still had a worker busy with call ${call}`, fr: `consacrait encore un worker à l’appel ${call}` },
-        does: { en: 'keeps a worker busy with the call', fr: 'continue de consacrer un worker à l’appel' },
+        does: {
+          en: `keeps a worker busy with the call${waits.en}`,
+          fr: `continue de consacrer un worker à l’appel${waits.fr}`,
+        },
       }
+}
+
+/** The end of a sentence: the servers down the chain for whose responses this one is waiting, if any. */
+function describeWaits(violation: TimeoutViolation, server: string, call: number): LocalizedText {
+  const holders = findHolders(violation, call)
+  const requests = violation
+    .all('message.sent')
+    .filter(({ message }) => message.type === 'request' && message.call === call)
+  const awaitedBy = (node: string | undefined) =>
+    holders.some((holder) => holder.server === node) ? requests.find(({ from }) => from === node)?.to : undefined
+  const next = awaitedBy(server)
+  if (!next) return { en: '', fr: '' }
+  const last = awaitedBy(next)
+  return {
+    en: `, waiting for @${next}${last ? `, which is waiting for @${last}` : ''}`,
+    fr: `, en attendant @${next}${last ? `, qui attend @${last}` : ''}`,
+  }
+}
+
+const describeUnread = ({ to, message: { call } }: MessageDelivered<TimeoutTrace>): LocalizedText => ({
+  en: `Call ${call} reaches @${to}, which is paused, and waits there unread.`,
+  fr: `L’appel ${call} parvient à @${to}, qui est en pause, et reste en attente sans être lu.`,
+})
+
+/** What a server does with a call that arrived during its pause, without the subject. */
+function describeLateReading({ message }: MessageDelivered<TimeoutTrace>): LocalizedText {
+  if (message.type !== 'request' || message.timeout === undefined)
+    return { en: 'resumes, and only now reads the call', fr: 'reprend, et ne lit l’appel que maintenant' }
+  const { en, fr } = formatDuration(message.timeout * US_PER_MS)
+  return {
+    en: `resumes, reads the call, and starts its budget of ${en} afresh, as if it had just arrived`,
+    fr: `reprend, lit l’appel et décompte son budget de ${fr} depuis le début, comme s’il venait d’arriver`,
+  }
 }
 
 function describeArrival({ to, message }: MessageDelivered<TimeoutTrace>): LocalizedText {
@@ -164,13 +216,19 @@ export function explainLongWait(violation: TimeoutViolation): Account {
 /** Where the call was lost, or how far down the chain it has got. */
 function findHoldUp(violation: TimeoutViolation, call: number): AccountStep[] {
   const lost = violation.all('message.dropped').find(({ message }) => message.call === call)
-  if (lost) return [lostMessageStep(lost)]
+  if (lost) {
+    const isCall = lost.message.type === 'request'
+    return [
+      lostMessageStep(lost, isCall ? { en: 'The call', fr: 'L’appel' } : { en: 'The response', fr: 'La réponse' }),
+    ]
+  }
   const event = arrivalsOf(violation, call).at(-1)
   if (!event) return []
   const { to } = event
   if (violation.all('message.sent').some(({ from, message }) => from === to && message.call === call)) return []
   const holder = findHolders(violation, call).find(({ server }) => server === to)
   const hasCrashed = violation.all('node.crashed').some(({ node, t }) => node === to && t >= event.t)
+  if (!hasCrashed && !holder && isPausedAt(violation, to, event)) return [{ event, says: describeUnread(event) }]
   const fate = hasCrashed
     ? { en: 'but will lose it in a crash before responding', fr: 'mais le perdra dans un crash avant d’y répondre' }
     : holder?.isQueued
