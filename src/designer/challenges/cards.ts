@@ -15,7 +15,7 @@ export const designChallengeCards = [
   {
     id: 'slow-recommendations',
     difficulty: 'medium',
-    title: { en: 'Slow recommendations', fr: 'Recommandations lentes' },
+    title: { en: 'Slow suggestions', fr: 'Suggestions lentes' },
   },
   { id: 'cold-start', difficulty: 'medium', title: { en: 'Cold start', fr: 'Démarrage à froid' } },
   { id: 'flash-sale', difficulty: 'medium', title: { en: 'Flash sale', fr: 'Vente flash' } },

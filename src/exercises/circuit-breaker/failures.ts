@@ -5,6 +5,7 @@ import type { BreakerSettings } from '../../patterns/circuit-breaker/parameters.
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { formatDuration } from '../../text/durations.ts'
+import { pluralize } from '../../text/pluralize.ts'
 import { type Breach, did, type Failures } from '../accounts/failure.ts'
 import { quote } from '../accounts/quote.ts'
 import { proxyFailures } from '../common/proxyFailures.ts'
@@ -30,8 +31,8 @@ export const failures: Failures<BreakerSettings> = {
     const { streak } = phaseOf(breach).tally
     const limit = breach.settings.failureThreshold
     return {
-      en: `when its count of consecutive failures should have been ${streak}, whereas it must open as soon as that reaches ${limit}`,
-      fr: `quand son nombre d’échecs consécutifs devait être de ${streak}, alors qu’il doit s’ouvrir dès que ce nombre atteint ${limit}`,
+      en: `after ${streak} consecutive ${pluralize('en', streak, 'failure', 'failures')}, whereas it must open after ${limit}`,
+      fr: `après ${streak} ${pluralize('fr', streak, 'échec consécutif', 'échecs consécutifs')}, alors qu’il doit s’ouvrir au bout de ${limit}`,
       events: breach.sent('response', 'error').slice(-2),
     }
   }),

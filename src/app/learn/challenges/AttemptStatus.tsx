@@ -28,9 +28,10 @@ interface Props {
   readonly challenge: Challenge
   readonly pattern: Pattern
   readonly run: Run
+  onShowSettings(): void
 }
 
-export function AttemptStatus({ challenge, pattern, run }: Props) {
+export function AttemptStatus({ challenge, pattern, run, onShowSettings }: Props) {
   const texts = useTexts(challengeTexts)
   const status = useReview(challenge, pattern, run)
   const review = typeof status === 'string' ? null : status
@@ -56,6 +57,7 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
     <div className={css.status} data-outcome={outcome}>
       <div ref={message} role="status" tabIndex={-1} aria-busy={status === 'judging'} className={css.message}>
         {review && isRevealed ? <AttemptOutcome review={review} /> : <p>{waitingText}</p>}
+        {outcome === 'solved' && isTask && <p>{texts.handIn}</p>}
       </div>
       <div className={css.row}>
         {review && !isRevealed && !isPlaying && (
@@ -75,6 +77,11 @@ export function AttemptStatus({ challenge, pattern, run }: Props) {
             className={controls.button}
             onClick={() => showChallenge(pattern, challenge, run.notes)}
           >
+            {texts.tryAgain}
+          </button>
+        )}
+        {outcome === 'failed' && isTask && (
+          <button type="button" className={`${controls.button} ${css.showSettings}`} onClick={onShowSettings}>
             {texts.tryAgain}
           </button>
         )}

@@ -15,6 +15,7 @@ import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../ui/i18n/useNodeNames.ts'
+import { useRunPosition } from '../course/navigation.ts'
 import { AttemptStatus } from './AttemptStatus.tsx'
 import css from './Challenge.module.css'
 import { leaveChallenge } from './leaveChallenge.ts'
@@ -38,6 +39,13 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
   const [isHintShown, setHintShown] = useState(false)
   const details = useAutoCollapse(addedInterventions(challenge, pattern, run).length > 0)
   const isTask = challenge.limits.settings !== undefined
+  // A teacher may have renamed the task in their plan.
+  const part = useRunPosition(run)?.part
+  const title = text(part?.kind === 'checkedTask' ? part.title : challenge.title)
+  const unfold = () => {
+    details.current?.toggleAttribute('open', true)
+    details.current?.querySelector('summary')?.focus()
+  }
   return (
     <section
       className={`${notesCss.task} ${css.challenge}`}
@@ -46,7 +54,7 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
       hidden={isHidden}
     >
       <details ref={details} open={!compact}>
-        <summary>{isTask ? text(challenge.title) : texts.heading(text(challenge.title))}</summary>
+        <summary>{isTask ? title : texts.heading(title)}</summary>
         <p>{text(challenge.task)}</p>
         {isTask ? <TaskSettings task={challenge} pattern={pattern} run={run} /> : <Limits challenge={challenge} />}
         <div className={css.row}>
@@ -67,7 +75,7 @@ export function ChallengeTask({ challenge, pattern, run }: Props) {
         </div>
         <div aria-live="polite">{isHintShown && <Hints challenge={challenge} />}</div>
       </details>
-      <AttemptStatus challenge={challenge} pattern={pattern} run={run} />
+      <AttemptStatus challenge={challenge} pattern={pattern} run={run} onShowSettings={unfold} />
     </section>
   )
 }

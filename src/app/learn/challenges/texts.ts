@@ -32,6 +32,7 @@ const en = {
   met: 'Achieved:',
   missing: 'Still needed:',
   copySolutionLink: 'Copy solution link',
+  handIn: 'Paste the link into the work that you hand in, and write your explanation below it.',
 }
 
 const fr: typeof en = {
@@ -63,6 +64,7 @@ const fr: typeof en = {
   met: 'Atteint\u202f:',
   missing: 'Reste à obtenir\u202f:',
   copySolutionLink: 'Copier le lien à rendre',
+  handIn: 'Collez le lien dans le devoir que vous rendez, et écrivez votre explication en dessous.',
 }
 
 export const challengeTexts = { en, fr }

@@ -76,7 +76,7 @@ const CHALLENGES = {
   },
   'design/flash-sale': { en: 'Flash sale', fr: 'Vente flash' },
   'design/lose-a-server': { en: 'Lose a server', fr: 'Un serveur en moins' },
-  'design/slow-recommendations': { en: 'Slow recommendations', fr: 'Recommandations lentes' },
+  'design/slow-recommendations': { en: 'Slow suggestions', fr: 'Suggestions lentes' },
   'distributed-snapshot/block-a-snapshot': { en: 'Block a snapshot', fr: 'Bloquez un snapshot' },
   'heartbeat/alive-but-accused': { en: 'Cause a false positive', fr: 'Provoquez un faux positif' },
   'leader-election/tenth-term': { en: 'Jump to the tenth term', fr: 'Atteignez le dixième mandat' },

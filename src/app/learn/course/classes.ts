@@ -1,5 +1,5 @@
 // Three complete classes of 90 minutes. A story's time includes its votes, and an activity's includes its discussion.
-// Students can read the notes, so they give no solution.
+// Students can read the notes, so they give no solution. They name parts, because a teacher's copy may reorder them.
 import type { Plan, StoryPart } from '../../../runs/plans/plan.ts'
 import { activity } from './activities.ts'
 import { practice } from './practiceParts.ts'
@@ -29,8 +29,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what a request and a thread are. They work in pairs, on a phone or a laptop; the last part is easier on a laptop. Take a vote before each answer. If time runs short, set part 8 as homework.',
-        fr: 'Prérequis : les notions de requête et de thread. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; la dernière partie est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez la partie 8 en devoir.',
+        en: 'Students need to know what a request and a thread are. They work in pairs, on a phone or a laptop; the challenge “Slow suggestions” is easier on a laptop. Take a vote before each answer. If time runs short, set “Which calls does the breaker let through?” as homework.',
+        fr: 'Prérequis : les notions de requête et de thread. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Suggestions lentes » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Quels appels le disjoncteur laisse-t-il passer ? ».',
       },
       parts: [
         {
@@ -91,8 +91,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what an API and a database are. They work in pairs, on a phone or a laptop; the last part is easier on a laptop. Take a vote before each answer. If time runs short, set part 8 as homework.',
-        fr: 'Prérequis : les notions d’API et de base de données. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; la dernière partie est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez la partie 8 en devoir.',
+        en: 'Students need to know what an API and a database are. They work in pairs, on a phone or a laptop; the challenge “Flash sale” is easier on a laptop. Take a vote before each answer. If time runs short, set “Where does the consumer resume?” as homework.',
+        fr: 'Prérequis : les notions d’API et de base de données. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Vente flash » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Où le consommateur reprend-il ? ».',
       },
       parts: [
         {
@@ -153,8 +153,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what an API and a transaction are. They work in pairs, on a phone or a laptop; the last part is easier on a laptop. Take a vote before each answer. If time runs short, set part 9 as homework.',
-        fr: 'Prérequis : les notions d’API et de transaction. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; la dernière partie est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez la partie 9 en devoir.',
+        en: 'Students need to know what an API and a transaction are. They work in pairs, on a phone or a laptop; the challenge “Lose a server” is easier on a laptop. Take a vote before each answer. If time runs short, set “Which compensations run?” as homework.',
+        fr: 'Prérequis : les notions d’API et de transaction. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Un serveur en moins » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Quelles compensations sont exécutées ? ».',
       },
       parts: [
         {
@@ -175,8 +175,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         {
           ...activity('database-per-service/schema-change', 7),
           notes: {
-            en: 'Ask what separate databases make harder. The next parts answer for queries, then for transactions.',
-            fr: 'Demandez ce que des bases séparées rendent plus difficile. La suite y répond pour les requêtes, puis pour les transactions.',
+            en: 'Ask what separate databases make harder. API composition answers for queries, and the saga for transactions.',
+            fr: 'Demandez ce que des bases séparées rendent plus difficile. La composition d’API y répond pour les requêtes, et la saga pour les transactions.',
           },
         },
         story('api-gateway/one-door', 7),

@@ -45,6 +45,14 @@ test.each(classPlans)('the class $id lasts 90 minutes, and students act for over
   expect([plan.objectives, plan.notes]).not.toContain(undefined)
 })
 
+test.each(classPlans)('the notes of the class $id name its parts by their titles', ({ notes, parts }) => {
+  for (const lang of ['en', 'fr'] as const) {
+    const named = notes?.[lang].match(/(?<=“|«\s)[^”»]+(?=”|\s»)/g) ?? []
+    expect(named).toHaveLength(2)
+    expect(parts.map(({ title }) => title[lang])).toEqual(expect.arrayContaining([...named]))
+  }
+})
+
 test('a task of 1.0.0 in a saved plan keeps its progress', () => {
   const instructions = untranslated(
     'There are three replicas. With R = 1 and W = 1, most reads miss the latest write. Try every value of R and W from 1 to 3. Which combinations never give a stale read? Submit a table of the nine combinations, and state the general rule.',

@@ -71,7 +71,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       </PartAnchor>
       {/* A built-in plan's notes are for the teacher. */}
       {part.notes && !builtInPlans.includes(plan) && (
-        <details key={index} className={css.notes} open>
+        <details key={index} className={css.notes}>
           <summary>{texts.notes}</summary>
           {text(part.notes)}
         </details>

@@ -13,11 +13,11 @@ import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import { hasStarted, indexToContinue, partKey, resumeLink } from '../../learn/course/planProgress.ts'
-import { plans as builtInPlans } from '../../learn/course/plans.ts'
 import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
 import { useIsDone, useProgress } from '../../learn/progress/progressStore.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
 import { progressTexts } from '../../learn/progress/texts.ts'
+import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -38,14 +38,15 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
-  // A built-in plan's notes are for the teacher. Those of any other plan were handed out on purpose.
-  const isBuiltIn = builtInPlans.includes(plan)
-  const [showsNotes, setShowsNotes] = useState(!isBuiltIn)
+  const [showsNotes, setShowsNotes] = useState(false)
+  const hasNotes = [plan, ...plan.parts].some(({ notes }) => notes)
+  // On a phone, the reader is usually a student, and a teacher's buttons would push the parts off the screen.
+  const compact = useCompact()
   const title = `${text(plan.title)}, ${text(formatMinutes(totalMinutes(plan.parts)))}`
   return (
     <Dialog title={title} onClose={onClose}>
       <StartButton plan={plan} />
-      {hasActions && <PlanActions plan={plan} />}
+      {hasActions && !compact && <PlanActions plan={plan} />}
       {plan.objectives && (
         <ul className={css.objectives} aria-label={texts.objectives}>
           {text(plan.objectives)
@@ -55,7 +56,7 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
             ))}
         </ul>
       )}
-      {isBuiltIn && plan.notes && (
+      {hasNotes && (
         <label className={css.notesSwitch}>
           <input type="checkbox" checked={showsNotes} onChange={() => setShowsNotes(!showsNotes)} />
           {texts.teacherNotes}
@@ -71,6 +72,7 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
           </li>
         ))}
       </ol>
+      {hasActions && compact && <PlanActions plan={plan} />}
     </Dialog>
   )
 }

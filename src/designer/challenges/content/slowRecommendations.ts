@@ -2,8 +2,8 @@ import type { ChallengeContent } from '../challenge.ts'
 
 export const slowRecommendations: ChallengeContent = {
   task: {
-    en: 'At 4 s, the Suggestions service becomes 100 times slower, and checkout stalls too. Keep the shop fast. Pages may go without recommendations, but only during the slowdown.',
-    fr: 'À 4 s, le service Suggestions devient 100 fois plus lent, et le paiement (checkout) se bloque aussi. La boutique doit rester rapide. Les pages peuvent se passer de recommandations, mais seulement pendant le ralentissement.',
+    en: 'At 4 s, the Suggestions service becomes 100 times slower, and checkout stalls too. Keep the shop fast. Pages (browse) may go without suggestions, but only during the slowdown.',
+    fr: 'À 4 s, le service Suggestions devient 100 fois plus lent, et le paiement (checkout) se bloque aussi. La boutique doit rester rapide. La navigation (browse) peut se passer de suggestions, mais seulement pendant le ralentissement.',
   },
   hints: [
     {
@@ -20,8 +20,8 @@ export const slowRecommendations: ChallengeContent = {
     },
   ],
   debrief: {
-    en: 'Calls to one slow service held the API’s workers, so checkout stalled too: a cascading failure. A timeout or a bulkhead limits the workers that it can hold. Serving the page without recommendations is graceful degradation, which only suits calls that are not essential.',
-    fr: 'Les appels à un seul service lent occupaient les workers de l’API, ce qui bloquait aussi le paiement : une panne en cascade. Un timeout ou un bulkhead limite les workers ainsi retenus. Servir la page sans recommandations est un mode dégradé, à réserver aux appels non essentiels.',
+    en: 'Calls to one slow service held the API’s workers, so checkout stalled too: a cascading failure. A timeout or a bulkhead limits the workers that it can hold. Serving the page without suggestions is graceful degradation, which only suits calls that are not essential.',
+    fr: 'Les appels à un seul service lent occupaient les workers de l’API, ce qui bloquait aussi le paiement : une panne en cascade. Un timeout ou un bulkhead limite les workers ainsi retenus. Servir la page sans suggestions est un mode dégradé, à réserver aux appels non essentiels.',
   },
   start: {
     components: [

@@ -56,7 +56,7 @@ const TEXTS = {
     fr: pluralize('fr', count, 'tentative/s', 'tentatives/s'),
   }),
   perRequest: { en: 'attempts per request', fr: 'tentatives par requête' },
-  capacity: { en: 'capacity/s', fr: 'par s au plus' },
+  capacity: { en: 'capacity/s', fr: 'capacité/s' },
   queue: { en: 'queue', fr: 'file' },
   backingOff: (count: number) => ({ en: `${count} waiting to retry`, fr: `${count} en backoff` }),
   duplicates: (count: number) => ({
