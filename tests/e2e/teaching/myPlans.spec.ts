@@ -139,6 +139,15 @@ test('homework is chosen from a list, and a localhost link points to the hosting
   await expect(dialog.getByRole('heading', { name: 'GitHub Pages' })).toBeVisible()
 })
 
+test('the homework dialog closes when a challenge’s link is pasted @exhaustive', async ({ page }) => {
+  await page.goto('.')
+  await button(page, 'Setting and collecting homework').click()
+  await page.getByRole('dialog').getByRole('searchbox').waitFor()
+  await page.goto('./#/leader-election?challenge=two-leaders')
+  await button(page, 'Hint').click()
+  await expect(page.getByRole('dialog')).toHaveCount(0)
+})
+
 test('an oversized plan is refused as a plan @exhaustive', async ({ page }) => {
   await page.goto('.')
   await openFile(page, Buffer.from(JSON.stringify({ faultlinePlan: 1, title: 'Term', notes: 'x'.repeat(1_100_000) })))
