@@ -20,6 +20,8 @@ export function describeCauses(causes: readonly Cause[], { pattern }: Comparer):
     const faults = causes.filter((cause) => cause.isActive === isActive).map(({ fault }) => fault)
     const crashed = [...new Set(faults.flatMap((fault) => (fault.kind === 'crash' ? [fault.node] : [])))]
     const others = faults
+      // A node that is down is not also slow.
+      .filter((fault) => !(isActive && fault.kind === 'slow' && crashed.includes(fault.node)))
       .filter(({ kind }) => kind !== 'crash' || crashed.length === 1)
       .map((fault) => {
         const action = describeFaultAction(fault, pattern)

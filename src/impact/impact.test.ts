@@ -141,6 +141,12 @@ test('of two faults that each suffice, the one that goes on comes first', async 
   expect(at()?.why).toMatch(/^The shop is down/)
 })
 
+test('a node that is down is not also called slow', { tags: 'long' }, async () => {
+  const at = await watch('bulkhead', ['slow b x100 from 1s', 'crash b at 3s'], {}, 'shared')
+  expect(at(4000)?.why).toMatch(/^The Search service is down/)
+  expect(at(4000)?.why).not.toContain('slow')
+})
+
 test('of two outages, the one that is told gets its own cause', { tags: 'long' }, async () => {
   const at = await watch(
     'bulkhead',

@@ -23,9 +23,9 @@ const sinceFault = (faultCount: number): LocalizedText =>
     ? { en: 'since the first fault', fr: 'depuis la première panne' }
     : { en: 'since the fault', fr: 'depuis la panne' }
 
-/** "7 of 33 requests have failed since the fault". */
-function failedOf(requests: SortedRequests, faultCount: number): LocalizedText {
-  const total = endedCount(requests)
+/** "7 of 33 requests have failed since the fault". The total includes `waitingCount`, if the sentence goes on to name those. */
+function failedOf(requests: SortedRequests, faultCount: number, waitingCount = 0): LocalizedText {
+  const total = endedCount(requests) + waitingCount
   const { en, fr } = sinceFault(faultCount)
   const ofTotal = total > 1 ? { en: `of ${total} requests`, fr: ` sur ${total}` } : { en: 'request', fr: '' }
   return counted(
@@ -61,13 +61,8 @@ export function someFailed(requests: SortedRequests, control: SortedRequests, fa
   const { failed, waiting, unsent } = requests
   if (failed.length > 0)
     return joinPhrases([
-      against(failedOf(requests, faultCount), control),
-      waiting.length > 0 &&
-        counted(
-          waiting.length,
-          ['another is still waiting', '# others are still waiting'],
-          ['une autre attend toujours', '# autres attendent toujours'],
-        ),
+      against(failedOf(requests, faultCount, waiting.length), control),
+      waiting.length > 0 && stillWaiting(waiting.length),
       unsent.length > 0 && neverSent(unsent.length),
     ])
   if (waiting.length === 0)
