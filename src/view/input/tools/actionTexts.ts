@@ -72,6 +72,12 @@ export interface ActionTexts {
   readonly noMessages: string
 }
 
+/** An operation whose title is just `action`, with or without an ellipsis, is not named twice. */
+function describeRequest(action: string, origin: string, colon: string, operation: string): string {
+  if (operation.replace('…', '') === action) return operation.replace(action, `${action} ${origin}`)
+  return `${action} ${origin}${colon} ${operation}`
+}
+
 const en: ActionTexts = {
   crash: (node) => `Crash ${node}`,
   crashSilently: (node) => `Crash ${node} (calls get no answer)`,
@@ -102,7 +108,7 @@ const en: ActionTexts = {
   fail: (node, percent) => `Make ${node} fail ${percent}% of requests`,
   traffic: (factor) => `Spike traffic ×${factor} for 2 seconds`,
   trafficChanges: (first, factor) => `Ramp traffic from ×${first} to ×${factor} over 10 seconds`,
-  ask: (client, operation) => `Send a request from ${client}: ${operation}`,
+  ask: (client, operation) => describeRequest('Send a request', `from ${client}`, ':', operation),
   operate: (node, action) => `${node}: ${action}`,
   join: JOIN_TITLE.en,
 
@@ -166,7 +172,7 @@ const fr: ActionTexts = {
   traffic: (factor) => `Multiplier le trafic par ${withDecimalComma(factor)} pendant 2 secondes`,
   trafficChanges: (first, factor) =>
     `Faire passer le trafic de ×${withDecimalComma(first)} à ×${withDecimalComma(factor)} en 10 secondes`,
-  ask: (client, operation) => `Envoyer une requête depuis ${client} : ${operation}`,
+  ask: (client, operation) => describeRequest('Envoyer une requête', `depuis ${client}`, ' :', operation),
   operate: (node, action) => `${node} : ${action}`,
   join: JOIN_TITLE.fr,
 

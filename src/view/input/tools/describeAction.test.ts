@@ -123,3 +123,11 @@ test('describes joining the cluster with the title of that action', () => {
   const action: StageAction = { type: 'intervene', interventions: [{ kind: 'do', node: 'a', action: 'join', at: 0 }] }
   expect(describeAction(action, contextWith(), wordingIn('fr'))).toBe('La banque A\u202f: Rejoindre le cluster')
 })
+
+test.each([
+  ['Send a request', 'Send a request from c1'],
+  ['Send a request…', 'Send a request from c1…'],
+  ['Read a key', 'Send a request from c1: Read a key'],
+])('the operation “%s” is named once', (operation, expected) => {
+  expect(wordingIn('en').texts.ask('c1', operation)).toBe(expected)
+})
