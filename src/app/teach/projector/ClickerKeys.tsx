@@ -44,6 +44,8 @@ function onKeyDown(event: KeyboardEvent): void {
   const { projectorMode, dialog } = useUiStore.getState()
   if (!projectorMode || dialog !== null || useSession.getState().walkthrough) return
   if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu]')) return
+  // A setting that is being typed keeps its keys, however it was reached.
+  if (event.target instanceof Element && event.target.matches(':read-write') && !event.key.startsWith('Page')) return
   // A slider, a toolbar or a drawing that was reached by keyboard needs the arrow keys.
   const usesArrows =
     event.target instanceof Element && event.target.closest('input, [role=slider], [role=toolbar], [role=application]')

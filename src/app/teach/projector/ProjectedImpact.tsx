@@ -10,7 +10,6 @@ import { useHasImpact, useImpact } from '../../display/impact/impactStore.ts'
 import type { ImpactReport } from '../../display/impact/report.ts'
 import { impactTexts } from '../../display/impact/texts.ts'
 import { takeStep } from '../../lab/impact/takeStep.ts'
-import { useOwnLines } from '../../lab/impact/useOwnLines.ts'
 import { useViolation } from '../../lab/impact/useViolation.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectedImpact.module.css'
@@ -18,35 +17,39 @@ import { shrinkBeyond } from './shrinkBeyond.ts'
 
 interface Props {
   readonly pattern: Pattern
-  /** True if the drawing needs the whole width. */
-  readonly isBelow: boolean
+  /** It goes below a drawing that needs the whole width, or that already has a task beside it. */
+  readonly place: keyof typeof CAPACITY
+  /** The teacher's latest fault, unless the headline names it. */
+  readonly ownLines: string | null
+  /** False if the slide already accounts for the violation. */
+  readonly showsViolation: boolean
 }
 
 /** How many characters fit in the card at full size. */
-const CAPACITY = { beside: 250, below: 330 }
+const CAPACITY = { beside: 250, below: 330, belowTask: 190 }
 /** About one line beside the drawing. */
 const LINE = 25
 
-export function ProjectedImpact({ pattern, isBelow }: Props) {
+export function ProjectedImpact({ pattern, place, ownLines, showsViolation }: Props) {
   const m = useMessages()
   const { title, invitation, about } = useTexts(impactTexts)
   const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
   const hasImpact = useHasImpact()
-  const violation = useViolation(pattern)
+  const anyViolation = useViolation(pattern)
+  const violation = showsViolation ? anyViolation : undefined
   const length = useImpact((report) => lengthOf(report, m.language, violation !== undefined))
   const runTitle = useSideNames().open
   const headingId = useId()
-  const ownLines = useOwnLines(pattern)
   if (!hasImpact && !isWhatIf) return null
   return (
-    <section className={css.impact} data-below={isBelow} aria-labelledby={headingId}>
+    <section className={css.impact} data-below={place !== 'beside'} data-place={place} aria-labelledby={headingId}>
       <header>
         <h2 id={headingId}>{isWhatIf ? m.walkthrough.whatIf : title}</h2>
         {ownLines && <p>{ownLines}</p>}
         {hasImpact && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
       </header>
       {hasImpact ? (
-        <div className={css.card} style={shrinkBeyond(CAPACITY[isBelow ? 'below' : 'beside'], length)}>
+        <div className={css.card} style={shrinkBeyond(CAPACITY[place], length)}>
           <ImpactCard layout="panel" violation={violation} onStep={(step) => takeStep(step, pattern)} />
         </div>
       ) : (

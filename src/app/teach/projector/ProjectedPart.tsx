@@ -1,6 +1,7 @@
 // The slide for any part of a course plan other than a story: its title, what to do, its run and its link.
 
 import { type ReactNode, useEffect } from 'react'
+import type { AttemptReview } from '../../../runs/judging/reviewAttempt.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
@@ -9,6 +10,7 @@ import { reconnectSpeaker } from '../speaker/openSpeaker.ts'
 import type { Brief } from './brief.ts'
 import { shortPartLink } from './classLinks.ts'
 import { ProjectedLink } from './ProjectedLink.tsx'
+import { ProjectedOutcome } from './ProjectedOutcome.tsx'
 import { ProjectorFrame } from './ProjectorFrame.tsx'
 import css from './Slides.module.css'
 import { shrinkBeyond } from './shrinkBeyond.ts'
@@ -23,11 +25,13 @@ interface Props {
   readonly position: PartInPlan
   /** The latest caption, which is shown if the part has no instructions. */
   readonly caption?: ReactNode
+  /** The outcome of the teacher's attempt. A solution replaces the instructions. */
+  readonly review?: AttemptReview | null
   /** The drawing of the run. */
   readonly children: ReactNode
 }
 
-export function ProjectedPart({ run, position: { plan, index, part }, caption, children }: Props) {
+export function ProjectedPart({ run, position: { plan, index, part }, caption, review = null, children }: Props) {
   const m = useMessages()
   const text = useText()
   const brief = usePartBrief(part, run)
@@ -54,7 +58,8 @@ export function ProjectedPart({ run, position: { plan, index, part }, caption, c
       aside={
         isWork && (
           <div className={css.brief}>
-            {brief && <BriefText {...brief} />}
+            <ProjectedOutcome review={review} />
+            {brief && review?.outcome !== 'solved' && <BriefText {...brief} />}
             {isShort && link}
           </div>
         )

@@ -51,6 +51,7 @@ export function ProjectorFrame(props: Props) {
       className={css.projector}
       data-pointer-active={isPointerActive}
       data-wide={isWide}
+      data-story={isStory}
       data-slide-state={state}
       data-plan-part={planPart}
     >
@@ -73,7 +74,7 @@ export function ProjectorFrame(props: Props) {
       )}
       <SlideFooter>{footnote || null}</SlideFooter>
       {(hasSlides || isWhatIf) && <ClickerKeys />}
-      {/* A click leaves the focus where it is, because a focused button would keep the bar over the headline. */}
+      {/* A click leaves the focus where it is, because a focused button would keep the bar on the slide. */}
       <nav className={css.controls} aria-label={m.projector.controls} onMouseDown={(event) => event.preventDefault()}>
         {isStory && (
           <button type="button" className={css.whatIf} aria-keyshortcuts="W" onClick={startWhatIf}>

@@ -4,6 +4,8 @@ import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 const en = {
   keyTerms: (count: number): string => enFormat.plural(count, 'Key term', 'Key terms'),
   simulatedTime: 'Simulated time',
+  taskSettings: 'Task settings',
+  violatedInStory: 'What is violated here is also violated in the story, without your change.',
   upNext: 'Up next',
   endOfPlan: 'End of the course plan',
   scan: 'Scan the code to open it.',
@@ -16,6 +18,8 @@ const en = {
 const fr: typeof en = {
   keyTerms: (count) => frFormat.plural(count, 'Terme clé', 'Termes clés'),
   simulatedTime: 'Temps simulé',
+  taskSettings: 'Réglages de la tâche',
+  violatedInStory: 'Ce qui est violé ici l’est aussi dans l’histoire, sans votre intervention.',
   upNext: 'À suivre',
   endOfPlan: 'Fin du plan de cours',
   scan: 'Scannez le code pour y accéder.',
