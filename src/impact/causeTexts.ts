@@ -15,13 +15,15 @@ const CLAUSES_MAX = 3
 
 /** "@s1 and @s2 are down and a partition isolates @s3". Null if there is no cause, or too many for a sentence. */
 export function describeCauses(causes: readonly Cause[], { pattern }: Comparer): LocalizedText | null {
+  // Once a node is said to be down, its earlier slowness is left out.
+  const isDown = (node: string) =>
+    causes.some(({ fault, isActive }) => isActive && fault.kind === 'crash' && fault.node === node)
   const clauses = [true, false].flatMap((isActive) => {
     const tense = (present: string, past: string) => (isActive ? present : past)
     const faults = causes.filter((cause) => cause.isActive === isActive).map(({ fault }) => fault)
     const crashed = [...new Set(faults.flatMap((fault) => (fault.kind === 'crash' ? [fault.node] : [])))]
     const others = faults
-      // A node that is down is not also slow.
-      .filter((fault) => !(isActive && fault.kind === 'slow' && crashed.includes(fault.node)))
+      .filter((fault) => fault.kind !== 'slow' || !isDown(fault.node))
       .filter(({ kind }) => kind !== 'crash' || crashed.length === 1)
       .map((fault) => {
         const action = describeFaultAction(fault, pattern)

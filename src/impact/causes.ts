@@ -15,10 +15,14 @@ const SHARE_MIN = 0.25
 
 export function findCauses(comparer: Comparer, run: Run, difference: Difference): Cause[] {
   const { nodes } = comparer.topology
+  const isInForce = (fault: Intervention) => endOf(fault, run, nodes) > difference.runs.t
+  const isDown = (node: string) =>
+    difference.faults.some((fault) => fault.kind === 'crash' && fault.node === node && isInForce(fault))
   return selectFaults(comparer, run, difference).map((fault) => ({
     fault,
     nodes: targetsOf(fault, nodes),
-    isActive: endOf(fault, run, nodes) > difference.runs.t,
+    // A node that is down is no longer slow.
+    isActive: isInForce(fault) && !(fault.kind === 'slow' && isDown(fault.node)),
   }))
 }
 

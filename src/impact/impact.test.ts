@@ -143,8 +143,10 @@ test('of two faults that each suffice, the one that goes on comes first', async 
 
 test('a node that is down is not also called slow', { tags: 'long' }, async () => {
   const at = await watch('bulkhead', ['slow b x100 from 1s', 'crash b at 3s'], {}, 'shared')
-  expect(at(4000)?.why).toMatch(/^The Search service is down/)
-  expect(at(4000)?.why).not.toContain('slow')
+  expect(at(4000)?.why).toMatch(/^The Search service ran 100 times slower/)
+  const later = await watch('circuit-breaker', ['slow service x40 from 2s', 'crash service at 2.5s'])
+  expect(later(5500)?.why).toMatch(/^The service is down/)
+  expect(later(5500)?.why).not.toContain('slow')
 })
 
 test('of two outages, the one that is told gets its own cause', { tags: 'long' }, async () => {
