@@ -65,7 +65,9 @@ test('a story can be continued, reviewed, finished, exported, erased and importe
   await expect(ticked).toHaveCount(1)
 })
 
-test('a lab offers its story until the learner has read the lesson as far as its summary @exhaustive', async ({ page }) => {
+test('a lab offers its story until the learner has read the lesson as far as its summary @exhaustive', async ({
+  page,
+}) => {
   await page.goto('./#/timeout?at=1s')
   const offer = page.getByRole('button', { name: 'Follow the story' })
   await expect(offer).toBeVisible()
