@@ -108,10 +108,10 @@ export function explainRead(violation: ChainViolation): Account {
       if (!witness || !missed) return []
       const answer = findOldAnswer(violation, read, missed)
       if (answer) answers.push(answer)
-      return [
-        ...findEarlyResponse(violation, witness, missed),
-        ...answers.flatMap(({ earlier = [], event, says }) => [...earlier, { event, says }]),
-      ]
+      const earlyResponse = findEarlyResponse(violation, witness, missed)
+      // There is room for only one step before the answer.
+      const before = earlyResponse.length > 0 ? earlyResponse : (answer?.earlier ?? [])
+      return [...before, ...answers.map(({ event, says }) => ({ event, says }))]
     },
   })
   return { ...account, marks: [...account.marks, ...answers.map(({ mark }) => mark)], limit: answers[0]?.limit }

@@ -143,22 +143,22 @@ function findLateStore(
   const [store] = deliveries
   if (!store) return []
   const query = deliveries.find(({ message }) => message.type === 'query')
-  const stored = storeSteps(violation, store, cached, change)
-  if (!query) return stored
+  const stored = storeStep(violation, store, cached, change)
+  if (!query) return [stored]
   const says = {
     en: `@${query.from} reads ${cached.en} from @db, in order to cache it.`,
     fr: `@${query.from} lit ${cached.fr} dans @db, pour mettre ce prix en cache.`,
   }
-  return [{ event: query, says }, ...stored]
+  return [{ event: query, says }, stored]
 }
 
 /** Says so if the writer of the `change` had already dealt with the cache, and so will not correct it. */
-function storeSteps(
+function storeStep(
   violation: Run,
   store: MessageDelivered<CacheTrace>,
   price: LocalizedText,
   change: TraceEvent<CacheTrace> | undefined,
-): AccountStep[] {
+): AccountStep {
   const update = change && causesOf(violation, change).filter((event) => event.type === 'message.delivered')[0]?.message
   const earlier = violation
     .all('message.delivered')
@@ -172,17 +172,23 @@ function storeSteps(
   const detail = !earlier
     ? { en: '', fr: '' }
     : earlier.message.type === 'delete'
-      ? { en: ', after the invalidation has already arrived', fr: ', alors que l’invalidation est déjà passée' }
+      ? describeInvalidation(earlier, change)
       : { en: ', after the newer price has already arrived', fr: ', alors que le nouveau prix est déjà arrivé' }
   const en = `@cache stores ${price.en} from @${store.from}${detail.en}.`
   const fr = `@cache stocke la valeur ${price.fr} reçue de @${store.from}${detail.fr}.`
-  const stored = { event: store, says: { en, fr } }
-  if (!change || earlier?.message.type !== 'delete' || earlier.t >= change.t) return [stored]
-  const says = {
-    en: `@${earlier.from} invalidates the entry, before it writes the new price to @db.`,
-    fr: `@${earlier.from} invalide l’entrée, avant d’écrire le nouveau prix dans @db.`,
+  return { event: store, says: { en, fr } }
+}
+
+function describeInvalidation(
+  { t, from }: MessageDelivered<CacheTrace>,
+  change: TraceEvent<CacheTrace> | undefined,
+): LocalizedText {
+  if (!change || t >= change.t)
+    return { en: ', after the invalidation has already arrived', fr: ', alors que l’invalidation est déjà passée' }
+  return {
+    en: `, but @${from} has already invalidated the entry, before its write to @db`,
+    fr: `, mais @${from} a déjà invalidé l’entrée, avant d’écrire dans @db`,
   }
-  return [{ event: earlier, says }, stored]
 }
 
 /** The cache already had the value when the database changed it. */
@@ -208,5 +214,5 @@ function findLostInvalidation(violation: Run, { key, since, cached }: StaleEntry
   const stored = all('message.delivered').findLast(
     ({ t, message }) => t <= since.t && message.type === 'set' && message.key === key,
   )
-  return variant === 'deleteFirst' && stored ? storeSteps(violation, stored, cached, since) : []
+  return variant === 'deleteFirst' && stored ? [storeStep(violation, stored, cached, since)] : []
 }
