@@ -31,7 +31,7 @@ function drawRun(random: Random, pattern: Pattern, variant: string): Run {
   return withValidInterventions({ ...run, interventions }, pattern)
 }
 
-/** The requests that count and have ended by `t`, with their latency, and the number of messages lost by then. */
+/** The requests that count and have ended by `t`, with their latency, and how many requests are open and messages lost. */
 function count(run: Run, pattern: Pattern, t: number) {
   const events = [...fullTrace({ ...run, until: t }, pattern)]
   const rules = pattern.impact?.(resolveSettings(pattern, run.variant, {}), run.variant)
@@ -41,7 +41,8 @@ function count(run: Run, pattern: Pattern, t: number) {
     if (!start || rules?.countsRequest?.({ ...start, invoked: start.t, completed: event }) === false) return []
     return [{ t: event.t, isOk: event.outcome === 'ok', latency: event.t - start.t }]
   })
-  return { ended, lost: events.filter(({ type }) => type === 'message.dropped').length }
+  const open = started.size - events.filter(({ type }) => type === 'operation.completed').length
+  return { ended, open, lost: events.filter(({ type }) => type === 'message.dropped').length }
 }
 
 function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t: number): void {
@@ -64,9 +65,12 @@ function expectTrueFigures({ what, why }: Impact, run: Run, pattern: Pattern, t:
   const durations = (...values: (number | undefined)[]) => values.map((us) => formatDuration(us ?? Number.NaN).en)
   const successes = [since, ...ended.filter(({ isOk }) => isOk).map((request) => request.t)]
   const gaps = durations(...successes.slice(1).map((time, index) => time - (successes[index] as number)))
+  // A total includes the overdue requests that its sentence names.
+  const waiting = Number(/failed.* (\d+) (?:is|are) still waiting/.exec(what.en)?.[1] ?? 0)
+  expect(waiting, what.en).toBeLessThanOrEqual(all.open)
   const D = '([\\d.]+ m?s)'
   const checks: [string, (found: string[]) => unknown[]][] = [
-    ['(\\d+) of (\\d+) requests ha(?:s|ve) failed', () => [failed, ended.length]],
+    ['(\\d+) of (\\d+) requests ha(?:s|ve) failed', () => [failed, ended.length + waiting]],
     ['all (\\d+) requests since', () => [failed === 0 && ended.length]],
     ['and (\\d+) requests? failed in all(?: \\(.+\\))?, but service is back', () => [failed]],
     [`no request has succeeded for ${D}`, () => durations(t - (successes.at(-1) as number))],

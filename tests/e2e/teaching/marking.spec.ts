@@ -27,7 +27,7 @@ test('a teacher marks a Moodle worksheet and replays a run, and the browser stor
   const offlineStatus = page.getByRole('contentinfo')
   await expect(offlineStatus).toBeVisible()
   await dropFile(page, 'Grades.csv', WORKSHEET)
-  const ada = page.getByRole('row', { name: /Ada King/ })
+  const ada = page.getByRole('row', { name: /^Ada King/ })
   await expect(ada).toContainText('Participant 11')
   await expect(ada).toContainText('Each side elects a leader.')
   await expect(offlineStatus).toBeHidden()
