@@ -113,7 +113,7 @@ describe('a link', () => {
 
   test.each([
     ['compare=', '“” is not a valid value'],
-    ['compare=polite', '“polite” is not a valid value for “compare”. Give a parameter and its value'],
+    ['compare=polite', '“polite” is not a valid value for “compare”. Give a parameter and the value to compare with'],
     ['compare=polite+off+now', '“polite off now” is not a valid value'],
     ['compare=polit+off', 'Did you mean “polite”'],
     ['compare=polite+maybe', '“maybe” is not a valid value for “polite”. Choose from: on, off'],

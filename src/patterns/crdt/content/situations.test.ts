@@ -40,12 +40,12 @@ const remove = (editor: string, index: number) => `ask ${editor} delete index=${
 
 test.each<[string, Partial<RunSpec>, string[]]>([
   [
-    'Ann types “x” at index 3. Ben types “y” at index 3. Ann now has the same edits as Ben, but has put “y” before “x”',
+    'Ann types “x” at index 3. Ben types “y” at index 3, without having seen the insertion of “x” by Ann. Ann now has the same edits as Ben, but has put “y” before “x”',
     BY_INDEX,
     [insert('e1', 'x', 3, 10), insert('e2', 'y', 3, 20)],
   ],
   [
-    'Ann deletes “x” at index 1. Ben now has the same edits as Ann, but has put “z” before “y”',
+    'Ann deletes “x” at index 1, without having seen the insertion of “z” by Ben. Ben now has the same edits as Ann, but has put “z” before “y”',
     NO_TOMBSTONES,
     [insert('e1', 'xy', 1, 10), insert('e2', 'z', 1, 10), remove('e1', 1)],
   ],
