@@ -17,7 +17,7 @@ describe('the tests of a subject', () => {
   test('for a pattern: its folder, its exercises, and whatever mentions it or goes through every pattern', () => {
     const { own, shared, titles, browser } = testsOf('saga')
     expect(own).toContain('src/patterns/saga/content/situations.test.ts')
-    expect(own).toContain('src/app/learn/course/tasks.test.ts')
+    expect(own).toContain('src/cli/resolveRun.test.ts')
     expect(own).not.toContain('src/patterns/chord/content/situations.test.ts')
     expect(shared).toEqual(expect.arrayContaining(['tests/sweep/claims.test.ts', 'tests/sweep/wrongAnswers.test.ts']))
     expect(browser).toContain('tests/e2e/patterns/saga.spec.ts')
