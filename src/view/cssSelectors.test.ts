@@ -9,9 +9,8 @@ const src = join(import.meta.dirname, '..')
 const stylesheets = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.css'))
 
 test('no stylesheet uses a type selector inside :has()', () => {
-  const offenders = stylesheets.filter((file) =>
-    /:has\([^)]*(?<![\w:.[-])[a-z]+(?![\w:[.-])/.test(readFileSync(join(src, file), 'utf8')),
-  )
+  const withoutValues = (file: string) => readFileSync(join(src, file), 'utf8').replaceAll(/="[^"]*"/g, '')
+  const offenders = stylesheets.filter((file) => /:has\([^)]*(?<![\w:.[-])[a-z]+(?![\w:[.-])/.test(withoutValues(file)))
   expect(stylesheets.length).toBeGreaterThan(20)
   expect(offenders).toEqual([])
 })
