@@ -13,7 +13,7 @@ import { includesChange } from '../../src/runs/why/changes.ts'
 import { testViolation } from '../../src/runs/why/explanation.ts'
 import { withOnlyFaults } from '../../src/runs/why/neededFaults.ts'
 import { happensAnyway, isSameViolation, outlineOf } from '../../src/runs/why/sameViolation.ts'
-import { REMEDIES_MAX } from '../../src/runs/why/testRemedies.ts'
+import { REMEDIES_MAX, settingsInUse } from '../../src/runs/why/testRemedies.ts'
 import { claimAppliesTo } from '../../src/sim/assumptions.ts'
 import { randomInterventions } from '../../src/sim/check/randomInterventions.ts'
 import type { Claim } from '../../src/sim/claim.ts'
@@ -62,7 +62,7 @@ function listGuaranteedTwins(run: Run, pattern: Pattern, claim: Claim): Run[] {
 
 /** A remedy may be left out for lack of room, for a smaller one that it includes, or because it gives up another claim. */
 function isWithheld(twin: Run, offered: readonly Comparison[], run: Run, pattern: Pattern): boolean {
-  const settings = { variant: twin.variant, parameters: resolveSettings(pattern, twin.variant, twin.parameters) }
+  const settings = settingsInUse(twin, pattern)
   if (offered.length === REMEDIES_MAX || offered.some((change) => includesChange(settings, change))) return false
   if (offered.length === 0) return true
   const [before, after] = [run, twin].map((version) => listSafeClaims(version, pattern))

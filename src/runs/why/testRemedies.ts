@@ -57,7 +57,7 @@ export function testRemedies(runs: Runs, pattern: Pattern, claim: Claim, replaye
 }
 
 /** Leaves out the parameters that the run's variant ignores. */
-function settingsInUse({ variant, parameters }: Run, pattern: Pattern): Comparison {
+export function settingsInUse({ variant, parameters }: Run, pattern: Pattern): Comparison {
   const isUsed = (id: string) =>
     pattern.parameters.some((parameter) => parameter.id === id && appliesToVariant(parameter, variant))
   const settings = Object.entries(resolveSettings(pattern, variant, parameters))

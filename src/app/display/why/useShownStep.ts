@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { Step } from '../../../runs/why/explanation.ts'
+import type { Step } from '../../../runs/why/steps.ts'
 
 interface ShownStep {
   /** The step of an explanation whose sentence replaces the caption. */

@@ -18,35 +18,32 @@ import { firstFaultTime } from './firstFaultTime.ts'
 import { useViolation } from './useViolation.ts'
 
 export function ImpactWatch({ pattern }: { readonly pattern: Pattern }) {
-  const run = useAnsweredRun()
-  const isLab = useUiStore(hasPanels)
-  // The faults of an embedded run are often the point of the page around it.
-  const hasAuthorsFaults = useSession(
-    ({ opening, comparison }) => isEmbedded && !opening.whatIf && !comparison && Boolean(run?.interventions.length),
-  )
-  const isSilent = useSession(
-    ({ origin, past }) => origin?.isEdited === false || (!isLab && !hasAuthorsFaults && past.length === 0),
-  )
+  const run = useSession(selectApprovedRun)
+  const role = useWatchRole(run)
   const isAboutToAct = useUiStore(({ tool, selection }) => tool.kind !== 'select' || selection?.kind === 'node')
-  // An unedited situation keeps its own texts, and so does a projected run or a story before the first edit. Its worker
-  // only starts early, so that a first fault is answered sooner.
-  if (!run || (isSilent && !isAboutToAct)) return null
-  return <Watch pattern={pattern} run={run} isSilent={isSilent} />
+  // While it waits, the worker starts early, so that a first fault is answered sooner.
+  if (!run || role === 'none' || (role === 'wait' && !isAboutToAct)) return null
+  return <Watch pattern={pattern} run={run} isSilent={role === 'wait'} />
 }
 
-/** Returns the open run, unless something else on screen already says what happens in it. */
-function useAnsweredRun(): Run | null {
-  const run = useSession(selectApprovedRun)
-  const hasFailed = useSession(({ status }) => status === 'failed')
-  const isComparing = useSession(({ comparison }) => comparison !== null && !comparison.pair)
-  const isUntriedChallenge = useSession(({ past }) => run?.challenge !== undefined && past.length === 0)
+/** Says whether the run gets an answer now, after the user's first edit, or not at all. */
+function useWatchRole(run: Run | null): 'answer' | 'wait' | 'none' {
+  const isLab = useUiStore(hasPanels)
   // An exercise has its checks, and a design its weak points.
   const hasOwnVerdict = useUiStore(({ leftTab, mobilePanel, designTab }) =>
     run?.design ? designTab !== 'run' : run?.exercise !== undefined && (mobilePanel ?? leftTab) !== 'lab',
   )
-  // Only the lab has the panels that show those, and the differences of a comparison.
-  const isLab = useUiStore(hasPanels)
-  return hasFailed || isUntriedChallenge || (isLab && (isComparing || hasOwnVerdict)) ? null : run
+  return useSession(({ status, comparison, opening, origin, past }) => {
+    const isUntouched = past.length === 0
+    if (status === 'failed' || (run?.challenge !== undefined && isUntouched)) return 'none'
+    // Only the lab has the panels that show a verdict, or the differences of a comparison.
+    if (isLab && (hasOwnVerdict || (comparison && !comparison.pair))) return 'none'
+    // An unedited situation keeps its own texts, and so does a projected run or a story.
+    if (origin?.isEdited === false) return 'wait'
+    // The faults of an embedded run are often the point of the page around it.
+    const hasAuthorsFaults = isEmbedded && !opening.whatIf && !comparison && Boolean(run?.interventions.length)
+    return isLab || hasAuthorsFaults || !isUntouched ? 'answer' : 'wait'
+  })
 }
 
 interface WatchProps {

@@ -1,6 +1,7 @@
 // How a violation happened: the steps that led to it, among which are the faults that it needed.
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { Explanation, Step } from '../../../runs/why/explanation.ts'
+import type { Explanation } from '../../../runs/why/explanation.ts'
+import type { Step } from '../../../runs/why/steps.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { formatCaption } from '../../display/narration/formatCaption.ts'

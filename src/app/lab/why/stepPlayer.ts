@@ -1,5 +1,5 @@
 // Shows the steps of an explanation on the stage. It lets go as soon as the user moves the playhead.
-import type { Step } from '../../../runs/why/explanation.ts'
+import type { Step } from '../../../runs/why/steps.ts'
 import { readingTimeOf } from '../../../session/playback/captionFold.ts'
 import { pauseAt, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useShownStep } from '../../display/why/useShownStep.ts'

@@ -1,4 +1,5 @@
 // Lets the user drop a file anywhere on the page, and shows an overlay during the drag.
+
 import { useEffect, useState } from 'react'
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
@@ -6,6 +7,7 @@ import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { isClassFile, openClassFile } from '../../teach/marking/openClassFile.ts'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
+import { loadOrNotify } from '../../ui/lazy/loadOrNotify.ts'
 import css from './Open.module.css'
 
 export function DropTarget() {
@@ -52,7 +54,6 @@ function listenForDrags(setDragging: (isDragging: boolean) => void): () => void 
 
 /** The readers are loaded on demand, because few visits open a file. */
 async function openDropped(file: File): Promise<void> {
-  const opener = await import('./openRun.ts').catch(() => null)
-  if (opener) await opener.openFile(file)
-  else useSession.getState().showNotice(toLocalizedText((m) => m.loading.failed))
+  const opener = await loadOrNotify(import('./openRun.ts'))
+  await opener?.openFile(file)
 }

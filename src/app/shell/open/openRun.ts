@@ -15,6 +15,7 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { openClassFile } from '../../teach/marking/openClassFile.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
+import { loadOrNotify } from '../../ui/lazy/loadOrNotify.ts'
 import { closeDialog, openDialog } from '../../ui/state/uiStore.ts'
 
 /** Returns true if the link was opened. */
@@ -61,14 +62,14 @@ const loadTextReader = () => import('./openPlainText.ts').catch(() => null)
 
 /** The code that reads course plans is loaded on demand. */
 async function openPlan(opener: 'openPlanFile' | 'openPlanLink' | 'refuseLargePlan', text: string): Promise<boolean> {
-  const plans = await import('../../teach/plans/receivePlan.ts').catch(() => null)
-  return plans ? plans[opener](text) : showError(toLocalizedText((m) => m.loading.failed))
+  const plans = await loadOrNotify(import('../../teach/plans/receivePlan.ts'))
+  return plans?.[opener](text) ?? false
 }
 
 /** Returns false, because the progress dialog opens to show the outcome. */
 async function openProgress(file: File): Promise<false> {
-  const importer = await import('../../learn/progress/importProgress.ts').catch(() => null)
-  if (!importer) return showError(toLocalizedText((m) => m.loading.failed))
+  const importer = await loadOrNotify(import('../../learn/progress/importProgress.ts'))
+  if (!importer) return false
   await importer.importProgress(file)
   openDialog('progress')
   return false

@@ -1,8 +1,7 @@
 // Takes a file that was dropped or chosen anywhere in the app to the marking page.
 import { browser } from '../../../session/navigation/browser.ts'
 import { MARKING_LINK } from '../../../session/navigation/router.ts'
-import { useSession } from '../../../session/store.ts'
-import { toLocalizedText } from '../../ui/i18n/messages.ts'
+import { loadOrNotify } from '../../ui/lazy/loadOrNotify.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
 
 /** On the marking page, any file is a class's answers. Elsewhere its name must say so, since a text may be a fault script. */
@@ -14,8 +13,8 @@ export function isClassFile({ name }: File): boolean {
 }
 
 export async function openClassFile(file: File): Promise<void> {
-  const opener = await import('./openFiles.ts').catch(() => null)
-  if (!opener) return useSession.getState().showNotice(toLocalizedText((m) => m.loading.failed))
+  const opener = await loadOrNotify(import('./openFiles.ts'))
+  if (!opener) return
   closeDialog()
   if (browser.hash() !== MARKING_LINK) location.assign(MARKING_LINK)
   await opener.openDroppedFile(file)
