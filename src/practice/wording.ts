@@ -1,11 +1,10 @@
 // Puts the parts of a question into words.
+
 import type { Language, LocalizedText } from '../text/localizedText.ts'
+import { inBoth } from '../text/sentences.ts'
 import type { Diagram, DiagramEvent, Field, Given, Label, Logs, Option, Table, Value } from './question.ts'
 
 export const labelText = (label: Label, lang: Language) => (typeof label === 'string' ? label : label[lang])
-
-/** Builds a text whose two languages are put together in the same way. */
-export const inBoth = (write: (lang: Language) => string): LocalizedText => ({ en: write('en'), fr: write('fr') })
 
 export const NONE: LocalizedText = { en: 'none', fr: 'aucun' }
 

@@ -6,9 +6,9 @@ import type { SagaTrace } from '../../patterns/saga/protocol/trace.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { capitalize } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { inBoth } from '../../text/sentences.ts'
 import type { Kind } from '../kind.ts'
 import { range } from '../numbers.ts'
-import { inBoth } from '../wording.ts'
 
 interface Step extends LabelledStep {
   /** Counted from 1. */

@@ -1,4 +1,5 @@
 // The Lamport or vector timestamps of a small space-time diagram, and which of its events are concurrent.
+
 import { processFields } from '../../patterns/logical-clocks/protocol/process.ts'
 import {
   increment,
@@ -13,9 +14,10 @@ import { pick, type Random, shuffle } from '../../sim/random.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { joinWithAnd } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { inBoth } from '../../text/sentences.ts'
 import type { Kind } from '../kind.ts'
 import type { Answer, DiagramEvent, Field, Statement } from '../question.ts'
-import { inBoth, NONE, toOptions } from '../wording.ts'
+import { NONE, toOptions } from '../wording.ts'
 
 interface Facts {
   readonly asks: 'lamport' | 'vector' | 'concurrency'

@@ -21,7 +21,6 @@ import css from './Caption.module.css'
 import { Conclusion } from './Conclusion.tsx'
 import type { NarrationContext } from './describeEvent.ts'
 import { formatCaption } from './formatCaption.ts'
-import { withRoundedTimes } from './interventions.ts'
 import { LastEvent } from './LastEvent.tsx'
 import { useInterventionDescriber } from './useInterventionDescriber.ts'
 import { useVariantTitle } from './useVariantTitle.ts'
@@ -104,7 +103,7 @@ function useUncaptionedFault(captionUs: number, t: number): string | undefined {
   const past = useSession((session) => session.past)
   const latest = useMemo(() => latestIntervention({ run, past }), [run, past])
   if (!latest || !isFault(latest)) return undefined
-  return captionUs < startTime(latest) && startTime(latest) <= t ? describe(withRoundedTimes(latest)) : undefined
+  return captionUs < startTime(latest) && startTime(latest) <= t ? describe(latest) : undefined
 }
 
 /** In a pair, says which of the two runs a caption is about. */

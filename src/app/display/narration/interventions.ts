@@ -14,11 +14,11 @@ export function createInterventionDescriber(wording: Wording): InterventionDescr
   return (intervention) =>
     typeof intervention === 'string'
       ? describeInterventionLine(intervention, wording)
-      : describeInterventionWithTime(intervention, wording)
+      : describeInterventionWithTime(withRoundedTimes(intervention), wording)
 }
 
 /** Rounds the times to the clock's precision, for a description that is only read, and never typed. */
-export function withRoundedTimes(line: Intervention): Intervention {
+function withRoundedTimes(line: Intervention): Intervention {
   const round = (us: number) => Math.round(us / US_PER_MS) * US_PER_MS
   if ('from' in line) return { ...line, from: round(line.from), ...(line.to !== undefined && { to: round(line.to) }) }
   return line.at === undefined ? line : { ...line, at: round(line.at) }

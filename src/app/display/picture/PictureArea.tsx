@@ -2,12 +2,11 @@
 import type { Side } from '../../../session/side.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { useUiStore } from '../../ui/state/uiStore.ts'
-import type { PictureOptions } from './AnimatedPicture.tsx'
 import css from './PictureArea.module.css'
 import { SidePicture } from './SidePicture.tsx'
 import { usePicture } from './usePicture.ts'
 
-interface Props extends Pick<PictureOptions, 'violationMarks'> {
+interface Props {
   readonly side: Side
   /** The ids of the nodes and parts to draw attention to. */
   readonly highlighted?: readonly string[]
@@ -15,7 +14,7 @@ interface Props extends Pick<PictureOptions, 'violationMarks'> {
   readonly hidden?: readonly string[] | undefined
 }
 
-export function PictureArea({ side, highlighted = [], violationMarks, hidden }: Props) {
+export function PictureArea({ side, highlighted = [], hidden }: Props) {
   const picture = usePicture(side)
   const projectorMode = useUiStore((ui) => ui.projectorMode)
   return (
@@ -27,7 +26,6 @@ export function PictureArea({ side, highlighted = [], violationMarks, hidden }: 
           picture={picture}
           isProjected={projectorMode}
           highlighted={highlighted}
-          violationMarks={violationMarks}
           hidden={hidden}
           selectedPart={highlighted[0]}
         />

@@ -70,6 +70,7 @@ export function useComparisonSummary(pattern: Pattern): ComparisonSummary | null
   const twinReadings = useReadings(twin, useSyncExternalStore(twinFrames.subscribe, twinFrames.current))
   const comparison = openSide.useStore((session) => session.comparison)
   const isBehind = [useIsBehind(openSide), useIsBehind(twin)].includes(true)
+  const hasTwinFailed = twin.useStore(({ status }) => status === 'failed')
   const final = useFinalSides()
   const endsAlike = useMemo(
     () => final !== null && describeDifferences(final.open, final.twin, final.t, pattern, m).length === 0,
@@ -81,7 +82,7 @@ export function useComparisonSummary(pattern: Pattern): ComparisonSummary | null
   const { design } = open.run
   if (isSameRun(open.run, { ...other.run, interventions: open.run.interventions }))
     return { sentence: design ? m.compare.identicalDesigns : m.compare.identicalSettings, isSame: false }
-  if (isBehind || (design && !final)) return null
+  if (isBehind || hasTwinFailed || (design && !final)) return null
   const verdict = design && final && judgeDesigns(final, names, pattern, m)
   const clauses = describeDifferences(open, other, sides.t, pattern, m)
   if (verdict && (!verdict.isDraw || clauses.length === 0)) return { sentence: verdict.sentence, isSame: false }

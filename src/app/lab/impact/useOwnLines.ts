@@ -5,7 +5,6 @@ import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import { impactTexts } from '../../display/impact/texts.ts'
-import { withRoundedTimes } from '../../display/narration/interventions.ts'
 import { useInterventionDescriber } from '../../display/narration/useInterventionDescriber.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 
@@ -21,6 +20,6 @@ export function useOwnLines(pattern: Pattern): string | null {
   const latest = run && newInterventions(openedRunOf(run, past), run).at(-1)
   if (!latest) return null
   const faultCount = run.interventions.filter((line) => isFaultIn(pattern, line)).length
-  const name = capitalize(describe(withRoundedTimes(latest)))
+  const name = capitalize(describe(latest))
   return faultCount > 1 ? `${name} ${texts.faultsInAll(faultCount)}` : name
 }

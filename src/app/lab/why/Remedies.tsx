@@ -23,7 +23,7 @@ export function Remedies({ remedies, atUs }: Props) {
   const texts = useTexts(whyTexts)
   const text = useText()
   const id = useId()
-  // A challenge fixes the settings, and an embedded run cannot be edited.
+  // A challenge fixes the settings, and an embed has no controls for them.
   const canApply = useSession(({ run }) => run?.challenge === undefined) && !isEmbedded
   const canCompare = useUiStore((ui) => !ui.projectorMode)
   function compare({ comparison }: TestedRemedy): void {

@@ -21,7 +21,7 @@ const en = {
   tested: 'The variations of this run have been tested.',
   failed: 'The variations of this run could not be tested. The computer may be busy or offline.',
   retry: 'Try again',
-  afterChallenge: 'Solve the challenge to see what prevents it.',
+  afterChallenge: 'Find a solution first, to see what prevents it.',
   designRemedies: 'The Weak points tab tests remedies for each single fault.',
   apply: 'Apply',
   compare: 'Compare',
@@ -62,7 +62,7 @@ const fr: typeof en = {
   failed:
     'Les variantes de cette exécution n’ont pas pu être testées. L’ordinateur est peut-être surchargé ou hors ligne.',
   retry: 'Réessayer',
-  afterChallenge: 'Réussissez le défi pour voir les remèdes.',
+  afterChallenge: 'Trouvez d’abord une solution pour voir les remèdes.',
   designRemedies: 'L’onglet Points faibles teste des remèdes pour chaque panne isolée.',
   apply: 'Appliquer',
   compare: 'Comparer',

@@ -13,7 +13,6 @@ import { playToResult } from '../../display/playback/playToResult.ts'
 import { WhyButton } from '../../display/why/WhyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { useTexts } from '../../ui/i18n/messages.ts'
-import { useUiStore } from '../../ui/state/uiStore.ts'
 import { markDone } from '../progress/record.ts'
 import { AttemptOutcome } from './AttemptOutcome.tsx'
 import css from './Challenge.module.css'
@@ -48,9 +47,6 @@ export function AttemptStatus({ challenge, pattern, run, onShowSettings }: Props
     // A solution that was opened from a link and never edited is someone else's work.
     if (outcome === 'solved' && getHistory()?.past.length) markDone(challengeKey(pattern.card.id, challenge.id))
   }, [outcome, pattern, challenge])
-  useEffect(() => {
-    if (outcome === 'solved') useUiStore.setState({ solvedRun: run })
-  }, [outcome, run])
   const isTask = challenge.limits.settings !== undefined
   const waitingText = typeof status === 'string' ? texts[status] : isPlaying ? texts.playing : texts.ready
   return (

@@ -23,7 +23,7 @@ export function useReveal(review: AttemptReview | null, run: Run): boolean {
   useEffect(() => {
     if (!isReached || review?.outcome !== 'solved') return
     const violation = { run, claim: review.claim, evidence: review.evidence }
-    useUiStore.setState({ violation })
+    useUiStore.setState({ violation, solvedRun: run })
     return () => useUiStore.setState((ui) => (ui.violation === violation ? { violation: null } : ui))
   }, [isReached, review, run])
   return isReached || (review !== null && seenFailure === review)

@@ -21,12 +21,18 @@ export function startedTopics({ done, places, answers }: Progress): readonly str
   return [...new Set(topics)]
 }
 
-/** Returns a topic's stories, challenges and exercises. Rejects if its pattern cannot be downloaded. */
+/** Returns a topic's stories, challenges, tasks and exercises. Rejects if its pattern cannot be downloaded. */
 export async function loadTopicParts(topic: string): Promise<readonly PlanPart[]> {
-  const toParts = (kind: 'story' | 'challenge' | 'exercise', cards: readonly Pick<Card, 'id' | 'title'>[]) =>
-    cards.map(({ id, title }): PlanPart => ({ kind, pattern: topic, id, title, minutes: DEFAULT_MINUTES }))
+  const toParts = (
+    kind: 'story' | 'challenge' | 'checkedTask' | 'exercise',
+    cards: readonly Pick<Card, 'id' | 'title'>[],
+  ) => cards.map(({ id, title }): PlanPart => ({ kind, pattern: topic, id, title, minutes: DEFAULT_MINUTES }))
   if (topic === DESIGN_ID) return [...toParts('story', outageCards), ...toParts('challenge', designChallengeCards)]
   const pattern = await loadPattern(topic)
   const exercises = exerciseCards.filter((card) => card.pattern === topic)
-  return [...(pattern ? partsOf(pattern) : []), ...toParts('exercise', exercises)]
+  return [
+    ...(pattern ? partsOf(pattern) : []),
+    ...toParts('checkedTask', pattern?.tasks ?? []),
+    ...toParts('exercise', exercises),
+  ]
 }

@@ -96,6 +96,8 @@ function isAvailable(combination: string): boolean {
   const { run } = useSession.getState()
   // From a story in an embed, the palette would lead to pages that have no way back.
   if (isEmbedded && isWhatIf() && (combination === 'Ctrl k' || combination === '/')) return false
+  // A projected practice question has no run.
+  if (combination === 'Escape' && useUiStore.getState().projectorMode) return true
   if (!run) return SHORTCUTS_WITHOUT_RUN.has(combination)
   return !isBuilding() || combination.startsWith('Ctrl') || SHORTCUTS_WITHOUT_RUN.has(combination)
 }

@@ -3,6 +3,7 @@
 import { hasStory } from '../../../runs/walkthroughs/loadStoryPattern.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
@@ -13,7 +14,8 @@ export function ResumeWalkthroughButton() {
   const suspended = useUiStore((ui) => ui.suspendedWalkthrough)
   const pattern = useSession((session) => session.pattern)
   if (!suspended || suspended.pattern !== pattern?.card.id || !hasStory(pattern, suspended.step.id)) return null
-  const resume = () => void useSession.getState().openWalkthrough(suspended.pattern, suspended.step)
+  const resume = () =>
+    isWhatIf() ? endWhatIf() : void useSession.getState().openWalkthrough(suspended.pattern, suspended.step)
   return (
     <button
       type="button"

@@ -43,7 +43,7 @@ function onKeyDown(event: KeyboardEvent): void {
   if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
   const { projectorMode, dialog } = useUiStore.getState()
   if (!projectorMode || dialog !== null || useSession.getState().walkthrough) return
-  if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu]')) return
+  if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu], dialog[open]')) return
   // A setting that is being typed keeps its keys, however it was reached.
   if (event.target instanceof Element && event.target.matches(':read-write') && !event.key.startsWith('Page')) return
   // A slider, a toolbar or a drawing that was reached by keyboard needs the arrow keys.

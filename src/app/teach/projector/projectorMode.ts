@@ -3,14 +3,24 @@ import { useEffect } from 'react'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { isSpeakerOpen } from '../speaker/speakerWindow.ts'
 
+/** Keyboard Lock, which only Chromium has, and only in a secure context. */
+type LockingNavigator = Navigator & { readonly keyboard?: { lock(keys: string[]): Promise<void>; unlock(): void } }
+
+const keyboard = () => (navigator as LockingNavigator).keyboard
+
 export function openProjector(): void {
   useUiStore.setState({ projectorMode: true })
   // If the browser refuses full screen, the view just fills the window.
   document.documentElement.requestFullscreen?.().catch(() => {})
+  // Escape then closes a menu or ends a “what if?” first, instead of leaving full screen at once.
+  keyboard()
+    ?.lock(['Escape'])
+    .catch(() => {})
 }
 
 export function closeProjector(): void {
   useUiStore.setState({ projectorMode: false })
+  keyboard()?.unlock()
   if (document.fullscreenElement) void document.exitFullscreen()
 }
 

@@ -48,19 +48,20 @@ function connect(pageId: string): void {
   isConnected = true
   const channel = openChannel(pageId)
   const sendCue = () => {
-    // During a “what if?”, the notes stay those of its step.
-    if (!isSpeakerOpen() || useSession.getState().opening.whatIf) return
+    if (!isSpeakerOpen()) return
     channel.postMessage(buildCue() satisfies MainWindowMessage)
     void previewNextStep(sendCue)
   }
-  useWalkthroughStore.subscribe(sendCue)
+  // During a “what if?”, the notes stay those of its step.
+  const updateCue = () => !useSession.getState().opening.whatIf && sendCue()
+  useWalkthroughStore.subscribe(updateCue)
   useSession.subscribe((session, previous) => {
     if (
       session.walkthrough !== previous.walkthrough ||
       session.run !== previous.run ||
       session.lesson !== previous.lesson
     )
-      sendCue()
+      updateCue()
   })
   channel.onmessage = ({ data }: MessageEvent<SpeakerMessage>) => {
     if (data === 'opened' || data === 'closed') {

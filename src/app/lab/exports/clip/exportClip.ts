@@ -1,6 +1,8 @@
 // Paints a script frame by frame, encodes it, and saves the file. Each encoder is downloaded when it is first used.
+
 import type { Language } from '../../../../text/localizedText.ts'
 import { saveFile } from '../../../ui/browser/saveFile.ts'
+import { yieldToPage } from '../../../ui/browser/yieldToPage.ts'
 import type { ExportResult } from '../FormatList.tsx'
 import { exportText } from '../texts.ts'
 import { type ClipFormat, type Encoder, FRAME_FORMATS } from './encoder.ts'
@@ -42,13 +44,4 @@ export async function exportClip(
   } finally {
     encoder.close?.()
   }
-}
-
-/** Uses a message, because a hidden tab's timers fire at most once a second. */
-function yieldToPage(): Promise<unknown> {
-  const { port1, port2 } = new MessageChannel()
-  return new Promise((resolve) => {
-    port1.onmessage = resolve
-    port2.postMessage(null)
-  }).finally(() => port1.close())
 }

@@ -12,7 +12,7 @@ import { resolveTwin } from '../../../../session/twin.ts'
 import type { Run } from '../../../../sim/run.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
 import type { Language } from '../../../../text/localizedText.ts'
-import { comparedFieldsOf, describeSettings } from '../../../display/comparison/comparedFields.ts'
+import { nameSides } from '../../../display/comparison/comparedFields.ts'
 import { sourceLoaderOf } from '../../../display/picture/pictureLoaders.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
 import { ExportError } from '../exportFailure.ts'
@@ -55,7 +55,6 @@ export async function recordOpenRuns(toUs: number, language: Language, signal: A
   if (!comparison) return { panel, tracker }
   const twinRun = resolveTwin(run, comparison, pattern).run
   const twin = await recordPanel(twinRun, patternFor(twinRun, pattern), toUs, signal)
-  const titleOf = (side: Run) =>
-    describeSettings(side, comparedFieldsOf(comparison, pattern), pattern, MESSAGES[language])
-  return { panel: { ...panel, title: titleOf(run) }, twin: { ...twin, title: titleOf(twinRun) }, tracker }
+  const names = nameSides(run, twinRun, comparison, pattern, MESSAGES[language])
+  return { panel: { ...panel, title: names.open }, twin: { ...twin, title: names.twin }, tracker }
 }

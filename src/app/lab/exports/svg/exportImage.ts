@@ -5,10 +5,11 @@ import { usePreferences } from '../../../../session/persistence/preferences.ts'
 import { frames } from '../../../../session/playback/playback.ts'
 import type { Side } from '../../../../session/side.ts'
 import { useSession } from '../../../../session/store.ts'
+import { twin } from '../../../../session/twin.ts'
 import type { Run } from '../../../../sim/run.ts'
 import { element, openTag } from '../../../../text/xmlMarkup.ts'
 import { PNG_SCALE, type SvgImage, writeSvgFile } from '../../../../view/picture/svgFile.ts'
-import { comparedFieldsOf, describeSettings } from '../../../display/comparison/comparedFields.ts'
+import { nameSides } from '../../../display/comparison/comparedFields.ts'
 import { type VisibleView, visibleViews } from '../../../display/views/visibleViews.ts'
 import type { Messages } from '../../../ui/i18n/allTexts.ts'
 import { MESSAGES } from '../../../ui/i18n/messages.ts'
@@ -95,7 +96,7 @@ async function drawImage(run: Run, pattern: Pattern): Promise<SvgImage> {
   const defs: string[] = []
   const drawnViews = [...new Set(visibleViews().map(({ side }) => side))].map((side) => {
     const views = visibleViews().filter((view) => view.side === side)
-    return drawPanel(views, sideLabel(side, pattern), defs)
+    return drawPanel(views, sideLabel(side, run, pattern), defs)
   })
   const [first] = drawnViews
   if (!first) throw new Error('No view is on screen.')
@@ -206,14 +207,12 @@ function titleOf(run: Run, pattern: Pattern): string {
   return parts.join(' · ')
 }
 
-/**
- * Returns the label above one stage of a comparison, which lists that run's values for the compared settings. Returns
- * an empty string if there is no comparison.
- */
-function sideLabel({ useStore }: Side, pattern: Pattern): string {
+/** Returns the label above one stage of a comparison, or an empty string if there is no comparison. */
+function sideLabel(side: Side, run: Run, pattern: Pattern): string {
   const { comparison } = useSession.getState()
-  const { run } = useStore.getState()
-  return comparison && run ? describeSettings(run, comparedFieldsOf(comparison, pattern), pattern, messages()) : ''
+  const twinRun = twin.useStore.getState().run
+  if (!comparison || !twinRun) return ''
+  return nameSides(run, twinRun, comparison, pattern, messages())[side === twin ? 'twin' : 'open']
 }
 
 function messages(): Messages {

@@ -97,8 +97,8 @@ export function PictureLayer({ name, drawn, controls, context }: Props) {
           })}
         </svg>
       )}
-      {controls.onTool && <ZoneButtons boxes={marks.boxes} context={context} onMenu={controls.onMenu} />}
-      {controls.onTool && <ClockHandles boxes={marks.boxes} context={context} controls={controls} />}
+      <ZoneButtons boxes={marks.boxes} context={context} onMenu={controls.onMenu} />
+      <ClockHandles boxes={marks.boxes} context={context} controls={controls} />
       {input.feedback}
     </div>
   )

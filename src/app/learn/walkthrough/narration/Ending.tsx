@@ -52,7 +52,7 @@ export function Ending({ pattern, walkthrough, stepRef }: Props) {
             {m.learn.readLesson}
           </PageLink>
         )}
-        <ReviewButton questions={missedIn(card.id, walkthrough, answers)} />
+        {!isEmbedded && <ReviewButton questions={missedIn(card.id, walkthrough, answers)} />}
         <PrintButton pattern={pattern} walkthrough={walkthrough} label={worksheet.questions} />
       </p>
       {isPortrait && <StoryTerms patternId={patternId} walkthrough={walkthrough} />}
