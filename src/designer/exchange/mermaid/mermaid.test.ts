@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { requireDesign } from '../../document/readDesign.ts'
 import { clientsOf, findComponent } from '../../document/wiring.ts'
+import { receivedRoutes } from '../../editing/routes.ts'
 import { designOfTemplate } from '../../templates/template.ts'
 import { TEMPLATES } from '../../templates/templates.ts'
 import { designOf } from '../../testing.ts'
@@ -225,6 +226,33 @@ describe('HTTP methods on arrows', () => {
     const [users, orders] = chart('Users --> Orders -->|GET /stock| Stock').design.components
     expect(users).toHaveProperty('writes', ['write'])
     expect(orders).toMatchObject({ routes: { write: [{ call: 'stock', write: false }] } })
+  })
+
+  test.each([
+    ['SELECT, UPDATE, DELETE', 'x[(Orders)]'],
+    ['SELECT, DELETE', 'Orders'],
+    ['DELETE', 'x[(Orders)]'],
+    ['GET, SET', 'Redis & MySQL'],
+  ])('are not seen in the commands %s to %s', (label, target) => {
+    const { design, notes } = chart(`Users --> API -->|${label}| ${target}`)
+    expect(design).toEqual(chart(`Users --> API --> ${target}`).design)
+    expect(notes).toContain(`${label}: Such arrow labels`)
+    expect(notes).not.toContain('HTTP')
+  })
+
+  test('apply to the end that is called, on a link without a direction', () => {
+    const { design, notes } = chart('API <-->|GET| User')
+    expect(clientsOf(design)[0]?.writes).toEqual([])
+    expect(notes).toMatch(/^API: Its requests only read[^\n]*$/)
+  })
+
+  test.each([
+    ['GET', ['read', 'write']],
+    ['GET, POST', ['read', 'write']],
+    ['POST', ['write']],
+  ])('outrank a name: with %s, a notification service is called for %j', (methods, routes) => {
+    const { design } = chart(`Users --> API -->|${methods} /inbox| Notifications`)
+    expect(receivedRoutes(design, 'notifications')).toEqual(routes)
   })
 
   test('are named when they cannot be applied', () => {

@@ -1,6 +1,7 @@
 // Turns a Mermaid flowchart into a sketch.
 import { parseDocument } from 'yaml'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { is } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { kindOfName, mentionsNginx, wordsOf } from '../sketch/guessKind.ts'
 import { isTool } from '../sketch/guessTool.ts'
@@ -51,8 +52,10 @@ export function readMermaid(source: FlowchartSource): Sketch | { readonly why: L
     const targets = entrancesOf(to)
     for (const box of boxesAt(from))
       for (const target of targets) {
-        arrows.push(orient(box, target, link))
-        incoming.get(target)?.push(link)
+        const [caller, callee] = orient(box, target, link)
+        arrows.push(arrowBetween(caller, callee))
+        // A store's commands are not HTTP methods, although some have the same names.
+        if (![caller, callee].some(is('database', 'cache'))) incoming.get(callee)?.push(link)
         if (!consumes(box, target, link)) continue
         understood.add(link)
         notes.push(adapted(arrowName(box, target), texts.pulledFromQueue))
@@ -192,6 +195,8 @@ function consumes(from: Box, to: Box, link: Link): boolean {
 /** The safe methods only read (RFC 9110, section 9.2.1). */
 const READING_METHOD = /\b(?:GET|HEAD|OPTIONS)\b/
 const WRITING_METHOD = /\b(?:POST|PUT|PATCH|DELETE)\b/
+/** Beside these words, `DELETE` is not an HTTP method. */
+const SQL = /\b(?:SELECT|INSERT|UPDATE)\b/
 
 /** Undefined unless each of the links names an HTTP method. */
 function accessOf(links: readonly Link[]): Access | undefined {
@@ -199,13 +204,13 @@ function accessOf(links: readonly Link[]): Access | undefined {
     links.some(({ label }) => method.test(label)),
   )
   if (!links.every(({ label }) => READING_METHOD.test(label) || WRITING_METHOD.test(label))) return undefined
+  if (links.some(({ label }) => SQL.test(label))) return undefined
   if (reads) return writes ? 'both' : 'read'
   return writes ? 'write' : undefined
 }
 
 /** A link without a direction leads away from the users, or else as it is written. */
-function orient(from: Box, to: Box, link: Link): Arrow {
-  return consumes(from, to, link) || (link.direction === 'either' && DEPTH[from.kind] > DEPTH[to.kind])
-    ? arrowBetween(to, from)
-    : arrowBetween(from, to)
+function orient(from: Box, to: Box, link: Link): [caller: Box, callee: Box] {
+  const isReversed = consumes(from, to, link) || (link.direction === 'either' && DEPTH[from.kind] > DEPTH[to.kind])
+  return isReversed ? [to, from] : [from, to]
 }

@@ -57,7 +57,10 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
     design = editConnection(watchNewBacklog(result.design, design), idOf(from), idOf(to), policies ?? {})
   }
   const guessed = sketch.boxes.filter(({ isExact }) => !isExact)
-  const senders = guessed.filter((box) => box.kind === 'service' && namesSender(cluesOf(box)))
+  // A name suggests that only writes call a service, unless its arrows say that it is read.
+  const senders = guessed.filter(
+    (box) => box.kind === 'service' && namesSender(cluesOf(box)) && (box.access ?? 'write') === 'write',
+  )
   design = withPublishingAsWrites(design)
   const knownRoutes: string[] = []
   for (const box of sketch.boxes) {
