@@ -52,12 +52,34 @@ test.each([
   ['API --> p[(MySQL)] -.-> a[(Replica 1)] & b[(Replica 2)]', { MySQL: 'database × 3' }],
   ['API --> p[("Base (primaire)")] & s[("Base (réplica)")]', { Base: 'database × 2' }],
   ['API --> DB & r[Read replicas × 2]', { DB: 'database × 3' }],
+  ['API --> S3 --> r[(S3 replica)]', { S3: 'database × 2' }],
+  ['API --> p[(Primary DB)] & a[(Replica DB 1)] & b[(Replica DB 2)]', { DB: 'database × 3' }],
+  [
+    'API --> a[(Shard 1 primary)] & b[(Shard 2 replica)]',
+    { 'Shard 1 primary': 'database', 'Shard 2 replica': 'database' },
+  ],
   ['API --> a[(Stock)] & b[(Prices)] & c[(Replica)]', { Stock: 'database', Prices: 'database', Replica: 'database' }],
   ['API --> a[(Stock)] & b[(Prices replica)]', { Stock: 'database', 'Prices replica': 'database' }],
 ])('in %s, a standby joins its primary if it is clear which that is', (body, databases) => {
   const { kinds, notes } = chart(`User --> ${body}`)
   expect(kinds).toEqual({ User: 'client', API: 'service', ...databases })
   expect(notes).toMatch(Object.keys(databases).length === 1 ? /^[^\n]*No failover[^\n]*$/ : /^$/)
+})
+
+test.each([
+  ['Shard # primary', 'Shard # replica', 'Shard #'],
+  ['Orders # primary', 'Orders # replica', 'Orders #'],
+  ['shard#', 'shard#-replica1', 'shard#'],
+])('each “%s” keeps its number and gets its own “%s”, with or without an arrow', (primary, standby, name) => {
+  for (const link of ['-->', '&']) {
+    const pairs = ['1', '2'].map((n) => `API --> p#[(${primary})] ${link} s#[(${standby})]`.replaceAll('#', n))
+    expect(chart(`User --> API; ${pairs.join('; ')}`).kinds).toEqual({
+      User: 'client',
+      API: 'service',
+      [name.replace('#', '1')]: 'database × 2',
+      [name.replace('#', '2')]: 'database × 2',
+    })
+  }
 })
 
 test.each([

@@ -23,16 +23,20 @@ export function mergeReplicas(sketch: Sketch): Sketch {
   return sketch
 }
 
-const STANDBY = /[ _-]?(?:read[ _-]?)?(?:replicas?|réplicas?|stand-?by|secondary|secondaire|slave|follower)(?![a-z])/gi
+/** A number after the role counts the standbys, whereas one before it belongs to the database: “Shard 1 replica 2”. */
+const STANDBY =
+  /[ _-]?(?:read[ _-]?)?(?:replicas?|réplicas?|stand-?by|secondary|secondaire|slave|follower)(?![a-z])(?:[ _#-]*(?:\d{1,2}|N)\b)?/gi
 const PRIMARY = /[ _-]?(?:primary|primaire|master|leader)(?![a-z])/gi
 const isStandby = ({ name }: Box): boolean => name.search(STANDBY) >= 0
 const withoutRole = ({ name }: Box): string =>
   name
     .replace(STANDBY, '')
     .replace(PRIMARY, '')
-    .replace(NUMBER, '')
     .replace(/\(\s*\)|^[\s_-]+|[\s_-]+$/g, '')
     .trim()
+const withoutNumber = (box: Box): string => withoutRole(box).replace(NUMBER, '')
+/** Two such databases each have a primary, so neither is a replica of the other. */
+const hasStandbys = ({ kind, replicas = 1 }: Box): boolean => kind === 'database' && replicas > 1
 
 /** Merges each database with those that are named as its standbys or read replicas. */
 export function mergeStandbys(sketch: Sketch): Sketch {
@@ -40,16 +44,18 @@ export function mergeStandbys(sketch: Sketch): Sketch {
   const primaries = databases.filter((box) => !isStandby(box))
   const primaryOf = (standby: Box) => {
     const neighbours = [...sourcesOf(sketch, standby), ...targetsOf(sketch, standby)]
+    const stem = withoutNumber(standby)
     const choices = [
       primaries.filter((box) => neighbours.includes(box)),
       primaries.filter((box) => withoutRole(box) === withoutRole(standby)),
-      withoutRole(standby) === '' ? primaries : [],
+      NOT_A_REPLICA.test(stem) ? [] : primaries.filter((box) => withoutNumber(box) === stem),
+      stem === '' ? primaries : [],
     ]
     return choices.find((boxes) => boxes.length === 1)?.[0]
   }
   return primaries.reduce((current, primary) => {
     const standbys = databases.filter((box) => isStandby(box) && primaryOf(box) === primary)
-    const name = withoutRole(primary) || primary.name
+    const name = withoutNumber(primary) === '' ? primary.name : withoutRole(primary)
     return standbys.length > 0 ? merge([primary, ...standbys], name, current, texts.mergedStandbys) : current
   }, sketch)
 }
@@ -57,6 +63,7 @@ export function mergeStandbys(sketch: Sketch): Sketch {
 function twinsOf(box: Box, sketch: Sketch): Box[] {
   const stem = stemOf(box)
   if (box.isExact || box.kind === 'client' || stem.length < 2 || NOT_A_REPLICA.test(stem)) return []
+  if (hasStandbys(box)) return []
   const isBalanced = sourcesOf(sketch, box).some(({ kind }) => kind === 'load-balancer')
   const isNumbered = NUMBER.test(box.name) || NUMBER.test(box.heading ?? '')
   if (stem === box.name || (GENERIC_NAME.test(stem) && !(isBalanced && isNumbered))) return []
@@ -74,6 +81,7 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
       other.software === box.software &&
       stemOf(other) === stem &&
       stem !== other.name &&
+      !hasStandbys(other) &&
       isAlike(other),
   )
 }
