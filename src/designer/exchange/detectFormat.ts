@@ -1,4 +1,5 @@
 // Tells the files that can be imported from other text, such as a fault script, without loading the importers.
+import { isCompose } from './compose/isCompose.ts'
 import { findFlowcharts } from './mermaid/findFlowcharts.ts'
 
 export const IMPORT_EXTENSIONS = ['.yml', '.yaml', '.mmd', '.mermaid', '.md']
@@ -10,10 +11,6 @@ export function tidyText(text: string): string {
     .replace(/\r\n?/g, '\n')
     .replaceAll('\u00a0', ' ')
 }
-
-/** Its services start a line, or are in braces as in JSON. It may also just include other files. */
-export const isCompose = (text: string): boolean =>
-  /^[ \t]*["']?services["']?[ \t]*:|[{,]\s*["']?services["']?\s*:\s*\{|^(?:\{\s*)?["']?include["']?[ \t]*:/m.test(text)
 
 /** A Compose file may quote a manifest, but only under one of its own fields. */
 export const isKubernetes = (text: string): boolean =>

@@ -7,6 +7,5 @@ export const isJson = (text: string): boolean => /^\s*(?:\{|\/[/*])/.test(text)
 export const hasDesign = (text: string): boolean =>
   /(?:^|[\s{,])["'“]?faultlineDesign\W?\s*:|^components:\s+-[\s{]+(?:id|kind):/m.test(text)
 
-/** A Compose file may be written in JSON. It has none of the fields of a run or a design. */
-export const isComposeInBraces = (text: string): boolean =>
-  /[{,]\s*"?(?:services"?\s*:\s*\{|include"?\s*:)/.test(text) && !/"(?:faultline|pattern|components)"\s*:/.test(text)
+/** True if the text has a field that a run or a design has in JSON, and a Compose file does not. */
+export const hasRunField = (text: string): boolean => /"(?:faultline|pattern|components)"\s*:/.test(text)

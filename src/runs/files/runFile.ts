@@ -1,5 +1,6 @@
 // Writes and reads run files. A design file is read as the default run of its design.
 // Files are untrusted, so draft.ts validates every field.
+import { isComposeInBraces } from '../../designer/exchange/compose/isCompose.ts'
 import { loadPattern } from '../../patterns/loadPattern.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import type { DesignDocument, Run, Settings } from '../../sim/run.ts'
@@ -14,7 +15,7 @@ import { type SerializedNote, serializeNote } from '../notes.ts'
 import { isPlanFile } from '../plans/isPlan.ts'
 import { isProgressFile } from '../progress/isProgressFile.ts'
 import * as fileErrorTexts from './fileErrorTexts.ts'
-import { hasDesign, isComposeInBraces, isJson } from './fileFormat.ts'
+import { hasDesign, hasRunField, isJson } from './fileFormat.ts'
 import { isMarkingFile } from './isMarkingFile.ts'
 import { parseLenientJson } from './lenientJson.ts'
 
@@ -151,7 +152,8 @@ function describeMissingVersion(file: Fields): LocalizedText {
   return 'pattern' in file || 'design' in file ? fileErrorTexts.missingFormatVersion : errorTexts.notARunFile
 }
 
-export const isRunFile = (text: string): boolean => (isJson(text) && !isComposeInBraces(text)) || hasDesign(text)
+export const isRunFile = (text: string): boolean =>
+  (isJson(text) && (hasRunField(text) || !isComposeInBraces(text))) || hasDesign(text)
 
 export function asFields(value: unknown): Fields | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null

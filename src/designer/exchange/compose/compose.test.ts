@@ -225,12 +225,32 @@ test.each([undefined, 2, '\t'])('a Compose file can be JSON, with the indentatio
   expect(isRunFile(text)).toBe(false)
 })
 
-test.each(['include:\n  - shop/compose.yml', 'name: shop\ninclude: [a.yml]\nservices:', '{"include":["a.yml"]}'])(
-  '%j only includes other files, and the error says how to merge them',
-  async (text) => {
-    expect((await importFile(text, 'en', {})).why?.en).toContain('docker compose config')
-  },
-)
+test.each([
+  '// The blog\n{ "services": { # } }',
+  '{ // The blog\n  "services": { # } }',
+  '{ "services": { // The blog\n  # } }',
+  '{ /* The\n"blog" */ "services": { # } }',
+])('the comment in %j is ignored', async (outline) => {
+  const text = outline.replace('#', '"blog": { "environment": ["A=/*", "URL=http://posts/*/"] }, "posts": {}')
+  const { design } = await importFile(text, 'en', {})
+  expect(design?.connections.map(({ from, to }) => `${from} > ${to}`)).toEqual(['users > blog', 'blog > posts'])
+  expect(isRunFile(text)).toBe(false)
+})
+
+test('in Markdown, another file with an `include` is not taken for a second Compose file', () => {
+  const blocks = ['{ "strict": true, "include": ["src"] }', compose('web:')]
+  expect(imported(blocks.map((block) => `\`\`\`\n${block}\n\`\`\``).join('\n')).wiring).toEqual(['Users > web'])
+})
+
+test.each([
+  'include:\n  - shop/compose.yml',
+  'name: shop\ninclude: [a.yml]\nservices:',
+  '{"include":["a.yml"]}',
+  '{"name":"shop","include":["a.yml"]}',
+])('%j only includes other files, and the error says how to merge them', async (text) => {
+  expect((await importFile(text, 'en', {})).why?.en).toContain('docker compose config')
+  expect(isRunFile(text)).toBe(false)
+})
 
 test.each([
   ['store: { build: ., links: [pg] }', 'service', 'store: Imported as a service despite its name'],

@@ -1,10 +1,10 @@
 // Reads the services of a Compose file (https://compose-spec.io), in each of the spellings that their fields allow.
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { isCompose } from '../detectFormat.ts'
 import * as texts from '../importTexts.ts'
 import { findCode, yamlToJson } from '../readYaml.ts'
 import { BOXES_MAX, type ImportNote, skipped } from '../sketch/sketch.ts'
 import { hasUnsetVariable, interpolate } from './interpolate.ts'
+import { isCompose } from './isCompose.ts'
 
 export interface ComposeService {
   readonly name: string
@@ -48,7 +48,7 @@ type Fields = Readonly<Record<string, unknown>>
 
 export function readComposeFile(text: string): ComposeFile | { readonly why: LocalizedText } {
   const code = findCode(text, isCompose)
-  const json = typeof code === 'string' ? yamlToJson(code) : code
+  const json = typeof code === 'string' ? yamlToJson(withoutJsonComments(code)) : code
   if (typeof json !== 'string') return json
   const file = fieldsOf(JSON.parse(json))
   const definitions = fieldsOf(file.services)
@@ -62,6 +62,14 @@ export function readComposeFile(text: string): ComposeFile | { readonly why: Loc
     services: names.map((name) => readService(name, layersOf(name, definitions, []), fieldsOf(file.networks))),
     notes: file.include ? [skipped('include', texts.otherFile)] : [],
   }
+}
+
+const STRING_OR_COMMENT = /("(?:\\.|[^"\\\n])*"?|'[^'\n]*'?)|(?<![:/])\/(?:\/.*|\*[\s\S]{0,5000}?\*\/)/g
+
+/** YAML would read the comments of a JSON file as parts of its keys. Lines keep their numbers. */
+function withoutJsonComments(code: string): string {
+  const bare = code.replace(STRING_OR_COMMENT, (match, string?: string) => string ?? match.replace(/[^\n]/g, ''))
+  return bare.trimStart().startsWith('{') ? bare : code
 }
 
 /** Returns the definitions that a service extends in this file, followed by its own. */
