@@ -19,8 +19,10 @@ const COMMON_METHODS =
 
 const GLOBALS = ['Array', 'Infinity', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String', 'console']
 
-/** Parentheses after these words are not a call. */
-const KEYWORDS = ['catch', 'for', 'function', 'if', 'in', 'of', 'return', 'switch', 'throw', 'typeof', 'while']
+/** These words are never suggested, and parentheses after them are not a call. */
+const KEYWORDS =
+  `async await break case catch class const continue default delete do else export extends finally for function if import
+  in instanceof let new of return static switch throw try typeof var void while yield`.split(/\s+/)
 
 /** The rest of a very long line is not read. */
 const LINE_TOKENS_MAX = 200
@@ -49,8 +51,8 @@ export function explainProblem(problem: ProgramProblem, source: string, contract
   const context = {
     uses: findUses(tokensOf(source.split(/\r\n?|\n/)[problem.line - 1] ?? '').slice(0, LINE_TOKENS_MAX)),
     methods,
-    values: [...values, ...findFields(tokens)],
-    variables: tokens.filter((token, index) => isName(token) && tokens[index - 1] !== '.'),
+    values: [...values, ...findMemoryKeys(tokens), ...findAssignedFields(tokens)],
+    variables: tokens.filter((token, index) => isName(token) && tokens[index - 1] !== '.' && !isKey(tokens, index)),
   }
   const text = explain(problem.text, context)
   return text ? { ...problem, text } : problem
@@ -135,12 +137,30 @@ function opensMethod(tokens: readonly string[], index: number): boolean {
   return false
 }
 
-/** The keys of objects, such as `memory`, and the names that are assigned after a dot. */
-function findFields(tokens: readonly string[]): string[] {
+const startsEntry = (tokens: readonly string[], index: number) => ['{', ','].includes(tokens[index - 1] ?? '')
+const isKey = (tokens: readonly string[], index: number) => startsEntry(tokens, index) && tokens[index + 1] === ':'
+
+/** The keys of the `memory` object, without those of the objects inside it. */
+function findMemoryKeys(tokens: readonly string[]): string[] {
+  const start = tokens.findIndex(
+    (token, index) => token === 'memory' && [':', '='].includes(tokens[index + 1] ?? '') && tokens[index + 2] === '{',
+  )
+  if (start < 0) return []
+  const keys: string[] = []
+  for (let index = start + 3, depth = 1; index < tokens.length && depth > 0; index++) {
+    const token = tokens[index] ?? ''
+    if (depth === 1 && isName(token) && startsEntry(tokens, index)) keys.push(token)
+    if (['{', '(', '['].includes(token)) depth += 1
+    if (['}', ')', ']'].includes(token)) depth -= 1
+  }
+  return keys
+}
+
+/** The names that are assigned after `node.`. */
+function findAssignedFields(tokens: readonly string[]): string[] {
   return tokens.filter((token, index) => {
-    const [before = '', after, next] = [-1, 1, 2].map((offset) => tokens[index + offset])
-    const isKey = after === ':' && ['{', ','].includes(before)
-    const isAssigned = before === '.' && (after === '=' ? next !== '=' : after === '?' && next === '?')
-    return isName(token) && (isKey || isAssigned)
+    const [owner, dot, after, next] = [-2, -1, 1, 2].map((offset) => tokens[index + offset])
+    const isAssigned = after === '=' ? next !== '=' : after === '?' && next === '?'
+    return isName(token) && owner === 'node' && dot === '.' && isAssigned
   })
 }
