@@ -1,5 +1,6 @@
 // Tests the output and exit codes of the commands, called in process. main.test.ts tests them as a child process.
 import { describe, expect, test } from 'vitest'
+import { loadPattern } from '../patterns/loadPattern.ts'
 import { ENGINE } from '../sim/run.ts'
 import { runCommand } from './testing.ts'
 
@@ -16,6 +17,17 @@ describe('list', () => {
     const { code, out } = await runCommand('list')
     expect(code).toBe(0)
     for (const word of ['circuit-breaker', 'rate', 'failureRateThreshold', 'recovers']) expect(out).toContain(word)
+  })
+
+  test('gives the ids of the tasks, apart from the challenges', { tags: 'long' }, async () => {
+    const { tasks = [], challenges = [] } = (await loadPattern('quorum-store')) ?? {}
+    const idsOf = (items: readonly { id: string }[]) => items.map(({ id }) => ({ id }))
+    const listed: { id: string }[] = JSON.parse((await runCommand('list --json')).out)
+    expect(listed.find(({ id }) => id === 'quorum-store')).toMatchObject({
+      tasks: idsOf(tasks),
+      challenges: idsOf(challenges),
+    })
+    expect((await runCommand('list')).out).toMatch(new RegExp(`Tasks\\n +${tasks[0]?.id} `))
   })
 
   test('prints JSON with --json', async () => {

@@ -32,7 +32,7 @@ const SERVE = {
 
 const COMMANDS = {
   en: `list
-  List the patterns, with their variants, parameters, claims and challenges.
+  List the patterns, with their variants, parameters, claims, challenges and tasks.
 
 run <pattern | design.json | run.json | link>
   Simulate one run and report whether each claim holds.
@@ -47,7 +47,7 @@ run <pattern | design.json | run.json | link>
     --expect ID=violated|held  Fail unless the claim has this verdict (repeatable)
 
 why <pattern | design.json | run.json | link>
-  Explain each violation in a run: what went wrong, which faults were needed, and what prevents it.
+  Print the impact of a run’s faults, and explain each violation: what went wrong, which faults it needs, what prevents it.
   Accepts --variant, --set, --seed, --until, --do, --script and --program, as for run.
 
 check [pattern…]
@@ -117,7 +117,7 @@ Exit codes
   2  Invalid input, or the run reached a simulation limit
 `,
   fr: `list
-  Liste les patterns avec leurs variantes, paramètres, propriétés et défis.
+  Liste les patterns avec leurs variantes, paramètres, propriétés, défis et tâches.
 
 run <pattern | design.json | run.json | lien>
   Simule une exécution et indique si chaque propriété est respectée.
@@ -132,7 +132,7 @@ run <pattern | design.json | run.json | lien>
     --expect ID=violated|held  Échouer si la propriété n’a pas ce verdict (répétable)
 
 why <pattern | design.json | run.json | lien>
-  Explique chaque violation d’une exécution : ce qui s’est passé, les pannes nécessaires et les remèdes.
+  Affiche l’impact des pannes, puis explique chaque violation : ce qui s’est passé, les pannes nécessaires et les remèdes.
   Accepte --variant, --set, --seed, --until, --do, --script et --program, comme run.
 
 check [pattern…]

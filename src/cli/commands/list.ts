@@ -16,6 +16,7 @@ const TEXTS = {
     liveness: 'liveness',
     parts: 'Included patterns, which you can also run by their id',
     challenges: 'Challenges',
+    tasks: 'Tasks',
   },
   fr: {
     variants: 'Variantes',
@@ -25,6 +26,7 @@ const TEXTS = {
     liveness: 'vivacité',
     parts: 'Patterns inclus, que vous pouvez aussi lancer par leur identifiant',
     challenges: 'Défis',
+    tasks: 'Tâches',
   },
 }
 
@@ -52,7 +54,14 @@ function unexpectedArgumentError(argument: string): UsageError {
 
 /** Returns a pattern's entry in `list --json`. Texts are in both languages, and durations are in ms. */
 function patternToJson(pattern: Pattern) {
-  const { card, variants, parameters, claims, situations, roles, operations } = pattern
+  const { card, variants, parameters, claims, situations, roles, operations, tasks = [] } = pattern
+  const challengeToJson = ({ id, title, task, limits }: Pattern['challenges'][number]) => ({
+    id,
+    title,
+    task,
+    limits,
+    link: `#/${card.id}?challenge=${id}`,
+  })
   return {
     id: card.id,
     family: card.family,
@@ -89,18 +98,13 @@ function patternToJson(pattern: Pattern) {
         interventions,
       }),
     ),
-    challenges: pattern.challenges.map(({ id, title, task, limits }) => ({
-      id,
-      title,
-      task,
-      limits,
-      link: `#/${card.id}?challenge=${id}`,
-    })),
+    challenges: pattern.challenges.map(challengeToJson),
+    tasks: tasks.map(challengeToJson),
   }
 }
 
 function formatPattern(pattern: Pattern, language: Io['language']): string {
-  const { card, variants, parameters, claims } = pattern
+  const { card, variants, parameters, claims, tasks = [] } = pattern
   const texts = TEXTS[language]
   const formatRange = (parameter: Pattern['parameters'][number]) => {
     if (parameter.kind === 'switch') return `${parameter.default ? 'on' : 'off'}  (on, off)`
@@ -125,6 +129,9 @@ function formatPattern(pattern: Pattern, language: Io['language']): string {
       : []),
     `  ${texts.challenges}`,
     ...formatTable(pattern.challenges.map((challenge) => [challenge.id, challenge.title[language]])),
+    ...(tasks.length > 0
+      ? [`  ${texts.tasks}`, ...formatTable(tasks.map((task) => [task.id, task.title[language]]))]
+      : []),
     '',
   ].join('\n')
 }
