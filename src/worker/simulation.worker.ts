@@ -11,6 +11,17 @@ const channel = new MessageChannel()
 let nextSlice = () => {}
 channel.port1.onmessage = () => nextSlice()
 
+const WAKE_INTERVAL_MS = 250
+
+/**
+ * In WebKitGTK, an idle worker now and then misses the end of a WebAssembly compilation, and sleeps until its next
+ * message or timer. Any work that may load a learner's program therefore keeps a timer running.
+ */
+function stayAwakeDuring<Result>(work: Promise<Result>): Promise<Result> {
+  const timer = setInterval(() => {}, WAKE_INTERVAL_MS)
+  return work.finally(() => clearInterval(timer))
+}
+
 const receive = createSimulationServer({
   post: (message) => self.postMessage(message),
   schedule: (slice) => {
@@ -18,7 +29,7 @@ const receive = createSimulationServer({
     channel.port2.postMessage(null)
   },
   now: () => performance.now(),
-  load: loadRunnablePattern,
+  load: (run) => stayAwakeDuring(loadRunnablePattern(run)),
 })
 
 const respond = (message: FromJobWorker) => self.postMessage(message)
@@ -77,7 +88,7 @@ self.onmessage = async ({ data }: MessageEvent<ToWorker | ToJobWorker>) => {
   )
     return receive(data)
   try {
-    respond({ type: 'result', result: await runJob(data) })
+    respond({ type: 'result', result: await stayAwakeDuring(runJob(data)) })
   } catch (error) {
     respond({ type: 'failed', error: String(error) })
   }
