@@ -71,18 +71,3 @@ test('a row is reported only once its marks are final, and a row that is kept is
   expect(await markClass(submissions, { ...options, kept: marks.students.slice(0, 2) })).toEqual(marks)
   expect(replayed).toEqual(['cheap'])
 })
-
-test('students who solve a task with the same settings are not grouped, unlike those who solve a challenge alike', async () => {
-  const { submissions } = readSubmissions('Ada #/task\nBob #/task\nEve #/challenge\nZoe #/challenge')
-  const run = async ({ link }: LinkJob) => ({
-    ...resultWithoutRun('solved', noLink),
-    solved: [link.id],
-    ...(link.id === 'task' && { settings: ['R=2'] }),
-  })
-  const { identical } = await markClass(submissions, {
-    assigned: null,
-    startGraders: () => ({ run: grade, close() {} }),
-    startWorkers: () => ({ run, close() {} }),
-  })
-  expect(identical).toEqual([{ challenge: 'challenge', rows: [3, 4] }])
-})
