@@ -40,7 +40,7 @@ export function Demo({ frame }: { readonly frame: RefObject<HTMLElement | null> 
   const isBroken = phase !== 'healthy' && phase !== 'recovered'
   const victim = lastCrash?.server ?? DEFAULT_VICTIM
   const crash = (server: string | undefined) => {
-    if (!server || isBroken) return
+    if (!server || side.frames.current().snapshot.nodes[server]?.status === 'crashed') return
     player.wait()
     setCrashes([...crashes, { server, atMs: Math.ceil(side.frames.current().t / US_PER_MS) }])
     if (reducesMotion && isPaused) player.seek('still')

@@ -15,3 +15,12 @@ test.each([
   const phaseAfter = (ms: number) => phaseOf(recording.snapshotAt((crash.atMs + ms) * US_PER_MS), crash)
   expect([0, removed, restart, recovered].map(phaseAfter)).toEqual(['crashed', 'removed', 'restarted', 'recovered'])
 })
+
+test('the visitor can crash all the servers, which then return', () => {
+  const last = { server: 's3', atMs: START_MS + 600 }
+  const crashes = [{ server: 's1', atMs: START_MS }, { server: 's2', atMs: START_MS + 300 }, last]
+  const { recording } = simulateAndRecord(demoClip(pattern, crashes).run, pattern)
+  const { removed, restart, recovered } = AFTER_CRASH_MS
+  const phaseAfter = (ms: number) => phaseOf(recording.snapshotAt((last.atMs + ms) * US_PER_MS), last)
+  expect([0, removed, restart, recovered].map(phaseAfter)).toEqual(['allDown', 'removed', 'restarted', 'recovered'])
+})

@@ -66,11 +66,12 @@ function demoRun(pattern: Pattern, crashes: readonly Crash[]): Run {
   })
 }
 
-export type DemoPhase = 'healthy' | 'crashed' | 'removed' | 'restarted' | 'recovered'
+export type DemoPhase = 'healthy' | 'crashed' | 'removed' | 'allDown' | 'restarted' | 'recovered'
 
 /** Reads from the run what has become of the server that was crashed last. */
 export function phaseOf({ nodes }: RunSnapshot, crash: Crash | undefined): DemoPhase {
   if (!crash) return 'healthy'
+  if (SERVERS.every((server) => nodes[server]?.status === 'crashed')) return 'allDown'
   const isRemoved = ((nodes.balancer?.context.down ?? []) as string[]).includes(crash.server)
   if (nodes[crash.server]?.status === 'crashed') return isRemoved ? 'removed' : 'crashed'
   return isRemoved ? 'restarted' : 'recovered'

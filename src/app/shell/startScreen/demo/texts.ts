@@ -10,7 +10,8 @@ const en = {
   phases: {
     healthy: (_: string) => 'A load balancer spreads requests over three servers.',
     crashed: (server: string) => `Server ${server} is down. The requests sent to it are lost.`,
-    removed: (server: string) => `Server ${server} failed its health checks, so the others take over.`,
+    removed: (server: string) => `Server ${server} failed its health checks, so it gets no more requests.`,
+    allDown: (_: string) => 'All three servers are down, so every request fails.',
     restarted: (server: string) => `Server ${server} has restarted, and must pass its health checks.`,
     recovered: (server: string) => `Server ${server} is back in rotation.`,
   },
@@ -26,7 +27,8 @@ const fr: typeof en = {
   phases: {
     healthy: () => 'Un load balancer répartit les requêtes entre trois serveurs.',
     crashed: (server) => `Le serveur ${server} est en panne. Ses requêtes sont perdues.`,
-    removed: (server) => `Le serveur ${server} a raté ses health checks\u202f: les autres prennent le relais.`,
+    removed: (server) => `Le serveur ${server} a raté ses health checks\u202f: il ne reçoit plus de requêtes.`,
+    allDown: () => 'Les trois serveurs sont en panne\u202f: toutes les requêtes échouent.',
     restarted: (server) => `Le serveur ${server} a redémarré et doit réussir ses health checks.`,
     recovered: (server) => `Le serveur ${server} reçoit de nouveau des requêtes.`,
   },
