@@ -92,6 +92,7 @@ test('a link opens the explanation, which applies a remedy and follows edits, an
   await expect(key).toBeChecked()
   await expect(panel.getByRole('heading', { name: texts.appliedTitle })).toBeFocused()
   await expect(panel.getByRole('status')).toContainText('then holds')
+  expect((await lab.readShareDialog()).link).not.toContain('why=')
   await panel.getByRole('button', { name: lab.labels.playback.undo }).click()
   await expect(compare).toBeVisible()
   await key.click()

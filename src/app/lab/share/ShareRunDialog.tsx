@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { formatRunCommand } from '../../../cli/formatRunCommand.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { playhead } from '../../../session/playback/playback.ts'
+import { headlines, playhead } from '../../../session/playback/playback.ts'
 import { programNotApproved } from '../../../session/programs/texts.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -34,7 +34,10 @@ export function ShareRunDialog({ run, pattern, children }: Props) {
   const [playheadUs] = useState(playhead)
   const [includesTime, setIncludesTime] = useState(false)
   const comparison = useSession((session) => session.comparison)
-  const explainedClaim = useSession(({ why }) => why?.claim)
+  // After a remedy, the explanation is still open, but the link's reader would have nothing to be explained.
+  const explainedClaim = useSession(({ why, done }) =>
+    !done || headlines().some(({ claim }) => claim === why?.claim) ? why?.claim : undefined,
+  )
   const link = useLink(run, pattern, includesTime ? playheadUs : null, comparison, explainedClaim)
   return (
     <ShareDialog
