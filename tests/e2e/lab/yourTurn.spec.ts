@@ -82,6 +82,8 @@ test.describe('on a phone, with motion', () => {
     await expect(main.getByText(/^The (system|service) .*\. No claim was violated\.$/)).toBeVisible()
     await main.getByRole('button', { name: 'Continue' }).tap()
     await expect(lab.drawing).toHaveAttribute('data-playing', 'true')
+    await page.getByRole('banner').getByRole('button', { name: 'Start again' }).tap()
+    await expect(page.getByRole('region', { name: 'What happened' })).toBeHidden()
   })
 })
 

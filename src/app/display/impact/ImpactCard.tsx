@@ -17,7 +17,7 @@ import { impactTexts } from './texts.ts'
 interface Props {
   /** A `strip` is wide and has a fixed height, so its text may scroll. */
   readonly layout: 'panel' | 'strip'
-  /** Says how many claims are violated at the playhead, if any are. */
+  /** Says which claims are violated at the playhead, if any are. */
   readonly violation: string | undefined
   onStep(step: NextStep): void
 }

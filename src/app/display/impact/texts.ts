@@ -11,6 +11,9 @@ const en = {
   faultsInAll: (count: number) => `(${count}\u00a0faults in all)`,
   /** Says which of two runs the impact is about. */
   about: (run: string) => `Impact on “${run}”`,
+  /** `summary` counts the violated claims, and `title` is that of the first. */
+  violation: (summary: string, count: number, title: string) =>
+    `${summary}${count > 1 ? ', starting with' : ':'} “${title}”`,
   announce: (kind: string) => `What happened: ${kind}`,
   waits: {
     noFault: { name: 'No fault yet', says: 'The first fault comes later in the run.' },
@@ -45,6 +48,8 @@ const fr: typeof en = {
   invitation: 'Choisissez un nœud ou un lien à mettre en panne.',
   faultsInAll: (count) => `(${count}\u00a0pannes en tout)`,
   about: (run) => `Impact sur «\u202f${run}\u202f»`,
+  violation: (summary, count, title) =>
+    `${summary}${count > 1 ? ', à commencer par' : '\u202f:'} «\u202f${title}\u202f»`,
   announce: (kind) => `Ce qui s’est passé\u202f: ${kind}`,
   waits: {
     noFault: { name: 'Pas encore de panne', says: 'La première panne survient plus tard dans l’exécution.' },

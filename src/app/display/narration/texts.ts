@@ -75,6 +75,7 @@ const en = {
   tryThis: 'Try this:',
   showMe: 'Show me',
   yourTurn: 'Your turn',
+  startAgain: 'Start again',
   replay: 'Replay',
   playOn: 'Continue',
 }
@@ -146,6 +147,7 @@ const fr: typeof en = {
   tryThis: 'À essayer :',
   showMe: 'Montrez-moi',
   yourTurn: 'À vous de jouer',
+  startAgain: 'Recommencer',
   replay: 'Revoir',
   playOn: 'Continuer',
 }

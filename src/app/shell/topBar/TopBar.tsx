@@ -76,15 +76,16 @@ function PatternTabs({ pattern, run }: PanelProps) {
   )
 }
 
-/** It steps aside while that situation is open, and while a conclusion offers it. */
+/** It steps aside while that situation is open and unedited, and while a conclusion offers it. */
 function YourTurnButton() {
   const texts = useTexts(narrationTexts)
   const isOffered = useSession((session) => offersYourTurn(session) && !isYourTurn(session))
+  const isRestart = useSession(({ origin }) => origin?.situation.yourTurn !== undefined)
   const isInConclusion = usePlayback(({ concluded }) => concluded !== null && concluded !== 'end')
   if (!isOffered || isInConclusion) return null
   return (
     <button type="button" className={`${controls.button} ${css.yourTurn}`} onClick={startYourTurn}>
-      {texts.yourTurn}
+      {isRestart ? texts.startAgain : texts.yourTurn}
     </button>
   )
 }

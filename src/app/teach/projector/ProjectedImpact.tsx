@@ -37,7 +37,7 @@ export function ProjectedImpact({ pattern, place, ownLines, showsViolation }: Pr
   const hasImpact = useHasImpact()
   const anyViolation = useViolation(pattern)
   const violation = showsViolation ? anyViolation : undefined
-  const length = useImpact((report) => lengthOf(report, m.language, violation !== undefined))
+  const length = useImpact((report) => lengthOf(report, m.language, violation))
   const runTitle = useSideNames().open
   const headingId = useId()
   if (!hasImpact && !isWhatIf) return null
@@ -60,8 +60,9 @@ export function ProjectedImpact({ pattern, place, ownLines, showsViolation }: Pr
 }
 
 /** Counts whole pairs of lines, so that the size of the text does not follow every change in its figures. */
-function lengthOf({ impact, step }: ImpactReport, language: Language, isViolated: boolean): number {
-  const characters = [impact?.what, impact?.why, step?.says].map((text) => text?.[language] ?? '').join('').length
-  const otherLines = (step ? 1 : 0) + (isViolated ? 2 : 0) + (impact?.isTooEarly ? 2 : 0)
+function lengthOf({ impact, step }: ImpactReport, language: Language, violation = ''): number {
+  const characters =
+    [impact?.what, impact?.why, step?.says].map((text) => text?.[language] ?? '').join('').length + violation.length
+  const otherLines = (step ? 1 : 0) + (violation ? 1 : 0) + (impact?.isTooEarly ? 2 : 0)
   return Math.ceil((characters / LINE + otherLines) / 2) * 2 * LINE
 }
