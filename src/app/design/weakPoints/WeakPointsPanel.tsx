@@ -21,6 +21,7 @@ import {
   cellOfRun,
   changeOf,
   conclude,
+  fewerLossesOf,
   hasAllVerdicts,
   hasOtherLength,
   isViolated,
@@ -212,7 +213,10 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const titleOf = useCellTitle(design)
   if (previous.length === 0 || !hasAllVerdicts(cells)) return isChallenge ? t.chooseToRead : t.chooseToWatch
   const changed = (change: 'better' | 'worse') => shown.filter((cell) => changeOf(cell, previous) === change)
-  const worse = changed('worse').map(titleOf)
+  const worse = changed('worse').map((cell) => {
+    const fewer = fewerLossesOf(cell, previous)
+    return fewer ? t.missesWithFewerLosses(titleOf(cell), fewer.before, fewer.now) : titleOf(cell)
+  })
   const summary = cells.some((cell) => hasOtherLength(cell, previous))
     ? t.otherLength
     : t.sinceChange(changed('better').length, worse.length)

@@ -94,10 +94,16 @@ export function cellOfRun(cells: readonly Cell[], run: Run): Cell | undefined {
   return cells.find((cell) => print(cell) === print(run))
 }
 
+/** The same case before a change. While a component had one replica, to slow that one was to slow them all. */
+function counterpartOf({ id, fault }: Cell, previous: readonly Cell[]): Cell | undefined {
+  const find = (wanted: string) => previous.find((other) => other.id === wanted)
+  return find(id) ?? (fault?.kind === 'all-slow' ? find(idOf({ ...fault, kind: 'slow' })) : undefined)
+}
+
 /** A failover or an autoscaler lengthens the faults, whose figures then cannot be compared with the earlier ones. */
-export function hasOtherLength({ id, fault, interventions }: Cell, previous: readonly Cell[]): boolean {
-  const before = previous.find((other) => other.id === id)?.interventions ?? interventions
-  return fault?.kind !== 'rolling-restart' && lastEndUs(before) !== lastEndUs(interventions)
+export function hasOtherLength(cell: Cell, previous: readonly Cell[]): boolean {
+  const before = counterpartOf(cell, previous) ?? cell
+  return cell.fault?.kind !== 'rolling-restart' && lastEndUs(before.interventions) !== lastEndUs(cell.interventions)
 }
 
 /**
@@ -105,15 +111,32 @@ export function hasOtherLength({ id, fault, interventions }: Cell, previous: rea
  * Then its figure decides.
  */
 export function changeOf(cell: Cell, previous: readonly Cell[]): 'better' | 'worse' | null {
-  const { id, result } = cell
-  const before = previous.find((other) => other.id === id)?.result
+  const { result } = cell
+  const before = counterpartOf(cell, previous)?.result
   if (!result || previous.length === 0) return null
-  if (idsWith('violated', result).some((objective) => before?.verdicts[objective] !== 'violated')) return 'worse'
+  if (missesMore(result, before)) return 'worse'
   if (!before || hasOtherLength(cell, previous)) return null
   if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated')) return 'better'
   const gain = harmOf(before) - harmOf(result)
   if (Math.abs(gain) <= CLEAR_POINTS || worstVerdict([result]) === 'untested') return null
   return gain > 0 ? 'better' : 'worse'
+}
+
+/**
+ * For a cell that has come to miss an objective although it loses fewer requests: how many, before and now. A brief total
+ * outage can be within an objective's tolerance, while a milder and longer one is not.
+ */
+export function fewerLossesOf(cell: Cell, previous: readonly Cell[]): Record<'before' | 'now', number> | null {
+  const before = counterpartOf(cell, previous)?.result
+  const { result } = cell
+  if (!before || !result || hasOtherLength(cell, previous) || !missesMore(result, before)) return null
+  return result.losses.missed < before.losses.missed
+    ? { before: before.losses.missed, now: result.losses.missed }
+    : null
+}
+
+function missesMore(result: CaseResult, before: CaseResult | null | undefined): boolean {
+  return idsWith('violated', result).some((objective) => before?.verdicts[objective] !== 'violated')
 }
 
 export interface Conclusion {

@@ -8,7 +8,7 @@ import { defaultRun } from '../../../pattern-api/initialRuns.ts'
 import { findWeakPoints } from '../../../search/weakPoints/findWeakPoints.ts'
 import { type DesignJobResult, judgeDesign } from '../../../search/weakPoints/judgeDesign.ts'
 import { createTable } from '../../../search/weakPoints/table.ts'
-import { type Cell, changeOf, conclude, emptyCells, hasAllVerdicts, statusOf } from './cells.ts'
+import { type Cell, changeOf, conclude, emptyCells, fewerLossesOf, hasAllVerdicts, statusOf } from './cells.ts'
 import { fillTable } from './fillTable.ts'
 
 const design = designOf({
@@ -100,6 +100,28 @@ test('cells are not compared once their faults have become longer', () => {
 
 test('a new cell that misses an objective, such as that of a standby, is worse', () => {
   expect(changeOf({ ...cellWith({ a: 'violated' }), id: 'crash db standby' }, [cellWith({ a: 'held' })])).toBe('worse')
+})
+
+test('slowing every replica is compared with slowing the only one that there was', () => {
+  const slowed = (kind: 'slow' | 'all-slow', verdict: 'held' | 'violated'): Cell => ({
+    ...cellWith({ a: verdict }),
+    id: `${kind} api`,
+    fault: { kind, component: 'api' },
+  })
+  expect(changeOf(slowed('all-slow', 'violated'), [slowed('slow', 'violated')])).toBeNull()
+  expect(changeOf(slowed('all-slow', 'held'), [slowed('slow', 'violated')])).toBe('better')
+  expect(changeOf(slowed('all-slow', 'violated'), [slowed('slow', 'held')])).toBe('worse')
+  expect(changeOf(slowed('all-slow', 'violated'), [slowed('slow', 'held'), slowed('all-slow', 'violated')])).toBeNull()
+})
+
+test('a cell that has come to miss an objective tells if it loses fewer requests all the same', () => {
+  const losing = (missed: number, verdict: 'held' | 'violated'): Cell => {
+    const { result, ...cell } = cellWith({ a: verdict })
+    return { ...cell, result: result && { ...result, losses: { ...result.losses, missed } } }
+  }
+  expect(fewerLossesOf(losing(16, 'violated'), [losing(49, 'held')])).toEqual({ before: 49, now: 16 })
+  expect(fewerLossesOf(losing(60, 'violated'), [losing(49, 'held')])).toBeNull()
+  expect(fewerLossesOf(losing(16, 'violated'), [losing(49, 'violated')])).toBeNull()
 })
 
 test('a cell is only better if it meets an objective that it missed, and misses no new one', () => {

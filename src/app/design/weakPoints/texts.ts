@@ -24,6 +24,8 @@ const en = {
   otherLength:
     'The faults last until the design has reacted, so your change has altered their length. Only the verdicts are compared.',
   worse: (cells: string) => `Worse than before: ${cells}.`,
+  missesWithFewerLosses: (cell: string, before: number, now: number) =>
+    `${cell} (now misses an objective, although failed or late requests drop from ${before} to ${now})`,
   changes: { better: 'better than before', worse: 'worse than before' },
 
   table: 'Objectives under each fault',
@@ -107,6 +109,8 @@ const fr: typeof en = {
   otherLength:
     'Votre modification a changé la durée des pannes, qui laisse à l’architecture le temps de réagir. Seuls les verdicts sont comparés.',
   worse: (cells) => `Moins bien qu’avant : ${cells}.`,
+  missesWithFewerLosses: (cell, before, now) =>
+    `${cell} (un objectif est désormais manqué, même si les requêtes en échec ou en retard passent de ${before} à ${now})`,
   changes: { better: 'mieux qu’avant', worse: 'moins bien qu’avant' },
 
   table: 'Objectifs pour chaque panne',
