@@ -44,6 +44,7 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
   const verdict = page.getByRole('main').locator('button[data-verdict]')
   await lab.seek('end')
   await expect(verdict).toHaveAccessibleName('1 objective missed')
+  await expect(page.getByRole('button', { name: 'Why?' })).toHaveCount(0)
 
   await panel.getByRole('button', { name: 'Compare' }).click()
   const twin = page.getByRole('region', { name: /^With one more replica/ })
@@ -51,7 +52,9 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
   await audit(page, 'weak points', 'aside')
   await panel.getByRole('button', { name: 'Apply' }).click()
   await expect(twin).toHaveCount(0)
-  await expect(panel).toContainText('Since your change: 2 better, 1 worse. Worse than before: Rolling restart.')
+  await expect(panel).toContainText(
+    /Since your change: 2 better, 1 worse\. Worse than before: Rolling restart \(now misses an objective, although/,
+  )
   await expect(heading).toBeFocused()
   await lab.seek('end')
   await expect(verdict).toHaveAccessibleName('1 objective met')
@@ -79,6 +82,9 @@ test('leaving the tab brings back the run’s own faults, even after a remedy an
   await showTab(page, 'Run')
   await expectRun(own)
 
+  await labOf(page).seek('end')
+  await page.getByRole('main').getByRole('button', { name: 'Why?' }).click()
+  await expect(page.getByText('The Weak points tab tests remedies')).toBeVisible()
   await showTab(page, 'Weak points')
   await press(/^Store goes silent, objective missed/)
   await press('Apply')

@@ -18,6 +18,8 @@ export function showDesignTab(tab: DesignTab): void {
   useUiStore.setState({ designTab: tab })
   if (tab === defaultTab()) removeStored(storageKey(), 'tab')
   else writeStored(storageKey(), tab, 'tab')
+  // An open explanation would cover the table.
+  if (tab === 'weakPoints') useSession.getState().showWhy(null)
   if (before === 'weakPoints' && tab !== before) restoreOwnFaults()
 }
 

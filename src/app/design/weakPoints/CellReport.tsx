@@ -1,5 +1,5 @@
 // What happened in the chosen cell: its objectives, what went wrong and how, and the measurements folded away.
-import { useMemo } from 'react'
+import { useLayoutEffect, useMemo } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { lastEndUs } from '../../../search/weakPoints/faults.ts'
@@ -10,6 +10,7 @@ import { US_PER_MS } from '../../../sim/time.ts'
 import { Steps } from '../../lab/why/Steps.tsx'
 import why from '../../lab/why/Why.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 import type { Cell } from './cells.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import { weakPointsTexts } from './texts.ts'
@@ -40,6 +41,11 @@ export function CellReport({ design, pattern, seed, cell, result, isUnsound, isP
     [worst],
   )
   const lastStep = steps.at(-1)
+  const showsSteps = isPlayed && lastStep !== undefined
+  useLayoutEffect(() => {
+    useUiStore.setState({ isRunExplained: showsSteps })
+    return () => useUiStore.setState({ isRunExplained: false })
+  }, [showsSteps])
   const isUntested = !limit && idsWith('untested', result).length > 0
   const objectives = pattern.claims.flatMap(({ id, title }) => {
     const verdict = verdicts[id]
@@ -61,7 +67,7 @@ export function CellReport({ design, pattern, seed, cell, result, isUnsound, isP
       {outage && <p>{text(outage.text)}</p>}
       {worst && <p>{text(worst.cause.summary)}</p>}
       {collapse && <p className={css.note}>{text(collapse)}</p>}
-      {isPlayed && lastStep && (
+      {showsSteps && (
         <div className={why.parts}>
           <Steps key={cell.id} explanation={{ steps, faults: [], faultsNote: null }} endUs={lastStep.at} />
         </div>

@@ -46,6 +46,7 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
   const { what, diagram, remedies, remediesNote } = explanation
   // The remedies name the weakness that a challenge asks for, and the lesson shows how to exploit it.
   const isUnsolved = useUiStore(({ solvedRun }) => run.challenge !== undefined && solvedRun !== run)
+  const isOnWeakPoints = useUiStore(({ designTab }) => designTab === 'weakPoints')
   const { evidence = [] } = (recording().events.at(index) as ClaimViolated | undefined) ?? {}
   const lessonId = run.program === undefined && !isUnsolved ? findLessonId(run.pattern) : undefined
   // The needed faults go among the steps, which would move if they were shown before.
@@ -90,7 +91,7 @@ export function ViolationExplanation({ title, run, pattern, claim, violation }: 
         {!isUnsolved && remedies.length > 0 && <Remedies remedies={remedies} atUs={t} />}
         {!isUnsolved && remediesNote && <p>{remediesNote[language]}</p>}
       </section>
-      {run.design && !isUnsolved && <p className={css.note}>{texts.designRemedies}</p>}
+      {run.design && !isUnsolved && !isOnWeakPoints && <p className={css.note}>{texts.designRemedies}</p>}
       {lessonId && (
         <PageLink className={controls.link} hash={lessonLink(lessonId, claim.counterexample)}>
           {texts.lesson}

@@ -2,8 +2,10 @@
 import { headlines, playhead } from '../../../session/playback/playback.ts'
 import { openWhy } from '../../display/why/whyActions.ts'
 import type { Command, CommandContext } from '../../ui/commands/command.ts'
+import { useUiStore } from '../../ui/state/uiStore.ts'
 
 export function whyCommands({ open }: CommandContext): readonly Command[] {
+  if (useUiStore.getState().isRunExplained) return []
   return (open?.pattern.claims ?? [])
     .filter(({ id }) => headlines().some(({ claim, t }) => claim === id && t <= playhead()))
     .map(({ id, title }) => ({

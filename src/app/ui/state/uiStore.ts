@@ -79,6 +79,8 @@ export interface UiState extends PanelChoices {
   readonly leftTab: LeftTab
   /** Applies only while a design is open. */
   readonly designTab: DesignTab
+  /** True while the Weak points tab explains the open run, so that “Why?” is not offered as well. */
+  readonly isRunExplained: boolean
   /** True if a selection opened the right panel, which then closes with it unless `rightOpen` is true. */
   readonly isInspecting: boolean
   /** The panel that covers the stage on a small screen. */
@@ -117,6 +119,7 @@ export const useUiStore = create<UiState>()(() => ({
   paletteTypeAhead: '',
   leftTab: 'lab',
   designTab: 'run',
+  isRunExplained: false,
   isInspecting: false,
   mobilePanel: null,
   stageView: 'overview',
