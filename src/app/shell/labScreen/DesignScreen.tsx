@@ -54,11 +54,12 @@ export function DesignScreen() {
   const showsWaterfall = useUiStore((ui) => ui.dialog === 'waterfall')
   const isRightShown = useUiStore(isRightPanelShown)
   const isExplaining = useSession(({ why }) => why !== null)
+  const isComparing = useSession(({ comparison }) => comparison !== null)
   useLayoutEffect(startAutosave, [])
   useLayoutEffect(followDesignTab, [])
   if (!pattern || !run?.design) return null
   return (
-    <div className={`${lab.lab} ${css.screen}`} data-design-tab={tab}>
+    <div className={`${lab.lab} ${css.screen}`} data-design-tab={tab} data-comparing={isComparing}>
       <SkipToStage />
       <DesignTopBar pattern={pattern} />
       <aside className={css.task} aria-label={t.task}>
