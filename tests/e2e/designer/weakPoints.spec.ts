@@ -109,7 +109,7 @@ test('on a phone, a compared remedy comes into view with its verdict for the who
     .click()
   await panelOf(page).getByRole('button', { name: 'Compare' }).first().click()
   await expect(page.getByRole('radio', { name: /^With / })).toBeChecked()
-  const verdict = page.getByText(/^Over the whole run, only “Shop” misses “99%/).first()
+  const verdict = page.getByText(/^Over the whole run, only “System design” misses “99%/).first()
   await expect(verdict).toBeInViewport({ ratio: 0.9 })
   await labOf(page).seek('end')
   await expect(page.locator('[data-stage]').first()).toHaveAttribute('data-playing', 'false')
