@@ -1,4 +1,5 @@
 // A fold over the trace: the throughput of the producers and of each group, and how often each record was processed.
+import { range } from 'd3-array'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
@@ -13,9 +14,11 @@ export interface Progress {
   readonly end: number
   /** The latest offsets that were processed twice. */
   readonly repeated: readonly number[]
+  /** The latest offsets before `end` that have not been processed. */
+  readonly skipped: readonly number[]
 }
 
-const NO_PROGRESS: Progress = { end: 0, repeated: [] }
+const NO_PROGRESS: Progress = { end: 0, repeated: [], skipped: [] }
 
 export interface Activity {
   /** By group or `PRODUCERS`, the number of records in each recent second. */
@@ -29,7 +32,7 @@ export interface Activity {
 
 /** Rates are averaged over this many complete seconds. */
 const WINDOW_S = 2
-const MAX_REPEATED = 32
+const MAX_OFFSETS = 32
 
 export const activityFold: TraceFold<Activity, LogTrace> = {
   start: { counts: {}, batches: {}, progress: {}, written: {} },
@@ -47,10 +50,13 @@ function next(activity: Activity, event: TraceEvent<LogTrace>): Activity {
   const reader = `${group}.${partition}`
   const before = activity.progress[reader] ?? NO_PROGRESS
   const end = offset + records.length
+  // A consumer that has been replaced may still process what its successor skipped.
+  const stillSkipped = before.skipped.filter((each) => each < offset || (each >= end && reused.length === 0))
   const progress = {
     // A reused offset means that the log was truncated, so the records after it are new too.
     end: reused.length > 0 ? end : Math.max(before.end, end),
-    repeated: [...before.repeated.filter((each) => !reused.includes(each)), ...repeated].slice(-MAX_REPEATED),
+    repeated: [...before.repeated.filter((each) => !reused.includes(each)), ...repeated].slice(-MAX_OFFSETS),
+    skipped: [...stillSkipped, ...range(Math.max(before.end, offset - MAX_OFFSETS), offset)].slice(-MAX_OFFSETS),
   }
   return { ...counted, written, progress: { ...activity.progress, [reader]: progress } }
 }

@@ -43,6 +43,7 @@ import {
 const TEXTS = {
   keys: (count: number) => ({ en: pluralize('en', count, 'key', 'keys'), fr: pluralize('fr', count, 'clé', 'clés') }),
   deleted: { en: 'deleted by retention', fr: 'supprimé par la rétention' },
+  skipped: { en: 'skipped', fr: 'sauté' },
   twice: { en: 'processed twice', fr: 'traité deux fois' },
 }
 
@@ -68,6 +69,8 @@ function cellOf(view: View, partition: Partition, offset: number): LogCell | und
   const progress = groupsOf(view.settings).map((group) => progressOf(view.folded.activity, group, index))
   if (progress.some(({ repeated }) => repeated.includes(offset)))
     return { ...token, id: 'duplicate', colour: toneColour('warning'), subtext: '×2', detail: TEXTS.twice[view.lang] }
+  if (progress.some(({ skipped }) => skipped.includes(offset)))
+    return { ...token, id: 'skipped', isMissing: true, subtext: '×0', detail: TEXTS.skipped[view.lang] }
   const key = partition.log?.tail.at(offset - end) ?? undefined
   const isFaded = progress.every((group) => offset < group.end)
   return { ...token, subtext: key, detail: key, isHollow: offset >= highWatermark, isFaded }
