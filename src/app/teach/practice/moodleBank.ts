@@ -1,6 +1,6 @@
 // Writes practice questions as Moodle's Cloze questions, with one category for each case. The reference for the blanks is
 // `qtype_multianswer_extract_question`, in https://github.com/moodle/moodle/blob/37e50fd7/public/question/type/multianswer/questiontype.php
-// Moodle compares a typed text letter by letter, so a list is never typed: each of its items has a blank or a checkbox.
+// Moodle adds up the marks of the blanks, so they are written in such a way that guessing earns little.
 import type { Practice } from '../../../practice/findQuestion.ts'
 import { range } from '../../../practice/numbers.ts'
 import type { Field, Label, Option, Question, Value } from '../../../practice/question.ts'
@@ -43,36 +43,51 @@ function writeText({ prompt, setting, given, convention, fields, key }: Question
   ].join('\n')
 }
 
-const LEFT_OVER = '–'
+/** The easier a blank is to guess, the less it counts. */
+const WEIGHT = { chosen: 1, ticked: 2, typed: 4 }
 
 function writeBlanks(field: Field, value: Value, lang: Language): string {
   const items = [value].flat().map(String)
-  function writeOptions(type: string, options: readonly Option[], right: readonly string[]): string {
-    const alternatives = options.map(
-      (option) => `${right.includes(option.value) ? '=' : ''}${escapeXml(labelText(option.label, lang))}`,
-    )
-    return `{1:${type}:${alternatives.join('~')}}`
-  }
+  const hint = (text: string) => `<br>${element('small', {}, text)}`
+  const writeOptions = (options: readonly Option[], right: readonly string[], wrongMark = '') =>
+    options
+      .map((option) => `${right.includes(option.value) ? '=' : wrongMark}${escapeXml(labelText(option.label, lang))}`)
+      .join('~')
+  // By default, a wrong tick only cancels one right tick, so ticking every box would often pay.
+  const writeCheckboxes = (options: readonly Option[], right: readonly string[]) =>
+    `{${WEIGHT.ticked}:MULTIRESPONSE_H:${writeOptions(options, right, '%-100%')}}${hint(handoutTexts[lang].wrongTick)}`
   switch (field.type) {
     case 'number':
     case 'tuple':
-      return items.map((item) => `{1:NUMERICAL:=${item}}`).join(' ')
+      return items.map((item) => `{${WEIGHT.typed}:NUMERICAL:=${item}}`).join(' ')
     case 'choice':
-      return writeOptions('MULTICHOICE', field.options, items)
+      return `{${WEIGHT.chosen}:MULTICHOICE:${writeOptions(field.options, items)}}`
     case 'several':
-      return writeOptions('MULTIRESPONSE_H', field.options, items)
+      return writeCheckboxes(field.options, items)
     case 'set': {
       // Moodle needs at least one right checkbox.
       const options = [...toOptions(range(field.min, field.max).map(String)), { value: 'none', label: NONE }]
-      return writeOptions('MULTIRESPONSE_H', options, items.length > 0 ? items : ['none'])
+      return writeCheckboxes(options, items.length > 0 ? items : ['none'])
     }
     case 'list': {
-      // The number of blanks must not reveal the list's length.
-      const options = toOptions([LEFT_OVER, ...range(field.min, field.max).map(String)])
-      const blanks = range(0, field.maxLength - 1).map((at) =>
-        writeOptions('MULTICHOICE', options, [items[at] ?? LEFT_OVER]),
-      )
-      return `${blanks.join(' ')}<br>${element('small', {}, handoutTexts[lang].inOrder)}`
+      // Moodle makes the box as wide as its longest alternative, which must not reveal the list's length.
+      const filler = 'x'.repeat(3 * field.maxLength)
+      const right = spellingsOf(items, lang).map((spelling) => `=${spelling}`)
+      return `{${WEIGHT.typed}:SHORTANSWER:${[...right, filler].join('~')}}${hint(handoutTexts[lang].inOrder)}`
     }
   }
+}
+
+/** The items of a list have one digit, so they can also be typed without a separator. */
+const SEPARATORS = [', ', ',', ' ', '; ', ';', '-', '']
+const EMPTY = { en: ['none', '-', '[]'], fr: ['aucun', 'aucune', '-', '[]'] }
+
+/**
+ * Moodle compares a typed text letter by letter, and shows the first spelling as the answer. Its wildcard would not do,
+ * because `1*2` also matches “1, 1, 2” (`compare_string_with_wildcard`, in question/type/shortanswer/question.php).
+ */
+function spellingsOf(items: readonly string[], lang: Language): string[] {
+  if (items.length === 0) return EMPTY[lang]
+  const lists = new Set(SEPARATORS.map((separator) => items.join(separator)))
+  return [...lists].flatMap((list) => [list, `[${list}]`, `(${list})`])
 }

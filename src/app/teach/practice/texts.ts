@@ -1,4 +1,5 @@
 // The texts of the sheets and of the question bank.
+import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const en = {
   title: 'For teachers: sheets and a Moodle bank',
@@ -14,7 +15,10 @@ const en = {
   sheet: (number: number) => `Sheet ${number}`,
   name: 'Name:',
   key: 'Answer key',
-  inOrder: 'Fill the boxes from the left, and choose “–” in those that are left over.',
+  repeats: (repeats: number, count: number) =>
+    `Some cases have few different questions, so ${repeats} of these ${count} questions ${enFormat.plural(repeats, 'is a repeat', 'are repeats')}.`,
+  inOrder: 'Type the numbers in order, separated by commas, or “none”.',
+  wrongTick: 'A wrong tick loses the marks for this line.',
   fileName: (kind: string) => `faultline-practice-${kind}.xml`,
 }
 
@@ -32,7 +36,10 @@ const fr: typeof en = {
   sheet: (number) => `Fiche ${number}`,
   name: 'Nom :',
   key: 'Corrigé',
-  inOrder: 'Remplissez les cases à partir de la gauche, et choisissez « – » dans celles qui restent.',
+  repeats: (repeats, count) =>
+    `Certains cas ont peu de questions différentes : ${repeats} de ces ${count} questions ${frFormat.plural(repeats, 'est un doublon', 'sont des doublons')}.`,
+  inOrder: 'Saisissez les nombres dans l’ordre, séparés par des virgules, ou « aucun ».',
+  wrongTick: 'Une case cochée à tort fait perdre les points de cette ligne.',
   fileName: (kind) => `faultline-entrainement-${kind}.xml`,
 }
 
