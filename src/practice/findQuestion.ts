@@ -40,6 +40,9 @@ interface SearchOptions {
 
 const identify = ({ prompt, setting, given }: Statement) => JSON.stringify([prompt, setting, given])
 
+export const countRepeats = (questions: readonly Statement[]) =>
+  questions.length - new Set(questions.map(identify)).size
+
 /** The same seed gives the same question. */
 export async function findQuestion(
   practice: Practice,
@@ -78,7 +81,7 @@ function traceOf<T extends TraceTypes>(run: Run, pattern: Pattern): readonly Tra
 }
 
 function toQuestion({ card, kind, pattern }: Practice, caseId: string, moment: Moment<unknown>): Question {
-  const { facts, key, script, fromMs, toMs } = moment
+  const { facts, key, script, fromMs, toMs, highlight } = moment
   // The working comes from the same rules as `solve`, and must never contradict the key.
   if (!isSameAnswer(kind.solve(facts), key))
     throw new Error(`${card.id}: the run gives ${JSON.stringify(key)} for ${JSON.stringify(facts)}.`)
@@ -89,7 +92,7 @@ function toQuestion({ card, kind, pattern }: Practice, caseId: string, moment: M
     .sort((first, second) => isCaught(second) - isCaught(first))
   const replay = {
     run: runOf(script, pattern),
-    options: `from=${Math.floor(fromMs)}ms&to=${Math.ceil(toMs)}ms&${kind.figure}`,
+    options: `from=${Math.floor(fromMs)}ms&to=${Math.ceil(toMs)}ms&${kind.figure}${highlight ? `&highlight=${highlight}` : ''}`,
     description: kind.describeReplay(facts),
   }
   return { ...kind.ask(facts), caseId, key, working: kind.explain(facts), mistakes, replay }

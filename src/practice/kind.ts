@@ -24,6 +24,8 @@ export interface Moment<Facts> {
   readonly script: Script
   readonly fromMs: number
   readonly toMs: number
+  /** The node that the replay draws attention to. */
+  readonly highlight?: string
 }
 
 interface Case<Facts, MistakeId> {

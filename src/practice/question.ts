@@ -56,7 +56,8 @@ interface Bounds {
 export type Field = { readonly label: Label } & (
   | { readonly type: 'choice' | 'several'; readonly options: readonly Option[] }
   | { readonly type: 'number' }
-  | { readonly type: 'tuple'; readonly length: number }
+  // `names` has a name for each number, or one for the whole tuple.
+  | { readonly type: 'tuple'; readonly length: number; readonly names: readonly string[] }
   | ({ readonly type: 'list'; readonly maxLength: number } & Bounds)
   | ({ readonly type: 'set' } & Bounds)
 )

@@ -4,7 +4,8 @@ import { readValue } from './readValue.ts'
 import { toOptions } from './wording.ts'
 
 const NUMBER: Field = { label: '', type: 'number' }
-const VECTOR: Field = { label: '', type: 'tuple', length: 3 }
+const VECTOR: Field = { label: '', type: 'tuple', length: 3, names: ['G'] }
+const STAMPS: Field = { label: '', type: 'tuple', length: 3, names: ['C', 'E', 'G'] }
 const LIST: Field = { label: '', type: 'list', min: 1, max: 9, maxLength: 7 }
 const SET: Field = { label: '', type: 'set', min: 1, max: 12 }
 const SEVERAL: Field = { label: '', type: 'several', options: toOptions(['s1', 's2', 's3']) }
@@ -25,6 +26,12 @@ test.for([
 ])('reads “%s” in order', (text) => {
   expect(readValue(VECTOR, text)).toEqual({ value: [3, 1, 4] })
   expect(readValue(LIST, text)).toEqual({ value: [3, 1, 4] })
+})
+
+test('reads timestamps with the names of their events', () => {
+  for (const text of ['C=1, E=4, G=5', 'c\u00a0=\u00a01; e = 4 g = 5.'])
+    expect(readValue(STAMPS, text)).toEqual({ value: [1, 4, 5] })
+  expect(readValue(VECTOR, 'G = [3,1,4]')).toEqual({ value: [3, 1, 4] })
 })
 
 test.for(['4 5 6 9', '9, 6, 5, 4, 4', '{4-6, 9}', '4 to 6 and 9', '4 à 6 et 9', '4..6; #9'])(
@@ -50,6 +57,10 @@ test.for<[Field, string, string]>([
   [VECTOR, '3, -1, 4', '“-1” cannot be read'],
   [VECTOR, '314', 'Type 3 numbers'],
   [VECTOR, 'none', 'Type 3 numbers'],
+  [VECTOR, 'F = [3,1,4]', 'cannot be read'],
+  [STAMPS, 'E=4, C=1, G=5', 'cannot be read'],
+  [STAMPS, 'C=1, E=4, H=5', 'cannot be read'],
+  [STAMPS, 'C=1, 4, G=5', 'cannot be read'],
   [LIST, '314', '314 is not between 1 and 9'],
   [LIST, 'payment, stock', '“payment” cannot be read'],
   [SET, ' ', 'or “none”'],

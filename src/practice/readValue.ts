@@ -22,7 +22,7 @@ export function readValue(field: Field, entry: Entry): Reading<Value> {
   }
   const text = normalize(String(entry))
   if (text === '') return { why: 'max' in field ? TYPE_OR_NONE : TYPE_SOMETHING }
-  const reading = readNumbers(text, field.type === 'set')
+  const reading = readNumbers(field.type === 'tuple' ? withoutNames(text, field.names) : text, field.type === 'set')
   if ('why' in reading) return reading
   const numbers = reading.value
   if (field.type === 'number') return numbers.length === 1 ? { value: numbers[0] as number } : { why: ONE_NUMBER }
@@ -39,6 +39,13 @@ function normalize(text: string): string {
     .replace(/[\u2010-\u2015\u2212]/g, '-')
     .trim()
     .replace(/(?<=.)\.$/, '')
+}
+
+/** Reads "D = 1, E = 4" as the feedback writes it. Other names, or another order, stay in the text and are refused. */
+function withoutNames(text: string, names: readonly string[]): string {
+  const value = names.length === 1 ? '(.+)' : '(\\d+)'
+  const named = new RegExp(`^${names.map((name) => `${name} *= *${value}`).join('[ ,;]+')}$`, 'i')
+  return named.exec(text)?.slice(1).join(' ') ?? text
 }
 
 /** In a set, "4-6" is a span. Where the order matters, a dash only separates. */

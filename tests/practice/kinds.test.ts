@@ -4,7 +4,7 @@ import { practiceCards } from '../../src/practice/cards.ts'
 import { findQuestion, loadPractice, type Practice } from '../../src/practice/findQuestion.ts'
 import { markAnswer } from '../../src/practice/mark.ts'
 import { range } from '../../src/practice/numbers.ts'
-import type { Question, Value } from '../../src/practice/question.ts'
+import type { Logs, Question, Value } from '../../src/practice/question.ts'
 import { readValue } from '../../src/practice/readValue.ts'
 import { formatValue, labelText, toTable } from '../../src/practice/wording.ts'
 import { clipOf, resolveFigure, UNTOUCHED } from '../../src/runs/figures/figure.ts'
@@ -105,6 +105,24 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
     expect(await findQuestion(practice, first.caseId, 1)).toEqual(first)
     expect(await findQuestion(practice, first.caseId, 1, { avoid: [first] })).not.toEqual(first)
   })
+
+  if (card.id === 'bucket')
+    test('the working shows each refill as a sum that comes out right', () => {
+      for (const { en } of questions.flatMap(({ working }) => working.slice(1))) {
+        const [, held = 0, left = 0, ms = 0, rate = 0] = (en.match(/\d+(\.5)?/g) ?? []).map(Number)
+        expect(Math.sign(left + (ms * rate) / 1000 - held), en).toBe(en.includes('would be more') ? 1 : 0)
+      }
+    })
+
+  if (card.id === 'election')
+    test('choosing only the longest logs is named as a mistake', () => {
+      for (const question of questions.filter(({ caseId }) => caseId === 'longest-loses')) {
+        const { rows } = question.given as Logs
+        const longest = rows.filter(({ terms }) => rows.every((other) => other.terms.length <= terms.length))
+        const { mistake } = markAnswer(question, [longest.map(({ name }) => String(name))])
+        expect(mistake?.correction.en).toMatch(/^The longest log is not always/)
+      }
+    })
 
   if (card.id === 'election')
     test('the candidate in the replay wins if, and only if, the key says that it can', () => {

@@ -107,7 +107,8 @@ function explainEntries(facts: Facts): LocalizedText {
 
 export const append: Kind<Facts, MistakeId> = {
   cases: {
-    gap: { catches: 'allowsGap' },
+    // Most followers that lag behind have only the first entry, so the answer would seldom change.
+    gap: { catches: 'allowsGap', fits: ({ state }) => state.log.length > 1 },
     conflict: { catches: 'neverTruncates' },
     mismatch: { catches: 'indexOnly' },
     delayed: { catches: 'alwaysTruncates' },
@@ -144,7 +145,7 @@ export const append: Kind<Facts, MistakeId> = {
       if (prevLogIndex === 0 || commands.length === 0) return []
       const entries = commands.map((_, offset) => termAt(request.entries, prevLogIndex + 1 + offset))
       const facts = { leader: from, term, prevLogIndex, prevLogTerm, entries, follower: to, state: before }
-      return { facts, key: [response.success ? 'yes' : 'no', after.log], script, fromMs, toMs }
+      return { facts, key: [response.success ? 'yes' : 'no', after.log], script, fromMs, toMs, highlight: to }
     })
   },
 

@@ -22,6 +22,9 @@ type MistakeId = 'startsEmpty' | 'noCapacity' | 'dropsFractions' | 'chargesRejec
 interface Decision {
   readonly request: number
   readonly atMs: number
+  /** The tokens that the previous request left, and the time since then. */
+  readonly left: number
+  readonly elapsedMs: number
   /** The tokens that the request finds. */
   readonly tokens: number
   readonly isCapped: boolean
@@ -35,18 +38,30 @@ const GAPS = [0, 0, 0, 0, 0, 1, 1, 1, 2, 3, 9]
 function decide({ capacity, rate, arrivalsMs }: Facts, mistake?: MistakeId): Decision[] {
   let left = mistake === 'startsEmpty' ? 0 : capacity
   return arrivalsMs.map((atMs, index) => {
-    const earned = (rate * (atMs - (arrivalsMs[index - 1] ?? atMs))) / 1000
+    const elapsedMs = atMs - (arrivalsMs[index - 1] ?? atMs)
+    const earned = (rate * elapsedMs) / 1000
     const uncapped = left + (mistake === 'dropsFractions' ? Math.floor(earned) : earned)
     const tokens = mistake === 'noCapacity' ? uncapped : Math.min(capacity, uncapped)
     const isRejected = tokens < 1
+    const decision = { request: index + 1, atMs, left, elapsedMs, tokens, isCapped: uncapped > tokens, isRejected }
     left = isRejected && mistake !== 'chargesRejected' ? tokens : tokens - 1
-    return { request: index + 1, atMs, tokens, isCapped: uncapped > tokens, isRejected }
+    return decision
   })
 }
 
+function explainRefill({ left, elapsedMs, isCapped }: Decision, rate: number): LocalizedText {
+  if (elapsedMs === 0) return { en: '', fr: '' }
+  return {
+    en: ` (${left} left + ${elapsedMs} ms × ${rate} per second${isCapped ? ' would be more' : ''})`,
+    fr: ` (un reste de ${withDecimalComma(left)} + ${elapsedMs} ms × ${rate} par seconde${isCapped ? ' ferait plus' : ''})`,
+  }
+}
+
 /** Explains the decisions that are taken at one instant. */
-function explainInstant(decisions: readonly Decision[]): LocalizedText {
-  const { atMs, tokens, isCapped } = decisions[0] as Decision
+function explainInstant(decisions: readonly Decision[], rate: number): LocalizedText {
+  const first = decisions[0] as Decision
+  const { atMs, tokens, isCapped } = first
+  const refill = explainRefill(first, rate)
   const numbersOf = (isRejected: boolean) =>
     decisions.filter((decision) => decision.isRejected === isRejected).map(({ request }) => String(request))
   const [admitted, rejected] = [numbersOf(false), numbersOf(true)]
@@ -55,8 +70,8 @@ function explainInstant(decisions: readonly Decision[]): LocalizedText {
   const en = [...list(admitted, 'en', 'admits'), ...list(rejected, 'en', 'rejects')].join(', then ')
   const fr = [...list(admitted, 'fr', 'admet'), ...list(rejected, 'fr', 'rejette')].join(', puis ')
   return {
-    en: `At ${atMs} ms, the bucket holds ${isCapped ? 'its maximum of ' : ''}${tokens} ${pluralize('en', tokens, 'token', 'tokens')}. It ${en}.`,
-    fr: `À ${atMs} ms, le seau contient ${isCapped ? 'son maximum de ' : ''}${withDecimalComma(tokens)} ${pluralize('fr', tokens, 'jeton', 'jetons')}. Il ${fr}.`,
+    en: `At ${atMs} ms, the bucket holds ${isCapped ? 'its maximum of ' : ''}${tokens} ${pluralize('en', tokens, 'token', 'tokens')}${refill.en}. It ${en}.`,
+    fr: `À ${atMs} ms, le seau contient ${isCapped ? 'son maximum de ' : ''}${withDecimalComma(tokens)} ${pluralize('fr', tokens, 'jeton', 'jetons')}${refill.fr}. Il ${fr}.`,
   }
 }
 
@@ -143,7 +158,12 @@ export const bucket: Kind<Facts, MistakeId> = {
 
   explain(facts) {
     const decisions = decide(facts)
-    return [...new Set(facts.arrivalsMs)].map((ms) => explainInstant(decisions.filter(({ atMs }) => atMs === ms)))
+    return [...new Set(facts.arrivalsMs)].map((ms) =>
+      explainInstant(
+        decisions.filter(({ atMs }) => atMs === ms),
+        facts.rate,
+      ),
+    )
   },
 
   describeReplay: () => ({

@@ -27,15 +27,20 @@ interface Server extends ServerState {
 }
 
 type Facts = readonly Server[]
-type MistakeId = 'lastTermOnly' | 'longestWins' | 'bestOnly' | 'noOwnVote'
+type MistakeId = 'lastTermOnly' | 'longestWins' | 'bestOnly' | 'longestOnly' | 'noOwnVote'
 
 const MAJORITY = 3
+
+const TERMS_COME_FIRST = {
+  en: 'The longest log is not always the most up to date: the last terms are compared first.',
+  fr: 'Le plus long journal n’est pas toujours le plus à jour : on compare d’abord les derniers mandats.',
+}
 
 const lastEntryOf = (log: Terms) => ({ lastLogIndex: log.length, lastLogTerm: lastTerm(log) })
 
 function votersOf(candidate: Server, servers: Facts, mistake?: MistakeId): string[] {
   function grants({ id, log }: Server): boolean {
-    if (mistake === 'longestWins') return candidate.log.length >= log.length
+    if (mistake === 'longestWins' || mistake === 'longestOnly') return candidate.log.length >= log.length
     if (mistake === 'lastTermOnly') return lastTerm(candidate.log) >= lastTerm(log)
     if (mistake === 'noOwnVote' && id === candidate.id) return false
     return isUpToDate(lastEntryOf(candidate.log), lastEntryOf(log))
@@ -44,7 +49,7 @@ function votersOf(candidate: Server, servers: Facts, mistake?: MistakeId): strin
 }
 
 function winnersOf(servers: Facts, mistake?: MistakeId): string[] {
-  const needed = mistake === 'bestOnly' ? servers.length : MAJORITY
+  const needed = mistake === 'bestOnly' || mistake === 'longestOnly' ? servers.length : MAJORITY
   return servers.filter((server) => votersOf(server, servers, mistake).length >= needed).map(({ id }) => id)
 }
 
@@ -80,10 +85,7 @@ export const election: Kind<Facts, MistakeId> = {
     'good-enough': { catches: 'bestOnly' },
   },
   corrections: {
-    longestWins: {
-      en: 'The longest log is not always the most up to date: the last terms are compared first.',
-      fr: 'Le plus long journal n’est pas toujours le plus à jour : on compare d’abord les derniers mandats.',
-    },
+    longestWins: TERMS_COME_FIRST,
     lastTermOnly: {
       en: 'When the last terms are equal, the lengths decide.',
       fr: 'Quand les derniers mandats sont égaux, c’est la longueur qui décide.',
@@ -92,6 +94,8 @@ export const election: Kind<Facts, MistakeId> = {
       en: 'A candidate does not need the best log, only one that satisfies a majority.',
       fr: 'Un candidat n’a pas besoin du meilleur journal : il suffit que le sien convienne à une majorité.',
     },
+    // After `bestOnly`, which is the better diagnosis if the longest logs are also the best.
+    longestOnly: TERMS_COME_FIRST,
     noOwnVote: { en: 'A candidate also votes for itself.', fr: 'Un candidat vote aussi pour lui-même.' },
   },
   figure: RAFT_FIGURE,

@@ -1,12 +1,12 @@
 // Where a Kafka consumer resumes after a crash, and which records are then processed twice or never.
 import type { LogTrace } from '../../patterns/partitioned-log/protocol/trace.ts'
+import type { Random } from '../../sim/random.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { joinWithAnd } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import type { Kind } from '../kind.ts'
+import type { Kind, Moment } from '../kind.ts'
 import { range } from '../numbers.ts'
-import type { Answer } from '../question.ts'
 
 type Step =
   | { readonly type: 'fetch' | 'process'; readonly first: number; readonly last: number }
@@ -40,6 +40,15 @@ const ONE_CONSUMER = {
   idempotentConsumer: false,
 }
 
+/** The records come at uneven intervals, about as fast as they are processed, so that the batches differ in size. */
+function drawSends(random: Random, processingMs: number): string[] {
+  let atMs = 10
+  return range(0, MAX_OFFSET).map((offset) => {
+    atMs += random.chance(40) ? 10 * random.int(1, (4 * processingMs) / 10) : 10
+    return `ask p1 send value=${offset} at ${atMs}ms`
+  })
+}
+
 /** Returns null if a write is under way at the end, because the consumer cannot tell whether it has been processed. */
 function readSteps(trace: Trace, crashMs: number): Step[] | null {
   const steps: Step[] = []
@@ -67,7 +76,7 @@ function spanOf({ offset, records }: { readonly offset: number; readonly records
 }
 
 /** The key comes from what the database received, before and after the crash. */
-function readOutcome(trace: Trace, crashMs: number): { readonly key: Answer; readonly toMs: number } | null {
+function readOutcome(trace: Trace, crashMs: number): Pick<Moment<Facts>, 'key' | 'fromMs' | 'toMs'> | null {
   const writes = trace.flatMap((event) =>
     event.type === 'message.delivered' && event.message.type === 'WRITE'
       ? [{ t: event.t, ...spanOf(event.message) }]
@@ -81,6 +90,7 @@ function readOutcome(trace: Trace, crashMs: number): { readonly key: Answer; rea
   const lastShown = [resumed, ...later].find(({ last }) => last >= (repeated.at(-1) ?? 0)) ?? resumed
   return {
     key: [resumed.first, repeated, offsets.filter((offset) => countOf(offset) === 0)],
+    fromMs: (writes[0] ?? resumed).t / US_PER_MS - 50,
     toMs: lastShown.t / US_PER_MS + 50,
   }
 }
@@ -176,27 +186,28 @@ export const offsets: Kind<Facts, MistakeId> = {
     const batchSize = random.int(2, 4)
     const heartbeatInterval = 100 * random.int(4, 7)
     const crashMs = 10 * random.int(70, 190) + 5
-    const parameters = {
-      ...ONE_CONSUMER,
-      commit: commitsFirst ? 'before' : 'after',
-      maxPollRecords: batchSize,
-      processingTime: 10 * random.int(Math.ceil(28 / batchSize), Math.ceil(45 / batchSize)),
-      heartbeatInterval,
-    }
+    const processingTime = 10 * random.int(Math.ceil(28 / batchSize), Math.ceil(45 / batchSize))
+    const commit = commitsFirst ? 'before' : 'after'
+    const parameters = { ...ONE_CONSUMER, commit, maxPollRecords: batchSize, processingTime, heartbeatInterval }
     const cut = `cut ${CONSUMER}->controller from ${crashMs - heartbeatInterval}ms to ${crashMs}ms`
-    const interventions = [
-      ...range(0, MAX_OFFSET).map((offset) => `ask p1 send value=${offset} at ${10 + 20 * offset}ms`),
+    const faults = [
       ...(caseId === 'lost-commit' ? [cut] : []),
       `crash ${CONSUMER} at ${crashMs}ms`,
       `restart ${CONSUMER} at ${crashMs + DOWN_MS}ms`,
     ]
-    const script = { variant: 'kafka', parameters, untilMs: crashMs + 4000, interventions }
+    const sends = drawSends(random, processingTime)
+    const draft = { variant: 'kafka', parameters, untilMs: crashMs + DOWN_MS, interventions: [...sends, ...faults] }
+    const draftSteps = readSteps(simulate<LogTrace>(draft), crashMs)
+    if (!draftSteps || draftSteps.length > MAX_STEPS) return []
+    // The picture shows the end of the log, so the log stops at the first record that was not fetched before the crash.
+    const { fetched } = positionsAtCrash({ commitsFirst, steps: draftSteps })
+    const script = { ...draft, untilMs: crashMs + 4000, interventions: [...sends.slice(0, fetched + 1), ...faults] }
     const trace = simulate<LogTrace>(script)
     const [steps, outcome] = [readSteps(trace, crashMs), readOutcome(trace, crashMs)]
-    if (!steps || !outcome || steps.length > MAX_STEPS) return []
+    if (!steps || !outcome) return []
     const facts = { commitsFirst, steps }
     const { processed, committed } = positionsAtCrash(facts)
-    return processed > 0 && committed > 0 ? [{ facts, script, fromMs: 0, ...outcome }] : []
+    return processed > 0 && committed > 0 ? [{ facts, script, ...outcome }] : []
   },
 
   ask: ({ commitsFirst, steps }) => ({

@@ -145,10 +145,11 @@ function askFor({ asks, events, subject }: Facts): Pick<Statement, 'prompt' | 'c
       fields: [{ type: 'several', options, label: { en: 'Concurrent events', fr: 'Événements concurrents' } }],
     }
   }
-  const toField = (node: string): Field =>
-    asks === 'lamport'
-      ? { type: 'tuple', length: namesOn(node).length, label: `${node} (${namesOn(node).join(', ')})` }
-      : { type: 'tuple', length: NODES.length, label: `${node} (${namesOn(node).at(-1)})` }
+  function toField(node: string): Field {
+    const names = asks === 'lamport' ? namesOn(node) : namesOn(node).slice(-1)
+    const length = asks === 'lamport' ? names.length : NODES.length
+    return { type: 'tuple', length, names, label: `${node} (${names.join(', ')})` }
+  }
   return { ...(asks === 'lamport' ? LAMPORT : VECTOR), fields: NODES.map(toField) }
 }
 
@@ -192,8 +193,8 @@ function explainStamps(facts: Facts): LocalizedText[] {
   return [
     ...receives,
     {
-      en: `Every other event adds 1 to its node’s own count: ${all}.`,
-      fr: `Tout autre événement ajoute 1 au compteur de son nœud : ${all}.`,
+      en: `Every other event adds 1 to its node’s own count. So the timestamps are: ${all}.`,
+      fr: `Tout autre événement ajoute 1 au compteur de son nœud. Les estampilles sont donc : ${all}.`,
     },
   ]
 }

@@ -137,7 +137,7 @@ export const vote: Kind<Facts, MistakeId> = {
       // With a single entry, there would be little to compare.
       if (before.log.length < 2) return []
       const facts = { candidate: from, term: request.term, log: sender.log, voter: to, state: before }
-      return { facts, key: [response.voteGranted ? 'yes' : 'no', after.term], script, fromMs, toMs }
+      return { facts, key: [response.voteGranted ? 'yes' : 'no', after.term], script, fromMs, toMs, highlight: to }
     })
   },
 

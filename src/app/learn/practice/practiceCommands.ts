@@ -2,7 +2,8 @@ import { practiceCards } from '../../../practice/cards.ts'
 import { practiceLink } from '../../../runs/links/lessonLink.ts'
 import type { Command, CommandContext } from '../../ui/commands/command.ts'
 
-const PRACTICE_WORDS = 'practice practise exam questions by hand entraînement examen à la main'
+const PRACTICE_WORDS = `practice practise exam quiz revision revise worksheet moodle questions by hand
+  entraînement examen réviser fiche à la main`
 
 export function practiceCommands({ catalogue }: CommandContext): readonly Command[] {
   return practiceCards.map(({ id, pattern, title }) => {

@@ -1,6 +1,6 @@
 // Lets a teacher print numbered sheets with their key, or export a question bank for Moodle.
 import { type FormEvent, useEffect, useRef, useState } from 'react'
-import type { Practice } from '../../../practice/findQuestion.ts'
+import { countRepeats, type Practice } from '../../../practice/findQuestion.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
@@ -18,6 +18,7 @@ export function Handouts({ practice }: { readonly practice: Practice }) {
   const texts = useTexts(handoutTexts)
   const [job, setJob] = useState<{ readonly done: number; readonly count: number } | 'failed' | null>(null)
   const [printed, setPrinted] = useState<readonly Version[] | null>(null)
+  const [drawn, setDrawn] = useState({ repeats: 0, count: 0 })
   const form = useRef<HTMLFormElement>(null)
   const isBusy = job !== null && job !== 'failed'
 
@@ -37,9 +38,11 @@ export function Handouts({ practice }: { readonly practice: Practice }) {
       if (!form.current) return
       setJob({ done: versions.push(version), count })
     }
+    const questions = versions.flat()
     setJob(null)
+    setDrawn({ repeats: countRepeats(questions), count: questions.length })
     if (use === 'print') return setPrinted(versions)
-    const bank = writeBank(practice, versions.flat(), language)
+    const bank = writeBank(practice, questions, language)
     saveFile(texts.fileName(practice.card.id), new Blob([bank], { type: 'application/xml' }))
   }
 
@@ -80,6 +83,7 @@ export function Handouts({ practice }: { readonly practice: Practice }) {
       <p role="status">
         {job === 'failed' && texts.failed}
         {isBusy && texts.progress(Math.min(job.done + 1, job.count), job.count)}
+        {job === null && drawn.repeats > 0 && texts.repeats(drawn.repeats, drawn.count)}
       </p>
       {printed && <Sheets practice={practice} versions={printed} />}
     </details>

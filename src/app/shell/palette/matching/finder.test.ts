@@ -42,6 +42,13 @@ test.each(cards)(
   },
 )
 
+test.each(['quiz', 'revision', 'exam', 'worksheet', 'moodle', 'réviser', 'examen'])(
+  'a search for “%s” finds the practice questions',
+  (query) => {
+    expect(titles(query)).toContain('Who gets the vote?')
+  },
+)
+
 test.each([
   ['services répliqués', 'load-balancing'],
   ['BFF', 'backend-for-frontend'],

@@ -12,7 +12,7 @@ const en = {
     `Saved ${file} (${contents}). Import this file into your Moodle question bank, in the “Moodle XML format”.`,
   split: (files: number) =>
     `The questions are split into ${files} files, because many Moodle sites refuse uploads over 2 MB. Save each file, and import it into your question bank in the “Moodle XML format”.`,
-  noQuestions: 'There is nothing to export, because only stories have questions.',
+  noQuestions: 'There is no story to export. Practice has its own Moodle bank: open the part, then “For teachers”.',
   categoryHelp:
     'These questions follow one story, and each reveals the answers to the earlier ones. Pick one at random, or ask them in order with sequential navigation.',
   earlierQuestion: 'Earlier question:',
@@ -31,7 +31,8 @@ const fr: typeof en = {
     `Le fichier ${file} est enregistré (${contents}). Importez-le dans votre banque de questions Moodle, au « Format XML Moodle ».`,
   split: (files) =>
     `Les questions sont réparties en ${files} fichiers, car beaucoup de sites Moodle refusent les dépôts de plus de 2 Mo. Enregistrez chaque fichier, puis importez-le dans votre banque de questions, au « Format XML Moodle ».`,
-  noQuestions: 'Il n’y a rien à exporter, car seules les histoires contiennent des questions.',
+  noQuestions:
+    'Il n’y a aucune histoire à exporter. Un entraînement a sa propre banque Moodle : ouvrez cette partie, puis « Pour les enseignants ».',
   categoryHelp:
     'Ces questions suivent une même histoire, et chacune révèle la réponse aux précédentes. Tirez-en une au hasard, ou posez-les dans l’ordre avec la navigation séquentielle.',
   earlierQuestion: 'Question précédente :',
