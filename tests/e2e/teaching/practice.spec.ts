@@ -82,4 +82,6 @@ test('practice is a part of a plan, and a slide when the plan is projected', asy
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('heading', { name: 'Undoing by hand' })).toBeVisible()
   await expect(page.getByRole('textbox', { name: 'Compensated steps, in order' })).toBeVisible()
+  await page.keyboard.press('Escape')
+  await expect(bar).toContainText('Part 2 of 2')
 })

@@ -176,6 +176,9 @@ test('the teacher tries a “what if?” with the mouse or the keyboard, and ret
   await expect(whatIf).toContainText(texts.invitation)
   await node.press('c')
   await expect(whatIf).toContainText('n2')
+  const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')])
+  await expect(speaker.locator('p[aria-live]')).toHaveText(captionOf(3))
+  await speaker.close()
   await page.keyboard.press('w')
   await expect(answers.nth(1)).toBeChecked()
 })
@@ -309,6 +312,12 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
 
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('listitem')).toContainText([/^Recovery within/, /^At most \d+ workers/])
+  // The remote waits while the code fills the screen.
+  await page.getByRole('img', { name: shareTexts.en.qr.name }).click()
+  await expect(page.getByRole('dialog')).toBeVisible()
+  await page.keyboard.press('PageDown')
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('dialog')).toBeHidden()
   expect(await scan()).toBe(`${baseURL}#/design?challenge=cold-start`)
   await page.keyboard.press('PageDown')
   await expect(headingOf(page, firstTask)).toBeVisible()
