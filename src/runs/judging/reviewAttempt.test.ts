@@ -57,3 +57,15 @@ test.each([
 ])('a failed attempt explains the miss: %s', async (expected, name, line) => {
   expect((await review(name, line)).explanation?.en).toContain(expected)
 })
+
+test.each([
+  [
+    'bulkhead/sink-the-neighbour',
+    'slow b x10 from 0s',
+    'Try another kind of fault, a stronger fault or another moment.',
+  ],
+  ['bulkhead/sink-the-neighbour', 'fail 100% at b from 0s', 'Try another kind of fault or another moment.'],
+  ['bulkhead/refused-with-room', 'cut app--b from 4999ms', 'another target'],
+])('the advice only suggests what the limits allow: %s, %s', async (name, line, advice) => {
+  expect((await review(name, line)).explanation?.en).toContain(advice)
+})

@@ -11,6 +11,7 @@ import type { Run } from '../../sim/run.ts'
 import type { ClaimViolated, TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { accountIn } from '../why/account.ts'
+import { adviseNextAttempt } from './adviseNextAttempt.ts'
 import { addedInterventions, findBrokenRule } from './challengeRules.ts'
 import { type ClaimWatch, describeClaimMargin, watchClaim } from './claimWatch.ts'
 import { isMet, type PartProgress } from './goalProgress.ts'
@@ -61,7 +62,9 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
   const from = challenge.limits.settings ? 0 : Math.min(deadline, ...added.map(startTime))
   const claimId = challenge.goal.parts.find((part) => part.kind === 'violation')?.claim
   const claim = pattern.claims.find(({ id }) => id === claimId)
-  const captions = pattern.captions(resolveSettings(pattern, run.variant, run.parameters), run.variant)
+  const settings = resolveSettings(pattern, run.variant, run.parameters)
+  const advice = adviseNextAttempt(challenge, added, pattern.topology(settings, run.variant, run.seed))
+  const captions = pattern.captions(settings, run.variant)
   let captionState = captions.start
   /** The trace so far, if the goal is to violate a claim. */
   const events: TraceEvent[] = []
@@ -115,7 +118,8 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
       }
     // An attempt is decided before its deadline only by the event that it had to avoid.
     const at = judge.isDecided() ? Math.min(seen.lastEventUs, deadline) : deadline
-    const explanation = at < deadline ? null : (describeIdleFault(added, deadline, seen) ?? describeMiss(progress))
+    const explanation =
+      at < deadline ? null : (describeIdleFault(added, deadline, seen, advice) ?? describeMiss(progress))
     return { ...base, outcome: 'failed', from, at, summary: verdict.why, checklist, explanation }
   }
 
@@ -130,7 +134,9 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
     const violation = seen.violations.find(({ t, claim: id }) => t >= from && id !== heldClaim.id)
     const other = pattern.claims.find(({ id }) => id === violation?.claim)
     if (other) return texts.otherClaimViolated(other)
-    return assumptionsHoldIn(run, pattern, heldClaim) ? texts.faultTolerated(heldClaim) : texts.claimHeld(heldClaim)
+    return assumptionsHoldIn(run, pattern, heldClaim)
+      ? texts.faultTolerated(heldClaim)
+      : texts.claimHeld(heldClaim, advice)
   }
 
   return { read, isDecided: judge.isDecided, review }
@@ -140,8 +146,15 @@ export function createReviewer(challenge: Challenge, pattern: Pattern, run: Run)
 const LOSS_KINDS: readonly InterventionKind[] = ['partition', 'cut', 'drop', 'dropMessage']
 
 /** Points out faults that cannot have had any effect. */
-function describeIdleFault(added: readonly Intervention[], deadline: number, seen: Observations): LocalizedText | null {
+function describeIdleFault(
+  added: readonly Intervention[],
+  deadline: number,
+  seen: Observations,
+  advice: LocalizedText,
+): LocalizedText | null {
   if (added.length === 0) return null
   if (added.some((intervention) => startTime(intervention) >= deadline)) return texts.FAULT_TOO_LATE
-  return !seen.hasLostMessage && added.every(({ kind }) => LOSS_KINDS.includes(kind)) ? texts.NO_MESSAGE_LOST : null
+  return !seen.hasLostMessage && added.every(({ kind }) => LOSS_KINDS.includes(kind))
+    ? texts.noMessageLost(advice)
+    : null
 }

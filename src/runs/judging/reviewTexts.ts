@@ -26,9 +26,11 @@ export const FAULT_TOO_LATE: LocalizedText = {
   fr: 'L’une de vos pannes commence après la fin du temps imparti. Avancez-la sur la chronologie.',
 }
 
-export const NO_MESSAGE_LOST: LocalizedText = {
-  en: 'No message was lost, so your fault had no effect. Try another link or another moment.',
-  fr: 'Aucun message n’a été perdu : votre panne est restée sans effet. Essayez un autre lien ou un autre moment.',
+export function noMessageLost(advice: LocalizedText): LocalizedText {
+  return {
+    en: `No message was lost, so your fault had no effect. ${advice.en}`,
+    fr: `Aucun message n’a été perdu : votre panne est restée sans effet. ${advice.fr}`,
+  }
 }
 
 export function goalReached(atUs: number): LocalizedText {
@@ -77,10 +79,10 @@ export function faultTolerated({ assumes }: Claim): LocalizedText {
   }
 }
 
-export function claimHeld({ sentence }: Claim): LocalizedText {
+export function claimHeld({ sentence }: Claim, advice: LocalizedText): LocalizedText {
   return {
-    en: `This stayed true throughout the run: “${sentence.en}” Try another moment or another target.`,
-    fr: `Cet énoncé est resté vrai jusqu’au bout : « ${sentence.fr} » Essayez un autre moment ou une autre cible.`,
+    en: `This stayed true throughout the run: “${sentence.en}” ${advice.en}`,
+    fr: `Cet énoncé est resté vrai jusqu’au bout : « ${sentence.fr} » ${advice.fr}`,
   }
 }
 
