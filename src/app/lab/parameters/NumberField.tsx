@@ -1,5 +1,6 @@
 // A number field with an optional slider. Typed values are validated before they are applied, and the slider's value is
 // applied when it is released.
+import { bisectCenter } from 'd3-array'
 import { type KeyboardEvent, useId, useState } from 'react'
 import { parseNumber } from '../../../text/interfaceFormats.ts'
 import { type NumberRange, validateNumber, withoutUnit } from '../../ui/commands/numberRange.ts'
@@ -7,6 +8,7 @@ import controls from '../../ui/components/controls.module.css'
 import { Slider } from '../../ui/components/Slider.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './Parameters.module.css'
+import { sliderStops } from './sliderStops.ts'
 
 interface Props {
   readonly id: string
@@ -51,15 +53,20 @@ export function NumberField({ id, describedBy, value, range, unit, sliderLabel, 
       setError(null)
     }
   }
+  const stops = sliderStops(range, value)
+  const typedValue = parseNumber(displayText)
+  const sliderValue = Number.isNaN(typedValue) ? value : typedValue
+  const textAt = (position: number) => m.format.field(stops?.[position] ?? position)
   return (
     <div className={css.number}>
       {sliderLabel !== undefined && (
         <Slider
           name={sliderLabel}
-          value={parseNumber(displayText)}
-          range={range}
-          onDrag={(position) => setDraft(m.format.field(position))}
-          onCommit={(position) => commit(m.format.field(position))}
+          value={stops ? bisectCenter(stops, sliderValue) : sliderValue}
+          valueText={[m.format.field(sliderValue), unit].join(' ').trim()}
+          range={stops ? { min: 0, max: stops.length - 1, step: 1 } : range}
+          onDrag={(position) => setDraft(textAt(position))}
+          onCommit={(position) => commit(textAt(position))}
         />
       )}
       <span className={css.inputWithUnit}>

@@ -6,7 +6,7 @@ interface Props {
   readonly name: string
   readonly value: number
   /** What a screen reader says instead of the value. */
-  readonly valueText?: string
+  readonly valueText: string
   readonly range: { readonly min: number; readonly max: number; readonly step: number }
   onDrag(value: number): void
   onCommit(value: number): void
@@ -32,7 +32,7 @@ export function Slider({ name, value, valueText, range, onDrag, onCommit }: Prop
       min={range.min}
       max={range.max}
       step={range.step}
-      value={Number.isNaN(value) ? range.min : value}
+      value={value}
       onChange={(event) => onDrag(event.target.valueAsNumber)}
     />
   )
