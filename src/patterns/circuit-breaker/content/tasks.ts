@@ -16,8 +16,8 @@ export const tasks: readonly Challenge<BreakerSettings>[] = [
       fr: 'Comment un circuit breaker détecte-t-il le rétablissement ?',
     },
     task: {
-      en: 'The service recovers at 7 s, but the circuit breaker keeps rejecting calls. Make it close before 8 s. Then explain how your settings would affect a service that is still down.',
-      fr: 'Le service se rétablit à 7 s, mais le circuit breaker continue de rejeter les appels. Faites en sorte qu’il se referme avant 8 s. Expliquez ensuite l’effet de vos réglages sur un service encore en panne.',
+      en: 'The service fails at 1 s and recovers at 7 s, but the circuit breaker keeps rejecting calls. Make it close before 8 s. Then explain how your settings would affect a service that is still down.',
+      fr: 'Le service tombe en panne à 1 s et se rétablit à 7 s, mais le circuit breaker continue de rejeter les appels. Faites en sorte qu’il se referme avant 8 s. Expliquez ensuite l’effet de vos réglages sur un service encore en panne.',
     },
     hint: {
       en: 'An open breaker learns nothing about the service. It only finds out when it next sends probes.',
