@@ -29,8 +29,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what a request and a thread are. They work in pairs, on a phone or a laptop; the challenge “Slow suggestions” is easier on a laptop. Take a vote before each answer. If time runs short, set “Which calls does the breaker let through?” as homework.',
-        fr: 'Prérequis : les notions de requête et de thread. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Suggestions lentes » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Quels appels le disjoncteur laisse-t-il passer ? ».',
+        en: 'Students need to know what a request and a thread are. They work in pairs, on a phone or a laptop; the challenge “Slow suggestions” is easier on a laptop. Take a vote before each answer. If time runs short, students can practise “Which calls does the breaker let through?” at home, with nothing to hand in.',
+        fr: 'Prérequis : les notions de requête et de thread. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Suggestions lentes » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, l’entraînement « Quels appels le disjoncteur laisse-t-il passer ? » peut se faire à la maison, sans rien à rendre.',
       },
       parts: [
         {
@@ -43,8 +43,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         {
           ...activity('bulkhead/sink-the-neighbour', 8),
           notes: {
-            en: 'This is their first challenge. Show the fault tools and “Play attempt” before they start.',
-            fr: 'C’est leur premier défi. Montrez les outils de panne et « Lancer l’essai » avant de commencer.',
+            en: 'This is their first challenge. Move the pointer to show the fault tools. Unlike in the story, “Slow” is not enough here, even at ×10: ask which fault would hold the permits for longer.',
+            fr: 'C’est leur premier défi. Bougez la souris pour montrer les outils de panne. Contrairement à l’histoire, « Lenteur » ne suffit pas ici, même à ×10 : demandez quelle panne retiendrait les permis plus longtemps.',
           },
         },
         story('timeout/working-for-nobody', 7),
@@ -58,13 +58,13 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         },
         story('circuit-breaker/when-a-service-fails', 5),
         {
-          ...activity('circuit-breaker/close-sooner', 10),
+          ...activity('circuit-breaker/close-sooner', 6),
           notes: {
             en: 'Collect the values on the board, and ask why nobody would always choose the smallest.',
             fr: 'Notez les valeurs au tableau, et demandez pourquoi on ne choisit pas toujours la plus petite.',
           },
         },
-        practice('circuit-breaker/calls', 8),
+        practice('circuit-breaker/calls', 12),
         story('bulkhead/ship-that-does-not-sink', 6),
         {
           ...activity('design/slow-recommendations', 22),
@@ -91,8 +91,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what an API and a database are. They work in pairs, on a phone or a laptop; the challenge “Flash sale” is easier on a laptop. Take a vote before each answer. If time runs short, set “Where does the consumer resume?” as homework.',
-        fr: 'Prérequis : les notions d’API et de base de données. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Vente flash » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Où le consommateur reprend-il ? ».',
+        en: 'Students need to know what an API and a database are. They work in pairs, on a phone or a laptop; the challenge “Flash sale” is easier on a laptop. Take a vote before each answer. If time runs short, students can practise “Where does the consumer resume?” at home, with nothing to hand in.',
+        fr: 'Prérequis : les notions d’API et de base de données. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Vente flash » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, l’entraînement « Où le consommateur reprend-il ? » peut se faire à la maison, sans rien à rendre.',
       },
       parts: [
         {
@@ -105,13 +105,13 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         {
           ...activity('async-messaging/backlog', 7),
           notes: {
-            en: 'This is their first challenge. Show the fault tools and “Play attempt” before they start.',
-            fr: 'C’est leur premier défi. Montrez les outils de panne et « Lancer l’essai » avant de commencer.',
+            en: 'This is their first challenge. Move the pointer to show the fault tools. On their own screens, students add a fault and then play their attempt.',
+            fr: 'C’est leur premier défi. Bougez la souris pour montrer les outils de panne. Sur leur écran, les étudiants ajoutent une panne, puis lancent leur essai.',
           },
         },
         story('message-queue/one-payment-two-workers', 7),
         {
-          ...activity('message-queue/charge-once', 8),
+          ...activity('message-queue/charge-once', 7),
           notes: {
             en: 'Ask whether either solution rules out every duplicate. This leads to idempotence.',
             fr: 'Demandez si l’une des deux solutions exclut tout doublon. Cela amène la notion d’idempotence.',
@@ -120,19 +120,19 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         story('partitioned-log/three-words-first', 5),
         story('partitioned-log/one-consumer-too-many', 6),
         {
-          ...activity('partitioned-log/catch-up', 9),
+          ...activity('partitioned-log/catch-up', 7),
           notes: {
             en: 'Ask what the producers would have seen if they wrote to the database themselves.',
             fr: 'Demandez ce que les producteurs auraient subi s’ils écrivaient eux-mêmes dans la base.',
           },
         },
-        practice('partitioned-log/offsets', 9),
+        practice('partitioned-log/offsets', 12),
         story('partitioned-log/acknowledged-and-lost', 6),
         {
           ...activity('design/flash-sale', 26),
           notes: {
-            en: 'Allow 15 minutes to split the system, and 5 for “Compare before and after”: what does a response now promise? In the last 6, each pair sketches where queues would go in a system that they know, such as course enrolment.',
-            fr: 'Prévoyez 15 minutes pour découper le système, et 5 pour « Comparer avant et après » : que promet désormais une réponse ? Pendant les 6 dernières, chaque binôme dessine où placer des files dans un système qu’il connaît, comme l’inscription aux cours.',
+            en: 'Allow 15 minutes to split the system, and 5 for “Compare before and after”, on the students’ screens: what does a response now promise? Collect the solution links. In the last 6, each pair sketches where queues would go in a system that they know, such as course enrolment.',
+            fr: 'Prévoyez 15 minutes pour découper le système, et 5 pour « Comparer avant et après », sur l’écran des étudiants : que promet désormais une réponse ? Ramassez les liens des solutions. Pendant les 6 dernières, chaque binôme dessine où placer des files dans un système qu’il connaît, comme l’inscription aux cours.',
           },
         },
       ],
@@ -153,8 +153,8 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         ].join('\n'),
       },
       notes: {
-        en: 'Students need to know what an API and a transaction are. They work in pairs, on a phone or a laptop; the challenge “Lose a server” is easier on a laptop. Take a vote before each answer. If time runs short, set “Which compensations run?” as homework.',
-        fr: 'Prérequis : les notions d’API et de transaction. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Un serveur en moins » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, donnez en devoir « Quelles compensations sont exécutées ? ».',
+        en: 'Students need to know what an API and a transaction are. They work in pairs, on a phone or a laptop; the challenge “Lose a server” is easier on a laptop. Take a vote before each answer. If time runs short, students can practise “Which compensations run?” at home, with nothing to hand in.',
+        fr: 'Prérequis : les notions d’API et de transaction. Les étudiants travaillent en binôme, sur téléphone ou sur ordinateur ; le défi « Un serveur en moins » est plus commode sur ordinateur. Faites voter avant chaque réponse. Si le temps manque, l’entraînement « Quelles compensations sont exécutées ? » peut se faire à la maison, sans rien à rendre.',
       },
       parts: [
         {
@@ -165,15 +165,15 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
           },
         },
         {
-          ...activity('monolith-to-microservices/single-point', 7),
+          ...activity('monolith-to-microservices/single-point', 6),
           notes: {
-            en: 'This is their first challenge. Show the fault tools, and have each pair predict the node before they try.',
-            fr: 'C’est leur premier défi. Montrez les outils de panne, et demandez à chaque binôme de désigner un nœud avant d’essayer.',
+            en: 'This is their first challenge. Move the pointer to show the fault tools, and have each pair predict the node before they try.',
+            fr: 'C’est leur premier défi. Bougez la souris pour montrer les outils de panne, et demandez à chaque binôme de désigner un nœud avant d’essayer.',
           },
         },
         story('database-per-service/nobody-can-order', 6),
         {
-          ...activity('database-per-service/schema-change', 7),
+          ...activity('database-per-service/schema-change', 6),
           notes: {
             en: 'Ask what separate databases make harder. API composition answers for queries, and the saga for transactions.',
             fr: 'Demandez ce que des bases séparées rendent plus difficile. La composition d’API y répond pour les requêtes, et la saga pour les transactions.',
@@ -181,12 +181,12 @@ export function buildClasses(stories: readonly StoryPart[]): readonly Plan[] {
         },
         story('api-gateway/one-door', 7),
         story('api-composition/one-part-is-missing', 7),
-        activity('api-composition/hidden-gap', 8),
+        activity('api-composition/hidden-gap', 7),
         story('saga/last-step-first', 5),
-        practice('saga/compensations', 8),
+        practice('saga/compensations', 12),
         story('load-balancing/who-serves-now', 7),
         {
-          ...activity('design/lose-a-server', 20),
+          ...activity('design/lose-a-server', 19),
           notes: {
             en: 'Collect the solution links. End with the list on the board: which expectations held, and at what cost?',
             fr: 'Ramassez les liens des solutions. Terminez par la liste du tableau : quelles attentes se sont vérifiées, et à quel prix ?',
