@@ -140,3 +140,15 @@ test.describe(() => {
     await expect(violated).toHaveCount(0)
   })
 })
+
+test('on a phone, a challenge shows its hint button, and Undo fits beside a tool’s options @exhaustive', async ({
+  page,
+}) => {
+  const lab = labOf(page)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await lab.open('#/bulkhead?challenge=sink-the-neighbour')
+  await expect(page.getByRole('button', { name: challengeTexts.en.hint })).toBeInViewport({ ratio: 1 })
+  await lab.tool('slow').click()
+  await lab.node('b').press('Enter')
+  await expect(page.getByRole('button', { name: lab.labels.playback.undo, exact: true })).toBeInViewport({ ratio: 1 })
+})
