@@ -150,5 +150,7 @@ test('on a phone, a challenge shows its hint button, and Undo fits beside a tool
   await expect(page.getByRole('button', { name: challengeTexts.en.hint })).toBeInViewport({ ratio: 1 })
   await lab.tool('slow').click()
   await lab.node('b').press('Enter')
-  await expect(page.getByRole('button', { name: lab.labels.playback.undo, exact: true })).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('group').getByText(lab.labels.playback.undo, { exact: true })).toBeInViewport({
+    ratio: 1,
+  })
 })

@@ -311,7 +311,7 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([])
 
   await page.keyboard.press('PageDown')
-  await expect(page.getByRole('listitem')).toContainText([/^Recovery within/, /^At most \d+ workers/])
+  await expect(page.getByRole('listitem')).toContainText([/^Recovery within/, /^At most \d+ workers/, /^Hand in/])
   // The remote waits while the code fills the screen.
   await page.getByRole('img', { name: shareTexts.en.qr.name }).click()
   await expect(page.getByRole('dialog')).toBeVisible()
@@ -322,6 +322,11 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   await page.keyboard.press('PageDown')
   await expect(headingOf(page, firstTask)).toBeVisible()
   expect(await scan()).toBe(`${baseURL}#/partitioned-log?challenge=catch-up`)
+  const settings = page.getByRole('button', { name: 'Task settings' })
+  await settings.press('Enter')
+  await page.getByRole('group', { name: 'Task settings' }).getByRole('slider').first().press('Escape')
+  await expect(settings).toHaveAttribute('aria-expanded', 'false')
+  await expect(settings).toBeFocused()
   await page.keyboard.press('PageDown')
   await expect(page.getByRole('button', { name: labOf(page).labels.walkthrough.replay })).toBeAttached()
 
@@ -333,4 +338,21 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
   await expect(page.getByRole('listitem').first()).toHaveText(challenge.title.en)
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog', { name: /^Week 1/ })).toBeVisible()
+})
+
+test('a class’s last slide says that it is the last, and its traffic slider stays in the bar @exhaustive', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.goto('./#/?plan=resilience-class')
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /Slow suggestions/ })
+    .click()
+  await page.getByRole('button', { name: /^Project/ }).click()
+  await expect(page.getByText('End of the course plan')).toBeVisible()
+  await expect(page.getByRole('button', { name: labOf(page).labels.walkthrough.next, exact: true })).toBeDisabled()
+  const bar = await page.locator('[data-projector-tools]').boundingBox()
+  const traffic = await page.getByRole('slider', { name: 'Traffic' }).boundingBox()
+  expect(traffic?.y).toBeGreaterThan(bar?.y ?? Infinity)
 })

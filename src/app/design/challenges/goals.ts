@@ -14,10 +14,17 @@ export function describeGoal(objective: Objective, lang: Language): string {
 }
 
 /** Returns the challenge's task, and its objectives followed by its budget. */
-export function describeDesignChallenge(id: string, lang: Language): { task: string; goals: string[] } | undefined {
+export function describeDesignChallenge(
+  id: string,
+  lang: Language,
+): { task: string; goals: string[]; isOutage: boolean } | undefined {
   const challenge = findDesignChallenge(id, lang)
   if (!challenge) return undefined
-  const { task, start, queueObjectives = [], budget } = challenge
+  const { task, start, queueObjectives = [], budget, isOutage = false } = challenge
   const objectives = [...start.objectives, ...queueObjectives].map((objective) => describeGoal(objective, lang))
-  return { task: task[lang], goals: [...objectives, designChallengeTexts[lang].budget(countWorkers(start), budget)] }
+  return {
+    task: task[lang],
+    goals: [...objectives, designChallengeTexts[lang].budget(countWorkers(start), budget)],
+    isOutage,
+  }
 }

@@ -1,6 +1,6 @@
 // Handles the Escape key when no dialog or focused element has handled it. Each press does the first of these that
-// applies: deselect the tool, end a “what if?”, close projector mode, clear marked nodes and the highlighted violation,
-// close the explanation or the inspector of a selection, or end the comparison.
+// applies: deselect the tool, clear marked nodes and the highlighted violation, close the explanation or the inspector
+// of a selection, or end the comparison. On the projector, the last resort is to end a “what if?”, and then to leave.
 import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/tools.ts'
 import { endComparison } from '../../display/comparison/comparisonActions.ts'
@@ -13,7 +13,8 @@ function findEscapeAction(): (() => void) | null {
   const { tool, markedNodes, violation, projectorMode, isInspecting } = useUiStore.getState()
   const { run, comparison, why } = useSession.getState()
   if (tool.kind !== 'select') return () => useUiStore.setState({ tool: SELECT_TOOL })
-  if (projectorMode) return isWhatIf() ? endWhatIf : closeProjector
+  if (projectorMode && why) return closeWhy
+  if (projectorMode && markedNodes.length === 0) return isWhatIf() ? endWhatIf : closeProjector
   // Ignore a violation from another run: it is no longer highlighted, so there is nothing to clear.
   if (markedNodes.length > 0 || (violation && violation.run === run))
     return () => useUiStore.setState({ markedNodes: [], violation: null })

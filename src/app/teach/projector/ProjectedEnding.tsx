@@ -34,6 +34,7 @@ export function ProjectedEnding({ pattern, walkthrough, stepRef }: Props) {
         </div>
       }
       hasSlides
+      isLast={position !== null && position.index === position.plan.parts.length - 1}
     >
       <div className={css.ending}>
         <div className={css.summary}>

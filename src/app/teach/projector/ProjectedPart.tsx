@@ -5,7 +5,7 @@ import type { AttemptReview } from '../../../runs/judging/reviewAttempt.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { PartInPlan } from '../../learn/course/navigation.ts'
 import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
-import { useMessages, useText } from '../../ui/i18n/messages.ts'
+import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { reconnectSpeaker } from '../speaker/openSpeaker.ts'
 import type { Brief } from './brief.ts'
 import { shortPartLink } from './classLinks.ts'
@@ -14,6 +14,7 @@ import { ProjectedOutcome } from './ProjectedOutcome.tsx'
 import { ProjectorFrame } from './ProjectorFrame.tsx'
 import css from './Slides.module.css'
 import { shrinkBeyond } from './shrinkBeyond.ts'
+import { projectorTexts } from './texts.ts'
 import { usePartBrief } from './usePartBrief.ts'
 
 /** In characters. A longer text fills its column, so the link goes below the drawing. */
@@ -34,6 +35,8 @@ interface Props {
 export function ProjectedPart({ run, position: { plan, index, part }, caption, review = null, children }: Props) {
   const m = useMessages()
   const text = useText()
+  const { endOfPlan } = useTexts(projectorTexts)
+  const isLast = index === plan.parts.length - 1
   const brief = usePartBrief(part, run)
   // A saved run without instructions is only there to be watched.
   const isWork = part.kind !== 'run' || Boolean(brief?.paragraphs.length)
@@ -48,6 +51,7 @@ export function ProjectedPart({ run, position: { plan, index, part }, caption, r
         <>
           <p className={css.planPosition}>
             {text(PART_KIND_NAMES[part.kind])} · {m.walkthrough.part(index + 1, plan.parts.length)} · {minutes}
+            {isLast && ` · ${endOfPlan}`}
           </p>
           <h2 className={css.title} aria-live="polite">
             {text(part.title)}
@@ -66,6 +70,7 @@ export function ProjectedPart({ run, position: { plan, index, part }, caption, r
       }
       link={isWork && !isShort && link}
       hasSlides
+      isLast={isLast}
     >
       {children}
     </ProjectorFrame>

@@ -32,12 +32,26 @@ interface Props {
   readonly isWide?: boolean
   /** Whether there are slides before and after this one. False for a run projected from the lab. */
   readonly hasSlides: boolean
+  /** True for the slide that ends a course plan. */
+  readonly isLast?: boolean
   readonly children: ReactNode
   readonly onReplay?: () => void
 }
 
 export function ProjectorFrame(props: Props) {
-  const { title, headline, subhead, footnote, aside, link, isWide = false, hasSlides, children, onReplay } = props
+  const {
+    title,
+    headline,
+    subhead,
+    footnote,
+    aside,
+    link,
+    isWide = false,
+    hasSlides,
+    isLast,
+    children,
+    onReplay,
+  } = props
   const m = useMessages()
   const isStory = useSession(({ walkthrough }) => walkthrough !== null)
   const isWhatIf = useSession(({ opening }) => opening.whatIf !== undefined)
@@ -85,7 +99,7 @@ export function ProjectorFrame(props: Props) {
           <>
             <ProjectorButton icon="chevronRight" flipped label={m.walkthrough.back} onClick={goToPreviousSlide} />
             {onReplay && <ProjectorButton icon="restart" label={m.walkthrough.replay} onClick={onReplay} />}
-            <ProjectorButton icon="chevronRight" label={m.walkthrough.next} onClick={goToNextSlide} />
+            <ProjectorButton icon="chevronRight" label={m.walkthrough.next} disabled={isLast} onClick={goToNextSlide} />
             <ProjectorButton icon="note" label={m.speaker.open} onClick={openSpeaker} />
           </>
         )}
@@ -99,12 +113,13 @@ interface ProjectorButtonProps {
   readonly icon: 'chevronRight' | 'restart' | 'note' | 'close'
   readonly label: string
   readonly flipped?: boolean
+  readonly disabled?: boolean | undefined
   onClick(): void
 }
 
-function ProjectorButton({ icon, label, flipped = false, onClick }: ProjectorButtonProps) {
+function ProjectorButton({ icon, label, flipped = false, disabled, onClick }: ProjectorButtonProps) {
   return (
-    <button type="button" aria-label={label} title={label} data-flipped={flipped} onClick={onClick}>
+    <button type="button" aria-label={label} title={label} data-flipped={flipped} disabled={disabled} onClick={onClick}>
       <Icon name={icon} size={32} />
     </button>
   )

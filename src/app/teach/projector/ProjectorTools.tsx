@@ -1,5 +1,5 @@
 // The lab's tools and playback bar. They lie over the foot of the slide, and only appear when the pointer moves.
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -45,9 +45,29 @@ export function ProjectorTools({ pattern, run, attempt }: Props) {
 function Settings({ children }: { readonly children: ReactNode }) {
   const { taskSettings } = useTexts(projectorTexts)
   const [isOpen, setOpen] = useState(false)
+  const button = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    if (!isOpen) return
+    function closeOnEscape(event: KeyboardEvent): void {
+      if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open], :popover-open'))
+        return
+      event.preventDefault()
+      if (button.current?.parentElement?.contains(document.activeElement)) button.current.focus()
+      setOpen(false)
+    }
+    // The document hears a key after the focused field, and before the shortcut that would close the projector.
+    document.addEventListener('keydown', closeOnEscape)
+    return () => document.removeEventListener('keydown', closeOnEscape)
+  }, [isOpen])
   return (
     <div className={css.settings}>
-      <button type="button" className={controls.primary} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button
+        ref={button}
+        type="button"
+        className={controls.primary}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
         {taskSettings}
       </button>
       {isOpen && <fieldset aria-label={taskSettings}>{children}</fieldset>}

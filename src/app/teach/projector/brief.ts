@@ -12,13 +12,18 @@ import { stripBackticks } from '../../../text/markup.ts'
 
 export interface Brief {
   readonly paragraphs: readonly string[]
-  /** A design challenge's objectives and budget. */
+  /** A design challenge's objectives and budget, and what to hand in. */
   readonly goals?: readonly string[]
 }
 
 const PRACTICE_BRIEF = {
   en: 'Open the link, and work out one question of each case by hand. Everyone gets different questions.',
   fr: 'Ouvrez le lien, et résolvez à la main une question de chaque cas. Chacun reçoit des questions différentes.',
+}
+
+const HAND_IN = {
+  en: 'Hand in your solution’s link, with an explanation',
+  fr: 'Rendez le lien de votre solution, avec une explication',
 }
 
 /** A story has no paragraphs, and nor has a saved run without a note. */
@@ -48,7 +53,9 @@ export async function loadBrief(part: PlanPart, lang: Language): Promise<Brief> 
 async function loadChallengeBrief(pattern: string, id: string, lang: Language): Promise<Brief> {
   if (pattern === DESIGN_ID) {
     const challenge = (await import('../../design/challenges/goals.ts')).describeDesignChallenge(id, lang)
-    return challenge ? { paragraphs: [challenge.task], goals: challenge.goals } : { paragraphs: [] }
+    if (!challenge) return { paragraphs: [] }
+    // The repair of an outage has no solution link.
+    return { paragraphs: [challenge.task], goals: [...challenge.goals, ...(challenge.isOutage ? [] : [HAND_IN[lang]])] }
   }
   const challenge = findChallenge(await loadPattern(pattern), id)
   return { paragraphs: challenge ? [challenge.task[lang]] : [] }

@@ -59,7 +59,7 @@ function Position({ cue: { title, pattern, progress, plan } }: { readonly cue: C
   return (
     <header>
       <h1>{text(title)}</h1>
-      <p>{[text(pattern), ...inStory].join(' · ')}</p>
+      <p>{[...(pattern ? [text(pattern)] : []), ...inStory].join(' · ')}</p>
       {plan && <p>{inPlan.join(' · ')}</p>}
     </header>
   )

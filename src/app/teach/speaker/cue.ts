@@ -8,7 +8,6 @@ import type { AnswerOutcome, StepTexts } from '../../../runs/walkthroughs/evalua
 import { useSession } from '../../../session/store.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { currentPlanPosition, type PartInPlan, walkthroughTitle } from '../../learn/course/navigation.ts'
-import { PART_KIND_NAMES } from '../../learn/course/partKinds.ts'
 import { shownQuestion } from '../../learn/walkthrough/slide.ts'
 import { useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
 import { previewStep } from './previewStep.ts'
@@ -44,7 +43,7 @@ export function buildCue(): Cue | null {
     return { ...storyCue(pattern, walkthrough, stepRef), ...(part && { title: part.title }), plan }
   if (!part) return null
   return {
-    pattern: pattern?.card.title ?? PART_KIND_NAMES[part.kind],
+    pattern: pattern?.card.title ?? null,
     title: part.title,
     progress: null,
     caption: null,

@@ -6,7 +6,8 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { Phase } from '../../learn/walkthrough/walkthroughStore.ts'
 
 export interface Cue {
-  readonly pattern: LocalizedText
+  /** Null for a part that opens no pattern, such as practice. */
+  readonly pattern: LocalizedText | null
   /** The title of the story or other part. */
   readonly title: LocalizedText
   /** The position in the story, where `step` counts from 0. Null for any other kind of part. */
