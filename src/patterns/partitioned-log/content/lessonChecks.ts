@@ -1,9 +1,12 @@
 // What the lesson says about its figures and about the runs that its answers link to, and what “Show me” answers.
+
 import type { AnswerChecks, FigureChecks, ShowMeChecks } from '../../../pattern-api/lessonChecks.ts'
 import type { RunInstant } from '../../../pattern-api/walkthrough.ts'
+import { activityFold } from '../picture/activity.ts'
 import { brokerFields, leaderLogIn } from '../protocol/broker/fields.ts'
 import { consumerFields } from '../protocol/consumer/consumer.ts'
 import { committedOffsetIn, groupFields } from '../protocol/controller/fields.ts'
+import type { LogTrace } from '../protocol/trace.ts'
 import { committedOffset, logOffset } from './walkthroughs/measurements.ts'
 
 /** The keys of each partition's latest records, as the picture shows them. */
@@ -100,7 +103,19 @@ const lagOf = (now: RunInstant, group: string) =>
     0,
   )
 
-export const showMeChecks: ShowMeChecks = {
+/** The records that a group has passed over, each as `group.partition: offset`. */
+function skippedIn({ trace }: RunInstant<LogTrace>): string[] {
+  const { progress } = [...trace].reduce(activityFold.next, activityFold.start)
+  return Object.entries(progress).flatMap(([reader, { skipped }]) => skipped.map((offset) => `${reader}: ${offset}`))
+}
+
+export const showMeChecks: ShowMeChecks<LogTrace> = {
+  'at-most-once': [
+    {
+      says: 'Group A skips record 5 of Partition 0',
+      holds: (end, unedited) => skippedIn(end).join() === 'g1.0: 5' && skippedIn(unedited).length === 0,
+    },
+  ],
   'group-falls-behind': [
     { says: 'Group A', holds: (end, unedited) => lagOf(end, 'g1') >= lagOf(unedited, 'g1') + 8 },
     { says: 'Group B keeps reading', holds: (end) => lagOf(end, 'g2') <= 5 },
