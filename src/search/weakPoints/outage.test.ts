@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest'
-import { designOf } from '../../designer/testing.ts'
 import { randomStream } from '../../sim/random.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import { findOutage } from './outage.ts'
-import { describeHarm } from './tableTexts.ts'
 
 const FAULT_S = 20
 
@@ -42,17 +40,4 @@ test('a few misses are only counted', () => {
 test.each([2, 10, 50])('steady losses of %i percent are hardly ever taken for a recovery', (percent) => {
   const outages = Array.from({ length: 200 }, (_, seed) => outageOf(10, () => percent, seed))
   expect(outages.filter(({ endedAfterMs }) => endedAfterMs !== null).length).toBeLessThanOrEqual(2)
-})
-
-test('a few misses are a percentage in their cell, like any other, and are counted in its sentence', () => {
-  const design = designOf({
-    components: [
-      { id: 'users', kind: 'client' },
-      { id: 'api', kind: 'service' },
-    ],
-    connections: [{ from: 'users', to: 'api' }],
-  })
-  const outage = { client: 'users', route: 'read', ...outageOf(6, (second) => (second < 0.3 ? 100 : 0)) }
-  const { short, long } = describeHarm(design, { unit: 'success-percent', value: 90 }, outage)
-  expect([short.en, long.en]).toEqual(['98%', '2 of the 120 “read” requests fail or are late'])
 })

@@ -5,14 +5,13 @@ import type { Design } from '../../designer/design.ts'
 import { clientsOf, stepsOf } from '../../designer/document/wiring.ts'
 import { FAULT_NAMES } from '../../designer/faultNames.ts'
 import type { FailureCount, Severity } from '../../designer/measurements/measurements.ts'
-import { roundShare } from '../../designer/measurements/recentSuccess.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { formatDuration } from '../../text/durations.ts'
 import { capitalize } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { pluralize } from '../../text/pluralize.ts'
-import { inBoth, joinPhrases, joinSentences } from '../../text/sentences.ts'
+import { counted, inBoth, joinPhrases, joinSentences } from '../../text/sentences.ts'
 import {
   FAULT_FROM_US,
   FAULT_TO_US,
@@ -25,7 +24,6 @@ import {
   victimOf,
 } from './faults.ts'
 import { RECOVERY_WATCH_US } from './figures.ts'
-import { lostPercent } from './outage.ts'
 import type { Case, Headroom, Outage } from './weakPoints.ts'
 
 export const formatPercent = (value: number): LocalizedText => ({
@@ -102,11 +100,14 @@ interface Harm extends Record<'short' | 'long', LocalizedText> {
 export function describeHarm(design: Design, severity: Severity, outage: Outage | null): Harm {
   if (severity.unit !== 'success-percent' || !outage)
     return { ...describeSeverity(severity), notes: { route: null, duration: null } }
-  const { route, successPercent, endedAfterMs } = outage
+  const { route, missed, successPercent, endedAfterMs } = outage
   const hasOthers = clientsOf(design).some(({ routes }) => Object.keys(routes).some((other) => other !== route))
   const time = endedAfterMs === null ? null : formatDuration(endedAfterMs * US_PER_MS)
   return {
-    short: formatPercent(successPercent ?? roundShare(100 - lostPercent(outage))),
+    short:
+      successPercent === null
+        ? counted(missed, ['# miss', '# misses'], ['# échec', '# échecs'])
+        : formatPercent(successPercent),
     long: nameComponents(describeOutage(design, outage), design),
     notes: {
       route: hasOthers && !outage.isTotal ? inBoth(() => route) : null,
