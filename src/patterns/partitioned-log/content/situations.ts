@@ -239,14 +239,14 @@ const consumers: readonly SituationSpec<LogSettings>[] = [
   {
     id: 'at-most-once',
     variant: 'kafka',
-    title: { en: 'At most once: committing first', fr: 'Au plus une fois : valider d’abord' },
+    title: { en: 'At most once: committing first', fr: 'Au plus une fois : valider d’abord' },
     summary: {
       en: 'A consumer commits its offset, and only then processes the batch. Here, one happens to crash between two batches, so nothing is skipped.',
-      fr: 'Un consommateur valide son offset, et ne traite le lot qu’ensuite. Ici, l’un d’eux plante par chance entre deux lots : rien n’est sauté.',
+      fr: 'Un consommateur valide son offset, et ne traite le lot qu’ensuite. Ici, l’un d’eux plante par chance entre deux lots : rien n’est sauté.',
     },
     tryThis: {
       en: 'Crash @c1 a little earlier, while it processes a batch. What becomes of that batch?',
-      fr: 'Faites planter le @c1 un peu plus tôt, pendant qu’il traite un lot. Que devient ce lot ?',
+      fr: 'Faites planter le @c1 un peu plus tôt, pendant qu’il traite un lot. Que devient ce lot ?',
     },
     showMe: {
       interventions: ['crash c1 at 2400ms'],
@@ -254,7 +254,7 @@ const consumers: readonly SituationSpec<LogSettings>[] = [
       answeredAtMs: 5950,
       answer: {
         en: 'The next consumer resumes at the committed offset, so Group A skips record 5 of Partition 0.',
-        fr: 'Le consommateur suivant reprend à l’offset validé : le groupe A saute donc le message 5 de la partition 0.',
+        fr: 'Le consommateur suivant reprend à l’offset validé : le groupe A saute donc le message 5 de la partition 0.',
       },
     },
     parameters: { commit: 'before', processingTime: 100, requestRate: 15, consumers: 3 },
