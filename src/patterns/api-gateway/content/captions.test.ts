@@ -24,6 +24,12 @@ test('rejections and cache hits', () => {
   `)
 })
 
+test('a flood is credited to the gateway only if there is one', () => {
+  const flood = expect.stringContaining('The gateway has rejected')
+  expect(captionsOf(pattern, situationSpec(pattern, 'greedy-bot'))).toContainEqual(flood)
+  expect(captionsOf(pattern, situationSpec(pattern, 'no-gateway'))).not.toContainEqual(flood)
+})
+
 test('an upstream timeout', () => {
   const captions = captionsOf(pattern, situationSpec(pattern, 'order-without-answer'))
   expect(captions.at(-1)).toBe(

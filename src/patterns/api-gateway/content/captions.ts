@@ -39,7 +39,9 @@ function responseCaptions({ callTimeout }: GatewaySettings): Captions {
 const botRejections: TraceFold<number, GatewayTrace> = {
   start: 0,
   next: (count, event) =>
-    event.type === 'message.sent' && event.to === 'bot' && statusOf(event.message) === 429 ? count + 1 : count,
+    event.type === 'message.sent' && isGateway(event.from) && event.to === 'bot' && statusOf(event.message) === 429
+      ? count + 1
+      : count,
 }
 
 const floodCaptions = captionsFromFold(

@@ -177,8 +177,8 @@ const variantExamples: readonly SituationSpec<BreakerSettings>[] = [
     id: 'timed-reset',
     title: { en: 'Closing without a probe', fr: 'Fermeture sans appel de test' },
     summary: {
-      en: 'After each wait, the breaker lets all traffic through, although the service is still failing.',
-      fr: 'Après chaque attente, le disjoncteur laisse repasser tout le trafic, alors que le service échoue encore.',
+      en: 'After each wait, the breaker lets all traffic through, even if the service is still failing.',
+      fr: 'Après chaque attente, le disjoncteur laisse repasser tout le trafic, même si le service échoue encore.',
     },
     variant: 'timed',
     untilMs: 25_000,

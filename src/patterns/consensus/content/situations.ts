@@ -249,8 +249,8 @@ export const situations: readonly SituationSpec<ConsensusSettings>[] = [
     id: 'half-dead-switch',
     title: { en: 'A disruptive server', fr: 'Un serveur perturbateur' },
     summary: {
-      en: '@s5 can send but receives nothing, so it keeps starting elections, and each one deposes the leader. This is modelled on Cloudflare’s outage of 2020.',
-      fr: '@s5 peut émettre mais ne reçoit rien. Il lance donc élection sur élection, et chacune renverse le leader. Ce scénario s’inspire de la panne de Cloudflare en 2020.',
+      en: '@s5 can send but receives nothing, so it keeps starting elections, which depose one leader after another. This is modelled on Cloudflare’s outage of 2020.',
+      fr: '@s5 peut émettre mais ne reçoit rien. Il lance donc élection sur élection, et renverse les leaders l’un après l’autre. Ce scénario s’inspire de la panne de Cloudflare en 2020.',
     },
     variant: 'raft',
     parameters: { preVote: false, checkQuorum: false },

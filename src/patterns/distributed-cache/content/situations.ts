@@ -40,8 +40,8 @@ export const situations: readonly SituationSpec<CacheSettings>[] = [
     id: 'time-saved',
     title: { en: 'A hit is faster than a miss', fr: 'Un hit est plus rapide qu’un miss' },
     summary: {
-      en: 'A client reads the same price again and again. Only the first read has to wait for the database.',
-      fr: 'Un client lit plusieurs fois le même prix. Seule la première lecture doit attendre la base.',
+      en: 'A client reads the same price again and again. Only the first read has to wait for the database, until the cache entry expires.',
+      fr: 'Un client lit plusieurs fois le même prix. Seule la première lecture doit attendre la base, tant que l’entrée du cache n’a pas expiré.',
     },
     tryThis: {
       en: 'Crash the cache. How long does a read take now?',
@@ -99,8 +99,8 @@ export const situations: readonly SituationSpec<CacheSettings>[] = [
     id: 'miss-then-hit',
     title: { en: 'A miss, then hits', fr: 'Un miss, puis des hits' },
     summary: {
-      en: 'The first read finds the cache empty, so it loads the price from the database. The following reads get it from the cache.',
-      fr: 'La première lecture trouve le cache vide, et charge donc le prix depuis la base. Les suivantes l’obtiennent du cache.',
+      en: 'The first read finds the cache empty, so it loads the price from the database. The following reads get it from the cache, until the entry expires.',
+      fr: 'La première lecture trouve le cache vide, et charge donc le prix depuis la base. Les suivantes l’obtiennent du cache, jusqu’à l’expiration de l’entrée.',
     },
     tryThis: {
       en: 'Crash the cache. Where do the reads go now?',
