@@ -103,8 +103,8 @@ export const situations: readonly SituationSpec<SagaSettings>[] = [
     id: 'forgotten',
     title: { en: 'A crash without a progress log', fr: 'Un crash sans journal de progression' },
     summary: {
-      en: 'The orchestrator has no progress log, so a crash makes it forget two unfinished sagas. Their committed steps are never compensated, and their remaining steps never run.',
-      fr: 'L’orchestrateur n’a pas de journal de progression : un crash lui fait oublier deux sagas en cours. Leurs étapes validées ne seront jamais compensées, et les suivantes jamais exécutées.',
+      en: 'The orchestrator has no progress log, so a crash makes it forget two unfinished sagas. One is never fully compensated, and the other never runs its remaining steps.',
+      fr: 'L’orchestrateur n’a pas de journal de progression : un crash lui fait oublier deux sagas en cours. L’une ne sera jamais entièrement compensée, et l’autre n’exécutera jamais ses étapes suivantes.',
     },
     variant: 'orchestration',
     parameters: { ...SCRIPTED, progressLog: false },

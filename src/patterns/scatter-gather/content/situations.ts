@@ -105,8 +105,8 @@ export const situations: readonly SituationSpec<ScatterGatherSettings>[] = [
       fr: 'Amplification de la tail latency',
     },
     summary: {
-      en: 'Each of 100 leaves is slow on one call in 100. The root needs them all, so 63% of responses take a second.',
-      fr: 'Chacune des 100 feuilles est lente une fois sur 100. Comme la racine les attend toutes, 63 % des réponses prennent une seconde.',
+      en: 'Each of 100 leaves is slow on one call in 100. The root needs them all, so in theory 63% of responses take a second. In this run, 30 out of 37 do.',
+      fr: 'Chacune des 100 feuilles est lente une fois sur 100. Comme la racine les attend toutes, 63 % des réponses prennent une seconde en théorie. Ici, c’est le cas de 30 sur 37.',
     },
     variant: 'all',
     parameters: HUNDRED_LEAVES,

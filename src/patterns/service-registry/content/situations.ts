@@ -189,8 +189,8 @@ export const situations: readonly SituationSpec<RegistrySettings>[] = [
     id: 'kept-for-good',
     title: { en: 'Restarts skew the heartbeat count', fr: 'Les redémarrages faussent le décompte' },
     summary: {
-      en: 'As it did until 2020, Eureka still expects heartbeats from evicted instances. After a few restarts, one crash triggers self-preservation.',
-      fr: 'Comme avant 2020, Eureka attend encore les heartbeats des instances évincées. Après quelques redémarrages, un seul crash déclenche l’autopréservation.',
+      en: 'As it did until 2020, Eureka still expects heartbeats from evicted instances. After one eviction and a restart, a single crash triggers self-preservation.',
+      fr: 'Comme avant 2020, Eureka attend encore les heartbeats des instances évincées. Après une éviction et un redémarrage, un seul crash déclenche l’autopréservation.',
     },
     variant: 'clientSide',
     parameters: { expectsStruckOut: true },

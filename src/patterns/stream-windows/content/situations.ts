@@ -92,8 +92,8 @@ export const situations: readonly SituationSpec<WindowSettings>[] = [
     id: 'stalled',
     title: { en: 'A stalled watermark', fr: 'Un watermark bloqué' },
     summary: {
-      en: '@s2 crashes, and idle sources are not skipped. Events keep coming from @s1, but no window fires any more.',
-      fr: '@s2 tombe en panne, et les sources inactives ne sont pas ignorées. @s1 envoie toujours des événements, mais plus aucune fenêtre ne se déclenche.',
+      en: '@s2 crashes, and idle sources are not skipped. Events keep coming from @s1, but the windows soon stop firing.',
+      fr: '@s2 tombe en panne, et les sources inactives ne sont pas ignorées. @s1 envoie toujours des événements, mais les fenêtres cessent bientôt de se déclencher.',
     },
     parameters: { skipIdle: false },
     untilMs: 11_900,
