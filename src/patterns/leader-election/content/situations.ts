@@ -248,8 +248,8 @@ const bully: readonly SituationSpec<ElectionSettings>[] = [
     id: 'split-brain',
     title: { en: 'Split brain', fr: 'Split-brain' },
     summary: {
-      en: 'A partition cuts @n1 and @n2 off from the leader, @n5. They assume that it has crashed and elect @n2, so two leaders accept writes.',
-      fr: 'Une partition sépare @n1 et @n2 du leader, @n5. Ils le croient en panne et élisent @n2 : deux leaders acceptent alors des écritures.',
+      en: 'A partition cuts @n1 and @n2 off from the leader, @n5. They assume that it has crashed and elect @n2, which accepts writes while @n5 is still the leader of the others.',
+      fr: 'Une partition sépare @n1 et @n2 du leader, @n5. Ils le croient en panne et élisent @n2 : ce second leader accepte des écritures, alors que @n5 dirige toujours les autres nœuds.',
     },
     variant: 'bully',
     parameters: { requestRate: 4 },

@@ -81,8 +81,8 @@ export const situations: readonly SituationSpec<LoadBalancingSettings>[] = [
     id: 'one-crashes',
     title: { en: 'A server crashes', fr: 'Un serveur plante' },
     summary: {
-      en: 'A quarter of the requests fail for three seconds. Then the health checks detect the crash, and the other three servers take over.',
-      fr: 'Un quart des requêtes échouent pendant trois secondes. Puis les health checks détectent le crash, et les trois autres serveurs prennent le relais.',
+      en: 'A quarter of the requests fail for 2.5 seconds. Then the health checks detect the crash, and the other three servers take over.',
+      fr: 'Un quart des requêtes échouent pendant 2,5 secondes. Puis les health checks détectent le crash, et les trois autres serveurs prennent le relais.',
     },
     variant: 'roundRobin',
     untilMs: 20_000,
@@ -189,8 +189,8 @@ export const situations: readonly SituationSpec<LoadBalancingSettings>[] = [
     id: 'the-herd',
     title: { en: 'Herding on stale load data', fr: 'Effet de troupeau' },
     summary: {
-      en: 'The load balancer only knows the load at the last health check. Whichever server was least loaded at that check receives every request until the next one.',
-      fr: 'Le load balancer ne connaît que la charge relevée au dernier health check. Le serveur qui était le moins chargé à ce moment-là reçoit toutes les requêtes jusqu’au relevé suivant.',
+      en: 'The load balancer only knows the load at the last health check. The servers that were least loaded at that check, often just one or two, receive every request until the next one.',
+      fr: 'Le load balancer ne connaît que la charge relevée au dernier health check. Les serveurs les moins chargés à ce moment-là, souvent un ou deux seulement, reçoivent toutes les requêtes jusqu’au relevé suivant.',
     },
     variant: 'leastConnections',
     parameters: { loadKnown: 'checked', requestRate: 150, serviceTime: 100 },

@@ -145,8 +145,8 @@ export const situations: readonly SituationSpec<MultiLeaderSettings>[] = [
     id: 'both-stay',
     title: { en: 'Keeping both versions', fr: 'Garder les deux versions' },
     summary: {
-      en: 'Version vectors show that the two new names were written concurrently, so both are kept. The next user sees both names, and writes a new one that replaces them.',
-      fr: 'Les vecteurs de versions montrent que les deux nouveaux noms ont été écrits de façon concurrente : tous deux sont conservés. L’utilisateur suivant voit les deux noms, et son écriture les remplace.',
+      en: 'Version vectors show that the two new names were written concurrently, so both are kept. The next write replaces them both.',
+      fr: 'Les vecteurs de versions montrent que les deux nouveaux noms ont été écrits de façon concurrente : tous deux sont conservés. L’écriture suivante les remplace.',
     },
     parameters: { ...SCRIPTED, conflict: 'versionVector' },
     interventions: [...PARTITIONED.interventions, 'ask client put name="Warm red shoes" at 10s'],

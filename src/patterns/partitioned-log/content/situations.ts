@@ -111,8 +111,8 @@ const brokers: readonly SituationSpec<LogSettings>[] = [
     variant: 'kafka',
     title: { en: 'Too few in-sync replicas', fr: 'Trop peu de réplicas synchronisés' },
     summary: {
-      en: 'Two of the three brokers crash. Consumers can still read, but the leader rejects writes until a second replica is back in sync. The producers receive the error NOT_ENOUGH_REPLICAS.',
-      fr: 'Deux des trois brokers plantent. Les consommateurs peuvent encore lire, mais le leader rejette les écritures jusqu’à ce qu’un deuxième réplica soit de nouveau synchronisé. Les producteurs reçoivent l’erreur NOT_ENOUGH_REPLICAS.',
+      en: 'Two of the three brokers crash. The leader still answers the consumers, but rejects writes until a second replica is back in sync. The producers receive the error NOT_ENOUGH_REPLICAS.',
+      fr: 'Deux des trois brokers plantent. Le leader répond encore aux consommateurs, mais rejette les écritures jusqu’à ce qu’un deuxième réplica soit de nouveau synchronisé. Les producteurs reçoivent l’erreur NOT_ENOUGH_REPLICAS.',
     },
     parameters: { deliveryTimeout: 20_000 },
     untilMs: 20_000,
