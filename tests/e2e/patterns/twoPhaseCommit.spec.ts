@@ -53,6 +53,8 @@ test.describe('on a small screen in French', () => {
 
   test('the Overview has room for the picture @exhaustive', async ({ page }) => {
     await page.goto('./#/two-phase-commit')
+    // Until then, a still with the same labels stands in for the picture.
+    await expect(labOf(page, 'fr').pictureParts).toBeVisible()
     await expect(page.getByRole('main').getByText('Banque C', { exact: true })).toBeVisible()
   })
 })
