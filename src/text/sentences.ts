@@ -25,3 +25,12 @@ export function counted(count: number, en: Forms, fr: Forms): LocalizedText {
 
 /** Gives a clause its capital and its full stop. A mention at its start is capitalized when it is resolved. */
 export const toSentence = (clause: LocalizedText): LocalizedText => inBoth((lang) => `${capitalize(clause[lang])}.`)
+
+/** Lists alternatives: “a, b or c”. */
+export function joinWithOr(items: readonly LocalizedText[]): LocalizedText {
+  const or = { en: 'or', fr: 'ou' }
+  return inBoth((lang) => {
+    const words = wordsOf(items, lang)
+    return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${or[lang]} ${words.at(-1)}`
+  })
+}

@@ -3,7 +3,7 @@ import { type Intervention, type InterventionKind, startTime } from '../../sim/i
 import { isFault } from '../../sim/interventionCategory.ts'
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { joinSentences } from '../../text/sentences.ts'
+import { joinSentences, joinWithOr } from '../../text/sentences.ts'
 import { reportingNodes } from '../control/configuration.ts'
 import { rollingRestart } from '../control/rollout.ts'
 import type { Design, FaultKind, SystemFaultKind } from '../design.ts'
@@ -104,12 +104,4 @@ function describeLocalFaults(faults: readonly FaultKind[], components: readonly 
     en: `There is at most one fault, in which one replica of ${ids.en} ${verbs.en}.`,
     fr: `Il y a au plus une panne : un réplica ${verbs.fr} (${ids.fr}).`,
   }
-}
-
-function joinWithOr(items: readonly LocalizedText[]): LocalizedText {
-  const join = (words: readonly string[], or: string) =>
-    words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${or} ${words.at(-1)}`
-  const en = items.map((item) => item.en)
-  const fr = items.map((item) => item.fr)
-  return { en: join(en, 'or'), fr: join(fr, 'ou') }
 }

@@ -4,6 +4,7 @@ import type { Intervention } from '../../sim/intervention.ts'
 import { isFault } from '../../sim/interventionCategory.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { joinWithOr } from '../../text/sentences.ts'
 
 const OTHER_KIND = { en: 'another kind of fault', fr: 'un autre type de panne' }
 const STRONGER = { en: 'a stronger fault', fr: 'une panne plus forte' }
@@ -27,9 +28,8 @@ export function adviseNextAttempt(
     ...(hasOtherTarget ? [OTHER_TARGET] : []),
     OTHER_MOMENT,
   ]
-  const either = (locale: string, lang: keyof LocalizedText) =>
-    new Intl.ListFormat(locale, { type: 'disjunction' }).format(changes.map((change) => change[lang]))
-  return { en: `Try ${either('en-GB', 'en')}.`, fr: `Essayez ${either('fr', 'fr')}.` }
+  const { en, fr } = joinWithOr(changes)
+  return { en: `Try ${en}.`, fr: `Essayez ${fr}.` }
 }
 
 function canBeStronger(fault: Intervention): boolean {

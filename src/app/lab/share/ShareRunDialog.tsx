@@ -34,7 +34,7 @@ export function ShareRunDialog({ run, pattern, children }: Props) {
   const [playheadUs] = useState(playhead)
   const [includesTime, setIncludesTime] = useState(false)
   const comparison = useSession((session) => session.comparison)
-  // After a remedy, the explanation is still open, but the link's reader would have nothing to be explained.
+  // After a remedy, the explanation is still open, but no violation is left to explain.
   const explainedClaim = useSession(({ why, done }) =>
     !done || headlines().some(({ claim }) => claim === why?.claim) ? why?.claim : undefined,
   )

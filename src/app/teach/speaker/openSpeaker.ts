@@ -4,6 +4,7 @@ import { createStoredValue } from '../../../session/persistence/storedValue.ts'
 import { versionedFormat } from '../../../session/persistence/versionedFormat.ts'
 import { useSession } from '../../../session/store.ts'
 import { useWalkthroughStore } from '../../learn/walkthrough/walkthroughStore.ts'
+import { isWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { buildCue, previewNextStep } from './cue.ts'
@@ -53,7 +54,7 @@ function connect(pageId: string): void {
     void previewNextStep(sendCue)
   }
   // During a “what if?”, the notes stay those of its step.
-  const updateCue = () => !useSession.getState().opening.whatIf && sendCue()
+  const updateCue = () => !isWhatIf() && sendCue()
   useWalkthroughStore.subscribe(updateCue)
   useSession.subscribe((session, previous) => {
     if (
