@@ -48,9 +48,15 @@ export function describePastCauses(causes: readonly Cause[], comparer: Comparer)
   return describeCauses(past, comparer)
 }
 
+/** A pattern describes its own kinds of fault in sentences. Returns undefined for any other fault. */
+export function describeOwnFault(fault: Intervention, pattern: Pattern): LocalizedText | undefined {
+  const sentence = describeFaultAction(fault, pattern)
+  return sentence && inBoth((lang) => uncapitalize(sentence[lang].slice(0, -1)))
+}
+
 function describeFault(fault: Intervention, pattern: Pattern, tense: Tense): LocalizedText | undefined {
-  const action = describeFaultAction(fault, pattern)
-  if (action) return inBoth((lang) => uncapitalize(action[lang].slice(0, -1)))
+  const own = describeOwnFault(fault, pattern)
+  if (own) return own
   const named = renameNodes(fault, mention) as FaultOrRepair
   return wordingOfKind(named).cause?.(named, tense)
 }

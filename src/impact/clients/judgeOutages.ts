@@ -226,36 +226,56 @@ function goesOn({ to, requests }: Outage, { faultsEndAt, t }: ClientEvidence): b
   return t < faultsEndAt + GRACE || requests.some(({ invoked, completed }) => invoked >= faultsEndAt || !completed)
 }
 
-/** Reports the latest outage, if the service and its group are both back. Of those that overlap, it takes the largest. */
+interface GroupOutage extends Pick<Grouping, 'name'> {
+  readonly group: Group
+  readonly outage: Outage
+}
+
+/** Reports the latest outage, if the service and its group are both back. */
 function findInterruption(
   groupings: readonly Grouping[],
   requests: SortedRequests,
   control: SortedRequests,
   evidence: ClientEvidence,
 ): ClientFinding | undefined {
-  const isFaultActive = evidence.faultsEndAt > evidence.t
-  if (isFaultActive && groupings.some(({ groups }) => groups.some((group) => isFailing(group, evidence))))
-    return undefined
   const all = groupings.flatMap(({ name, groups }) =>
     groups.flatMap((group) => group.outages.map((outage) => ({ name, group, outage }))),
   )
-  const latestStart = longest(all.map(({ outage }) => outage.noticedAt))
-  const [found] = all
-    .filter(({ outage }) => endOfSpan(outage) >= latestStart)
-    .sort((a, b) => b.outage.requests.length - a.outage.requests.length)
-  const isBack = (group: Group) => group.outages.slice(-1).every((outage) => isBackAfter(outage, group.evidence))
+  const found = latestOf(all)
   if (!found || !isBack(found.group) || !groupings[0]?.groups.every(isBack)) return undefined
+  if (!coverMostFailures(all, requests, control)) return undefined
   const { name, group, outage } = found
-  // If most failures were outside the outages, those were only the unlucky stretches of a longer trouble.
-  const struck = new Set(all.flatMap((other) => other.outage.requests))
-  if (!isMostOf(struck.size, badRequestsOf(requests).length - control.failed.length)) return undefined
   const [outageStart, outageEnd] = [outage.from, endOfSpan(outage)]
-  const isRepeat = all.some((other) => endOfSpan(other.outage) <= outageStart)
   const size = outageEnd - outageStart
-  if (isFaultActive && beginsSlowdown(outage, size, requests)) return undefined
+  const isFaultActive = evidence.faultsEndAt > evidence.t
+  if (isFaultActive && (hasFailingGroup(groupings, evidence) || beginsSlowdown(outage, size, requests)))
+    return undefined
+  const isRepeat = all.some((other) => endOfSpan(other.outage) <= outageStart)
   const what = texts.interrupted(name([group.key]), size, isRepeat)
   const detail = texts.withTotals(what, requests, control)
   return { kind: 'interrupted', what, detail, size, outageStart, outageEnd, at: middleOf(outage.requests) }
+}
+
+/** Of the outages that overlap the latest one, this is the largest. */
+function latestOf(all: readonly GroupOutage[]): GroupOutage | undefined {
+  const latestStart = longest(all.map(({ outage }) => outage.noticedAt))
+  return all
+    .filter(({ outage }) => endOfSpan(outage) >= latestStart)
+    .sort((a, b) => b.outage.requests.length - a.outage.requests.length)[0]
+}
+
+function isBack({ outages, evidence }: Group): boolean {
+  return outages.slice(-1).every((outage) => isBackAfter(outage, evidence))
+}
+
+/** If most failures were outside the outages, those were only the unlucky stretches of a longer trouble. */
+function coverMostFailures(all: readonly GroupOutage[], requests: SortedRequests, control: SortedRequests): boolean {
+  const struck = new Set(all.flatMap(({ outage }) => outage.requests))
+  return isMostOf(struck.size, badRequestsOf(requests).length - control.failed.length)
+}
+
+function hasFailingGroup(groupings: readonly Grouping[], evidence: ClientEvidence): boolean {
+  return groupings.some(({ groups }) => groups.some((group) => isFailing(group, evidence)))
 }
 
 /** A lasting slowdown also begins with a gap: its requests all succeeded in the end, and the latest ones take as long. */

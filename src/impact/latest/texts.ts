@@ -1,7 +1,6 @@
 // The two halves of the lead line, "action: outcome", as clauses. Durations are in µs.
 
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { describeFaultAction } from '../../pattern-api/faultActions.ts'
 import type { Cause, Finding, ImpactKind } from '../../pattern-api/impact.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import { isCrash } from '../../sim/interventionCategory.ts'
@@ -9,11 +8,11 @@ import { renameNodes } from '../../sim/interventions/renameNodes.ts'
 import { frenchPercent, smallestSide } from '../../sim/interventions/wording/kindPhrases.ts'
 import { type FaultOrRepair, wordingOfKind } from '../../sim/interventions/wording/kinds.ts'
 import { formatDuration } from '../../text/durations.ts'
-import { uncapitalize, withQue } from '../../text/grammar.ts'
+import { withQue } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mention, mentionAll, resolveMentions } from '../../text/mentions.ts'
 import { counted, inBoth, joinPhrases } from '../../text/sentences.ts'
-import { describeCauses, describeEnding } from '../causeTexts.ts'
+import { describeCauses, describeEnding, describeOwnFault } from '../causeTexts.ts'
 import { badRequestsOf, type SortedRequests } from '../clients/requests.ts'
 import { against, areOverdue, haveFailed, neverSent } from '../clients/texts.ts'
 import type { Comparer } from '../comparer.ts'
@@ -50,8 +49,8 @@ function describeEach(
 }
 
 function describeStart(fault: Intervention, pattern: Pattern): LocalizedText {
-  const sentence = describeFaultAction(fault, pattern)
-  if (sentence) return inBoth((lang) => uncapitalize(sentence[lang].slice(0, -1)))
+  const own = describeOwnFault(fault, pattern)
+  if (own) return own
   if (isCrash(fault)) return { en: `crash @${fault.node}`, fr: `crash de @${fault.node}` }
   if (fault.kind === 'pause') return { en: `pause @${fault.node}`, fr: `pause de @${fault.node}` }
   if (fault.kind === 'slow') return { en: `slow down @${fault.node}`, fr: `ralentissement de @${fault.node}` }
