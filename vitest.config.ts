@@ -41,8 +41,14 @@ export default defineConfig({
     setupFiles: ['tests/tools/seedProperties.ts'],
     // By default Vitest leaves one core idle, which is half of a small machine.
     maxWorkers: availableParallelism(),
-    // The tests run much code for a short time each, so V8 spends more on compiling inlined calls than they save.
-    execArgv: ['--no-turbo-inlining'],
+    execArgv: [
+      // The tests run much code for a short time each, so V8 spends more on compiling inlined calls than they save.
+      '--no-turbo-inlining',
+      // Simulations make much short-lived garbage, and no core is free to help collect it.
+      '--single-threaded-gc',
+      '--min-semi-space-size=32',
+      '--max-semi-space-size=32',
+    ],
     tags: [
       {
         name: 'long',

@@ -15,7 +15,7 @@ import '../build/checkNode.mjs'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { availableParallelism, tmpdir } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
 import { tsImport } from 'tsx/esm/api'
 
@@ -35,9 +35,12 @@ const tagged = (...tags) => {
 }
 const vitest = (stage) => `vitest run --reporter=dot --reporter=json --outputFile.json="${reportPath(stage)}"`
 
+// TypeScript's four checkers repeat much of each other's work, which only pays if they have cores to themselves.
+const checkers = Math.min(4, Math.ceil(availableParallelism() / 2))
+
 const quick = {
   lint: { command: 'biome check --error-on-warnings', help: ' `npm run format` fixes what it can.' },
-  types: { command: 'tsc -b' },
+  types: { command: `tsc -b --checkers ${checkers}` },
   unused: { command: 'knip' },
   boundaries: { command: `${vitest('boundaries')} --project boundaries`, count: countVitest },
   unit: { command: `${vitest('unit')} ${tagged('!long')}`, count: countSelected },

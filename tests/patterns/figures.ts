@@ -201,7 +201,8 @@ function findFitProblems(figure: Figure, picture: Picture<unknown>): string[] {
     const still = { recorded, t: clip.stillUs, selectedPart: highlighted[0] }
     for (const form of ['wide', 'narrow'] as const) {
       const area = { width: FIGURE_WIDTHS[form], height: height[form], maxScale: MAX_SCALE }
-      for (const id of createComposer(picture)(momentOf(still), area).places.keys()) unknownParts.delete(id)
+      if (unknownParts.size > 0)
+        for (const id of createComposer(picture)(momentOf(still), area).places.keys()) unknownParts.delete(id)
       for (const lang of sample(['fr', 'en'] as const))
         for (const problem of findGeometryProblems(createComposer(picture)(momentOf({ ...still, hidden }, lang), area)))
           problems.add(`at ${area.width} × ${area.height}: ${problem}`)

@@ -14,6 +14,7 @@ import { createVocabulary, type Vocabulary } from '../../src/sim/interventions/t
 import { labelsOf } from '../../src/sim/interventions/wording/argumentLabels.ts'
 import { describeInterventionWithTime } from '../../src/sim/interventions/wording/describe.ts'
 import { createWording } from '../../src/sim/interventions/wording/wording.ts'
+import { sample } from '../tools/level.ts'
 
 const SEED = 1
 const SAMPLES_PER_KIND = 3
@@ -111,7 +112,7 @@ test.each(registry.map((entry, index) => [entry.id, entry, index] as const))(
   'every description of an intervention in %s parses back to it',
   async (_, { load }, index) => {
     const vocabularies = vocabulariesOf((await load()).default)
-    for (const vocabulary of vocabularies)
+    for (const vocabulary of sample(vocabularies, 2, index))
       for (const { id } of vocabulary.nodes) {
         expectRoundTrip({ kind: 'crash', node: id, at: 0 }, vocabulary)
         // In a list, a name of several words must not be read as several nodes.

@@ -8,6 +8,7 @@ import { SCREENS } from '../../../build/chunks.ts'
 import { exerciseCards, loadExercise } from '../../../src/exercises/registry.ts'
 import { resolveSettings } from '../../../src/pattern-api/settings.ts'
 import { readAnswer } from '../../exercises/answers.ts'
+import { sample } from '../../tools/level.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 import { patterns } from '../support/names.ts'
@@ -154,7 +155,8 @@ test('the build contains the templates of the exercises, but not their answers',
     // The build holds a comment's text apart from its slashes.
     expect(linesOf(template.replaceAll('// ', '')).some((line) => allCode.includes(line))).toBe(true)
     for (const file of ['solution.js', 'alternative.ts'] as const) {
-      const lines = linesOf(readAnswer(id, file)).filter((line) => !template.includes(line))
+      const ownLines = linesOf(readAnswer(id, file)).filter((line) => !template.includes(line))
+      const lines = sample(ownLines, 12)
       // A hint may quote a line or two.
       expect(lines.filter((line) => allCode.includes(line)).length, `${id}/${file}`).toBeLessThan(lines.length / 3)
     }

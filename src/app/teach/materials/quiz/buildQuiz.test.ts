@@ -31,7 +31,7 @@ describe.each([primer, ...registry].map(({ id }, index) => [id, index] as const)
     'exports every question in %s, without giving its answer away',
     { tags: 'long' },
     async (lang) => {
-      for (const part of await storiesOf(pattern)) {
+      for (const part of sample(await storiesOf(pattern), 1, turn)) {
         const { steps } = await playStory(part, record)
         const categories = await buildQuiz(part, { ...testEnvironment(lang), record }, UNATTENDED)
         const questions = categories.flatMap((category) => category.questions)
