@@ -64,8 +64,11 @@ const pairs = {
   'sweep+starter': { command: `${vitest('sweep+starter')} --project sweep --project starter`, count: countVitest },
 }
 
-/** These run at the same time, because none of them keeps every core busy. */
-const SIDE_BY_SIDE = ['lint', 'types', 'unused']
+/** The stages of each group run at the same time, because none of them keeps every core busy. */
+const SIDE_BY_SIDE = [
+  ['lint', 'types', 'unused'],
+  ['package', 'engines'],
+]
 
 const allStages = { ...quick, ...slow }
 const groups = { quick: Object.keys(quick), slow: Object.keys(slow), all: Object.keys(allStages) }
@@ -129,9 +132,9 @@ function countPlaywright({ stats, suites }) {
 }
 
 /** Runs a stage and returns its test counts and its time, with a reason if it failed. */
-async function runStage(name) {
+async function runStage(name, isAlone) {
   const { command, count } = stages[name]
-  const isLive = isTerminal && !SIDE_BY_SIDE.includes(name)
+  const isLive = isTerminal && isAlone
   if (isLive) console.log(`\n── ${name} ──`)
   const start = performance.now()
   const child = spawn(command, {
@@ -159,7 +162,7 @@ function batchStages(names) {
   const batches = []
   for (const name of names) {
     const last = batches.at(-1)
-    if (SIDE_BY_SIDE.includes(name) && SIDE_BY_SIDE.includes(last?.[0])) last.push(name)
+    if (SIDE_BY_SIDE.some((group) => group.includes(name) && group.includes(last?.[0]))) last.push(name)
     else batches.push([name])
   }
   return batches
@@ -201,6 +204,8 @@ function stagesNamed(words) {
     exitWithError(
       `There is no stage ${unknown.join(', ')}. Stages: ${[...groups.all, ...Object.keys(groups)].join(', ')}.`,
     )
+  // Otherwise both would build, at the same time.
+  if (names.includes('package') && names.includes('engines')) names.push('build')
   const selectedPairs = Object.entries(pairs).filter(([pair]) => pair.split('+').every((name) => names.includes(name)))
   const selected = Object.entries(allStages).filter(([name]) => names.includes(name))
   return Object.fromEntries(
@@ -235,7 +240,7 @@ function printFailure({ name, counts, failure }) {
 const stages = await selectStages(args)
 const results = []
 for (const batch of batchStages(Object.keys(stages))) {
-  results.push(...(await Promise.all(batch.map(runStage))))
+  results.push(...(await Promise.all(batch.map((name) => runStage(name, batch.length === 1)))))
   if (results.some(({ failure }) => failure)) break
 }
 rmSync(reportDir, { recursive: true, force: true })

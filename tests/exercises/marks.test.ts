@@ -24,7 +24,9 @@ test('a slip is not counted again under a fault that plays no part in it', { tag
   expect(await markOf(wrongRetryAfter)).toEqual({ mark: 0.9, unmet: ['retry-after'] })
 })
 
-test('a second slip, which needs that fault, costs its own points, and caps the mark since it breaks the limit', async () => {
+test('a second slip, which needs that fault, costs its own points, and caps the mark since it breaks the limit', {
+  tags: 'long',
+}, async () => {
   const program = wrongRetryAfter.replaceAll('node.elapsed', 'node.now')
   expect(await markOf(program)).toEqual({ mark: 0.6, uncappedMark: 0.8, unmet: ['retry-after', 'time-of-day'] })
 })

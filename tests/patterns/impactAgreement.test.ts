@@ -1,4 +1,6 @@
 // The reasons given by the patterns of agreement, failure detection and time, in cases that their snapshots do not reach.
+// @module-tag long
+
 import { expect, test } from 'vitest'
 import { readInput } from '../../src/api/simulate.ts'
 import { createComparer } from '../../src/impact/comparer.ts'

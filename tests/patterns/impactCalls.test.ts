@@ -1,4 +1,6 @@
 // The reasons given by the patterns that pass calls along a chain, in the cases that their snapshots do not reach.
+// @module-tag long
+
 import { expect, test } from 'vitest'
 import { readInput } from '../../src/api/simulate.ts'
 import { createComparer } from '../../src/impact/comparer.ts'

@@ -1,4 +1,6 @@
 // The impact in the patterns that store data, for the faults that the snapshots do not reach.
+// @module-tag long
+
 import { expect, test } from 'vitest'
 import { createComparer } from '../../src/impact/comparer.ts'
 import { impactAt } from '../../src/impact/impact.ts'

@@ -1,4 +1,6 @@
 // The impacts of the messaging patterns, in the cases that their snapshots do not reach.
+// @module-tag long
+
 import { expect, test } from 'vitest'
 import { readInput } from '../../src/api/simulate.ts'
 import { createComparer } from '../../src/impact/comparer.ts'

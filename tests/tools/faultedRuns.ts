@@ -9,11 +9,12 @@ import type { Run } from '../../src/sim/run.ts'
 import { createSimulation } from '../../src/sim/simulation.ts'
 import { US_PER_S } from '../../src/sim/time.ts'
 import { traceHash } from '../../src/sim/traceHash.ts'
+import { sampleSize } from './level.ts'
 
-const RUNS = 4
+const RUNS = sampleSize(2, 4)
 const UNTIL_S = 5
 
-/** Returns four runs per pattern, with different seeds and variants, and their hashes. */
+/** Returns several runs per pattern, with different seeds and variants, and their hashes. */
 export async function hashRandomRuns() {
   const patterns = await Promise.all(registry.map(async ({ load }) => (await load()).default))
   return patterns.map((pattern) => {
