@@ -35,6 +35,13 @@ test('without a crash, the latest transfer is featured and no money is lost', ()
   expect(recordsOf(chain())).toMatchObject({ featured: { tx: 3 }, discrepancy: 0 })
 })
 
+test('a transfer whose decision cannot reach a crashed bank gives way to a later one', () => {
+  const transfers = ['from=a to=b at 100ms', 'from=c to=d at 2s'].map((line) => `ask client transfer ${line}`)
+  const featuredAt = (untilMs: number) =>
+    recordsOf({ ...chain(), untilMs, interventions: ['crash p2 at 50ms', ...transfers] }).featured?.tx
+  expect([1900, 4000].map(featuredAt)).toEqual([1, 2])
+})
+
 test('a commit appears in the log only once it is on the disk', () => {
   const decisionAt = (untilMs: number) => recordsOf({ ...situationSpec(pattern, 'one-commit'), untilMs }).firstDecision
   expect([167, 171].map(decisionAt)).toEqual([undefined, 'commit'])

@@ -25,7 +25,10 @@ export const oldestTransaction = (coordinator: NodeSnapshot | undefined) =>
 /** Returns the number in a transfer's name, such as `t7`. */
 export const txOf = (name: string) => Number(name.slice(1))
 
-/** The oldest transfer that holds a lock, or else the coordinator's oldest unfinished one, or else the last active one. */
+/**
+ * The oldest transfer that holds a lock, or else the coordinator's oldest unfinished one, or else the last active one.
+ * One that only lacks the acknowledgement of a crashed bank blocks nobody, so it gives way to the newest.
+ */
 export function featuredTransfer(
   { nodes }: RunSnapshot<TraceTypes>,
   { byTx, latestTx }: Transfers,
@@ -33,7 +36,12 @@ export function featuredTransfer(
   const prepared = Object.values(nodes).flatMap((node) => inDoubt(logOf(node)).map(({ tx }) => tx))
   if (prepared.length > 0) return byTx.get(Math.min(...prepared))
   const open = oldestTransaction(nodes.coordinator)
-  return byTx.get(open ? txOf(open.tx) : latestTx)
+  if (!open) return byTx.get(latestTx)
+  const [oldest, newest] = [byTx.get(txOf(open.tx)), byTx.last()?.value]
+  const { unacknowledged } = open
+  const isParked = unacknowledged.length > 0 && unacknowledged.every((bank) => nodes[bank]?.status === 'crashed')
+  // After a lost disk, the highest id may belong to an earlier transfer.
+  return isParked && oldest?.isDecided && newest && newest.crashes >= oldest.crashes ? newest : oldest
 }
 
 /** A decision counts only once it is on the disk. For a commit, that is the commit point. A presumed abort is not forced. */
