@@ -111,10 +111,11 @@ function explainServers(facts: ImpactFacts<Log>, settings: LoadBalancingSettings
       fr: `sans health checks, @${PRIMARY} a continué d’envoyer des requêtes ${toServers.fr}`,
     })
   const checks = settings.unhealthyThreshold
+  const toUse = isAlone ? `de ${struck.length > 1 ? 'les ' : 'l’'}utiliser` : `d’utiliser ${servers.fr}`
   if (delays.length === 0)
     return causeBut(facts, {
       en: `@${PRIMARY} kept using ${them}, because a removal required ${checks > 1 ? `${checks} failed health checks in a row` : 'a failed health check'}`,
-      fr: `@${PRIMARY} a continué d’utiliser ${servers.fr}, car il fallait ${checks > 1 ? `${checks} échecs consécutifs` : 'un échec'} au health check pour écarter un serveur`,
+      fr: `@${PRIMARY} a continué ${toUse}, car il fallait ${checks > 1 ? `${checks} échecs consécutifs` : 'un échec'} au health check pour écarter un serveur`,
     })
   if (delays.length < struck.length) return undefined
   const { en, fr } = formatDuration(Math.max(...delays))
