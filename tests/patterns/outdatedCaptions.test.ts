@@ -23,12 +23,20 @@ test.each([
   expect(Math.round((outdatedAt - t) / US_PER_MS)).toBe(durationMs)
 })
 
-test('gossip’s “second node” is outdated once a third has the update', async () => {
-  const pattern = (await loadPattern('peer-to-peer')) as Pattern
-  const result = simulateSpec(pattern, { ...situationSpec(pattern, 'your-turn'), untilMs: 6000 })
+test.each([
+  { id: 'peer-to-peer', words: 'second node', untilMs: 6000, interventions: [] },
+  {
+    id: 'two-phase-commit',
+    words: 'has to wait',
+    untilMs: 6800,
+    interventions: ['crash p2 at 1.696s', 'crash coordinator at 3.43s', 'restart coordinator at 5.264s'],
+  },
+])('in “Your turn” of $id, “$words” does not stay true', async ({ id, words, ...spec }) => {
+  const pattern = (await loadPattern(id)) as Pattern
+  const result = simulateSpec(pattern, { ...situationSpec(pattern, 'your-turn'), ...spec })
   const fold = createCaptionFold(pattern.captions(result.settings, result.run.variant))
   fold.advance(toRecordedRun(pattern, result).recording.events, result.trace.length)
-  expect(fold.captions.find(({ says }) => says.en.includes('second node'))?.outdatedAt).toBeDefined()
+  expect(fold.captions.find(({ says }) => says.en.includes(words))?.outdatedAt).toBeDefined()
 })
 
 test('a crashed write model is not said to store an order', async () => {

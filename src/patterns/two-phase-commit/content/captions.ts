@@ -6,6 +6,7 @@ import { withKey } from '../../../pattern-parts/node/records.ts'
 import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { joinWithAnd } from '../../../text/grammar.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -48,9 +49,16 @@ const lockCaptions: Captions<Readonly<Record<string, number>>, TwoPhaseTrace> = 
       en: `Transfer t${asked[node]} has to wait, because another one has locked the account at @${node}.`,
       fr: `Le virement t${asked[node]} doit attendre, car un autre a verrouillé le compte à @${node}.`,
     }
-    emit({ node, once: 'locked', says })
+    emit({ node, once: 'locked', says, staysTrue: (_, later) => !emptiesQueue(later, node) })
     return asked
   },
+}
+
+function emptiesQueue(event: TraceEvent<TraceTypes>, bank: string): boolean {
+  if (event.type === 'node.crashed') return event.node === bank
+  if (event.type !== 'node.context' || event.node !== bank) return false
+  const { waiting } = participantFields.changedBy(event)
+  return waiting !== undefined && queueLength(waiting) === 0
 }
 
 /** What it takes to explain a decision. */
