@@ -8,9 +8,14 @@ import { createComparer } from '../comparer.ts'
 import { type Impact, impactAt } from '../impact.ts'
 
 /** Returns the impact at a time in seconds. `lines` are separated by semicolons. */
-async function watch(id: string, lines: string, variant?: string): Promise<(seconds: number) => Impact> {
+async function watch(
+  id: string,
+  lines: string,
+  variant?: string,
+  parameters = {},
+): Promise<(seconds: number) => Impact> {
   const pattern = (await loadPattern(id)) as Pattern
-  const spec = { interventions: lines.split('; '), untilMs: 0, ...(variant && { variant }) }
+  const spec = { interventions: lines.split('; '), untilMs: 0, parameters, ...(variant && { variant }) }
   const run = { ...simulateSpec(pattern, spec).run, until: 20 * US_PER_S }
   const comparer = createComparer(run, pattern)
   return (seconds) => impactAt(comparer, run, seconds * US_PER_S) as Impact
@@ -34,6 +39,24 @@ test('each action on a cluster gets its own answer', async () => {
   expect(latest?.says.fr).toMatch(/: le service a repris après .+, alors que s2 et s3 sont toujours en panne\.$/)
   expect([what?.en.includes('is back'), summary.en.includes('is back')]).toEqual([false, true])
   expect(why?.en).toMatch(/^During the outage, only \d of 5 servers w/)
+})
+
+test('a partial repair names the fault that goes on, and a full one outlasts its slow start', async () => {
+  const lines = 'crash p2 at 1.696s; crash coordinator at 3.43s; restart coordinator at 5.264s; restart p2 at 7.331s'
+  const parameters = {
+    requestRate: 1,
+    latency: 120,
+    jitter: 0,
+    voteTimeout: 800,
+    lockTimeout: 500,
+    decisionTimeout: 1000,
+    ackTimeout: 800,
+    clientTimeout: 2000,
+  }
+  const at = await watch('two-phase-commit', lines, 'presumed-nothing', parameters)
+  expect(at(6.8).latest?.says.en).toMatch(/^Restart the coordinator: .+ has failed .+; Bank B is still down\.$/)
+  expect(at(18).latest?.says.en).toBe('Restart Bank B: all 11 requests since then have succeeded, 1 of them slowly.')
+  expect([at(10).present, at(18).present]).toEqual(['slower', 'back'])
 })
 
 test('a repair during an outage that was too young to be classified says “still”', async () => {

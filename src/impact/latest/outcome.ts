@@ -7,7 +7,7 @@ import { isSuccess } from '../../sim/replay/runSnapshot.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toCauses } from '../causes.ts'
-import { AND, BUT, joinClauses } from '../clauses.ts'
+import { AND, BUT, joinClauses, SEMICOLON } from '../clauses.ts'
 import { RECOVERY_SERIES } from '../clients/outages.ts'
 import {
   badRequestsOf,
@@ -88,19 +88,26 @@ function findOutage(period: Period): Outcome | undefined {
 }
 
 function findRecovery(period: Period): Outcome | undefined {
-  const { comparer, action, inForce, now, sent } = period
-  const blocking = inForce.filter(({ fault }) => BLOCKING.includes(fault.kind))
+  const { action, inForce, now, sent } = period
   // While a fault makes new requests go bad, it is no good news that something else has recovered.
-  const halfway = (action.to + now.runs.t) / 2
   const isFailing = badRequestsOf(sent).some(
-    ({ invoked, client }) => !isRepair(action) || (invoked >= halfway && !now.clients.evidence.failAnyway.has(client)),
+    ({ invoked, client }) =>
+      !isRepair(action) || (invoked >= halfwayOf(period) && !now.clients.evidence.failAnyway.has(client)),
   )
-  if (isFailing && (!isRepair(action) || blocking.length > 0)) return undefined
+  if (isFailing && (!isRepair(action) || inForce.some(isBlocking))) return undefined
   const recovered = findServiceBack(period) ?? findCaughtUp(period)
   if (!recovered) return undefined
-  // A backlog matters more, and one sentence has no room for both.
-  const state = now.work?.kind !== 'behind' && texts.stillActive(blocking, comparer)
+  const state = describeBlocking(period)
   return { ...recovered, rule: 'recovery', what: state ? texts.although(recovered.what, state) : recovered.what }
+}
+
+const halfwayOf = ({ action, now }: Period) => (action.to + now.runs.t) / 2
+
+const isBlocking = ({ fault }: Cause) => BLOCKING.includes(fault.kind)
+
+/** "@s2 is still down". A backlog matters more, and one sentence has no room for both. */
+function describeBlocking({ comparer, inForce, now }: Period): LocalizedText | null {
+  return now.work?.kind === 'behind' ? null : texts.stillActive(inForce.filter(isBlocking), comparer)
 }
 
 type Recovery = Omit<Outcome, 'rule'>
@@ -166,17 +173,25 @@ function hasFailures({ sent, control }: Period): boolean {
 }
 
 function countRequests(period: Period, countMin = COUNT_MIN): Outcome | undefined {
-  const { sent, control, now } = period
+  const { action, sent, control, now } = period
   if (sent.succeeded.length + badRequestsOf(sent).length < countMin) return undefined
-  const lateCount = sent.succeeded.filter((request) => latencyOf(request) > now.clients.evidence.patience).length
-  return { rule: 'count', what: texts.counts(sent, control, lateCount), present: judgeCounts(period, lateCount) }
+  const late = sent.succeeded.filter((request) => latencyOf(request) > now.clients.evidence.patience)
+  const counts = texts.counts(sent, control, late.length)
+  // The reason for an outage that is over is in the past tense, even for a fault that goes on.
+  const state = isRepair(action) && now.explained?.kind === 'interrupted' && describeBlocking(period)
+  const what = state ? joinClauses(counts, SEMICOLON, state) : counts
+  return { rule: 'count', what, present: judgeCounts(period, late) }
 }
 
-function judgeCounts(period: Period, lateCount: number): Present {
-  const { sent } = period
+function judgeCounts(period: Period, late: readonly Request[]): Present {
+  const { action, inForce, sent } = period
   if (hasFailures(period)) return 'some-failed'
-  if (sent.overdue.length > lateCount) return 'overdue'
-  return lateCount > 0 ? 'slower' : judgeCalm(period)
+  if (sent.overdue.length > late.length) return 'overdue'
+  // After the last repair, a slow start is over once the second half of the period has had only prompt responses.
+  const recent = sent.succeeded.filter(({ invoked }) => invoked >= halfwayOf(period))
+  const isPrompt = recent.length >= RECOVERY_SERIES && !recent.some((request) => late.includes(request))
+  const isOver = isRepair(action) && inForce.length === 0 && sent.overdue.length === 0 && isPrompt
+  return late.length > 0 && !isOver ? 'slower' : judgeCalm(period)
 }
 
 /** The present, if no request has gone bad since the action. */
