@@ -3,6 +3,7 @@ import { challengeTexts } from '../../../src/app/learn/challenges/texts.ts'
 import { copyWith } from '../support/clipboard.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
+import { passPrediction } from './passPrediction.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -60,6 +61,20 @@ test('a challenge opens from a link, is judged from the run, and is submitted as
 
   await page.goto(link)
   await expect(verdict).toContainText(challengeLabels.outcome.solved)
+})
+
+test('in a class, a solved challenge leads to the next part, and can still be left @exhaustive', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const task = page.getByRole('region', { name: challengeTexts.en.challenge })
+  await page.goto('./#/?plan=resilience-class')
+  await page.getByRole('link', { name: /^Cause a cascading failure/ }).click()
+  await passPrediction(page)
+  await page.getByRole('button', { name: /^Search/ }).press('p')
+  await expect(task.getByRole('status')).toContainText(challengeTexts.en.outcome.solved)
+  await expect(task.getByRole('button', { name: challengeTexts.en.leave })).toBeInViewport({ ratio: 1 })
+  await expect(task.getByText('Next challenge')).toHaveCount(0)
+  await task.getByRole('link', { name: /^Next part: / }).click()
+  await expect(page.getByRole('link', { name: 'Part 3 of 9' })).toBeVisible()
 })
 
 test('on a phone, a challenge shows its goal whenever it is opened, unless it has been attempted @exhaustive', async ({

@@ -13,6 +13,7 @@ import shared from '../../learn/challenges/Challenge.module.css'
 import { OutcomePill } from '../../learn/challenges/OutcomePill.tsx'
 import { SolutionLink } from '../../learn/challenges/SolutionLink.tsx'
 import { challengeTexts } from '../../learn/challenges/texts.ts'
+import { NextPart } from '../../learn/course/NextPart.tsx'
 import { useProgress } from '../../learn/progress/progressStore.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -79,7 +80,11 @@ export function CheckStatus({ challenge, design, pattern, run, isPrimary }: Prop
             {texts.compare}
           </button>
         )}
-        {outcome === 'solved' && <NextChallengeLink solvedId={challenge.id} />}
+        {outcome === 'solved' && (
+          <NextPart run={run} className={controls.link}>
+            <NextChallengeLink solvedId={challenge.id} />
+          </NextPart>
+        )}
       </div>
     </div>
   )

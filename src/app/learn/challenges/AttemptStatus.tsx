@@ -14,6 +14,7 @@ import { WhyButton } from '../../display/why/WhyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { NextPart } from '../course/NextPart.tsx'
 import { markDone } from '../progress/record.ts'
 import { AttemptOutcome } from './AttemptOutcome.tsx'
 import css from './Challenge.module.css'
@@ -101,7 +102,11 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSetti
             {texts.replay}
           </button>
         )}
-        {outcome === 'solved' && !isTask && <NextChallenge pattern={pattern} challenge={challenge} />}
+        {outcome === 'solved' && (
+          <NextPart run={run} className={controls.link}>
+            {!isTask && <NextChallenge pattern={pattern} challenge={challenge} />}
+          </NextPart>
+        )}
         {offersUndo && canUndo && outcome !== 'solved' && (
           <IconButton icon="undo" size={18} title={m.playback.undo} onClick={undo} />
         )}

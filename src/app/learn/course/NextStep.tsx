@@ -10,11 +10,7 @@ import css from './NextStep.module.css'
 import { findPlanPosition, planLink } from './navigation.ts'
 import { PartAnchor } from './PartAnchor.tsx'
 import { partsOf, resumeLink, suggestNextStory } from './planProgress.ts'
-
-const nextTexts = {
-  en: { story: 'Next story', backToPlan: 'Back to the plan' },
-  fr: { story: 'Histoire suivante', backToPlan: 'Retour au plan' },
-}
+import { nextTexts } from './texts.ts'
 
 export function NextStep({ pattern, stepRef }: { readonly pattern: Pattern; readonly stepRef: StepRef }) {
   const m = useMessages()

@@ -20,6 +20,7 @@ import { CopyButton } from '../../ui/components/CopyButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
+import { NextPart } from '../course/NextPart.tsx'
 import css from './Checklist.module.css'
 import { hasPassed, restartChecks, useChecks } from './checkStore.ts'
 import { LevelTable } from './LevelTable.tsx'
@@ -184,10 +185,12 @@ function Success({ pattern, run }: { readonly pattern: Pattern; readonly run: Ru
     <div className={css.success}>
       <h3>{texts.allPassed}</h3>
       <CopyButton text={link?.url ?? ''} title={texts.copyLink} disabled={!link} />
-      <button type="button" className={controls.primary} onClick={() => void openExercise(next)}>
-        {texts.next(text(next.title))}
-        <Icon name="arrowRight" size={16} />
-      </button>
+      <NextPart run={run} className={controls.primary}>
+        <button type="button" className={controls.primary} onClick={() => void openExercise(next)}>
+          {texts.next(text(next.title))}
+          <Icon name="arrowRight" size={16} />
+        </button>
+      </NextPart>
       {link?.tooLong && <p>{texts.linkTooLong}</p>}
     </div>
   )
