@@ -69,7 +69,7 @@ const en = {
   stopped: (reason: string) => `The run stopped early: ${reason}`,
   details: 'Details',
   method: (seed: number, endUs: number) =>
-    `This fault lasts from ${enFormat.seconds(FAULT_FROM_US)} to ${enFormat.seconds(endUs)}, with seed ${seed}. Except for “All slow”, a fault on a component hits its first replica, or a database’s first standby. A slow replica takes ${SLOWDOWN} times as long. “Cut off” is shown only where it differs from “Silent”.`,
+    `This fault lasts from ${enFormat.seconds(FAULT_FROM_US)} to ${enFormat.seconds(endUs)}, with seed ${seed}. Except for “All slow”, a fault on a component hits its first replica, or a database’s first standby. A slow replica takes ${SLOWDOWN} times as long. “Cut off” always counts, but is shown only where it differs from “Silent”.`,
 
   remedies: 'What helps, tested on this run',
   searching: 'Trying remedies…',
@@ -155,7 +155,7 @@ const fr: typeof en = {
   stopped: (reason) => `L’exécution a été écourtée : ${reason}`,
   details: 'Détails',
   method: (seed, endUs) =>
-    `Cette panne dure de ${frFormat.seconds(FAULT_FROM_US)} à ${frFormat.seconds(endUs)}, avec la graine ${seed}. Sauf pour « Tous lents », une panne sur un composant touche son premier réplica, ou le premier réplica de secours d’une base. Un réplica lent met ${SLOWDOWN} fois plus de temps. « Isolé » n’apparaît que si le résultat diffère de « Muet ».`,
+    `Cette panne dure de ${frFormat.seconds(FAULT_FROM_US)} à ${frFormat.seconds(endUs)}, avec la graine ${seed}. Sauf pour « Tous lents », une panne sur un composant touche son premier réplica, ou le premier réplica de secours d’une base. Un réplica lent met ${SLOWDOWN} fois plus de temps. « Isolé » compte toujours, mais n’apparaît que si le résultat diffère de « Muet ».`,
 
   remedies: 'Remèdes testés sur cette exécution',
   searching: 'Essai des remèdes…',
