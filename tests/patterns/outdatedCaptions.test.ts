@@ -7,6 +7,15 @@ import { createCaptionFold } from '../../src/session/playback/captionFold.ts'
 import { US_PER_MS } from '../../src/sim/time.ts'
 import { toRecordedRun } from './pictures.ts'
 
+/** The first caption that has these words, in a situation with some changes. */
+async function findCaption(id: string, situation: string, words: string, changes = {}) {
+  const pattern = (await loadPattern(id)) as Pattern
+  const result = simulateSpec(pattern, { ...situationSpec(pattern, situation), ...changes })
+  const fold = createCaptionFold(pattern.captions(result.settings, result.run.variant))
+  fold.advance(toRecordedRun(pattern, result).recording.events, result.trace.length)
+  return fold.captions.find(({ says }) => says.en.includes(words))
+}
+
 test.each([
   ['cap', 'short-cut-long-repair', 'the true balance is', 514],
   ['circuit-breaker', 'cascade', 'threads are waiting for the service', 431],
@@ -15,11 +24,7 @@ test.each([
   ['scatter-gather', 'the-last-part', 'The root is still waiting', 520],
   ['two-phase-commit', 'another-knows', 'Bank B has been in doubt', 40],
 ])('in %s, %s, “%s” is true for %d ms', { tags: 'long' }, async (id, situation, words, durationMs) => {
-  const pattern = (await loadPattern(id)) as Pattern
-  const result = simulateSpec(pattern, situationSpec(pattern, situation))
-  const fold = createCaptionFold(pattern.captions(result.settings, result.run.variant))
-  fold.advance(toRecordedRun(pattern, result).recording.events, result.trace.length)
-  const { t = 0, outdatedAt = 0 } = fold.captions.find(({ says }) => says.en.includes(words)) ?? {}
+  const { t = 0, outdatedAt = 0 } = (await findCaption(id, situation, words)) ?? {}
   expect(Math.round((outdatedAt - t) / US_PER_MS)).toBe(durationMs)
 })
 
@@ -32,11 +37,7 @@ test.each([
     interventions: ['crash p2 at 1.696s', 'crash coordinator at 3.43s', 'restart coordinator at 5.264s'],
   },
 ])('in “Your turn” of $id, “$words” does not stay true', async ({ id, words, ...spec }) => {
-  const pattern = (await loadPattern(id)) as Pattern
-  const result = simulateSpec(pattern, { ...situationSpec(pattern, 'your-turn'), ...spec })
-  const fold = createCaptionFold(pattern.captions(result.settings, result.run.variant))
-  fold.advance(toRecordedRun(pattern, result).recording.events, result.trace.length)
-  expect(fold.captions.find(({ says }) => says.en.includes(words))?.outdatedAt).toBeDefined()
+  expect((await findCaption(id, 'your-turn', words, spec))?.outdatedAt).toBeDefined()
 })
 
 test('a crashed write model is not said to store an order', async () => {

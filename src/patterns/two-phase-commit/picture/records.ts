@@ -37,11 +37,14 @@ export function featuredTransfer(
   if (prepared.length > 0) return byTx.get(Math.min(...prepared))
   const open = oldestTransaction(nodes.coordinator)
   if (!open) return byTx.get(latestTx)
-  const [oldest, newest] = [byTx.get(txOf(open.tx)), byTx.last()?.value]
+  const oldest = byTx.get(txOf(open.tx))
   const { unacknowledged } = open
-  const isParked = unacknowledged.length > 0 && unacknowledged.every((bank) => nodes[bank]?.status === 'crashed')
+  const awaitsOnlyCrashed =
+    unacknowledged.length > 0 && unacknowledged.every((bank) => nodes[bank]?.status === 'crashed')
+  if (!oldest?.isDecided || !awaitsOnlyCrashed) return oldest
+  const newest = byTx.last()?.value
   // After a lost disk, the highest id may belong to an earlier transfer.
-  return isParked && oldest?.isDecided && newest && newest.crashes >= oldest.crashes ? newest : oldest
+  return newest && newest.crashes >= oldest.crashes ? newest : oldest
 }
 
 /** A decision counts only once it is on the disk. For a commit, that is the commit point. A presumed abort is not forced. */
