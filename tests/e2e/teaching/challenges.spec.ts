@@ -73,7 +73,7 @@ test('in a class, a solved challenge leads to the next part, and can still be le
   await expect(task.getByRole('status')).toContainText(challengeTexts.en.outcome.solved)
   await expect(task.getByRole('button', { name: challengeTexts.en.leave })).toBeInViewport({ ratio: 1 })
   await expect(task.getByText('Next challenge')).toHaveCount(0)
-  await task.getByRole('link', { name: /^Next part: / }).click()
+  await task.getByRole('link', { name: 'Next part' }).click()
   await expect(page.getByRole('link', { name: 'Part 3 of 9' })).toBeVisible()
 })
 

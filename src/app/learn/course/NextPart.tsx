@@ -1,7 +1,7 @@
 // Leads on from an activity that is done: to the next part of the plan that the learner follows, if there is one.
 import type { ReactNode } from 'react'
 import type { Run } from '../../../sim/run.ts'
-import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useTexts } from '../../ui/i18n/messages.ts'
 import { useFollowedPart } from './followedPart.ts'
 import { findRunPosition, planLink } from './navigation.ts'
 import { PartAnchor } from './PartAnchor.tsx'
@@ -15,16 +15,14 @@ interface Props {
 }
 
 export function NextPart({ run, className, children }: Props) {
-  const text = useText()
   const texts = useTexts(nextTexts)
   const { planId } = useFollowedPart()
   const position = findRunPosition(run)
   if (position?.plan.id !== planId) return children
   const { plan, index } = position
-  const next = plan.parts[index + 1]
-  return next ? (
+  return index + 1 < plan.parts.length ? (
     <PartAnchor className={className} plan={plan} index={index + 1}>
-      {texts.part(text(next.title))}
+      {texts.part}
     </PartAnchor>
   ) : (
     <a className={className} href={planLink(plan)}>
