@@ -41,7 +41,7 @@ test('each action on a cluster gets its own answer', async () => {
   expect(why?.en).toMatch(/^During the outage, only \d of 5 servers w/)
 })
 
-test('a partial repair names the fault that goes on, and a full one outlasts its slow start', async () => {
+test('a partial repair names the remaining fault, and after a full one an early delay stops counting', async () => {
   const lines = 'crash p2 at 1.696s; crash coordinator at 3.43s; restart coordinator at 5.264s; restart p2 at 7.331s'
   const parameters = {
     requestRate: 1,

@@ -184,14 +184,17 @@ function countRequests(period: Period, countMin = COUNT_MIN): Outcome | undefine
 }
 
 function judgeCounts(period: Period, late: readonly Request[]): Present {
-  const { action, inForce, sent } = period
   if (hasFailures(period)) return 'some-failed'
-  if (sent.overdue.length > late.length) return 'overdue'
-  // After the last repair, a slow start is over once the second half of the period has had only prompt responses.
-  const recent = sent.succeeded.filter(({ invoked }) => invoked >= halfwayOf(period))
-  const isPrompt = recent.length >= RECOVERY_SERIES && !recent.some((request) => late.includes(request))
-  const isOver = isRepair(action) && inForce.length === 0 && sent.overdue.length === 0 && isPrompt
-  return late.length > 0 && !isOver ? 'slower' : judgeCalm(period)
+  if (period.sent.overdue.length > late.length) return 'overdue'
+  return late.length === 0 || isFastAgain(period, late) ? judgeCalm(period) : 'slower'
+}
+
+/** After the last repair, the delays are over if no request sent in the second half of the period was late. */
+function isFastAgain(period: Period, late: readonly Request[]): boolean {
+  const { action, inForce, sent } = period
+  if (!isRepair(action) || inForce.length > 0 || sent.overdue.length > 0) return false
+  const isRecent = ({ invoked }: Request) => invoked >= halfwayOf(period)
+  return !late.some(isRecent) && sent.succeeded.filter(isRecent).length >= RECOVERY_SERIES
 }
 
 /** The present, if no request has gone bad since the action. */
