@@ -2,8 +2,7 @@
 import type { ReactNode } from 'react'
 import type { Run } from '../../../sim/run.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
-import { useFollowedPart } from './followedPart.ts'
-import { findRunPosition, planLink } from './navigation.ts'
+import { planLink, useFollowedPosition } from './navigation.ts'
 import { PartAnchor } from './PartAnchor.tsx'
 import { nextTexts } from './texts.ts'
 
@@ -16,9 +15,8 @@ interface Props {
 
 export function NextPart({ run, className, children }: Props) {
   const texts = useTexts(nextTexts)
-  const { planId } = useFollowedPart()
-  const position = findRunPosition(run)
-  if (position?.plan.id !== planId) return children
+  const position = useFollowedPosition(run)
+  if (!position) return children
   const { plan, index } = position
   return index + 1 < plan.parts.length ? (
     <PartAnchor className={className} plan={plan} index={index + 1}>

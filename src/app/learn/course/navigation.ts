@@ -74,6 +74,13 @@ export function useRunPosition(run: Run | null): PartInPlan | null {
   return run && findRunPosition(run)
 }
 
+/** The position of a run, or else of the open practice, but only in the plan that the user is following. */
+export function useFollowedPosition(run?: Run): PartInPlan | null {
+  const { planId } = useFollowedPart()
+  const position = run ? findRunPosition(run) : currentPlanPosition()
+  return position?.plan.id === planId ? position : null
+}
+
 /** Returns a walkthrough's position in its plan, or null if it was not opened from a plan. */
 export function findPlanPosition(pattern: string, { id, plan }: StepRef): PartInPlan | null {
   return findPart(findPlan(plan), (part) => part.pattern === pattern && openingStory(part)?.id === id)

@@ -4,8 +4,7 @@ import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ProgressKey } from '../../../runs/progress/progress.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
-import { useFollowedPart } from '../../learn/course/followedPart.ts'
-import { currentPlanPosition, findRunPosition, planLink } from '../../learn/course/navigation.ts'
+import { planLink, useFollowedPosition } from '../../learn/course/navigation.ts'
 import { PartAnchor } from '../../learn/course/PartAnchor.tsx'
 import { partKey } from '../../learn/course/planProgress.ts'
 import { plans as builtInPlans } from '../../learn/course/plans.ts'
@@ -36,10 +35,9 @@ export function PlanBar({ run }: { readonly run?: Run }) {
   const m = useMessages()
   const text = useText()
   const texts = useTexts(barTexts)
-  const { planId } = useFollowedPart()
   const isProjected = useScreenHas('slides')
-  const position = run ? findRunPosition(run) : currentPlanPosition()
-  if (position?.plan.id !== planId) return null
+  const position = useFollowedPosition(run)
+  if (!position) return null
   const { plan, index, part } = position
   const projectorLabel = { 'aria-label': m.projector.open, title: m.projector.open }
   return (
