@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../../src/cli/testing.ts'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
+import { writeDesign } from '../../src/designer/document/writeDesign.ts'
 import { findConnection } from '../../src/designer/editing/changes.ts'
 import type { Fault } from '../../src/search/weakPoints/faults.ts'
 import { findHeadroom } from '../../src/search/weakPoints/headroom.ts'
@@ -14,6 +15,7 @@ import { formatCell } from '../../src/search/weakPoints/reportParts.ts'
 import { judgeCase, type Table, withLaterSeed } from '../../src/search/weakPoints/table.ts'
 import { describeCase } from '../../src/search/weakPoints/tableTexts.ts'
 import type { WeakPoints } from '../../src/search/weakPoints/weakPoints.ts'
+import { exampleDesign } from '../tools/exampleDesigns.ts'
 import { crash, tableOf } from '../tools/weakPoints.ts'
 import { edited, link } from './edits.ts'
 
@@ -117,6 +119,12 @@ describe('a bulkhead', async () => {
     expect(after.violations).toEqual([])
     expect(await harmsHealthySystem(table, tight.design, { before, after })).toBe(true)
   })
+})
+
+test('an autoscaler gets a higher minimum, even where a breaker and a bulkhead also help', async () => {
+  const table = await tableOf(writeDesign(exampleDesign('two-zones')))
+  const offers = inCatalogueOrder(await findRemedies(table, crash('payments')))
+  expect(offers.map(({ id }) => id)).toEqual(['breaker', 'bulkhead', 'higher-minimum'])
 })
 
 describe('webhooks that send one duplicate without faults', async () => {

@@ -196,16 +196,14 @@ const CATALOGUE: readonly (readonly Entry[])[] = [
       propose: load.serveStale,
     },
     { id: 'fewer-workers', en: 'fewer workers', fr: 'moins de workers', propose: load.fitQuota },
-  ],
-  [
     {
       id: 'higher-minimum',
       en: 'more replicas in advance',
       fr: 'plus de réplicas prêts à l’avance',
       propose: load.raiseMinimum,
     },
-    { id: 'workers', en: 'more workers', fr: 'plus de workers', propose: load.addWorkers },
   ],
+  [{ id: 'workers', en: 'more workers', fr: 'plus de workers', propose: load.addWorkers }],
 ]
 
 const ENTRIES = CATALOGUE.flat()
