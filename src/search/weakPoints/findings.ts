@@ -77,3 +77,8 @@ export function shownWarnings(tried: Outcome): Warning[] {
     shownViolations(tried).some(({ severity }) => severity.unit === 'dead-letters' && severity.value === count)
   return warningsOf(tried).filter((warning) => !isCounted(warning))
 }
+
+/** The warnings come before the other lines about a case, except for the bystander's, which is the first. */
+export function withWarnings<Line>({ bystander }: Outcome, lines: readonly Line[], warnings: readonly Line[]): Line[] {
+  return lines.toSpliced(bystander ? 1 : 0, 0, ...warnings)
+}

@@ -9,7 +9,15 @@ import { formatClockSeconds } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { joinSentences, toSentence } from '../../text/sentences.ts'
 import { FAULT_FROM_US, SLOWDOWN } from './faults.ts'
-import { type Finding, findingsOf, type Outcome, shownOutages, shownViolations, shownWarnings } from './findings.ts'
+import {
+  type Finding,
+  findingsOf,
+  type Outcome,
+  shownOutages,
+  shownViolations,
+  shownWarnings,
+  withWarnings,
+} from './findings.ts'
 import { byImportance, isSameRow, layOut, type Row, rank } from './ranking.ts'
 import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
 import { weakPointsTexts } from './reportTexts.ts'
@@ -121,7 +129,7 @@ export function describeEnding(tried: Case, language: Language): string[] {
     (text) => text?.[language] ?? [],
   )
   const warnings = shownWarnings(tried).map(({ text }) => `⚠ ${text[language]}`)
-  return lines.toSpliced(tried.bystander ? 1 : 0, 0, ...warnings)
+  return withWarnings(tried, lines, warnings)
 }
 
 /** All that the fault caused, with those of the cell first. */
@@ -157,7 +165,7 @@ export function describeBriefly(
   }
   const warnings = shownWarnings(tried).map(({ long }) => nameComponents(toSentence(long), design)[language])
   const parts = [
-    ...findings.map(describe).toSpliced(tried.bystander ? 1 : 0, 0, ...warnings),
+    ...withWarnings(tried, findings.map(describe), warnings),
     findings.length === 0 && tried.collapse && texts.staysDown,
     tried.limit && texts.stopped,
   ]

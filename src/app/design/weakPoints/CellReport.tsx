@@ -1,7 +1,7 @@
 // What happened in the chosen cell: its objectives, and what went wrong.
 import type { Design } from '../../../designer/design.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { shownOutages, shownViolations, shownWarnings } from '../../../search/weakPoints/findings.ts'
+import { shownOutages, shownViolations, shownWarnings, withWarnings } from '../../../search/weakPoints/findings.ts'
 import { growingBacklogs } from '../../../search/weakPoints/growingBacklogs.ts'
 import type { CaseResult } from '../../../search/weakPoints/table.ts'
 import { untestedIds } from '../../../search/weakPoints/weakPoints.ts'
@@ -24,7 +24,7 @@ export function CellReport({ design, pattern, cell, result }: Props) {
   const text = useText()
   const { limits } = useMessages()
   const title = useCellTitle(design)(cell)
-  const { verdicts, collapse, bystander, sameWithoutFault, tooFewRequests, limit } = result
+  const { verdicts, collapse, sameWithoutFault, tooFewRequests, limit } = result
   const shown = shownViolations(result)
   const isUntested = !limit && shown.length === 0 && untestedIds(result).length > tooFewRequests.length
   const objectives = pattern.claims.flatMap(({ id, title }) => {
@@ -54,7 +54,7 @@ export function CellReport({ design, pattern, cell, result }: Props) {
           </li>
         ))}
       </ul>
-      {outages.toSpliced(bystander ? 1 : 0, 0, ...warnings)}
+      {withWarnings(result, outages, warnings)}
       {shown.map(({ objective, cause }) => (
         <p key={objective}>{text(cause.summary)}</p>
       ))}

@@ -1,11 +1,12 @@
 // Takes the learner through the cases of one kind of question: a question, its feedback, the run, and the next question.
-import { type ReactNode, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { Practice } from '../../../practice/findQuestion.ts'
 import type { Mark } from '../../../practice/mark.ts'
 import type { Question } from '../../../practice/question.ts'
 import { lessonLink } from '../../../runs/links/lessonLink.ts'
 import { PRACTICE_LINK } from '../../../session/navigation/router.ts'
 import controls from '../../ui/components/controls.module.css'
+import { StepHeading } from '../../ui/components/StepHeading.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { LessonFigure } from '../figure/LessonFigure.tsx'
@@ -49,7 +50,9 @@ export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
       <p className={css.trail}>
         <a href={PRACTICE_LINK}>{texts.practice}</a> · {trail.join(' · ')}
       </p>
-      <Heading>{text(question.prompt)}</Heading>
+      <StepHeading as="h1" className={css.prompt}>
+        {text(question.prompt)}
+      </StepHeading>
       <StatementView question={question} isChecked={mark !== null} />
       <AnswerForm attempt={attempt} onChange={(changed) => update({ ...attempt, entries: changed })} onCheck={check} />
       {mark && (
@@ -76,20 +79,6 @@ export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
         </>
       )}
     </div>
-  )
-}
-
-/** Each new question takes the focus, because the button that asked for it is gone. */
-function Heading({ children }: { readonly children: ReactNode }) {
-  const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => {
-    heading.current?.focus()
-    scrollTo(0, 0)
-  }, [])
-  return (
-    <h1 ref={heading} className={css.prompt} tabIndex={-1}>
-      {children}
-    </h1>
   )
 }
 

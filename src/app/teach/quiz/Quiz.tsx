@@ -5,6 +5,7 @@ import { randomSeed } from '../../learn/practice/drawQuestion.ts'
 import { markCase } from '../../learn/progress/practiceProgress.ts'
 import { markAnswer, markSkipped } from '../../learn/progress/record.ts'
 import controls from '../../ui/components/controls.module.css'
+import { StepHeading } from '../../ui/components/StepHeading.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { PracticeQuestion } from './PracticeQuestion.tsx'
 import { PredictionQuestion } from './PredictionQuestion.tsx'
@@ -12,7 +13,6 @@ import css from './Quiz.module.css'
 import { isPractice, type QuizItem, topicOf } from './questionPool.ts'
 import { itemsOf, type Round, retryMisses, startRound, storedRound } from './round.ts'
 import { Score } from './Score.tsx'
-import { StepHeading } from './StepHeading.tsx'
 import { selfTestTexts } from './texts.ts'
 
 interface Props {
@@ -61,7 +61,7 @@ export function Quiz({ pool, storageId }: Props) {
   }
   return (
     <div key={`${round.seed} ${position}`}>
-      <StepHeading>
+      <StepHeading as="h2" className={css.heading}>
         {texts.question(position + 1, items.length)} <span>· {text(topicOf(item).title)}</span>
       </StepHeading>
       {isPractice(item) ? (

@@ -4,12 +4,12 @@ import { findLessonId, lessonLink, practiceLink } from '../../../runs/links/less
 import { writeWalkthroughLink } from '../../../runs/links/walkthroughLink.ts'
 import { stripMarkup } from '../../../text/markup.ts'
 import controls from '../../ui/components/controls.module.css'
+import { StepHeading } from '../../ui/components/StepHeading.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import css from './Quiz.module.css'
 import { isPractice, type QuizItem, topicOf } from './questionPool.ts'
 import type { Round } from './round.ts'
-import { StepHeading } from './StepHeading.tsx'
 import { selfTestTexts } from './texts.ts'
 
 interface Props {
@@ -31,7 +31,9 @@ export function Score({ round: { seed, results, firstResults }, items, onRetry, 
   ]
   return (
     <div className={css.score}>
-      <StepHeading>{(firstResults ? texts.retryScore : texts.score)(...scoreOf(results))}</StepHeading>
+      <StepHeading as="h2" className={css.heading}>
+        {(firstResults ? texts.retryScore : texts.score)(...scoreOf(results))}
+      </StepHeading>
       <p>{remarks.filter(Boolean).join(' ')}</p>
       <div className={css.actions}>
         {misses.length > 0 && (
