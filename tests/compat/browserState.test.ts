@@ -6,6 +6,7 @@ import { createFakeStorage } from '../../src/session/testing/fakeStorage.ts'
 import state1_0_0 from './browserState/1.0.0.json' with { type: 'json' }
 import state1_1_0 from './browserState/1.1.0.json' with { type: 'json' }
 import state1_2_0 from './browserState/1.2.0.json' with { type: 'json' }
+import state1_3_0 from './browserState/1.3.0.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
 import state36575c5 from './browserState/36575c5.json' with { type: 'json' }
@@ -29,6 +30,7 @@ async function openTab(state: { localStorage: Entries; sessionStorage: Entries }
     ...(await import('../../src/app/learn/lesson/readingPlaces.ts')),
     ...(await import('../../src/app/learn/progress/progressStore.ts')),
     ...(await import('../../src/app/shell/palette/recentCommands.ts')),
+    ...(await import('../../src/app/teach/quiz/round.ts')),
     ...(await import('../../src/app/ui/state/panelChoices.ts')),
     ...(await import('../../src/session/persistence/preferences.ts')),
     ...(await import('../../src/session/programs/drafts.ts')),
@@ -155,6 +157,14 @@ test('the missed cases, solved challenge, begun story, draft and design of 1.2.0
   expect(tab.useProgress.getState().progress).toEqual({ done, places, answers })
   expect(tab.readDraft('token-bucket')?.text).toContain('// À revoir : the refill')
   expect(tab.useMyDesigns.getState()).toMatchObject({ designs: [{ design }], hasUnreadable: false })
+})
+
+test('the begun quiz of 1.3.0 opens, with its plan and its answers', async () => {
+  const tab = await openTab(state1_3_0)
+  const { answers } = JSON.parse(state1_3_0.localStorage['faultline.progress'])
+  expect(tab.findPlan('my-mycrz1buwq8w')).toMatchObject({ parts: [{ kind: 'story' }, { kind: 'practice' }] })
+  expect(tab.storedRound('lxtwf2').read()).toMatchObject({ keys: { length: 8 }, results: [true, false] })
+  expect(tab.useProgress.getState().progress.answers).toEqual(answers)
 })
 
 const historyEntries = [state1_0_0, state1_1_0, state1_2_0]
