@@ -36,7 +36,7 @@ test('a cluster without a majority needs one restart, after which requests succe
 test('a repair ends two faults if one is not enough, and leaves alone a fault that does not matter', {
   tags: 'long',
 }, async () => {
-  const two = await stepAfter('consensus', crashes('s1', 's2', 's3', 's4'), 4000)
+  const two = await stepAfter('consensus', crashes('s2', 's1', 's3', 's4'), 4000)
   expect(two.step?.label.en).toBe('Restart s1 and s2')
   const one = await stepAfter('message-queue', ['crash c1 at 1s', 'pause queue from 2s'], 4000, { consumers: 5 })
   expect(one.step).toMatchObject({
@@ -83,6 +83,15 @@ test('a changed setting that causes the harm is restored before any safeguard is
   const { step } = await stepAfter('message-queue', errors, 20_000, { requeueAtOnce: true })
   expect(step).toMatchObject({ kind: 'setting', run: { parameters: {} } })
 })
+
+test.each([false, true])(
+  'a setting gets no credit for a harm that passes anyway, with extendLease %s',
+  async (extendLease) => {
+    const { parameters } = situationSpec((await loadPattern('message-queue')) as Pattern, 'your-turn')
+    const { step } = await stepAfter('message-queue', ['crash c2 at 3.2s'], 5000, { ...parameters, extendLease })
+    expect(step?.label.en).toBe('Restart Worker 2')
+  },
+)
 
 test('the search is not offered while every safeguard is on', async () => {
   const { step } = await stepAfter('cap', ['slow a x2 from 1s to 2s'], 10_000)

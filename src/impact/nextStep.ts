@@ -98,7 +98,10 @@ function describeBetterSetting({ parameter, value, gain }: BetterSetting, faultC
 }
 
 function describeRepair({ faults, level }: Repair, topology: Topology): StepTexts {
-  const crashed = faults.flatMap((fault) => (isCrash(fault) ? [fault.node] : []))
+  const placeOf = (node: string) => topology.nodes.findIndex(({ id }) => id === node)
+  const crashed = faults
+    .flatMap((fault) => (isCrash(fault) ? [fault.node] : []))
+    .sort((a, b) => placeOf(a) - placeOf(b))
   const nodes = mentionAll(crashed)
   const others = faults.filter((fault) => !isCrash(fault))
   const restart = crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` }
@@ -133,7 +136,7 @@ function describeSafeguard({ parameter, value, claim }: Safeguard, faultCount: n
       ? ['the same faults violate', 'les mêmes pannes violent']
       : ['the same fault violates', 'la même panne viole']
   return {
-    label: { en: 'Try without this safeguard', fr: 'Essayer sans cette protection' },
+    label: { en: 'Try without this safeguard', fr: 'Retirer cette protection' },
     says: {
       en: `If you ${uncapitalize(change.en)}, ${en} the claim ${title.en}.`,
       fr: `Essayez ${withDe(uncapitalize(change.fr))}${NNBSP}: ${fr} alors la propriété ${title.fr}.`,

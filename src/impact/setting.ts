@@ -49,8 +49,10 @@ function measureGain(original: Difference, changed: Difference): BetterSetting['
   const [before, after] = [original.run.requests.counts, changed.run.requests.counts]
   // A setting that makes requests fail with or without faults would also leave no difference.
   if (after.succeeded < before.succeeded || isOngoing(changed.kind)) return undefined
-  if (changed.kind === 'unnoticed') return 'noHarm'
-  if (changed.kind === 'slower') return 'onlyDelay'
+  // The harm may pass by itself, without the setting.
+  const isMilder = isWorse(original.kind, changed.kind)
+  if (isMilder && changed.kind === 'unnoticed') return 'noHarm'
+  if (isMilder && changed.kind === 'slower') return 'onlyDelay'
   if (isOngoing(original.kind) && changed.run.status.level === 'working') return 'recovers'
   const isFarFewer = countFailures(before) > 0 && countFailures(after) <= countFailures(before) * REMAINING_SHARE_MAX
   return isFarFewer ? 'fewerFailures' : undefined
