@@ -30,6 +30,13 @@ test('the captions tell how a fault spreads, lingers and ends', () => {
   ])
 })
 
+test('the last timeouts of a crash are not told again after the restart', () => {
+  const interventions = ['crash api-1 at 3s', 'restart api-1 at 11s']
+  const captions = captionsOf(shop({}), { interventions, untilMs: 20_000 }, 'en')
+  expect(captions.filter((text) => text === 'Calls to Shop time out.')).toHaveLength(1)
+  expect(captions.at(-1)).toBe('Requests succeed in time again.')
+})
+
 test('an open breaker is told once, under the name of the whole component', () => {
   const captions = captionsOf(shop({ breaker: { failurePercent: 30 } }), SLOWDOWN, 'fr')
   expect(captions.filter((text) => text.includes('disjoncteur'))).toEqual([

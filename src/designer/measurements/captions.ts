@@ -59,6 +59,8 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
   function withFaults(story: Story, event: TraceEvent<DesignTrace>, id: number): Story {
     const disturbance = trackDisturbance(story.disturbance, event, id)
     const changed = { ...story, disturbance, quietUntil: event.t + GLANCE_US }
+    // A restart's line comes while its node is still down, but it is no new fault.
+    if (event.type === 'intervention' && event.text.startsWith('restart ')) return changed
     if (!isFaultFree(disturbance)) return { ...changed, repairedAt: null, known: [], waiting: [] }
     return isFaultFree(story.disturbance) ? changed : { ...changed, repairedAt: event.t, waiting: [] }
   }
