@@ -3,6 +3,7 @@ import { crash, tableOf } from '../../../tests/tools/weakPoints.ts'
 import { listAssumptions } from './assumptions.ts'
 import { shownOutages } from './findings.ts'
 import { judgeCase } from './table.ts'
+import { describeHarm } from './tableTexts.ts'
 
 const accounts = (database: object, objectives: object[]) =>
   tableOf({
@@ -33,4 +34,17 @@ test('a tolerated outage of the writes does not introduce a miss of the reads', 
     ['success-read'],
   ])
   expect(shownOutages(result)).toEqual([])
+})
+
+test('a share of all the routes says “all”, and a count of their misses does not', async () => {
+  const table = await accounts({}, [{ kind: 'success' }])
+  const [violation] = (await judgeCase(table, crash('db'))).violations
+  if (!violation) throw new Error('The crash must cost requests.')
+  const { severity } = violation
+  const routeOf = (missed: number, value: number) => {
+    const requests = { missed }
+    const finding = { violation: { ...violation, severity: { ...severity, value, requests } }, outage: null }
+    return describeHarm(table.design, finding).notes.route?.en
+  }
+  expect([routeOf(30, 50), routeOf(1, 98)]).toEqual(['all', undefined])
 })

@@ -120,7 +120,10 @@ const ALL_ROUTES: LocalizedText = { en: 'all', fr: 'toutes' }
 /** What a cell says about a finding. */
 export function describeHarm(design: Design, { violation: { severity }, outage }: Finding): Harm {
   const route = outage?.isTotal ? undefined : (outage?.route ?? severity.requests?.route)
-  const name = route === undefined ? ALL_ROUTES : inBoth(() => route)
+  // "All 1 miss" would make no sense.
+  const isCount = outage ? outage.successPercent === null : isMinor(severity)
+  const everyRoute = isCount ? null : ALL_ROUTES
+  const name = route === undefined ? everyRoute : inBoth(() => route)
   const routes = new Set(clientsOf(design).flatMap((client) => Object.keys(client.routes)))
   const time = outage?.endedAfterMs ? formatDuration(outage.endedAfterMs * US_PER_MS) : null
   const notes = {
@@ -336,7 +339,8 @@ export function describeHeadroom(
   const length = formatDuration(FAULT_TO_US - FAULT_FROM_US)
   const error = failure && describeFailure(failure)
   let limit: LocalizedText | null = null
-  if (isAtBound) limit = { en: 'The search stops there.', fr: 'La recherche s’arrête là.' }
+  if (isAtBound)
+    limit = { en: 'The search for its limit goes no higher.', fr: 'La recherche de sa limite ne va pas plus loin.' }
   else if (isFull)
     limit = { en: `Beyond that, @${bottleneck} fills first.`, fr: `Au-delà, @${bottleneck} sature en premier.` }
   else if (error)

@@ -54,7 +54,7 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
   await panel.getByRole('button', { name: 'Apply' }).click()
   await expect(twin).toHaveCount(0)
   await expect(panel).toContainText(
-    /Since your change: 2 better, 1 worse\. Worse than before: Rolling restart \(now misses an objective, although/,
+    /Since your change: 2 clearly better, 1 clearly worse\. Worse than before: Rolling restart \(now misses an objective, although/,
   )
   await expect(heading).toBeFocused()
   await lab.seek('end')

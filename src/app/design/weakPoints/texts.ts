@@ -20,7 +20,8 @@ const en = {
   toBuild: 'Back to Build',
   chooseToWatch: 'Choose a cell to watch that run.',
   chooseToRead: 'These faults do not count towards the challenge. Choose a cell to read its result.',
-  sinceChange: (better: number, worse: number) => `Since your change: ${better} better, ${worse} worse.`,
+  sinceChange: (better: number, worse: number) =>
+    `Since your change: ${better} clearly better, ${worse} clearly worse.`,
   otherLength:
     'The faults last until the design has reacted, so your change has altered their length. Only the verdicts are compared.',
   worse: (cells: string) => `Worse than before: ${cells}.`,
@@ -113,7 +114,7 @@ const fr: typeof en = {
   chooseToWatch: 'Choisissez une case pour voir son exécution.',
   chooseToRead: 'Ces pannes ne comptent pas pour le défi. Choisissez une case pour lire son résultat.',
   sinceChange: (better, worse) =>
-    `Depuis votre modification : ${better} ${frFormat.plural(better, 'amélioration', 'améliorations')}, ${worse} ${frFormat.plural(worse, 'régression', 'régressions')}.`,
+    `Depuis votre modification : ${better} ${frFormat.plural(better, 'nette amélioration', 'nettes améliorations')}, ${worse} ${frFormat.plural(worse, 'nette régression', 'nettes régressions')}.`,
   otherLength:
     'Votre modification a changé la durée des pannes, qui laisse à l’architecture le temps de réagir. Seuls les verdicts sont comparés.',
   worse: (cells) => `Moins bien qu’avant : ${cells}.`,
