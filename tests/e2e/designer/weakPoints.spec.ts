@@ -62,7 +62,7 @@ test('a weak point is played, and its remedy is compared, applied and undone', a
 
   await showTab(page, 'Run')
   await showTab(page, 'Weak points')
-  await expect(panel).toContainText('2 better')
+  await expect(panel).toContainText('2 clearly better')
   await page.keyboard.press('ControlOrMeta+z')
   await expect(heading).toHaveText('The worst weak point is Store')
 })
