@@ -58,9 +58,9 @@ test('statechart coverage counts the states and transitions reached so far, exce
   await expect(chart).toContainText('2 of 3 states')
   await expect(unreached).toHaveAccessibleName(/^busy/)
   await lab.seek(0)
-  await expect(chart).toContainText('1 of 3 states, 0 of 3 transitions')
-  await chart.getByText(detailTexts[lab.labels.language].transitions(9), { exact: true }).click()
-  await expect(chart.getByRole('cell', { name: 'Not reached.' })).toHaveCount(3)
+  await expect(chart).toContainText('1 of 3 states, 0 of 4 transitions')
+  await chart.getByText(detailTexts[lab.labels.language].transitions(10), { exact: true }).click()
+  await expect(chart.getByRole('cell', { name: 'Not reached.' })).toHaveCount(4)
   await expect(chart.getByRole('cell', { name: /^derived/ })).toHaveCount(6)
   expect(await page.evaluate(() => document.documentElement.scrollHeight - window.innerHeight)).toBe(0)
 
@@ -70,7 +70,7 @@ test('statechart coverage counts the states and transitions reached so far, exce
 
   await chart.getByRole('radio', { name: 'Tests' }).check()
   await chart.getByRole('button', { name: detailTexts[lab.labels.language].enlarge }).click()
-  await expect(lab.dialog).toContainText(/3 of 3 transitions.*Derived transitions are not counted/)
+  await expect(lab.dialog).toContainText(/4 of 4 transitions.*Derived transitions are not counted/)
   await expect(lab.dialog).not.toContainText('of 3 states')
 })
 
