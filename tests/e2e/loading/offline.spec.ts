@@ -124,14 +124,16 @@ test('an update waits for the user, keeps the run, and does not affect other tab
   site.folders.set(BASE_PATH, await buildNextVersion(test.info().outputPath('next')))
   site.requests.length = 0
   await page.goto(site.origin + BASE_PATH + RUN)
+  // The crash comes first because it loads scripts, and Chromium postpones an update while the old worker serves files.
+  await lab.waitForSimulation()
+  await lab.pictureParts.getByRole('button', { name: /^n2, / }).press('Enter')
+  await page.keyboard.press('c')
+  await expect(lab.marker('crash n2 at 2s')).toBeVisible()
   const update = page.getByRole('button', { name: offlineTexts.update.en })
   await expect(update).toBeVisible()
   expect(site.requests.filter((path) => path.startsWith('assets/'))).toEqual(['assets/next.js'])
   await expect(page.locator('html')).not.toHaveAttribute('data-version')
 
-  await lab.pictureParts.getByRole('button', { name: /^n2, / }).press('Enter')
-  await page.keyboard.press('c')
-  await expect(lab.marker('crash n2 at 2s')).toBeVisible()
   await update.click()
   await expect(page.locator('html')).toHaveAttribute('data-version', 'next')
   await expect(lab.marker('crash n2 at 2s')).toBeVisible()
