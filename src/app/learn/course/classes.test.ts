@@ -53,8 +53,8 @@ describe.each(positions)('the $part.kind $part.id of $plan.id', ({ plan, index, 
 })
 
 describe('the predictions of design challenges', () => {
-  // On a low stage, the designer's picture draws a component's queue over part of its link, so that nothing moves when it appears.
-  const shortLink = /× 4\d\d: The link (api – db|clients – api) is [3-9]\d px long/
+  // On a low stage, the designer's picture draws the database's queue over part of this link.
+  const shortLink = /× 4\d\d: The link api – db is [3-9]\d px long/
   for (const pattern of predictionPatterns) testWalkthroughs(pattern, shortLink)
 })
 

@@ -1,5 +1,4 @@
 // Takes a student through a round, one question at a time, and then to its score.
-
 import { useEffect, useState } from 'react'
 import { randomSeed } from '../../learn/practice/drawQuestion.ts'
 import { markCase } from '../../learn/progress/practiceProgress.ts'
