@@ -35,8 +35,8 @@ export interface GraphOptions {
   backdrop?(canvas: Canvas, boxOf: (id: string) => Box): void
 }
 
-/** The free band between two columns, in which links bend. */
-const GUTTER = { compact: 20, normal: 36, max: 170 }
+/** The free band between two columns, in which links bend. In a tall graph, it is all that a link has before a queue. */
+const GUTTER = { compact: 20, normal: 36, tall: LINK_LENGTH.min, max: 170 }
 const TIGHT_PITCH = NODE_SIZE.compact + 30
 const ROW_GAP = { min: SPACE.box, max: 90 }
 const ROOM_FOR_MESSAGES = { width: 2 * MESSAGE_SIZE.normal, height: 2 * MESSAGE_SIZE.normal }
@@ -54,7 +54,7 @@ export function graph({ nodes, links, heading, isTight, rowGap = ROW_GAP, backdr
     }
     const spread = turn(context.spread)
     const gaps = {
-      gutter: stretch(isCompact ? GUTTER.compact : GUTTER.normal, GUTTER.max, spread.x),
+      gutter: stretch(isCompact ? GUTTER.compact : isTall ? GUTTER.tall : GUTTER.normal, GUTTER.max, spread.x),
       // Rows that spread much further than columns would make the links steep.
       row: stretch(rowGap.min, rowGap.max, Math.min(spread.y, spread.x + 0.3)),
       pitch: isTight
