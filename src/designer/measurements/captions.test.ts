@@ -37,6 +37,12 @@ test('the last timeouts of a crash are not told again after the restart', () => 
   expect(captions.at(-1)).toBe('Requests succeed in time again.')
 })
 
+test('the end of one of two faults is no new fault, so their effects are not told again', () => {
+  const interventions = ['slow api-1 x10 from 3s to 11s', 'slow api-2 x10 from 3s']
+  const captions = captionsOf(shop({}), { interventions, untilMs: 20_000 }, 'en')
+  expect(captions.filter((text) => text === 'Calls to Shop time out.')).toHaveLength(1)
+})
+
 test('an open breaker is told once, under the name of the whole component', () => {
   const captions = captionsOf(shop({ breaker: { failurePercent: 30 } }), SLOWDOWN, 'fr')
   expect(captions.filter((text) => text.includes('disjoncteur'))).toEqual([
