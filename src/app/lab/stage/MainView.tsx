@@ -18,9 +18,9 @@ import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { type StageView, useUiStore } from '../../ui/state/uiStore.ts'
 import { ClaimsChip } from '../claims/ClaimsChip.tsx'
 import { ActiveTool } from './FoldedTools.tsx'
+import { LazyStageArea } from './LazyStageArea.ts'
 import css from './MainView.module.css'
 import { OverviewArea } from './OverviewArea.tsx'
-import { StageArea } from './StageArea.tsx'
 import { ToolBand } from './ToolBand.tsx'
 
 interface Props {
@@ -79,7 +79,7 @@ export function MainView({ pattern, run }: Props) {
         )}
         {!pair && (view === 'topology' || view === 'both') && (
           <div className={css.view}>
-            <StageArea pattern={pattern} run={run} />
+            <LazyStageArea pattern={pattern} run={run} />
           </div>
         )}
         {(view === 'spaceTime' || view === 'both') && (
