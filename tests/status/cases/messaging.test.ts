@@ -41,6 +41,14 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     },
     /^degraded: One message has been delivered \d+ times/,
   ],
+  [
+    {
+      pattern: 'message-queue',
+      parameters: { consumers: 2 },
+      interventions: ['crash c1 at 1s', 'crash c2 at 2s', 'crash queue at 3s'],
+    },
+    /^stopped: The queue is down, so every send times out\. No worker is running either\.$/,
+  ],
 ]
 
 test.each(CASES)('%j ends on %s', async (description, expected) => {

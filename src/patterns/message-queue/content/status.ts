@@ -57,7 +57,12 @@ export function statusRules(settings: QueueSettings): StatusRules<Activity, Queu
 function findStop(now: Now): Status | undefined {
   const { settings, folded, active, deaf, out, waiting } = now
   const obstacle = findObstacle(now, 'producer', 'queue')
-  if (obstacle) return stopped(`${obstacle.en}, so every send times out.`, `${obstacle.fr}, donc chaque envoi expire.`)
+  if (obstacle) {
+    const [en, fr] = membersOf(now, 'consumer').some(now.isRunning)
+      ? ['', '']
+      : [' No worker is running either.', ' De plus, aucun worker ne fonctionne.']
+    return stopped(`${obstacle.en}, so every send times out.${en}`, `${obstacle.fr}, donc chaque envoi expire.${fr}`)
+  }
   if (!out || active.length > 0) return undefined
   if (folded.queue.waiting.length >= settings.queueSize && !deaf)
     return stopped(
