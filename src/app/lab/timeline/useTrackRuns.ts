@@ -21,5 +21,5 @@ export function useTrackRuns(): TrackRun[] {
   return sides.flatMap(({ history, ...side }) => (history ? { ...side, history } : []))
 }
 
-/** A request that takes this long (µs) has the tallest mark. The length of the default run reflects the pattern's pace. */
+/** A request that takes this long (µs) has a tall mark. The length of the default run reflects the pattern's pace. */
 export const slowTimeOf = ({ untilMs }: Pattern): number => (untilMs * US_PER_MS) / 15

@@ -13,7 +13,7 @@ export interface MarkRoom {
   /** The longest bars above and below the track. */
   readonly rise: number
   readonly fall: number
-  /** A request that has taken this long (µs) has the longest bar. */
+  /** Beyond this time (µs), a request's bar grows ever more slowly. */
   readonly slowUs: number
 }
 
@@ -23,7 +23,7 @@ const DOT_PX = 2
 /** In the order of painting. Whatever went wrong hangs below the track, where no success can hide it. */
 export function barsOf(group: MarkGroup, log: RequestLog, t: number, { rise, fall, slowUs }: MarkRoom): MarkBar[] {
   const { succeeded, partial, failed, unknown, waiting } = group.counts
-  const heightFor = (us: number) => Math.round(SHORTEST_PX + (rise - SHORTEST_PX) * Math.sqrt(Math.min(1, us / slowUs)))
+  const heightFor = (us: number) => Math.round(SHORTEST_PX + (rise - SHORTEST_PX) * Math.sqrt(us / (us + slowUs)))
   const bars: MarkBar[] = []
   if (waiting > 0) bars.push({ mark: 'waiting', length: heightFor(t - (log.sentAt[group.waiting[0] ?? 0] as number)) })
   if (succeeded > 0) bars.push({ mark: 'succeeded', length: heightFor(group.successUs / succeeded) })

@@ -23,15 +23,16 @@ test('a request has no mark before it is sent, then a growing one, and then its 
   expect([99, 100, 125, 300].map((t) => barsAt(t, request).flat())).toEqual([
     [],
     [{ mark: 'waiting', length: 4 }],
-    [{ mark: 'waiting', length: 10 }],
+    [{ mark: 'waiting', length: 9 }],
     [{ mark: 'unknown', length: -7 }],
   ])
 })
 
-test('a slower success is taller', () => {
-  expect(barsAt(999, [0, 1, 'succeeded'], [20, 520, 'succeeded'])).toEqual([
+test('a slower success is taller, even among slow ones', () => {
+  expect(barsAt(999, [0, 1, 'succeeded'], [20, 120, 'succeeded'], [40, 540, 'succeeded'])).toEqual([
     [{ mark: 'succeeded', length: 5 }],
-    [{ mark: 'succeeded', length: 16 }],
+    [{ mark: 'succeeded', length: 12 }],
+    [{ mark: 'succeeded', length: 15 }],
   ])
 })
 
