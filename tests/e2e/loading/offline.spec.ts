@@ -134,7 +134,14 @@ test('an update waits for the user, keeps the run, and does not affect other tab
   expect(site.requests.filter((path) => path.startsWith('assets/'))).toEqual(['assets/next.js'])
   await expect(page.locator('html')).not.toHaveAttribute('data-version')
 
-  await update.click()
+  // The notice is read in the page, because the reload usually follows within milliseconds.
+  const notice = await update.evaluate(async (button: HTMLElement) => {
+    const { parentElement } = button
+    button.click()
+    await Promise.resolve()
+    return parentElement?.textContent
+  })
+  expect(notice).toBe(offlineTexts.updating.en)
   await expect(page.locator('html')).toHaveAttribute('data-version', 'next')
   await expect(lab.marker('crash n2 at 2s')).toBeVisible()
   await expect(update).toHaveCount(0)

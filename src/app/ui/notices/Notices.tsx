@@ -108,11 +108,17 @@ export function UpdateNotice() {
   const text = useText()
   const update = useOfflineCopy((copy) => copy.update)
   const isOffered = useScreenHas('updateNotice')
+  const [isUpdating, setUpdating] = useState(false)
   if (!update || !isOffered) return null
+  if (isUpdating) return <Notice icon="info">{text(offlineTexts.updating)}</Notice>
+  const accept = () => {
+    setUpdating(true)
+    applyUpdate(update)
+  }
   return (
     <Notice icon="info" onDismiss={() => useOfflineCopy.setState({ update: null })}>
       {text(offlineTexts.updateReady)}{' '}
-      <button type="button" className={controls.link} onClick={() => applyUpdate(update)}>
+      <button type="button" className={controls.link} onClick={accept}>
         {text(offlineTexts.update)}
       </button>
     </Notice>

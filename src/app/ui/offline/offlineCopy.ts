@@ -50,7 +50,10 @@ export async function removeMoodleCopies(): Promise<void> {
   for (const { name } of copies) await caches.delete(name)
 }
 
-/** Reloads this tab with the new version. The run survives the reload, and other tabs are unaffected. */
+/**
+ * Reloads this tab with the new version. The run survives the reload, and other tabs are unaffected. If a request
+ * reaches the old worker during the handover, Chromium waits until that worker has been idle for 30 s.
+ */
 export function applyUpdate(worker: ServiceWorker): void {
   // A worker in the `installed` state is waiting to take over. Otherwise another tab may already have activated it.
   if (worker.state === 'installed') {

@@ -16,4 +16,8 @@ export const offlineTexts = {
     fr: 'Une nouvelle version de Faultline est disponible. Votre travail sera conservé.',
   },
   update: { en: 'Update now', fr: 'Mettre à jour' },
+  updating: {
+    en: 'Updating… The page will reload shortly.',
+    fr: 'Mise à jour en cours… La page va bientôt se recharger.',
+  },
 } as const satisfies Readonly<Record<string, LocalizedText>>
