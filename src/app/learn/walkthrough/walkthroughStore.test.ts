@@ -128,6 +128,22 @@ test('a step that is opened directly jumps to its end only once the run is simul
   expect(phase()).toBe('explaining')
 })
 
+test('a comparison that starts late in its runs is shown only once both are simulated that far', async () => {
+  await openAndSettle('circuit-breaker', 'ten-threads', 5)
+  goForward()
+  await vi.waitUntil(() => workers.all.length === 2)
+  // Only the last worker runs, and that is the twin's unless they are swapped.
+  workers.all.reverse()
+  await settle()
+  expect(useSession.getState().done).toBe(true)
+  expect(useWalkthroughStore.getState().isReady).toBe(false)
+
+  workers.all.reverse()
+  await settle()
+  expect(useWalkthroughStore.getState().isReady).toBe(true)
+  expect(playhead()).toBeGreaterThanOrEqual(3_300_000)
+})
+
 test('going forward while a step is still being simulated jumps to its end', async () => {
   await useSession.getState().openWalkthrough('circuit-breaker', { id: 'when-a-service-fails', step: 0 })
   stopDriving = driveWalkthrough(false)

@@ -143,7 +143,7 @@ function startPlayback(walkthrough: Walkthrough, active: ActiveStep): void {
   const span = findStepSpan(walkthrough, stepRef.step, currentRuns())
   if (span === null || 'missing' in span) return
   // A picture drawn beyond the simulated time would show false values, so wait before jumping there.
-  if (skipsPlayback && !isSimulatedUntil(span.to)) return
+  if (!isSimulatedUntil(skipsPlayback ? span.to : span.from)) return
   active.span = span
   // Even a step that is not played needs its speed, which decides how its messages are drawn.
   applyStepSpeed(active)
