@@ -37,10 +37,16 @@ test('the last timeouts of a crash are not told again after the restart', () => 
   expect(captions.at(-1)).toBe('Requests succeed in time again.')
 })
 
-test('the end of one of two faults is no new fault, so their effects are not told again', () => {
-  const interventions = ['slow api-1 x10 from 3s to 11s', 'slow api-2 x10 from 3s']
+test('news is not told again when a second fault begins, or when one of the two ends', () => {
+  const interventions = ['slow api-1 x10 from 3s to 11s', 'slow api-2 x10 from 8s']
   const captions = captionsOf(shop({}), { interventions, untilMs: 20_000 }, 'en')
   expect(captions.filter((text) => text === 'Calls to Shop time out.')).toHaveLength(1)
+})
+
+test('news is told again in a later outage', () => {
+  const interventions = ['crash api-1 at 3s', 'restart api-1 at 8s', 'crash api-1 at 15s']
+  const captions = captionsOf(shop({}), { interventions, untilMs: 20_000 }, 'en')
+  expect(captions.filter((text) => text === 'Calls to Shop time out.')).toHaveLength(2)
 })
 
 test('an open breaker is told once, under the name of the whole component', () => {

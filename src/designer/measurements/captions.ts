@@ -1,14 +1,12 @@
 // The captions of a design tell what follows from each fault: what fills up, why requests fail, and whether the system
 // recovers. Much of that happens within a second, so the news waits its turn, and is dropped if it gets old.
 import type { Captions } from '../../pattern-api/caption.ts'
-import { isFault } from '../../sim/interventionCategory.ts'
 import {
   createDisturbanceTracker,
   type Disturbance,
   isFaultFree,
   UNDISTURBED,
 } from '../../sim/interventions/disturbance.ts'
-import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -32,7 +30,7 @@ interface Story {
   readonly repairedAt: number | null
   /** What was last said about the share of successes. */
   readonly health: Health | null
-  /** The keys of the news since the last fault began. */
+  /** The keys of the news since a fault last hit a fault-free system. */
   readonly known: readonly string[]
   readonly waiting: readonly (News & { readonly t: number })[]
   readonly quietUntil: number
@@ -61,9 +59,9 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
   function withFaults(story: Story, event: TraceEvent<DesignTrace>, id: number): Story {
     const disturbance = trackDisturbance(story.disturbance, event, id)
     const changed = { ...story, disturbance, quietUntil: event.t + GLANCE_US }
-    if (!isFaultFree(disturbance))
-      return startsFault(event) ? { ...changed, repairedAt: null, known: [], waiting: [] } : changed
-    return isFaultFree(story.disturbance) ? changed : { ...changed, repairedAt: event.t, waiting: [] }
+    if (isFaultFree(disturbance) === isFaultFree(story.disturbance)) return changed
+    if (isFaultFree(disturbance)) return { ...changed, repairedAt: event.t, waiting: [] }
+    return { ...changed, repairedAt: null, known: [], waiting: [] }
   }
 
   return {
@@ -125,12 +123,6 @@ export function captionsOf(design: Design): Captions<Story, DesignTrace> {
       return { ...story, health, quietUntil }
     },
   }
-}
-
-function startsFault(event: TraceEvent<DesignTrace>): boolean {
-  if (event.type !== 'intervention') return event.type === 'node.crashed'
-  const parsed = parseLine(event.text)
-  return parsed.ok && isFault(parsed.intervention)
 }
 
 /** Returns null while it is too early to say. */
