@@ -49,6 +49,14 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
     },
     /^stopped: The queue is down, so every send times out\. No worker is running either\.$/,
   ],
+  [
+    {
+      pattern: 'message-queue',
+      parameters: { arrivals: 'regular', requestRate: 1, serviceTime: 2000, visibilityTimeout: 10_000 },
+      interventions: ['crash c1 at 5s', 'crash c2 at 5s'],
+    },
+    /^degraded: 2 of 3 workers are down\. Any message that they took stays hidden/,
+  ],
 ]
 
 test.each(CASES)('%j ends on %s', async (description, expected) => {

@@ -11,7 +11,7 @@ import {
   workingAfterLoss,
 } from '../../../pattern-parts/status/levels.ts'
 import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
-import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { explain, NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
@@ -92,19 +92,23 @@ function findOverload(now: Now): Status | undefined {
 
 /** The reasons why a delivery is not acknowledged in time. */
 function findRedelivery(now: Now): Status | undefined {
-  const { settings, faults, folded, active, missing, deaf } = now
+  const { settings, faults, folded, active, missing, deaf, out } = now
   const lease = formatMs(settings.visibilityTimeout)
   if (deaf)
     return degraded(
       `@${deaf} still polls, but the messages that @queue sends it never arrive.`,
       `@${deaf} interroge toujours @queue, mais ne reçoit jamais les messages qu’elle lui livre.`,
     )
-  const holder = missing.find((worker) => Object.values(folded.queue.handedOut).includes(worker))
-  if (holder)
+  if (out && missing.some((worker) => Object.values(folded.queue.handedOut).includes(worker))) {
+    const [en, fr] =
+      missing.length > 1
+        ? ['Any message that they took stays hidden', 'Tout message qu’ils ont pris reste masqué']
+        : ['Its message stays hidden from the other workers', 'Son message reste masqué aux autres workers']
     return behind(
-      `${describeOut(now, holder).en}. Its message stays hidden from the other workers until the ${lease.en} visibility timeout expires.`,
-      `${describeOut(now, holder).fr}. Son message reste masqué aux autres workers pendant le délai de visibilité de ${lease.fr}.`,
+      `${out.en}. ${en} until the ${lease.en} visibility timeout expires.`,
+      `${out.fr}. ${fr} pendant le délai de visibilité de ${lease.fr}.`,
     )
+  }
   const failing = active.find((worker) => faults.fail[worker])
   if (failing) {
     const percent = faults.fail[failing] ?? 0
