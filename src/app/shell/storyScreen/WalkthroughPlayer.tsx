@@ -12,18 +12,16 @@ import { StoryTerms } from '../../learn/walkthrough/StoryTerms.tsx'
 import { TimeStrip } from '../../learn/walkthrough/timeStrip/TimeStrip.tsx'
 import { trackProgress } from '../../learn/walkthrough/trackProgress.ts'
 import { driveWalkthrough, useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
+import { ProjectedStep } from '../../teach/projector/ProjectedStep.tsx'
 import { reconnectSpeaker } from '../../teach/speaker/openSpeaker.ts'
 import { useMedia } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
-import { lazyPanel } from '../../ui/lazy/lazyComponent.tsx'
 import { Notices } from '../../ui/notices/Notices.tsx'
 import { useSaveOffline } from '../../ui/offline/useSaveOffline.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { StoryHeader } from './StoryHeader.tsx'
 import { useWalkthroughKeys } from './useWalkthroughKeys.ts'
 import css from './WalkthroughPlayer.module.css'
-
-const ProjectedStep = lazyPanel(async () => (await import('../../teach/projector/ProjectedStep.tsx')).ProjectedStep)
 
 export function WalkthroughPlayer() {
   const m = useMessages()
