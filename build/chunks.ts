@@ -34,6 +34,7 @@ const AUDIENCES = [...SCREENS, PATTERNS, PICTURES]
 
 const PAGE_ENTRY = normalizePath(join(import.meta.dirname, '../index.html'))
 const WORKER_ENTRY = normalizePath(join(import.meta.dirname, '../src/worker/simulation.worker.ts'))
+const DEMO = normalizePath(join(import.meta.dirname, '../src/app/shell/startScreen/demo/Demo.tsx'))
 
 /**
  * Puts modules in the same chunk if the same audiences need them, so a screen loads little code that it does not use.
@@ -41,7 +42,7 @@ const WORKER_ENTRY = normalizePath(join(import.meta.dirname, '../src/worker/simu
  * load is never grouped with one that it cannot, which might need a document.
  */
 export function groupByAudience(): Rolldown.CodeSplittingGroup {
-  let loadedBy: Record<'pageAtStart' | 'page' | 'workerAtStart' | 'worker', Set<string>> | undefined
+  let loadedBy: Record<'pageAtStart' | 'page' | 'demo' | 'workerAtStart' | 'worker', Set<string>> | undefined
   return {
     debugName: 'audiences',
     includeDependenciesRecursively: false,
@@ -49,6 +50,7 @@ export function groupByAudience(): Rolldown.CodeSplittingGroup {
       loadedBy ??= {
         pageAtStart: dependenciesOf(PAGE_ENTRY, graph, 'static'),
         page: dependenciesOf(PAGE_ENTRY, graph, 'all'),
+        demo: dependenciesOf(DEMO, graph, 'static'),
         workerAtStart: dependenciesOf(WORKER_ENTRY, graph, 'static'),
         worker: dependenciesOf(WORKER_ENTRY, graph, 'all'),
       }
@@ -56,6 +58,8 @@ export function groupByAudience(): Rolldown.CodeSplittingGroup {
       const isShared = loadedBy.worker.has(id)
       if (loadedBy.pageAtStart.has(id)) return isShared ? 'core' : 'page'
       const audiences = audiencesOf(id, graph)
+      // The start page's simulation plays like a lesson's figure, but needs nothing else from that screen.
+      if (!isShared && loadedBy.demo.has(id) && audiences.join() === 'LessonScreen') return 'figures'
       if (!isShared) return audiences.length > 0 ? chunkNameFor(audiences) : null
       // The start page and a lesson show their text before they simulate, so they wait only for what they need.
       if (audiences.includes('StartPage')) return 'common'
