@@ -1,6 +1,7 @@
 // Sorts what faults have done into one of eight kinds. docs/claims.md gives their meanings. Times are in µs.
-import type { Level, Status } from '../pattern-api/status.ts'
+import { isServing, type Level, type Status } from '../pattern-api/status.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
+import { isMoreThanChance } from './chance.ts'
 import { countFailures, type RequestSummary } from './requestSummary.ts'
 import type { StatusChange } from './status/statusHistory.ts'
 
@@ -35,8 +36,6 @@ export interface Period {
 const OUTAGE = { duration: US_PER_S, sent: 2 }
 /** Any fault shifts the network's random delays, which changes a latency by at most this much. */
 const SLOW = { ratio: 1.25, margin: 10 * US_PER_MS }
-/** Chance takes a count this many standard deviations above its mean in about one run out of forty. */
-const DEVIATIONS = 2
 
 /** The duration above which something is slower than what took `usual`. */
 const slowAfter = (usual: number) => usual * SLOW.ratio + SLOW.margin
@@ -61,7 +60,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
 
   if (status.level === 'stopped') return 'down'
   if (status.kind === 'partly-down') return status.kind
-  if (isSilent && status.level !== 'working') return 'down'
+  if (isSilent && !isServing(status)) return 'down'
   if (wasStopped || isSilent || requests.pastSilences.some(isOutage)) return 'interrupted'
   if (hasFailures || isOverdue || hasLostWork) return 'some-failed'
   if (status.kind === 'behind') return status.kind
@@ -69,8 +68,3 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
 }
 
 const hasBeen = ({ levelChanges }: Period, level: Level) => levelChanges.some((change) => change.level === level)
-
-/** If something never happens in the healthy run, once is enough. */
-export function isMoreThanChance(count: number, usual: number): boolean {
-  return count > usual + DEVIATIONS * Math.sqrt(usual)
-}

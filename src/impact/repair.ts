@@ -1,14 +1,14 @@
 // Finds the smallest repair that brings a system back, by playing on after each one. Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import type { Level } from '../pattern-api/status.ts'
+import { isServing, type Level } from '../pattern-api/status.ts'
 import { UNTIL_MAX_US } from '../runs/checkRun.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { CRASHING } from '../sim/interventionCategory.ts'
 import type { Run } from '../sim/run.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
+import { isMoreThanChance } from './chance.ts'
 import type { Comparer, Difference } from './comparer.ts'
 import { endOf, playingOn } from './faults.ts'
-import { isMoreThanChance } from './kind.ts'
 import type { Observation } from './observer.ts'
 import { countAll, countFailures } from './requestSummary.ts'
 import { countMarks, countSent } from './status/requestLog.ts'
@@ -40,7 +40,7 @@ export function findRepair(
   // A fault that is about to end needs no repair, so the script is followed until then.
   const soon = at + US_PER_S
   const lasting = faults.filter((fault) => isRepairable(fault) && endOf(fault, run, topology.nodes) > soon)
-  if (difference.run.status.level === 'working' || lasting.length === 0) return undefined
+  if (isServing(difference.run.status) || lasting.length === 0) return undefined
   const usualFailureShare = countFailures(healthy.requests.counts) / Math.max(1, countAll(healthy.requests.counts))
   const playOn = (version: Run) => {
     const observation = observe(playingOn(version, soon, until), until)
@@ -73,10 +73,11 @@ export function findRepair(
   return partial ?? lastResort
 }
 
-/** The level at the end. Without one, it is judged by the marks of the requests that were sent since `from`. */
+/** The level at the end, whatever work was lost. Without one, it is judged by the marks of the requests that were sent since `from`. */
 function levelOf({ history, t }: Observation, from: number, usualFailureShare: number): Level | null {
   const { requests } = history
-  const level = history.statusAt(t)?.level ?? null
+  const status = history.statusAt(t)
+  const level = status && (isServing(status) ? 'working' : status.level)
   if (level !== null || requests.sentAt.length === 0) return level
   const counts = countMarks(requests, countSent(requests, from), countSent(requests, t), t)
   if (counts.succeeded === 0) return 'stopped'

@@ -4,6 +4,7 @@ import type { Pattern } from '../pattern-api/definePattern.ts'
 import { yourTurnOf } from '../pattern-api/initialRuns.ts'
 import type { Parameter } from '../pattern-api/parameter.ts'
 import { appliesToVariant, resolveSettings } from '../pattern-api/settings.ts'
+import { isServing } from '../pattern-api/status.ts'
 import { checkRun } from '../runs/checkRun.ts'
 import { twinOf } from '../runs/comparison.ts'
 import type { ParameterValue, Run } from '../sim/run.ts'
@@ -53,7 +54,7 @@ function measureGain(original: Difference, changed: Difference): BetterSetting['
   const isMilder = isWorse(original.kind, changed.kind)
   if (isMilder && changed.kind === 'unnoticed') return 'noHarm'
   if (isMilder && changed.kind === 'slower') return 'onlyDelay'
-  if (isOngoing(original.kind) && changed.run.status.level === 'working') return 'recovers'
+  if (isOngoing(original.kind) && isServing(changed.run.status)) return 'recovers'
   const isFarFewer = countFailures(before) > 0 && countFailures(after) <= countFailures(before) * REMAINING_SHARE_MAX
   return isFarFewer ? 'fewerFailures' : undefined
 }

@@ -12,13 +12,14 @@ import type { LocalizedText } from '../text/localizedText.ts'
 /**
  * What happens if the run plays on with the faults that are in force.
  * - `working`: new work succeeds about as often and as quickly as without faults.
- * - `degraded`: something succeeds or makes progress, but only in part or late, or the system is recovering by itself.
+ * - `degraded`: something succeeds or makes progress, but only in part or late, or the system is recovering by itself, or
+ *   it has lost work.
  * - `stopped`: no new request fully succeeds until something is repaired. Without requests, the job makes no progress.
  */
 export type Level = 'working' | 'degraded' | 'stopped'
 
 export interface Status {
-  /** Null if no rule decides it, as near a timeout or a capacity. */
+  /** Null if neither a rule nor the marks decide it. */
   readonly level: Level | null
   /** In the present tense, and at most 24 words in English. */
   readonly says: LocalizedText
@@ -26,7 +27,20 @@ export interface Status {
   readonly kind?: 'behind' | 'some-failed' | 'partly-down'
   /** Set on the shared sentence that stands in for a pattern's own. */
   readonly isFallback?: true
+  /** Set if only the work that it has lost keeps it from being `working`, so that there is nothing left to repair. */
+  readonly isRecovered?: true
 }
+
+/** What a pattern's rules find, before the judge adds what the marks show. */
+export interface Ruling extends Status {
+  /** Asks for the count of the marks after `says`. A ruling without a level always gets it. */
+  readonly isCounted?: true
+  /** A last sentence, which is dropped if the status would be too long. */
+  readonly mechanism?: LocalizedText
+}
+
+/** True if new work goes as it does without faults. */
+export const isServing = ({ level, isRecovered }: Status): boolean => level === 'working' || isRecovered === true
 
 /**
  * What became of a request.
@@ -45,6 +59,8 @@ export interface Present<State = unknown, T extends TraceTypes = TraceTypes> {
   readonly flights: ReadonlyMap<number, Flight<T>>
   /** The state of the rules' `fold`. */
   readonly folded: State
+  /** True if the last status was serving. A rule with a threshold then uses a higher one, so that its level does not flap. */
+  readonly wasWorking: boolean
   /** Every request that is waiting, oldest first. */
   openRequests(): readonly OperationSnapshot<T>[]
   /** True unless the node is down, paused or not a member. */
@@ -65,8 +81,20 @@ export interface StatusRules<State = unknown, T extends TraceTypes = TraceTypes>
    * is in force, only `stopped` keeps its level.
    */
   readonly examines?: readonly InterventionKind[]
+  /**
+   * Returns the clause that says why a fault does no harm, which counts as examining it. It follows "but" while the rules
+   * say `working`. The `kind` of a slow node's delay is `slow`, and `node` is undefined for a fault of a single link.
+   */
+  absorbs?(kind: InterventionKind, node: string | undefined, present: Present<State, T>): LocalizedText | undefined
+  /** Returns a clause that names the acknowledged work that has been lost or skipped so far, if there is any. */
+  findLoss?(present: Present<State, T>): LocalizedText | undefined
+  /**
+   * Names the kind of a request, if they do not all take about as long, or returns null if its failure is no harm. The name
+   * is in the plural, and feminine in French: "reads", « lectures ».
+   */
+  kindOf?(request: OperationSnapshot<T>): LocalizedText | null
   /** Returns the mark of a request whose outcome would give the wrong one, such as a fallback that counts as `ok`. */
   markOf?(request: EndedRequest<T>): Exclude<Mark, 'waiting'> | undefined
   /** If it returns nothing, a shared sentence names the faults and counts the latest marks. */
-  status(present: Present<State, T>): Status | undefined
+  status(present: Present<State, T>): Ruling | undefined
 }

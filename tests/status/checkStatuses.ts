@@ -8,6 +8,7 @@ import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
 import type { Recording } from '../../src/sim/replay/recording.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { findGrammarFaults } from '../patterns/grammar.ts'
+import { findFlap, findHiddenLoss } from './checkHistory.ts'
 import type { LevelCheck } from './levelCheck.ts'
 import { findContradictions } from './playOn.ts'
 import type { Trial } from './randomRuns.ts'
@@ -38,6 +39,9 @@ export function checkTrial(pattern: Pattern, check: LevelCheck, { run, instants 
     ...history.changes.flatMap((change) =>
       report(change.t, history.resolve(change), findWordingProblems(change, history.resolve(change), recording)),
     ),
+    ...[findFlap(history, run), findHiddenLoss(history, recording, run, check)].flatMap((found) =>
+      found ? report(found.t, history.statusAt(found.t) as Status, [found.problem]) : [],
+    ),
     ...instants.flatMap((t, index) => {
       const status = checked[index] as Status
       return report(t, status, findContradictions(pattern, check, run, t, status))
@@ -47,7 +51,8 @@ export function checkTrial(pattern: Pattern, check: LevelCheck, { run, instants 
 }
 
 /** A run without a level to check. */
-export const checkWording = (pattern: Pattern, run: Run): CheckedRun => checkTrial(pattern, {}, { run, instants: [] })
+export const checkWording = (pattern: Pattern, run: Run, check: LevelCheck = {}): CheckedRun =>
+  checkTrial(pattern, check, { run, instants: [] })
 
 function findWordingProblems(change: StatusChange, { says }: Status, recording: Recording): string[] {
   // A number and its unit count as one word.

@@ -28,6 +28,8 @@ export interface LevelCheck {
   countProgress?(played: PlayedOn): number
   /** What else `working` promises, such as beliefs that match the truth. Describes each promise that is broken. */
   findBrokenPromises?(played: PlayedOn): readonly string[]
+  /** The claims whose violation means that acknowledged work was lost or skipped, which the status must then say. */
+  readonly lossClaims?: readonly string[]
   /** The cases in which a `degraded` system gets nowhere, because it is doomed but not yet stuck. */
   readonly exceptions?: readonly { readonly why: string; applies(played: PlayedOn, status: Status): boolean }[]
 }

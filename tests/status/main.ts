@@ -1,9 +1,11 @@
-// `npm run statuses -- [PATTERN…] [--runs 24] [--seed 1] [--sentences]`: checks each variant's statuses in random runs.
+// `npm run statuses -- [PATTERN…] [--runs 24] [--seed 1] [--sentences] [--tools]`: checks each variant's statuses in random runs,
+// or with `--tools`, after each use of a tool in “Your turn”.
 import { parseArgs } from 'node:util'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { loadRecovery } from '../recovery/recovery.ts'
 import { checkTrial, createSentenceList } from './checkStatuses.ts'
+import { checkToolUse, listToolTrials } from './checkTools.ts'
 import { loadLevelCheck } from './levelCheck.ts'
 import { drawTrial } from './randomRuns.ts'
 
@@ -15,6 +17,7 @@ const { positionals, values } = parseArgs({
     runs: { type: 'string', default: '24' },
     seed: { type: 'string', default: '1' },
     sentences: { type: 'boolean' },
+    tools: { type: 'boolean' },
   },
 })
 const [runs, seed] = [Number(values.runs), Number(values.seed)]
@@ -24,6 +27,14 @@ for (const id of positionals.length > 0 ? positionals : registry.map((entry) => 
   const pattern = await loadPattern(id)
   if (!pattern) throw new Error(`There is no pattern ${id}.`)
   const [check, { settings = [] }] = [await loadLevelCheck(id), await loadRecovery(id)]
+  if (values.tools) {
+    for (const trial of listToolTrials(pattern)) {
+      const { text, problems } = checkToolUse(pattern, check, trial)
+      console.log([text.trimEnd(), ...problems.slice(0, 2).map((problem) => `✗ ${problem}`)].join('\n'))
+      if (problems.length > 0) process.exitCode = 1
+    }
+    continue
+  }
   const sentences = createSentenceList()
   for (const { id: variant } of pattern.variants) {
     const results = Array.from({ length: runs }, (_, index) => {

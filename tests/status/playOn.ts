@@ -2,7 +2,7 @@
 import { healthyRunOf, playingOn } from '../../src/impact/faults.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
-import type { Mark, Status } from '../../src/pattern-api/status.ts'
+import { isServing, type Mark, type Status } from '../../src/pattern-api/status.ts'
 import type { RunInstant } from '../../src/pattern-api/walkthrough.ts'
 import { instantAt } from '../../src/runs/walkthroughs/evaluateStep.ts'
 import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
@@ -44,7 +44,7 @@ export function findContradictions(pattern: Pattern, check: LevelCheck, run: Run
     if (hasRequests) return latencies.length > 0 ? [successes] : []
     return progress > 0 ? [`it makes progress (${progress})`] : []
   }
-  if (status.level === 'degraded') {
+  if (!isServing(status)) {
     const { drops, fail } = faultsAt(played.run.interventions, t)
     const isUnlucky = [...drops.map(({ percent }) => percent), ...Object.values(fail)].some(
       (percent) => percent >= UNLUCKY_PERCENT && percent < 100,

@@ -1,16 +1,24 @@
 // The test of the statuses, as part of each pattern's tests. `npm run statuses` does the same with more runs.
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { createObserver } from '../../src/impact/observer.ts'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun, situationRun } from '../../src/pattern-api/initialRuns.ts'
+import { inTurn } from '../../src/pattern-api/requestButton.ts'
 import { US_PER_MS, US_PER_S } from '../../src/sim/time.ts'
 import { loadRecovery } from '../recovery/recovery.ts'
 import { healthyRun } from '../recovery/repairedRuns.ts'
-import { sample } from '../tools/level.ts'
+import { isExhaustive, sample } from '../tools/level.ts'
+import { shareWithoutLevel } from './checkHistory.ts'
 import { checkTrial, checkWording, createSentenceList } from './checkStatuses.ts'
+import { checkToolUse, listToolTrials } from './checkTools.ts'
 import { loadLevelCheck } from './levelCheck.ts'
 import { drawTrial } from './randomRuns.ts'
 
 const INDEXES = Array.from({ length: 24 }, (_, index) => index)
+/** The runs of a pattern that give its share of samples without a level. */
+const SHARE_RUNS = 12
+const TOOL_SAMPLE = 4
 const HEALTHY_US = 15 * US_PER_S
 
 export function testStatuses(pattern: Pattern): void {
@@ -35,6 +43,36 @@ export function testStatuses(pattern: Pattern): void {
     const check = await loadLevelCheck(id)
     const trials = await drawTrials(variant, indexes)
     expect(trials.flatMap((trial) => checkTrial(pattern, check, trial).problems)).toEqual([])
+  })
+
+  test('no situation hides lost work or flaps', { tags: 'long' }, async () => {
+    const check = await loadLevelCheck(id)
+    const situations = check.lossClaims ? pattern.situations : sample(pattern.situations)
+    const problems = situations.flatMap((one) => checkWording(pattern, situationRun(pattern, one), check).problems)
+    expect(problems).toEqual([])
+  })
+
+  // A missing level is never contradicted, so it could silence any failure of the test above.
+  test('the share of the statuses without a level is as pinned', { tags: 'long' }, async () => {
+    const trials = await Promise.all(
+      INDEXES.slice(0, SHARE_RUNS).map((index) => drawTrials(inTurn(variants, index)[0], [index], 'share')),
+    )
+    const shares = trials
+      .flat()
+      .map(({ run }) => shareWithoutLevel(createObserver(run, pattern)(run, run.until).history))
+    const percent = (100 * shares.reduce((sum, share) => sum + share)) / shares.length
+    await expect(`${percent.toFixed(1)}%\n`).toMatchFileSnapshot(`${import.meta.dirname}/withoutLevel/${id}.txt`)
+  })
+
+  test('a tool that is not felt gets its reason, as pinned', { tags: 'long' }, async () => {
+    const [check, trials] = [await loadLevelCheck(id), listToolTrials(pattern)]
+    const everyNth = trials.filter((_, index) => (index + id.length) % Math.ceil(trials.length / TOOL_SAMPLE) === 0)
+    const results = (isExhaustive() ? trials : everyNth).map((trial) => checkToolUse(pattern, check, trial))
+    expect(results.flatMap(({ problems }) => problems)).toEqual([])
+    const texts = results.filter(({ isFelt }) => !isFelt).map(({ text }) => text)
+    const pin = `${import.meta.dirname}/unfelt/${id}.md`
+    if (isExhaustive()) await expect(texts.join('')).toMatchFileSnapshot(pin)
+    else for (const text of texts) expect(readFileSync(pin, 'utf8')).toContain(text)
   })
 
   test('the sentences of the statuses are as pinned', { tags: ['long', 'exhaustive'] }, async () => {

@@ -1,9 +1,9 @@
 // Whether the workers process the messages that each queue has accepted.
 import type { Status } from '../../pattern-api/status.ts'
-import { behind } from '../../pattern-parts/status/levels.ts'
 import { describeWaiting } from '../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../pattern-parts/status/obstacles.ts'
-import { explain } from '../../pattern-parts/status/trouble.ts'
+import { explain, say } from '../../pattern-parts/status/say.ts'
+
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { getsRequests } from '../control/configuration.ts'
@@ -59,7 +59,7 @@ function findStall(walk: Walk, queue: Queue): Status | undefined {
         workers.map(({ node }) => node),
       ) ?? obstacle
     const effect = { en: 'messages go unprocessed', fr: 'des messages ne sont pas traités' }
-    return explain({ status: behind, cause, effect }, walk.isRunning(source) ? damage : undefined)
+    return explain({ level: 'behind', cause, effect }, walk.isRunning(source) ? damage : undefined)
   }
   const routes = walk.visits.filter(({ from }) => from === queue.id)
   const active = workers.filter(({ node }) => walk.isRunning(node))
@@ -68,7 +68,7 @@ function findStall(walk: Walk, queue: Queue): Status | undefined {
   )
   if (!isFailing(trouble)) return undefined
   const effect = { en: 'workers fail to process messages', fr: 'le traitement des messages échoue' }
-  return explain({ status: behind, cause: trouble.cause, effect }, damage)
+  return explain({ level: 'behind', cause: trouble.cause, effect }, damage)
 }
 
 function findLongWait(now: Now, queue: Queue): Status | undefined {
@@ -76,5 +76,5 @@ function findLongWait(now: Now, queue: Queue): Status | undefined {
   const count = countIn(now, [queue], 'messages')
   if (count <= workers.reduce((slots, { component }) => slots + component.workers, USUAL_BACKLOG)) return undefined
   const { en, fr } = describeWaiting(count)
-  return behind(`The workers have fallen behind, and ${en}.`, `Les workers ont pris du retard, et ${fr}.`)
+  return say('behind', `The workers have fallen behind, and ${en}.`, `Les workers ont pris du retard, et ${fr}.`)
 }

@@ -1,10 +1,11 @@
 // The status of a design: what becomes of each route's requests, then of the queued messages, then the load.
 import type { Status, StatusRules } from '../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../pattern-parts/status/levels.ts'
+import { isHeavyLoss, strainStatus } from '../../pattern-parts/status/formulas.ts'
 import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../pattern-parts/status/routes.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../pattern-parts/status/strain.ts'
+
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'
 import { planAt } from '../control/shownPlan.ts'
@@ -51,7 +52,7 @@ function statusOf(walk: Walk): Status {
   const worst = worstTrouble(routes.map(({ trouble }) => trouble))
   if (worst && routes.every(({ trouble }) => trouble?.harm === 'all')) {
     const effect = { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
-    return explain({ status: stopped, cause: worst.cause, effect }, worst.rule)
+    return explain({ level: 'stopped', cause: worst.cause, effect }, worst.rule)
   }
   const strain = findStrain(walk, Object.keys(walk.nodes))
   const isNearLimit = strain !== undefined && (isHeavyLoss(strain) || isNearTimeout(walk, strain))
@@ -64,7 +65,7 @@ function statusOf(walk: Walk): Status {
   const overload = describeOverload(walk)
   if (overload) {
     const { en, fr } = joinSentences([tolerated && toSentence(tolerated), toSentence(overload)])
-    return unsure(en, fr)
+    return say(null, en, fr)
   }
   return strain ? strainStatus(strain, isNearLimit, tolerated) : serving(walk, tolerated)
 }
@@ -74,17 +75,17 @@ function explainSaturation(saturation: LocalizedText, worst: Trouble | undefined
   const cause = worst?.cause ?? strain
   if (!cause)
     return explain({
-      status: unsure,
+      level: null,
       cause: saturation,
       effect: { en: 'some may fail', fr: 'certaines risquent d’échouer' },
     })
   // The reason why nothing will take over matters more than the queue.
   if (worst?.harm === 'all' && worst.rule)
     return explain(
-      { status: unsure, cause, effect: { en: 'requests pile up', fr: 'les requêtes s’accumulent' } },
+      { level: null, cause, effect: { en: 'requests pile up', fr: 'les requêtes s’accumulent' } },
       worst.rule,
     )
-  return explainWith({ status: unsure, cause }, toSentence(saturation))
+  return explainWith({ level: null, cause }, toSentence(saturation))
 }
 
 function explainTrouble({ harm, cause, rule, isUnsure }: Trouble, routes: readonly Route[]): Status {
@@ -101,7 +102,7 @@ function explainTrouble({ harm, cause, rule, isUnsure }: Trouble, routes: readon
     const [en, fr] = isNamed ? ['', 'les'] : ['some ', 'certaines']
     const effect = { en: `${en}${requests.en} fail`, fr: `${fr} ${requests.fr} échouent` }
     const areOthersSure = routes.some(({ trouble }) => trouble?.harm !== 'all' && !trouble?.isUnsure)
-    return explain({ status: areOthersSure ? partlyDown : unsure, cause, effect }, rule)
+    return explain({ level: areOthersSure ? 'partly-down' : null, cause, effect }, rule)
   }
   const effect = {
     some: { en: `${requests.en} may fail`, fr: `des ${requests.fr} risquent d’échouer` },
@@ -109,13 +110,13 @@ function explainTrouble({ harm, cause, rule, isUnsure }: Trouble, routes: readon
     detour: { en: `${requests.en} can take longer`, fr: `des ${requests.fr} peuvent prendre plus de temps` },
   }[harm as 'some' | 'incomplete' | 'detour']
   const isInDoubt = isUnsure && routes.every(({ trouble }) => trouble?.isUnsure)
-  return explain({ status: isInDoubt ? unsure : degraded, cause, effect }, rule)
+  return explain({ level: isInDoubt ? null : 'degraded', cause, effect }, rule)
 }
 
 function findSilentClient(now: Now): Status | undefined {
   const silent = clientsOf(now.design).find(({ id }) => !now.isRunning(id))
   const effect = { en: 'its requests are not sent', fr: 'ses requêtes ne partent pas' }
-  return silent && explain({ status: partlyDown, cause: describeOut(now, silent.id), effect })
+  return silent && explain({ level: 'partly-down', cause: describeOut(now, silent.id), effect })
 }
 
 /** A fault that no request runs into, such as that of one worker among several. */
@@ -127,13 +128,15 @@ function serving(now: Now, tolerated: LocalizedText | undefined): Status {
   const deadLetters = describeDeadLetters(now)
   const [en, fr] = deadLetters ? [` ${deadLetters.en}`, ` ${deadLetters.fr}`] : ['', '']
   // What a cache or a retry adds to the load is not estimated.
-  const status = trafficOf(now) > 1 ? unsure : working
+  const status = trafficOf(now) > 1 ? null : 'working'
   if (tolerated)
-    return status(
+    return say(
+      status,
       `${tolerated.en}, but every request has a working path.${en}`,
       `${tolerated.fr}, mais chaque requête trouve un chemin qui fonctionne.${fr}`,
     )
-  return status(
+  return say(
+    status,
     `Every component is reachable, and no long queue has formed.${en}`,
     `Tous les composants sont joignables, et aucune file ne s’allonge.${fr}`,
   )

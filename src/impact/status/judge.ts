@@ -1,15 +1,25 @@
-// Gives the status of a run at one instant: the pattern's own, within the faults that it has examined, or the fallback.
+// Gives the status of a run at one instant: the ruling of the pattern, within the faults that it has examined, or else the
+// fallback, and then what the marks show and the work that was lost. Times are in µs.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import type { Present, Status, StatusRules } from '../../pattern-api/status.ts'
-import type { Intervention } from '../../sim/intervention.ts'
+import { isServing, type Present, type Ruling, type Status, type StatusRules } from '../../pattern-api/status.ts'
+import { describeFault } from '../../pattern-parts/status/faultClauses.ts'
+import { tolerating } from '../../pattern-parts/status/say.ts'
+import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { BLOCKING } from '../../sim/interventionCategory.ts'
-import { endTime, type Faults, faultsAt, findBarrier, selectsLink } from '../../sim/interventions/activeFaults.ts'
-import { expandAllHosts } from '../../sim/interventions/hosts.ts'
+import { type Faults, findBarrier, selectsLink } from '../../sim/interventions/activeFaults.ts'
+import { ownerOf, shownKindOf } from '../../sim/interventions/nodeLinks.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { OperationSnapshot, RunSnapshot } from '../../sim/replay/runSnapshot.ts'
 import type { SortedMap } from '../../sim/sortedMap.ts'
-import { fallbackStatus } from './fallback.ts'
-import type { RequestLog } from './requestLog.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { toSentence } from '../../text/sentences.ts'
+import { describeHarm, describeSuccesses } from './effect.ts'
+import { fallbackRuling } from './fallback.ts'
+import type { FaultsInForce } from './faultsInForce.ts'
+import { createFitter } from './fitSentences.ts'
+import { levelOfMarks } from './levelOfMarks.ts'
+import { type Baseline, countTimeouts, recentRequests } from './recentRequests.ts'
+import type { FullRequestLog } from './requestLog.ts'
 
 /** What a status reads besides the snapshot, which has only the latest requests. */
 export interface Folded {
@@ -17,66 +27,119 @@ export interface Folded {
   readonly open: SortedMap<OperationSnapshot>
 }
 
-/** What a run's lines have broken at an instant. */
-export interface FaultsInForce {
-  readonly faults: Faults
-  /** The lines in force, other than crashes. */
-  readonly lines: readonly Intervention[]
+interface Moment {
+  readonly t: number
+  readonly snapshot: RunSnapshot
+  readonly folded: Folded
+  readonly inForce: FaultsInForce
+  /** When the latest fault, repair or operator's action took place. Only later requests are counted. */
+  readonly since: number
+  readonly baseline: Baseline
+  /** The status just before, and since when it has been the same. */
+  readonly previous: (Judged & { readonly t: number }) | undefined
 }
 
-export function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
-  const faults = faultsAt(expandAllHosts(interventions, topology.nodes), t)
-  const { partition, skewUs } = faultsAt(interventions, t)
-  const isInForce = (line: Intervention): boolean => {
-    if ('from' in line) return line.from <= t && t < endTime(line, interventions)
-    if (line.kind === 'partition') return line.groups === partition
-    if (line.kind === 'slowCall') return line.at <= t && t < line.at + line.byUs * line.calls
-    // No repair undoes these.
-    return (line.kind === 'diskLose' || line.kind === 'diskCorrupt') && line.at <= t
-  }
-  // Jumps of the same clock add up, and can cancel out.
-  const skews = Object.entries(skewUs).flatMap(([node, byUs]): Intervention[] =>
-    byUs === 0 ? [] : [{ kind: 'skew', node, byUs, at: t }],
-  )
-  return { faults, lines: [...interventions.filter(isInForce), ...skews] }
+/** Its texts still have their mentions. */
+export interface Judged extends Status {
+  /** Since when the rules have said `working`, if they do. */
+  readonly workingSince?: number
 }
 
-/** Its texts still have their mentions. `t` is in µs. */
-export type Judge = (t: number, snapshot: RunSnapshot, folded: Folded, inForce: FaultsInForce) => Status
+export type Judge = (moment: Moment) => Judged
 
-export function createJudge(pattern: Pattern, topology: Topology, rules: StatusRules | null, log: RequestLog): Judge {
+interface Counted extends Ruling {
+  readonly effect?: LocalizedText | undefined
+}
+
+/** Without `rules`, as for a learner's program, there is never a level. */
+export function createJudge(
+  pattern: Pattern,
+  topology: Topology,
+  rules: StatusRules | null,
+  log: FullRequestLog,
+): Judge {
   const examined = new Set([...BLOCKING, ...(rules?.examines ?? [])])
   const clients = topology.nodes.filter(({ role }) => pattern.roles[role]?.client).map(({ id }) => id)
   const hasServers = clients.length < topology.nodes.length
   // Without traffic, a node that takes requests is part of the system, like the coordinator of a job.
   const hasTraffic = Boolean(pattern.openDesign) || pattern.parameters.some(({ id }) => id === 'requestRate')
+  const fitWords = createFitter(topology)
 
-  return (t, { nodes, flights }, { state, open }, { faults, lines }) => {
-    const isRunning = (node: string) => nodes[node]?.status === 'up'
-    const canSend = (from: string, to: string) =>
-      isRunning(from) && isRunning(to) && (from === to || isOpen(faults, from, to))
-    const canTalk = (a: string, b: string) => canSend(a, b) && canSend(b, a)
-    const openRequests = () => open.values()
-    const present: Present = {
-      t,
-      topology,
-      nodes,
-      faults,
-      flights,
-      folded: state,
-      openRequests,
-      isRunning,
-      canSend,
-      canTalk,
-    }
-    if (hasTraffic && hasServers && clients.length > 0 && !clients.some(isRunning))
-      return withoutClients(present, clients)
-    const status = rules?.status(present)
-    if (status?.level === 'stopped') return status
-    const isExamined = lines.every(({ kind }) => examined.has(kind))
-    if (!status || (status.level === 'working' && !isExamined)) return fallbackStatus(present, lines, log)
-    return isExamined ? status : { level: null, says: status.says }
+  function rule(present: Present, lines: readonly Intervention[]): Ruling {
+    const ruling = rules?.status(present)
+    if (!ruling) return fallbackRuling(present, lines)
+    if (ruling.level === 'stopped' || lines.length === 0) return ruling
+    const reasonFor = (line: Intervention) =>
+      rules?.absorbs?.(shownKindOf(line), 'node' in line ? line.node : ownerOf(line), present)
+    if (!lines.every((line) => examined.has(line.kind) || reasonFor(line)))
+      return ruling.level === 'working' ? fallbackRuling(present, lines) : { level: null, says: ruling.says }
+    if (ruling.level !== 'working' || isBlocked(present, lines)) return ruling
+    const latest = lines.reduce((last, line) => (startTime(line) >= startTime(last) ? line : last))
+    const reason = reasonFor(latest)
+    return reason ? tolerating(describeFault(latest), reason) : ruling
   }
+
+  /** Adds what the marks show, and their level if the ruling has none. */
+  function count(ruling: Ruling, moment: Moment, present: Present): Counted {
+    if (ruling.level !== null && !ruling.isCounted) return ruling
+    const { t, since, baseline, previous } = moment
+    const recent = recentRequests(log, since, t, present.openRequests)
+    const harm = describeHarm(recent, baseline)
+    const isHarmed = harm !== undefined || (previous?.level === 'degraded' && previous.t >= since)
+    const level = ruling.level ?? (rules && isHarmed ? levelOfMarks(recent, present) : null)
+    const effect = harm ?? (ruling.isFallback && describeSuccesses(recent))
+    return { ...ruling, level, effect: effect && toSentence(effect) }
+  }
+
+  function write({ says, effect, mechanism, isCounted: _, ...status }: Counted, present: Present): Status {
+    const loss = rules?.findLoss?.(present)
+    if (!loss) return { ...status, says: fitWords([says, effect, mechanism]) }
+    if (status.level === 'working')
+      return { level: 'degraded', kind: 'some-failed', isRecovered: true, says: fitWords([toSentence(loss), says]) }
+    const kind = status.kind === 'partly-down' ? status.kind : 'some-failed'
+    return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism]) }
+  }
+
+  return (moment) => {
+    const { t, inForce, since, previous } = moment
+    const present = presentOf(moment, topology)
+    if (hasTraffic && hasServers && clients.length > 0 && !clients.some(present.isRunning))
+      return write(withoutClients(present, clients), present)
+    const ruling = rule(present, inForce.lines)
+    if (ruling.level !== 'working') return write(count(ruling, moment, present), present)
+    // The rules do not predict timeouts, so they give way if the clients keep giving up.
+    const workingSince = previous?.workingSince ?? t
+    const isRefuted = countTimeouts(log, Math.max(since, workingSince), t) >= (present.wasWorking ? 2 : 1)
+    const kept = isRefuted ? count(fallbackRuling(present, inForce.lines), moment, present) : ruling
+    return { ...write(kept, present), workingSince }
+  }
+}
+
+function presentOf({ t, snapshot, folded, inForce: { faults }, previous }: Moment, topology: Topology): Present {
+  const { nodes, flights } = snapshot
+  const isRunning = (node: string) => nodes[node]?.status === 'up'
+  const canSend = (from: string, to: string) =>
+    isRunning(from) && isRunning(to) && (from === to || isOpen(faults, from, to))
+  return {
+    t,
+    topology,
+    nodes,
+    faults,
+    flights,
+    folded: folded.state,
+    wasWorking: previous === undefined || isServing(previous),
+    openRequests: () => folded.open.values(),
+    isRunning,
+    canSend,
+    canTalk: (a, b) => canSend(a, b) && canSend(b, a),
+  }
+}
+
+/** A fault that is absorbed must not hide a crash or a partition. */
+function isBlocked({ nodes }: Present, lines: readonly Intervention[]): boolean {
+  return (
+    lines.some(({ kind }) => BLOCKING.includes(kind)) || Object.values(nodes).some(({ status }) => status === 'crashed')
+  )
 }
 
 function isOpen(faults: Faults, from: string, to: string): boolean {
@@ -85,7 +148,7 @@ function isOpen(faults: Faults, from: string, to: string): boolean {
 }
 
 /** Nothing tests the system, so there is no level. */
-function withoutClients({ nodes }: Present, [client = '', ...others]: readonly string[]): Status {
+function withoutClients({ nodes }: Present, [client = '', ...others]: readonly string[]): Ruling {
   const [isOut, estHors] =
     nodes[client]?.status === 'paused' ? ['is paused', 'est en pause'] : ['is down', 'est en panne']
   const says =

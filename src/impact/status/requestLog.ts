@@ -1,6 +1,8 @@
 // Every request of a run, with its mark. It is kept in columns, because a long run has millions. Times are in µs.
 import type { EndedRequest, Mark, StatusRules } from '../../pattern-api/status.ts'
 import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
+import type { OperationSnapshot } from '../../sim/replay/runSnapshot.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 
 /** The requests are in the order in which they were sent, and a request's index is its id minus 1. */
 export interface RequestLog {
@@ -33,25 +35,51 @@ export function countMarks(log: RequestLog, first: number, end: number, t: numbe
 
 const MARK_OF_OUTCOME = { ok: 'succeeded', fail: 'failed', unknown: 'unknown' } as const
 
-export function createRequestLog(markOf: StatusRules['markOf']) {
-  const log = { sentAt: [] as number[], endedAt: [] as number[], marks: [] as Mark[] }
+export const REQUESTS: LocalizedText = { en: 'requests', fr: 'requêtes' }
+
+/** The further columns that a status needs in order to count. */
+export interface FullRequestLog extends RequestLog {
+  /** Null for a request that is never counted. */
+  readonly kinds: readonly (LocalizedText | null)[]
+  /** The indexes of the requests that have ended, in that order. It leaves out those that were refused. */
+  readonly endOrder: readonly number[]
+}
+
+/** Counts the entries of `endOrder` that have ended by `t`. */
+export function countEnded({ endOrder, endedAt }: FullRequestLog, t: number): number {
+  return partitionPoint(endOrder.length, (place) => (endedAt[endOrder[place] as number] as number) > t)
+}
+
+export function createRequestLog({ markOf, kindOf }: Pick<StatusRules, 'markOf' | 'kindOf'> = {}) {
+  const columns = {
+    sentAt: [] as number[],
+    endedAt: [] as number[],
+    marks: [] as Mark[],
+    kinds: [] as (LocalizedText | null)[],
+  }
+  const log = { ...columns, endOrder: [] as number[] }
   return {
-    log: log as RequestLog,
+    log: log as FullRequestLog,
     /** Recording a request again changes nothing, so part of a trace may be read twice. */
-    recordStart(id: number, t: number): void {
-      if (id <= log.sentAt.length) return
-      log.sentAt.push(t)
+    recordStart(request: OperationSnapshot): void {
+      if (request.id <= log.sentAt.length) return
+      log.sentAt.push(request.invoked)
       log.endedAt.push(Number.POSITIVE_INFINITY)
       log.marks.push('waiting')
+      log.kinds.push(kindOf ? kindOf(request) : REQUESTS)
     },
     recordEnd(request: EndedRequest): void {
-      log.endedAt[request.id - 1] = request.completed.t
-      log.marks[request.id - 1] = markOf?.(request) ?? MARK_OF_OUTCOME[request.completed.outcome]
+      const index = request.id - 1
+      if (log.endedAt[index] === request.completed.t) return
+      log.endedAt[index] = request.completed.t
+      log.marks[index] = markOf?.(request) ?? MARK_OF_OUTCOME[request.completed.outcome]
+      if (log.marks[index] !== 'refused') log.endOrder.push(index)
     },
     /** Forgets what happened at `t` or later. */
     rewind(t: number): void {
+      log.endOrder.length = countEnded(log, t - 1)
       const count = countSent(log, t - 1)
-      for (const column of Object.values(log)) column.length = count
+      for (const column of Object.values(columns)) column.length = count
       for (let index = 0; index < count; index++) {
         if ((log.endedAt[index] as number) >= t) log.endedAt[index] = Number.POSITIVE_INFINITY
       }

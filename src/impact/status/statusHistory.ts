@@ -1,8 +1,11 @@
 // The statuses and the marks of a run, computed once as its trace streams past, since a recording keeps only part of a
 // long trace. The status is sampled at each action and on a grid of virtual time. Times are in µs.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { isFaultIn } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import type { Status } from '../../pattern-api/status.ts'
+import { startTime } from '../../sim/intervention.ts'
+import { categoryOf } from '../../sim/interventionCategory.ts'
 import { boundariesOf, firstVisibleDifference } from '../../sim/interventions/boundaries.ts'
 import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import type { Recording } from '../../sim/replay/recording.ts'
@@ -11,7 +14,9 @@ import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { resolveMentions } from '../../text/mentions.ts'
-import { createJudge, type Folded, faultsInForce } from './judge.ts'
+import { faultsInForce } from './faultsInForce.ts'
+import { createJudge, type Folded, type Judged } from './judge.ts'
+import { type Baseline, measureBaseline, NO_BASELINE } from './recentRequests.ts'
 import { createRequestLog, type RequestLog } from './requestLog.ts'
 
 export interface StatusChange extends Status {
@@ -59,12 +64,13 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   const ownRules = pattern.impact?.(settings, first.variant)
   // A learner's program need not follow the protocol that the rules describe.
   const rules = (first.program === undefined && ownRules) || null
-  const { log, recordStart, recordEnd, rewind } = createRequestLog(ownRules?.markOf)
+  const { log, recordStart, recordEnd, rewind } = createRequestLog(ownRules)
   const judge = createJudge(pattern, topology, rules, log)
-  const changes: StatusChange[] = []
+  const changes: (StatusChange & Judged)[] = []
   const saved: Cursor[] = [{ index: 0, t: -1, state: rules?.fold?.start, open: SortedMap.EMPTY }]
   let run = first
-  let actionTimes = actionTimesOf(first)
+  let times = timesOf(first, pattern)
+  let baseline: Baseline | undefined
   /** How far the trace has been read for the history, and where `statusAt` last stopped, so that playback continues from there. */
   let head = saved[0] as Cursor
   let lastRead = head
@@ -82,8 +88,9 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
       state = rules?.fold?.next(state, event, index)
       if (event.type === 'operation.invoked') {
         const { id, client, operation } = event
-        open = open.set(id, { id, client, operation, invoked: t })
-        if (isHead) recordStart(id, t)
+        const request = { id, client, operation, invoked: t }
+        open = open.set(id, request)
+        if (isHead) recordStart(request)
       } else if (event.type === 'operation.completed') {
         const request = open.get(event.id)
         if (isHead && request) recordEnd({ ...request, completed: event })
@@ -94,8 +101,27 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     return { index: end, t, state, open }
   }
 
+  const changeBefore = (t: number) =>
+    changes[partitionPoint(changes.length, (index) => (changes[index] as StatusChange).t >= t) - 1]
+
+  /** It leaves out the requests that waited for the system to start. */
+  function baselineAt(t: number): Baseline {
+    if (t < times.firstFault) return NO_BASELINE
+    const started = () => changes.find(({ level, t }) => level === 'working' && t < times.firstFault)?.t ?? 0
+    baseline ??= measureBaseline(log, started(), times.firstFault)
+    return baseline
+  }
+
   const judgeAt = (t: number, folded: Folded) =>
-    judge(t, getRecording().snapshotAt(t), folded, faultsInForce(run.interventions, topology, t))
+    judge({
+      t,
+      snapshot: getRecording().snapshotAt(t),
+      folded,
+      inForce: faultsInForce(run.interventions, topology, t),
+      since: latestOf(times.changes, t),
+      baseline: baselineAt(t),
+      previous: changeBefore(t),
+    })
 
   function sample(t: number): void {
     head = advance(head, getRecording().countAt(t), true)
@@ -105,9 +131,10 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   }
 
   function sampleAfter(t: number): number {
-    const next = partitionPoint(actionTimes.length, (index) => (actionTimes[index] as number) > t)
-    const step = GRID_US * Math.ceil(Math.max(1, ((t - (actionTimes[next - 1] ?? 0)) * GRID_SHARE) / GRID_US))
-    return Math.min(Math.floor(t / GRID_US) * GRID_US + step, actionTimes[next] ?? Number.POSITIVE_INFINITY)
+    const { actions } = times
+    const next = countUpTo(actions, t)
+    const step = GRID_US * Math.ceil(Math.max(1, ((t - (actions[next - 1] ?? 0)) * GRID_SHARE) / GRID_US))
+    return Math.min(Math.floor(t / GRID_US) * GRID_US + step, actions[next] ?? Number.POSITIVE_INFINITY)
   }
 
   function extend(frontier: number): void {
@@ -125,7 +152,8 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   function edit(edited: Run): void {
     const t = Math.min(firstVisibleDifference(run.interventions, edited.interventions), edited.until + 1)
     run = edited
-    actionTimes = actionTimesOf(edited)
+    times = timesOf(edited, pattern)
+    baseline = undefined
     nextSample = Math.min(nextSample, t)
     if (t > knownUntil) return
     changes.length = partitionPoint(changes.length, (index) => (changes[index] as StatusChange).t >= t)
@@ -142,7 +170,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     const count = recording.countAt(t)
     const nearest = saved[Math.floor(count / SAVE_INTERVAL)]
     if (!recording.isBuffered(t) || !nearest) {
-      const change = changes[partitionPoint(changes.length, (index) => (changes[index] as StatusChange).t > t) - 1]
+      const change = changeBefore(Math.floor(t) + 1)
       return change ? resolve(change) : null
     }
     lastRead = advance(nearest.index < lastRead.index && lastRead.index <= count ? lastRead : nearest, count, false)
@@ -167,7 +195,17 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   }
 }
 
-/** When a line begins or ends. */
-function actionTimesOf({ interventions }: Run): number[] {
-  return boundariesOf(interventions).map(({ at }) => at)
+/** When any line begins or ends, when one that is not a request does, and when the first fault begins. */
+function timesOf({ interventions }: Run, pattern: Pattern) {
+  const boundaries = boundariesOf(interventions)
+  return {
+    actions: boundaries.map(({ at }) => at),
+    changes: boundaries.filter(({ intervention }) => categoryOf(intervention) !== 'request').map(({ at }) => at),
+    firstFault: Math.min(...interventions.filter((line) => isFaultIn(pattern, line)).map(startTime)),
+  }
 }
+
+const countUpTo = (times: readonly number[], t: number) =>
+  partitionPoint(times.length, (index) => (times[index] as number) > t)
+
+const latestOf = (times: readonly number[], t: number) => times[countUpTo(times, t) - 1] ?? 0

@@ -6,11 +6,12 @@ import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted } from '../../text/sentences.ts'
+import { strainStatus } from '../status/formulas.ts'
 import { findMisledClient } from '../status/leaderClient.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../status/levels.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../status/quorum.ts'
-import { findStrain, STRAINS, type Strain, strainStatus } from '../status/strain.ts'
+import { say } from '../status/say.ts'
+import { findStrain, STRAINS, type Strain } from '../status/strain.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
 interface RaftOptions {
@@ -101,38 +102,44 @@ function withoutLeader(cluster: Cluster): Status {
   const voters = largestGroup(cluster, members).length
   const reader = leaders.find((leader) => cluster.hasLocalReads && clients.some((client) => canTalk(client, leader)))
   if (reader)
-    return partlyDown(
+    return say(
+      'partly-down',
       `@${reader} has lost its majority and cannot commit, but it still answers reads, which may be stale.`,
       `@${reader} a perdu sa majorité et ne valide plus rien, mais répond encore aux lectures, qui peuvent être périmées.`,
     )
   if (electable.length === 0) {
     const { en, fr } = describeTooFew(cluster, members, voters, noun)
     return leaders.length > 0
-      ? stopped(`${en}, and a commit needs ${needed}.`, `${fr}, et il en faut ${needed} pour un commit.`)
-      : stopped(
+      ? say('stopped', `${en}, and a commit needs ${needed}.`, `${fr}, et il en faut ${needed} pour un commit.`)
+      : say(
+          'stopped',
           `${en}, and an election needs ${needed} votes.`,
           `${fr}, et il faut ${needed} voix pour élire un leader.`,
         )
   }
   if (!clients.some((client) => electable.some((server) => canTalk(client, server))))
-    return stopped(
+    return say(
+      'stopped',
       `The ${noun.en} that have a majority are cut off from the ${clients.length > 1 ? 'clients' : 'client'}, so nothing commits.`,
       `Les ${noun.fr} qui ont la majorité sont coupés ${clients.length > 1 ? 'des clients' : 'du client'}, donc aucune requête n’aboutit.`,
     )
   const stuck = leaders.find((leader) => blocksElections(cluster, leader))
   if (stuck)
-    return (cluster.strain ? unsure : stopped)(
+    return say(
+      cluster.strain ? null : 'stopped',
       `The leader, @${stuck}, gets too few replies to commit. Without CheckQuorum it stays, and its heartbeats prevent an election.`,
       `Le leader, @${stuck}, reçoit trop peu de réponses pour un commit. Sans CheckQuorum il reste en place, et ses heartbeats empêchent toute élection.`,
     )
   const candidates = servers.filter((server) => cluster.nodes[server]?.state === 'candidate')
   if (settings.heartbeatInterval === 0 && candidates.length === 0)
-    return unsure(
+    return say(
+      null,
       'There is no working leader. Without heartbeats, an election starts only on request.',
       'Aucun leader n’est en fonction. Sans heartbeats, une élection ne commence que sur demande.',
     )
   if (!cluster.randomizedTimeouts)
-    return unsure(
+    return say(
+      null,
       'There is no working leader. Without randomized timeouts, candidates may keep splitting the vote.',
       'Aucun leader n’est en fonction. Sans timeouts aléatoires, les candidats risquent de se partager les voix sans fin.',
     )
@@ -143,7 +150,8 @@ function withoutLeader(cluster: Cluster): Status {
           `${voters} ${noun.fr} sur ${members.length} peuvent encore voter, ce qui suffit`,
         ]
       : [`It takes ${needed} votes`, `Il faut ${needed} voix`]
-  return (isNearTimeout(cluster) || isPartlyConnected(cluster) ? unsure : degraded)(
+  return say(
+    isNearTimeout(cluster) || isPartlyConnected(cluster) ? null : 'degraded',
     `There is no working leader. ${en} to elect one.`,
     `Aucun leader n’est en fonction. ${fr} pour en élire un.`,
   )
@@ -192,14 +200,15 @@ function withLeader(cluster: Cluster, leader: string): Status {
   const { clients, canTalk, noun, strain, settings } = cluster
   const disruptor = findDisruptor(cluster, leader)
   if (disruptor)
-    return unsure(
+    return say(
+      null,
       `@${disruptor} misses the heartbeats of @${leader}. Without Pre-Vote, each election that it starts deposes the leader.`,
       `@${disruptor} ne reçoit pas les heartbeats de @${leader}. Sans Pre-Vote, chacune de ses candidatures destitue le leader.`,
     )
   const [stranded, ...alsoStranded] = clients.filter((client) => !canTalk(client, leader))
   if (stranded) return withStrandedClients(cluster, leader, stranded, alsoStranded.length + 1)
   const misled = findMisledClient(cluster, clients, leader, settings.requestRate)
-  if (misled) return (isNearTimeout(cluster) ? unsure : degraded)(misled.en, misled.fr)
+  if (misled) return say(isNearTimeout(cluster) ? null : 'degraded', misled.en, misled.fr)
   const members = membersFor(cluster, leader)
   const missing = members.filter((server) => !canTalk(leader, server))
   if (strain) {
@@ -208,7 +217,8 @@ function withLeader(cluster: Cluster, leader: string): Status {
   }
   return missing.length > 0
     ? withMissingServers(cluster, leader, missing, members.length)
-    : working(
+    : say(
+        'working',
         `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
         `@${leader} est le leader, et les ${members.length} ${noun.fr} sont en marche.`,
       )
@@ -221,8 +231,9 @@ function withStrandedClients(cluster: Cluster, leader: string, client: string, c
       : { en: `@${client} cannot`, fr: `@${client} ne peut pas` }
   // Under strain, the leader may be replaced by one that they can reach. A former leader may still answer local reads.
   const mayChange = cluster.strain !== undefined || (cluster.hasLocalReads && cluster.leaders.length > 1)
-  const status = count < cluster.clients.length ? partlyDown : stopped
-  return (mayChange ? unsure : status)(
+  const status = count < cluster.clients.length ? 'partly-down' : 'stopped'
+  return say(
+    mayChange ? null : status,
     `${who.en} reach the leader, @${leader}, and only the leader can commit a request.`,
     `${who.fr} joindre le leader, @${leader}, qui seul peut valider une requête.`,
   )
@@ -236,7 +247,7 @@ function withMissingServers(cluster: Cluster, leader: string, missing: readonly 
     en: `@${leader} is the ${isNew ? 'new ' : ''}leader, with ${count} of ${total} ${noun.en}.`,
     fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader, avec ${count} ${noun.fr} sur ${total}.`,
   }
-  const withLead = (en: string, fr: string) => working(`${lead.en} ${en}`, `${lead.fr} ${fr}`)
+  const withLead = (en: string, fr: string) => say('working', `${lead.en} ${en}`, `${lead.fr} ${fr}`)
   const deposed = leaders.find((other) => other !== leader)
   if (deposed)
     return withLead(

@@ -2,8 +2,9 @@
 import type { EndedRequest, Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { GathererSettings } from '../roles/partialResults.ts'
-import { partlyDown, stopped, unsure, unsureIf } from './levels.ts'
-import { explain, type Trouble } from './trouble.ts'
+import { unsureIf } from './formulas.ts'
+import { explain } from './say.ts'
+import type { Trouble } from './trouble.ts'
 
 /** A response that hides its gaps is partial too. */
 export function markPartial({ completed: { outcome, value } }: EndedRequest, needed: number): 'partial' | undefined {
@@ -12,7 +13,7 @@ export function markPartial({ completed: { outcome, value } }: EndedRequest, nee
 
 /** A partial response leaves at the deadline, just before the client gives up, so any delay on the way can lose it. */
 export function behindFront(status: Status, front: Trouble | undefined): Status {
-  const isLate = front !== undefined && (front.symptom !== 'loss' || front.status === unsure)
+  const isLate = front !== undefined && (front.symptom !== 'loss' || front.level === null)
   return unsureIf(isLate, status)
 }
 
@@ -29,17 +30,17 @@ export function explainGaps(
       en: 'no part arrives, and every request fails',
       fr: 'aucune partie n’arrive, et toutes les requêtes échouent',
     }
-    return explain({ status: stopped, cause, effect })
+    return explain({ level: 'stopped', cause, effect })
   }
   if (gaps === 'refused') {
     const effect = { en: 'every request fails', fr: 'toutes les requêtes échouent' }
     const rule = { en: 'Partial responses are not allowed.', fr: 'Les réponses partielles sont interdites.' }
-    return explain({ status: stopped, cause, effect }, rule)
+    return explain({ level: 'stopped', cause, effect }, rule)
   }
   const isHidden = gaps === 'hidden'
   const effect = {
     en: `responses ${isHidden ? 'silently ' : ''}lack ${missing} of ${total} parts`,
     fr: `il manque ${missing} ${missing > 1 ? 'parties' : 'partie'} sur ${total} aux réponses${isHidden ? ', sans que rien ne le signale' : ''}`,
   }
-  return explain({ status: partlyDown, cause, effect }, then)
+  return explain({ level: 'partly-down', cause, effect }, then)
 }

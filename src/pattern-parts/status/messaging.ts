@@ -2,9 +2,10 @@
 import type { Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted } from '../../text/sentences.ts'
+import { isHeavyLoss, strainStatus, unsureIf } from './formulas.ts'
 import { joinClauses } from './joinClauses.ts'
-import { degraded, unsureIf } from './levels.ts'
-import { isHeavyLoss, type Strain, strainStatus } from './strain.ts'
+import { say } from './say.ts'
+import type { Strain } from './strain.ts'
 
 export function describeWaiting(count: number): LocalizedText {
   if (count === 0) return { en: 'no message is waiting yet', fr: 'aucun message n’attend pour l’instant' }
@@ -19,7 +20,11 @@ export function describeWaiting(count: number): LocalizedText {
 export function strainedDelivery(strain: Strain, tolerated?: LocalizedText): Status {
   if (strain.lossPercent > 0) return strainStatus(strain, false, tolerated)
   const { en, fr } = joinClauses([tolerated, strain.clause])
-  return degraded(`${en}, so deliveries can take longer.`, `${fr}, donc les livraisons peuvent prendre plus de temps.`)
+  return say(
+    'degraded',
+    `${en}, so deliveries can take longer.`,
+    `${fr}, donc les livraisons peuvent prendre plus de temps.`,
+  )
 }
 
 /** Under heavy loss or a delay, every exchange may time out, so `degraded` is not certain. */

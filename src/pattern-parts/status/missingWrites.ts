@@ -8,8 +8,8 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted } from '../../text/sentences.ts'
 import { maxLatencyMs } from '../topologies.ts'
 import { joinClauses } from './joinClauses.ts'
-import { behind, formatMs } from './levels.ts'
 import { findPeerObstacle } from './peerObstacle.ts'
+import { formatMs, say } from './say.ts'
 import { findStrain } from './strain.ts'
 
 type Queue<Data> = SortedMap<{ readonly t: number; readonly write: Data }>
@@ -109,7 +109,8 @@ export function findDivergence(
   const obstacle = findPeerObstacle(present, ids, noun)
   if (obstacle) {
     const { en, fr } = lag ?? { en: 'their copies may diverge', fr: 'leurs copies risquent de diverger' }
-    return behind(
+    return say(
+      'behind',
       `${obstacle.en}. The ${noun.en} accept writes without waiting for each other, so ${en}.`,
       `${obstacle.fr}. Les ${noun.fr} acceptent les écritures sans se concerter, donc ${fr}.`,
     )
@@ -117,14 +118,16 @@ export function findDivergence(
   const strain = findStrain(present, ids)
   if (!lag && !strain?.lossPercent) return undefined
   const { en, fr } = joinClauses([strain?.clause, lag])
-  if (strain?.lossPercent === 0) return behind(`${en}.`, `${fr}.`)
+  if (strain?.lossPercent === 0) return say('behind', `${en}.`, `${fr}.`)
   if (antiEntropyMs === 0)
-    return behind(
+    return say(
+      'behind',
       `${en}. Without anti-entropy, nothing resends a lost write.`,
       `${fr}. Sans anti-entropie, une écriture perdue n’est jamais renvoyée.`,
     )
   const interval = formatMs(antiEntropyMs)
-  return behind(
+  return say(
+    'behind',
     `${en}. Anti-entropy resends lost writes every ${interval.en}.`,
     `${fr}. L’anti-entropie renvoie ce qui manque, à ${interval.fr} d’intervalle.`,
   )

@@ -1,13 +1,13 @@
 // The faults that make a system unreliable or late without stopping any part of it: loss, delay and slow nodes.
-import type { Present, Status } from '../../pattern-api/status.ts'
+import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind, LinkSelector } from '../../sim/intervention.ts'
-import { selectsLink } from '../../sim/interventions/activeFaults.ts'
-import { frenchPercent, isEveryLink } from '../../sim/interventions/wording/kindPhrases.ts'
+import { type Faults, selectsLink } from '../../sim/interventions/activeFaults.ts'
+import { senderOfLinks } from '../../sim/interventions/nodeLinks.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { withDecimalComma } from '../../text/punctuation.ts'
+import { mentionAll } from '../../text/mentions.ts'
+import { aboutLinks, describeDelay, describeLoss, describeSlowness } from './faultClauses.ts'
 import { joinClauses } from './joinClauses.ts'
-import { degraded, formatMs, unsure } from './levels.ts'
 
 /** The kinds that `findStrain` reads. */
 export const STRAINS: readonly InterventionKind[] = ['drop', 'delay', 'slow']
@@ -18,61 +18,95 @@ export interface Strain {
   readonly delayMs: number
   /** The factor of the slowest node, or 1. */
   readonly slowdown: number
-  /** Names the loss, or else the slow node, or else the delay. */
+  /** Names the nodes or the links, with the figure if there is only one fault. */
   readonly clause: LocalizedText
+  /** The same without the figure, for a sentence that has more to say: "@s3 is slow". */
+  readonly brief: LocalizedText
 }
+
+type Network = Pick<Present, 'faults' | 'topology' | 'canSend' | 'isRunning'>
+
+/** The way of a message. */
+export type Hop = readonly [from: string, to: string]
 
 /** Returns the strain on the `nodes` that are running, and on the links between them, if there is any. */
-export function findStrain(
-  { faults, topology, canSend, isRunning }: Pick<Present, 'faults' | 'topology' | 'canSend' | 'isRunning'>,
-  nodes: readonly string[],
+export function findStrain(network: Network, nodes: readonly string[]): Strain | undefined {
+  const isUsed = (link: LinkSelector) =>
+    network.topology.links.some(
+      ({ a, b }) =>
+        nodes.includes(a) && nodes.includes(b) && (uses(network, link, [a, b]) || uses(network, link, [b, a])),
+    )
+  return strainOf(network, isUsed, (node) => nodes.includes(node))
+}
+
+/** Returns the strain on messages that go these ways, and on the nodes that receive them, if there is any. */
+export function findStrainOn(network: Network, hops: readonly Hop[]): Strain | undefined {
+  const isUsed = (link: LinkSelector) => hops.some((hop) => uses(network, link, hop))
+  return strainOf(network, isUsed, (node) => hops.some(([, to]) => to === node))
+}
+
+/** Names the strain, after the crash or the partition in `out`, which it must never hide. */
+export const describeStrain = (strain: Strain, out?: LocalizedText | false): LocalizedText =>
+  out ? joinClauses([out, strain.brief]) : strain.clause
+
+const uses = ({ canSend }: Network, link: LinkSelector, [from, to]: Hop) =>
+  from !== to && selectsLink(link, from, to) && canSend(from, to)
+
+function strainOf(
+  { faults, isRunning }: Network,
+  isUsed: (link: LinkSelector) => boolean,
+  isInvolved: (node: string) => boolean,
 ): Strain | undefined {
-  const uses = (link: LinkSelector, from: string, to: string) => selectsLink(link, from, to) && canSend(from, to)
-  const isUsed = ({ link }: { readonly link: LinkSelector }) =>
-    topology.links.some(({ a, b }) => nodes.includes(a) && nodes.includes(b) && (uses(link, a, b) || uses(link, b, a)))
-  const [drop] = faults.drops.filter(isUsed).sort((a, b) => b.percent - a.percent)
-  const [delay] = faults.delays.filter(isUsed).sort((a, b) => b.byUs - a.byUs)
-  const [slow] = Object.entries(faults.slow)
-    .filter(([node, factor]) => factor > 1 && nodes.includes(node) && isRunning(node))
-    .sort((a, b) => b[1] - a[1])
-  const delayMs = (delay?.byUs ?? 0) / US_PER_MS
-  const clause =
-    (drop && describeLoss(drop)) ?? (slow && describeSlowness(...slow)) ?? (delay && describeDelay(delayMs))
-  return clause && { lossPercent: drop?.percent ?? 0, delayMs, slowdown: slow?.[1] ?? 1, clause }
+  const drops = faults.drops.filter(({ link, percent }) => percent > 0 && isUsed(link))
+  const delays = faults.delays.filter(({ link }) => isUsed(link))
+  const slow = Object.entries(faults.slow).filter(([node, factor]) => factor > 1 && isInvolved(node) && isRunning(node))
+  const count = drops.length + delays.length + slow.length
+  if (count === 0) return undefined
+  const brief = joinClauses([
+    drops.length > 0 && nameLoss(drops),
+    nameSlowness(
+      slow.map(([node]) => node),
+      delays,
+    ),
+  ])
+  const only =
+    (drops[0] && describeLoss(drops[0])) ??
+    (delays[0] && describeDelay(delays[0])) ??
+    (slow[0] && describeSlowness(...slow[0]))
+  return {
+    lossPercent: Math.max(0, ...drops.map(({ percent }) => percent)),
+    delayMs: Math.max(0, ...delays.map(({ byUs }) => byUs)) / US_PER_MS,
+    slowdown: Math.max(1, ...slow.map(([, factor]) => factor)),
+    clause: (count === 1 && only) || brief,
+    brief,
+  }
 }
 
-function describeLoss({ link, percent }: Present['faults']['drops'][number]): LocalizedText {
-  const share = frenchPercent(percent)
-  if (isEveryLink(link)) return { en: `${percent}% of messages are lost`, fr: `${share} des messages se perdent` }
-  return link.a === '*' || link.b === '*'
-    ? { en: `some links lose ${percent}% of messages`, fr: `certains liens perdent ${share} des messages` }
-    : { en: `a link loses ${percent}% of messages`, fr: `un lien perd ${share} des messages` }
+/** Returns the links of these faults, if they are all the same. */
+function sharedLink([first, ...others]: readonly { readonly link: LinkSelector }[]): LinkSelector | undefined {
+  return others.every(({ link }) => link.a === first?.link.a && link.b === first.link.b) ? first?.link : undefined
 }
 
-function describeSlowness(node: string, factor: number): LocalizedText {
-  return factor === 2
-    ? { en: `@${node} runs at half speed`, fr: `@${node} tourne deux fois moins vite` }
-    : { en: `@${node} is ${factor} times slower`, fr: `@${node} tourne ${withDecimalComma(factor)} fois moins vite` }
+function nameLoss(drops: Faults['drops']): LocalizedText {
+  const link = sharedLink(drops)
+  if (!link) return { en: 'several links lose messages', fr: 'plusieurs liens perdent des messages' }
+  return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
 }
 
-function describeDelay(ms: number): LocalizedText {
-  const { en, fr } = formatMs(ms)
-  return { en: `messages are delayed by up to ${en}`, fr: `des messages ont jusqu’à ${fr} de retard` }
+function nameSlowness(slow: readonly string[], delays: Faults['delays']): LocalizedText | undefined {
+  const nodes = [...new Set([...slow, ...delays.flatMap(({ link }) => senderOfLinks(link) ?? [])])]
+  const links = delays.filter(({ link }) => !senderOfLinks(link))
+  if (links.length === 0) return nodes.length > 0 ? nameSlowNodes(nodes) : undefined
+  if (nodes.length > 0) return joinClauses([nameSlowNodes(nodes), nameSlowness([], links)])
+  const link = sharedLink(links)
+  if (!link) return { en: 'several links are slow', fr: 'plusieurs liens sont lents' }
+  return aboutLinks(link, ['is slow', 'are slow'], ['est lent', 'sont lents'])
 }
 
-/** From this loss on, so few exchanges get through that a system may get nowhere. */
-const HEAVY_LOSS_PERCENT = 60
-
-export const isHeavyLoss = (strain: Strain | undefined): boolean => (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT
-
-/**
- * The usual status under strain. `isNearLimit` says that it brings a timeout or a capacity close. `tolerated` names a
- * crash or a partition, which loss must never hide.
- */
-export function strainStatus(strain: Strain, isNearLimit: boolean, tolerated?: LocalizedText): Status {
-  const { en, fr } = joinClauses([tolerated, strain.clause])
-  if (strain.lossPercent === 0 && !isNearLimit)
-    return degraded(`${en}, so requests can take longer.`, `${fr}, donc les requêtes peuvent prendre plus de temps.`)
-  const status = isNearLimit || isHeavyLoss(strain) ? unsure : degraded
-  return status(`${en}, so attempts may time out.`, `${fr}, donc des tentatives risquent d’expirer.`)
+/** The French does not agree with a node's name, whose gender is unknown. */
+function nameSlowNodes(nodes: readonly string[]): LocalizedText {
+  const { en, fr } = nodes.length > 2 ? { en: `${nodes.length} nodes`, fr: `${nodes.length} nœuds` } : mentionAll(nodes)
+  return nodes.length > 1
+    ? { en: `${en} are slow`, fr: `${fr} tournent au ralenti` }
+    : { en: `${en} is slow`, fr: `${fr} tourne au ralenti` }
 }

@@ -1,17 +1,19 @@
 // What is wrong with the calls along a route. A pattern then adds what its own mechanism does about it.
-import type { Present, Status } from '../../pattern-api/status.ts'
+import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
-import { frenchPercent } from '../../sim/interventions/wording/kindPhrases.ts'
 import type { Json } from '../../sim/json.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { withDecimalComma } from '../../text/punctuation.ts'
 import { counted } from '../../text/sentences.ts'
 import { shownFields } from '../node/shownFields.ts'
+import { describeErrors } from './faultClauses.ts'
 import { joinClauses } from './joinClauses.ts'
-import { degraded, formatMs, stopped, unsure } from './levels.ts'
 import { describeMissing } from './obstacles.ts'
 import { bottleneckOf, findBreak, type Load, nodesOn, type Route, timesOf } from './routes.ts'
-import { findStrain, isHeavyLoss, STRAINS } from './strain.ts'
+import type { Explanation } from './say.ts'
+import { formatMs } from './say.ts'
+import type { Strain } from './strain.ts'
+import { findStrain, STRAINS } from './strain.ts'
 
 /** The kinds that `findTrouble` reads, or that do not affect a route. */
 export const ROUTE_FAULTS: readonly InterventionKind[] = [...STRAINS, 'fail', 'traffic', 'skew']
@@ -20,32 +22,16 @@ export const NEAR_CAPACITY = 0.85
 /** A shorter wait in a queue happens by chance. */
 const BACKLOG_MS = 500
 
-export interface Trouble {
+export interface Trouble extends Explanation {
   /** From the worst to the mildest. The first three let no call succeed. */
   readonly symptom: 'broken' | 'failing' | 'tooSlow' | 'overload' | 'errors' | 'loss' | 'backlog' | 'slow'
-  /** Builds a status with the level of a system that has only this route. */
-  readonly status: typeof stopped
-  /** Two clauses, which "so" can join. */
-  readonly cause: LocalizedText
-  readonly effect: LocalizedText
 }
 
-export const isFatal = (trouble: Trouble | undefined): boolean => trouble?.status === stopped
-
-/** "Cause, so effect." `then` is a second sentence. */
-export function explain({ status, cause, effect }: Omit<Trouble, 'symptom'>, then?: LocalizedText): Status {
-  const [en, fr] = [`${cause.en}, so ${effect.en}.`, `${cause.fr}, donc ${effect.fr}.`]
-  return then ? status(`${en} ${then.en}`, `${fr} ${then.fr}`) : status(en, fr)
-}
-
-/** "Cause. Then.", for a pattern that has more to say than the usual effect. */
-export function explainWith({ status, cause }: Pick<Trouble, 'status' | 'cause'>, then: LocalizedText): Status {
-  return status(`${cause.en}. ${then.en}`, `${cause.fr}. ${then.fr}`)
-}
+export const isFatal = (trouble: Trouble | undefined): boolean => trouble?.level === 'stopped'
 
 /** Of the troubles of several routes, returns one without a level if there is one, since it decides the whole. */
 export function worstOf(troubles: readonly (Trouble | undefined)[]): Trouble | undefined {
-  return troubles.find((trouble) => trouble?.status === unsure) ?? troubles.find(Boolean)
+  return troubles.find((trouble) => trouble?.level === null) ?? troubles.find(Boolean)
 }
 
 /** Names the servers of a pool that can answer no call, or counts them if there are several. `dead` is not empty. */
@@ -67,12 +53,15 @@ export function describeDead(
       fr: `${dead.length} ${noun.fr} sur ${total} répondent mal`,
     }
   return present.faults.fail[first as string] === 100
-    ? { en: `@${first} returns only errors`, fr: `@${first} ne renvoie que des erreurs` }
+    ? describeErrors(first as string, 100)
     : { en: `@${first} answers too late`, fr: `@${first} répond trop tard` }
 }
 
 export function findTrouble(present: Present, route: Route): Trouble | undefined {
-  return findStop(present, route) ?? findOverload(present, route) ?? findHindrance(present, route)
+  const strain = findStrain(present, nodesOn(route))
+  // Under loss, fewer calls arrive than the formula says.
+  const overload = strain?.lossPercent ? undefined : findOverload(present, route)
+  return findStop(present, route) ?? overload ?? findHindrance(present, route, strain)
 }
 
 const NO_SUCCESS = { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
@@ -86,16 +75,16 @@ function findSlowness(present: Present, route: Route): LocalizedText | undefined
 
 function findStop(present: Present, route: Route): Trouble | undefined {
   const obstacle = findBreak(present, nodesOn(route))
-  if (obstacle) return { symptom: 'broken', status: stopped, cause: obstacle, effect: NO_SUCCESS }
+  if (obstacle) return { symptom: 'broken', level: 'stopped', cause: obstacle, effect: NO_SUCCESS }
   const failing = route.stops.find(({ id }) => present.faults.fail[id] === 100)
   if (failing) {
-    const cause = { en: `@${failing.id} returns only errors`, fr: `@${failing.id} ne renvoie que des erreurs` }
-    return { symptom: 'failing', status: stopped, cause, effect: NO_SUCCESS }
+    const cause = describeErrors(failing.id, 100)
+    return { symptom: 'failing', level: 'stopped', cause, effect: NO_SUCCESS }
   }
   if (timesOf(present, route).minMs <= route.timeoutMs) return undefined
   const { en, fr } = formatMs(route.timeoutMs)
   const effect = { en: `every call outlasts its ${en} timeout`, fr: `chaque appel dépasse son timeout de ${fr}` }
-  return { symptom: 'tooSlow', status: stopped, cause: findSlowness(present, route) ?? LONG_WORK, effect }
+  return { symptom: 'tooSlow', level: 'stopped', cause: findSlowness(present, route) ?? LONG_WORK, effect }
 }
 
 /** A server shows its queue as a length or as a list of calls. */
@@ -127,49 +116,29 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
   const queued = queuedAt(present, stop.id)
   const isBounded = waitMs(stop.queue ?? Infinity) + timesOf(present, route).meanMs < route.timeoutMs
   if (isBounded && !isSwamped)
-    return { ...overload, status: degraded, effect: { en: 'it rejects the rest', fr: 'les autres sont rejetées' } }
+    return { ...overload, level: 'degraded', effect: { en: 'it rejects the rest', fr: 'les autres sont rejetées' } }
   // A server that skips expired requests can still serve some in time.
   if (arriving > 1.3 * capacity && waitMs(queued) > 3 * route.timeoutMs && route.settings.dropExpired !== true) {
     const effect = { en: 'all time out in its queue', fr: 'toutes expirent dans sa file' }
-    return { ...overload, status: stopped, effect }
+    return { ...overload, level: 'stopped', effect }
   }
-  return { ...overload, status: unsure, effect: { en: 'they pile up', fr: 'elles s’accumulent' } }
+  return { ...overload, level: null }
 }
 
-function findHindrance(present: Present, route: Route): Trouble | undefined {
-  const { stop, arriving, capacity } = bottleneckOf(present, route)
-  const { meanMs, maxMs } = timesOf(present, route)
-  const strain = findStrain(present, nodesOn(route))
-  const isBusy = arriving > NEAR_CAPACITY * capacity
-  const isNearLimit = isBusy || meanMs > route.timeoutMs
-  const status = isNearLimit || isHeavyLoss(strain) ? unsure : degraded
-  const mayTimeOut = { en: 'calls may time out', fr: 'des appels risquent d’expirer' }
-  const failing = route.stops.find(({ id }) => present.faults.fail[id])
+/** The marks show what these do. */
+function findHindrance(present: Present, route: Route, strain: Strain | undefined): Trouble | undefined {
+  const failing = route.stops.find(({ id }) => present.faults.fail[id])?.id
   if (failing) {
-    const percent = present.faults.fail[failing.id] ?? 0
-    const cause = {
-      en: `@${failing.id} fails ${percent}% of calls`,
-      fr: `@${failing.id} échoue sur ${frenchPercent(percent)} des appels`,
-    }
-    const effect = { en: 'requests may fail', fr: 'des requêtes risquent d’échouer' }
-    return { symptom: 'errors', status, cause, effect }
+    const cause = joinClauses([describeErrors(failing, present.faults.fail[failing] ?? 0), strain?.brief])
+    return { symptom: 'errors', level: null, cause }
   }
-  if (strain?.lossPercent) return { symptom: 'loss', status, cause: strain.clause, effect: mayTimeOut }
-  const slower = { en: 'responses take longer', fr: 'les réponses prennent plus de temps' }
+  if (strain?.lossPercent) return { symptom: 'loss', level: null, cause: strain.clause }
+  const { stop, capacity } = bottleneckOf(present, route)
   const server = route.stops.findLast(({ workers }) => workers !== undefined)?.id ?? stop.id
   const queued = queuedAt(present, server)
-  const waitMs = (1000 * queued) / capacity
-  const effect = maxMs + waitMs > route.timeoutMs ? mayTimeOut : slower
-  if (waitMs > BACKLOG_MS) {
-    const requests = counted(queued, ['# request', '# requests'], ['# requête', '# requêtes'])
-    const backlog = {
-      en: `@${server} has ${requests.en} in its queue`,
-      fr: `@${server} a ${requests.fr} dans sa file`,
-    }
-    return { symptom: 'backlog', status, cause: joinClauses([strain?.clause, backlog]), effect }
-  }
-  if (strain) return { symptom: 'slow', status, cause: strain.clause, effect }
-  if (!isNearLimit) return undefined
-  const busy = { en: `@${stop.id} is close to its capacity`, fr: `@${stop.id} frôle sa capacité maximale` }
-  return { symptom: 'slow', status, cause: isBusy ? busy : LONG_WORK, effect }
+  if ((1000 * queued) / capacity <= (present.wasWorking ? BACKLOG_MS : BACKLOG_MS / 2))
+    return strain && { symptom: 'slow', level: null, cause: strain.clause }
+  const requests = counted(queued, ['# request', '# requests'], ['# requête', '# requêtes'])
+  const backlog = { en: `@${server} has ${requests.en} in its queue`, fr: `@${server} a ${requests.fr} dans sa file` }
+  return { symptom: 'backlog', level: null, cause: joinClauses([strain?.brief, backlog]) }
 }

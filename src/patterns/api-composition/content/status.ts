@@ -2,12 +2,10 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { behindFront, explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
-import { behind, degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import {
   describeDead,
-  explain,
-  explainWith,
   findTrouble,
   isFatal,
   ROUTE_FAULTS,
@@ -77,15 +75,16 @@ function statusOf(present: Now, settings: CompositionSettings, variant: string, 
       fr: 'les appels se font l’un après l’autre',
     }
     const effect = { en: `pages may miss the ${en} deadline`, fr: `des pages risquent de rater la deadline de ${fr}` }
-    return explain({ status: settings.gaps === 'refused' ? unsure : (trouble?.status ?? degraded), cause, effect })
+    return explain({ level: settings.gaps === 'refused' ? null : (trouble?.level ?? 'degraded'), cause, effect })
   }
   if (trouble) return trouble.symptom === 'slow' ? explainWith(trouble, rule) : explain(trouble)
   return variant === 'withRules'
-    ? working(
+    ? say(
+        'working',
         `All ${calls.length} shops answer, and @aggregator returns the cheapest offer.`,
         `Les ${calls.length} vendeurs répondent, et @aggregator renvoie l’offre la moins chère.`,
       )
-    : working(`Every service answers. ${rule.en}`, `Tous les services répondent. ${rule.fr}`)
+    : say('working', `Every service answers. ${rule.en}`, `Tous les services répondent. ${rule.fr}`)
 }
 
 function findGaps(
@@ -106,7 +105,7 @@ function findGaps(
   const missing = calls.filter((id, index) => dead.includes(id) || lacksIds(id) || isHeldUp(index))
   if (missing.length === calls.length && dead.length < troubles.size) {
     const effect = { en: 'every request fails', fr: 'toutes les requêtes échouent' }
-    return explain({ status: stopped, cause, effect }, HELD_UP)
+    return explain({ level: 'stopped', cause, effect }, HELD_UP)
   }
   const { en, fr } = formatMs(settings.deadline)
   const late = { en: `They wait for the ${en} deadline.`, fr: `Elles attendent la deadline de ${fr}.` }
@@ -135,14 +134,16 @@ function findWrongData(
     return explainGaps(cause, mispriced.length, calls.length, settings)
   }
   if (shop)
-    return degraded(
+    return say(
+      'degraded',
       `@${shop} offers €0 by mistake, and without validation, that offer always wins.`,
       `@${shop} propose 0\u00a0€ par erreur, et faute de validation, cette offre l’emporte toujours.`,
     )
   const isRenamed = (id: string) => nodes[id]?.disk.name !== undefined
   if (!isRenamed('customer') || isRenamed('order')) return undefined
   const isOnItsWay = [...flights.values()].some(({ message }) => message.type === 'renamed')
-  return behind(
+  return say(
+    'behind',
     `@order ${isOnItsWay ? 'has not yet heard of' : 'has missed'} the customer’s new name, so pages show two names.`,
     `@order ${isOnItsWay ? 'ignore encore' : 'n’a pas reçu'} le nouveau nom du client, donc les pages affichent deux noms.`,
   )

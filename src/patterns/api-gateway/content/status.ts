@@ -1,17 +1,9 @@
 // The status: whether clients have a way in, which routes have a service behind them, and what the filters do.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  describeDead,
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  worstOf,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { describeDead, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -66,7 +58,8 @@ function statusOf(present: Now, settings: GatewaySettings, variant: string): Sta
   const noGateway =
     shut.length > 0 && describeMissing(present, shut, gateways.length, { en: 'gateways', fr: 'passerelles' })
   if (noGateway && open.length === 0)
-    return stopped(
+    return say(
+      'stopped',
       `${noGateway.en}, so no request reaches any service.`,
       `${noGateway.fr}, donc aucune requête ne parvient aux services.`,
     )
@@ -97,7 +90,8 @@ function statusOf(present: Now, settings: GatewaySettings, variant: string): Sta
       return explainRoutes(present, cause, served, first.id, settings, variant)
   }
   if (noGateway)
-    return degraded(
+    return say(
+      'degraded',
       `${noGateway.en}, but clients still use all ${gateways.length} in turn, so some requests time out.`,
       `${noGateway.fr}, mais les clients utilisent toujours les ${gateways.length} à tour de rôle, donc des requêtes expirent.`,
     )
@@ -105,7 +99,7 @@ function statusOf(present: Now, settings: GatewaySettings, variant: string): Sta
   const blocked = troubles.find(isFatal)
   if (blocked)
     return explain({
-      status: partlyDown,
+      level: 'partly-down',
       cause: blocked.cause,
       effect: { en: 'some requests fail', fr: 'certaines requêtes échouent' },
     })
@@ -114,7 +108,7 @@ function statusOf(present: Now, settings: GatewaySettings, variant: string): Sta
   if (trouble)
     return explain(
       instances.some((other) => !other.trouble) && !doors.some((door) => door.trouble)
-        ? { ...trouble, status: degraded }
+        ? { ...trouble, level: 'degraded' }
         : trouble,
     )
   return withHealthyServices(present, settings, variant)
@@ -148,12 +142,12 @@ function explainRoutes(
     const effect = isCached
       ? { en: 'only cached pages are served', fr: 'seules les pages en cache sont servies' }
       : { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
-    return explain({ status: isCached ? unsure : stopped, cause, effect })
+    return explain({ level: isCached ? null : 'stopped', cause, effect })
   }
   const isOpen = openBreakers(present).includes(instance)
   if (served.length === SERVICES.length)
     return explainWith(
-      { status: degraded, cause },
+      { level: 'degraded', cause },
       isOpen
         ? {
             en: 'An open breaker diverts requests to another instance.',
@@ -172,50 +166,56 @@ function explainRoutes(
     en: 'An open breaker returns 503 at once.',
     fr: 'Un disjoncteur ouvert renvoie aussitôt une 503.',
   }
-  return explain({ status: partlyDown, cause, effect }, isOpen ? failsFast : undefined)
+  return explain({ level: 'partly-down', cause, effect }, isOpen ? failsFast : undefined)
 }
 
 function withHealthyServices(present: Now, settings: GatewaySettings, variant: string): Status {
   const hasGateway = variant === 'gateway'
   if (hasGateway && !settings.transformation)
-    return partlyDown(
+    return say(
+      'partly-down',
       'Without protocol translation, @orders cannot read its requests, so they all fail.',
       'Sans traduction de protocole, @orders ne comprend pas ses requêtes, qui échouent toutes.',
     )
   const [broken] = openBreakers(present)
   if (broken)
-    return degraded(
+    return say(
+      'degraded',
       `@${broken} is working, but its breaker stays open until a trial call succeeds.`,
       `@${broken} fonctionne, mais son disjoncteur reste ouvert jusqu’à ce qu’un appel de test réussisse.`,
     )
   const absent = CLIENTS.find((client) => !present.isRunning(client))
   if (absent) {
     const { en, fr } = describeOut(present, absent)
-    return unsure(
+    return say(
+      null,
       `${en}, and sends no requests. Every service is working.`,
       `${fr} et n’envoie plus rien. Tous les services fonctionnent.`,
     )
   }
   const isSurge = settings.rateLimit && trafficOf(present) > 1
-  const status = isSurge ? degraded : working
+  const status = isSurge ? 'degraded' : 'working'
   const usual = hasGateway
     ? ['Every route works.', 'Toutes les routes fonctionnent.']
     : ['Clients call the services directly.', 'Les clients appellent directement les services.']
   const [en, fr] = isSurge ? ['Traffic is above normal.', 'Le trafic est plus élevé que d’habitude.'] : usual
   if (!settings.authentication)
-    return status(
+    return say(
+      status,
       `${en} Without authentication, forged tokens get through.`,
       `${fr} Sans authentification, les jetons falsifiés passent.`,
     )
   if (!settings.rateLimit)
-    return working(
+    return say(
+      'working',
       `${en} Without a rate limit, nothing holds back @bot.`,
       `${fr} Sans rate limiting, rien ne freine @bot.`,
     )
   const [each, chaque] = hasGateway ? ['gateway', 'passerelle'] : ['service', 'service']
   const limit = counted(settings.rate, ['# request', '# requests'], ['# requête', '# requêtes'])
   const isShared = hasGateway && settings.gateways === 1
-  return status(
+  return say(
+    status,
     `${en} ${isShared ? '@gateway' : `Each ${each}`} limits every user to ${limit.en} a second.`,
     `${fr} ${isShared ? '@gateway' : `Chaque ${chaque}`} limite chaque utilisateur à ${limit.fr} par seconde.`,
   )

@@ -1,10 +1,11 @@
 // The status: whether orders are confirmed, and who waits for the database, the customer or the queue.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { behind, degraded, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -29,8 +30,8 @@ export function statusRules(settings: MessagingSettings, variant: string): Statu
 }
 
 /** Ends a status with the picture's counts. */
-function withCounts({ folded: { waiting, lost } }: Now, status: typeof stopped, en: string, fr: string): Status {
-  if (waiting.size + lost === 0) return status(en, fr)
+function withCounts({ folded: { waiting, lost } }: Now, status: Outlook, en: string, fr: string): Status {
+  if (waiting.size + lost === 0) return say(status, en, fr)
   const isAlone = waiting.size === 0
   const counts = toSentence(
     joinPhrases([
@@ -46,7 +47,7 @@ function withCounts({ folded: { waiting, lost } }: Now, status: typeof stopped, 
       lost > 0 && !isAlone && counted(lost, ['# is lost', '# are lost'], ['# est perdue', '# sont perdues']),
     ]),
   )
-  return status(`${en} ${counts.en}`, `${fr} ${counts.fr}`)
+  return say(status, `${en} ${counts.en}`, `${fr} ${counts.fr}`)
 }
 
 /** Why the database does not store orders as fast as they come. */
@@ -78,7 +79,7 @@ function withoutQueue(present: Now, settings: MessagingSettings): Status {
   if (obstacle)
     return withCounts(
       present,
-      stopped,
+      'stopped',
       `${obstacle.en}, and without a queue, no order is confirmed.`,
       `${obstacle.fr}, et sans file, aucune commande n’est confirmée.`,
     )
@@ -86,7 +87,7 @@ function withoutQueue(present: Now, settings: MessagingSettings): Status {
   if (shortfall)
     return withCounts(
       present,
-      unsure,
+      null,
       `${shortfall.en}, and no queue shields the customers.`,
       `${shortfall.fr}, et aucune file ne protège les clients.`,
     )
@@ -96,22 +97,23 @@ function withoutQueue(present: Now, settings: MessagingSettings): Status {
   if (isOverdue(present, settings))
     return withCounts(
       present,
-      settings.retry ? degraded : unsure,
+      settings.retry ? 'degraded' : null,
       '@db is working through a backlog, and customers wait their turn.',
       '@db a du retard à rattraper, et les clients attendent leur tour.',
     )
-  return working(
+  return say(
+    'working',
     '@shop confirms each order once @db has stored it.',
     '@shop confirme chaque commande une fois que @db l’a enregistrée.',
   )
 }
 
 function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean): Status {
-  const say = (status: typeof stopped, en: string, fr: string) => withCounts(present, status, en, fr)
+  const say = (status: Outlook, en: string, fr: string) => withCounts(present, status, en, fr)
   const obstacle = !present.canTalk('shop', 'queue') && findBreak(present, ['shop', 'queue', 'db'])
   if (obstacle)
     return say(
-      stopped,
+      'stopped',
       `${obstacle.en}, so no order is confirmed.`,
       `${obstacle.fr}, donc aucune commande n’est confirmée.`,
     )
@@ -120,26 +122,26 @@ function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean):
   if (front) return strainStatus(front, 2 * (settings.latency + front.delayMs) > settings.callTimeout, holdUp)
   if (holdUp)
     return say(
-      behind,
+      'behind',
       `${holdUp.en}, but customers still get a confirmation.`,
       `${holdUp.fr}, mais les clients reçoivent toujours une confirmation.`,
     )
   const back = findStrain(present, ['queue', 'db'])
   if (back)
     return say(
-      behind,
+      'behind',
       `${back.clause.en}, but customers only wait for @queue.`,
       `${back.clause.fr}, mais les clients n’attendent que @queue.`,
     )
   if (isOverdue(present, settings, isBatch ? 1000 * settings.day : 0))
     return say(
-      behind,
+      'behind',
       '@queue confirms orders, but they reach @db late.',
       '@queue confirme les commandes, mais elles arrivent en retard dans @db.',
     )
   if (isBatch)
     return say(
-      working,
+      'working',
       '@queue confirms orders, and sends them to @db each night.',
       '@queue confirme les commandes et les envoie chaque nuit à @db.',
     )
@@ -147,5 +149,5 @@ function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean):
     '@queue confirms each order at once, and @db keeps up.',
     '@queue confirme aussitôt chaque commande, et @db suit la cadence.',
   ]
-  return present.folded.lost > 0 ? say(working, en, fr) : working(en, fr)
+  return present.folded.lost > 0 ? say('working', en, fr) : say('working', en, fr)
 }

@@ -1,10 +1,9 @@
 // The status: which types of client can load a screen, and whether it has a price.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
 import {
-  explain,
   findTrouble,
   isFatal,
   NEAR_CAPACITY,
@@ -49,16 +48,17 @@ function statusOf(present: Now, settings: BffSettings, variant: string): Status 
   const noPrice = unpriced[0] && (priceTrouble(unpriced[0]) as Trouble).cause
   const noScreen = blank[0] && describeBlank(present, blank, screenTrouble(blank[0]) as Trouble, variant)
   const fails = { en: 'no screen loads', fr: 'aucun écran ne se charge' }
-  if (noScreen && served.length === 0) return explain({ status: stopped, cause: noScreen, effect: fails })
+  if (noScreen && served.length === 0) return explain({ level: 'stopped', cause: noScreen, effect: fails })
   if (noPrice && unpriced.length === served.length && !settings.mayMiss) {
     const rule = { en: 'The price is a required field.', fr: 'Le prix est un champ obligatoire.' }
-    return explain({ status: stopped, cause: noPrice, effect: fails }, rule)
+    return explain({ level: 'stopped', cause: noPrice, effect: fails }, rule)
   }
   if (noScreen) {
     const { en, fr } = joinPhrases(served.map((device) => ({ en: `@${device}`, fr: `@${device}` })))
     const works = served.length > 1 ? 'work' : 'works'
     const [butEn, butFr] = noPrice ? [', but prices are missing', ', mais il manque des prix'] : ['', '']
-    return partlyDown(
+    return say(
+      'partly-down',
       `${noScreen.en}. Only ${en} still ${works}${butEn}.`,
       `${noScreen.fr}. L’affichage ne fonctionne plus que sur ${fr}${butFr}.`,
     )
@@ -71,13 +71,14 @@ function statusOf(present: Now, settings: BffSettings, variant: string): Status 
           fr: `${fr} s’affichent sans leur prix, qui est facultatif`,
         }
       : { en: `${en} fail without their price`, fr: `${fr} échouent, faute de prix` }
-    return explain({ status: partlyDown, cause: noPrice, effect })
+    return explain({ level: 'partly-down', cause: noPrice, effect })
   }
   const trouble = worstOf([...DEVICES.map(screenTrouble), ...DEVICES.map(priceTrouble)])
   if (trouble) return explain(trouble)
   const kilobytes = (perSecond * bytesOf(settings.rows, fieldsSentTo('phone', variant))) / 1000
   if (kilobytes > NEAR_CAPACITY * settings.bandwidth)
-    return degraded(
+    return say(
+      'degraded',
       `@phone needs ${Math.ceil(kilobytes)} kB a second, and its network carries ${settings.bandwidth}, so responses pile up.`,
       `@phone a besoin de ${Math.ceil(kilobytes)}\u00a0ko par seconde, et son réseau en transporte ${settings.bandwidth}, donc les réponses s’accumulent.`,
     )
@@ -110,23 +111,27 @@ function describeBlank(present: Now, blank: readonly Device[], first: Trouble, v
 function withEveryScreen(present: Now, variant: string): Status {
   const prices = new Set(membersOf(present, 'backend').map((id) => backendFields.of(present.nodes[id]).price))
   if (prices.size > 1)
-    return degraded(
+    return say(
+      'degraded',
       `Each BFF has its own copy of the pricing rule, and clients see ${prices.size} different prices.`,
       `Chaque BFF a sa propre copie de la règle tarifaire, et les clients voient ${prices.size} prix différents.`,
     )
   if (!present.isRunning('prices')) {
     const { en, fr } = describeOut(present, 'prices')
-    return working(
+    return say(
+      'working',
       `${en}, but nothing calls it: a backend uses its own copy of the pricing rule.`,
       `${fr}, mais rien ne l’appelle\u00a0: un backend utilise sa propre copie de la règle tarifaire.`,
     )
   }
   return variant === 'generic'
-    ? working(
+    ? say(
+        'working',
         '@backend serves all three clients, and sends every field to each.',
         '@backend sert les trois clients, et envoie tous les champs à chacun.',
       )
-    : working(
+    : say(
+        'working',
         'Each client has its own BFF, which sends only the fields that it displays.',
         'Chaque client a son propre BFF, qui ne lui envoie que les champs qu’il affiche.',
       )

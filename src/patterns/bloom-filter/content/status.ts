@@ -1,15 +1,8 @@
 // The status: which lookups the filter can answer alone, and what becomes of those that need the store.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  type Trouble,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type Lookups, lookupsFold, ratesOf } from '../claims/lookups.ts'
@@ -47,7 +40,8 @@ function statusOf(present: Now, settings: BloomSettings, isBlocklist: boolean): 
   if (atStore && isFatal(atStore)) return withoutStore(present, atStore, isBlocklist)
   if (atFilter) return explain(atFilter)
   if (isLoading)
-    return degraded(
+    return say(
+      'degraded',
       '@filter is rebuilding its bits from the stored keys. Meanwhile, every lookup goes to @store.',
       '@filter reconstruit ses bits à partir des clés stockées. En attendant, @store reçoit toutes les recherches.',
     )
@@ -65,21 +59,25 @@ function withoutStore(present: Now, { symptom, cause }: Trouble, isBlocklist: bo
   const { en, fr } = cause
   // A list of keys that comes late still rebuilds the filter.
   if (present.folded.isLoading)
-    return (symptom === 'broken' || symptom === 'failing' ? stopped : unsure)(
+    return say(
+      symptom === 'broken' || symptom === 'failing' ? 'stopped' : null,
       `${en}. @filter needs the stored keys to rebuild its bits, so lookups fail.`,
       `${fr}. @filter a besoin des clés stockées pour reconstruire ses bits, donc les recherches échouent.`,
     )
   if (isBlocklist)
-    return partlyDown(
+    return say(
+      'partly-down',
       `${en}. @filter answers lookups from its own bits, but additions fail.`,
       `${fr}. @filter répond aux recherches avec ses seuls bits, mais les ajouts échouent.`,
     )
   if (!countsOf(present).includes(0))
-    return stopped(
+    return say(
+      'stopped',
       `${en}, and @filter is too full to rule out any key, so lookups fail.`,
       `${fr}, et @filter est trop plein pour écarter une seule clé, donc les recherches échouent.`,
     )
-  return partlyDown(
+  return say(
+    'partly-down',
     `${en}, so a lookup succeeds only if @filter can rule out its key.`,
     `${fr}, donc une recherche n’aboutit que si @filter peut écarter sa clé.`,
   )
@@ -92,7 +90,8 @@ function withBits(present: Now, settings: BloomSettings, isBlocklist: boolean): 
   const lost = settings.safeRemoval ? 0 : names.filter(isLost).length
   if (lost > 0) {
     const { en, fr } = counted(lost, ['# stored key', '# stored keys'], ['# clé stockée', '# clés stockées'])
-    return partlyDown(
+    return say(
+      'partly-down',
       `A removal has cleared shared bits, so @filter wrongly rules out ${en}.`,
       `Une suppression a effacé des bits partagés, donc @filter écarte à tort ${fr}.`,
     )
@@ -106,7 +105,8 @@ function withBits(present: Now, settings: BloomSettings, isBlocklist: boolean): 
   const fate = isBlocklist
     ? { en: 'be blocked by mistake', fr: 'd’être bloquées à tort' }
     : { en: 'reach @store in vain', fr: 'd’atteindre @store pour rien' }
-  return working(
+  return say(
+    'working',
     `@filter holds ${keys.en} in ${settings.bits} bits, so ${rate.en} of absent keys are expected to ${fate.en}.`,
     `@filter contient ${keys.fr} dans ${settings.bits} bits\u00a0: ${rate.fr} des clés absentes risquent ${fate.fr}.`,
   )

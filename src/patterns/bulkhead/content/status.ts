@@ -1,17 +1,9 @@
 // The status: whether the trouble of one service stays in its own pool, or spreads to the calls for the other.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
-import { degraded, formatMs, partlyDown, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  describeDead,
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  worstOf,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeDead, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
@@ -46,19 +38,19 @@ function statusOf(present: Now, settings: BulkheadSettings, variant: string): St
   const [a, b] = SERVICES.map((service) => findTrouble(present, routeTo(present, service, settings)))
   if (a && b && isFatal(a) && isFatal(b))
     return explain({ ...a, cause: describeDead(present, ['app'], SERVICES, SERVICES.length, BOTH) })
-  if (front?.status === unsure) return explain(front)
+  if (front?.level === null) return explain(front)
   const [struck, other, trouble] = isFatal(b) || !a ? (['b', 'a', b] as const) : (['a', 'b', a] as const)
   const pool = describePool(present, struck, other, settings, variant)
   if (isFatal(trouble))
     return explainWith(
-      { status: partlyDown, cause: describeDead(present, ['app'], [struck], SERVICES.length, BOTH) },
+      { level: 'partly-down', cause: describeDead(present, ['app'], [struck], SERVICES.length, BOTH) },
       pool,
     )
   const isOnLink = trouble?.symptom === 'loss' || present.faults.delays.length > 0
   if (trouble && !front && !(a && b))
     return isOnLink
-      ? explain({ ...trouble, status: degraded })
-      : explainWith({ status: degraded, cause: trouble.cause }, pool)
+      ? explain({ ...trouble, level: 'degraded' })
+      : explainWith({ level: 'degraded', cause: trouble.cause }, pool)
   const shared = worstOf([front, a, b])
   return shared ? explain(shared) : withHealthyServices(present, settings, variant)
 }
@@ -108,7 +100,8 @@ function withHealthyServices(present: Now, settings: BulkheadSettings, variant: 
   const demand = isSplit ? Math.max(...demands) : demands.reduce((sum, calls) => sum + calls)
   const { maxSize } = poolLimits(settings, variant)
   if (demand > CROWDED * maxSize)
-    return degraded(
+    return say(
+      'degraded',
       `A pool of ${maxSize} is small for this traffic, so calls may wait or be rejected.`,
       `Un pool limité à ${maxSize} est trop juste pour ce trafic\u00a0: des appels risquent d’attendre ou d’être rejetés.`,
     )
@@ -120,18 +113,21 @@ function withHealthyServices(present: Now, settings: BulkheadSettings, variant: 
       ['# appel sans réponse reste', '# appels sans réponse restent'],
     )
     const { en, fr } = formatMs(settings.callTimeout)
-    return degraded(
+    return say(
+      'degraded',
       `Both services are working, but ${calls.en} in a pool for up to ${en}.`,
       `Les deux services fonctionnent, mais ${calls.fr} dans un pool pendant ${fr} au plus.`,
     )
   }
   const slots = `${maxSize} ${maxSize > 1 ? 'places' : 'place'}`
   return isSplit
-    ? working(
+    ? say(
+        'working',
         `Both services are working, and each has its own pool of ${maxSize}.`,
         `Les deux services fonctionnent, et chacun a son propre pool, limité à ${slots}.`,
       )
-    : working(
+    : say(
+        'working',
         `Both services are working, and their calls share one pool of ${maxSize}.`,
         `Les deux services fonctionnent, et leurs appels partagent un pool limité à ${slots}.`,
       )

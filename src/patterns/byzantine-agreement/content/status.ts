@@ -1,8 +1,8 @@
 // The status: what the loyal generals decide, given the traitors and the messages that cannot arrive.
 import type { Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
@@ -41,11 +41,13 @@ function statusOf(army: Army, variant: string): Status {
   if (!isRunning(COMMANDER)) {
     const { en, fr } = describeOut(army, COMMANDER)
     return isPbft
-      ? stopped(
+      ? say(
+          'stopped',
           `${en}, and this model has no view change to replace it, so nothing is decided.`,
           `${fr}, et ce modèle n’a pas de changement de vue pour le remplacer\u00a0: rien n’est décidé.`,
         )
-      : stopped(
+      : say(
+          'stopped',
           `${en} and gives no order. A missing order counts as “retreat”.`,
           `${fr} et ne donne aucun ordre. Un ordre manquant compte pour «\u00a0retraite\u00a0».`,
         )
@@ -54,11 +56,11 @@ function statusOf(army: Army, variant: string): Status {
   const causes = [describeTraitors(army), describeSilence(army)]
   const strain = findStrain(army, generals)
   /** Continues the sentence that starts with the cause. */
-  const saying = (status: typeof working, en: string, fr: string, cause = joinPhrases(causes)) =>
-    status(`${cause.en}${en}`, `${cause.fr}${fr}`)
+  const saying = (status: Outlook, en: string, fr: string, cause = joinPhrases(causes)) =>
+    say(status, `${cause.en}${en}`, `${cause.fr}${fr}`)
   if (loyal.length === 0)
     return saying(
-      stopped,
+      'stopped',
       ', so no loyal general is left to decide.',
       '\u00a0: il ne reste aucun général loyal pour décider.',
     )
@@ -68,7 +70,7 @@ function statusOf(army: Army, variant: string): Status {
   const [first] = decided
   if (!first)
     return saying(
-      stopped,
+      'stopped',
       `, so no loyal general gets the ${quorum} matching votes it needs.`,
       `\u00a0: aucun général loyal n’obtient les ${quorum} votes concordants requis.`,
     )
@@ -80,7 +82,7 @@ function statusOf(army: Army, variant: string): Status {
     const late = { en: 'the latency is high', fr: 'la latence est élevée' }
     const cause = joinPhrases([causes[1] ?? causes[0], strain?.clause ?? late])
     const status =
-      isLate || causes.some(Boolean) || (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT ? unsure : degraded
+      isLate || causes.some(Boolean) || (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT ? null : 'degraded'
     return isPbft
       ? saying(status, '. Orders may go undecided.', '. Des ordres risquent de rester sans décision.', cause)
       : saying(
@@ -101,14 +103,14 @@ function statusOf(army: Army, variant: string): Status {
       ? ['. Silence counts as “retreat”, so', '. Le silence compte pour «\u00a0retraite\u00a0», donc']
       : [', so', ', donc']
     return saying(
-      wrong === decided.length ? stopped : partlyDown,
+      wrong === decided.length ? 'stopped' : 'partly-down',
       `${en} ${who.en} against the order.`,
       `${fr} ${who.fr} à l’ordre.`,
     )
   }
   if (isSplit)
     return saying(
-      partlyDown,
+      'partly-down',
       ', so some loyal generals attack while others retreat.',
       '\u00a0: certains généraux loyaux attaquent, et d’autres battent en retraite.',
     )
@@ -119,7 +121,7 @@ function statusOf(army: Army, variant: string): Status {
       ['# général loyal n’a', '# généraux loyaux n’ont'],
     )
     return saying(
-      partlyDown,
+      'partly-down',
       `, so ${who.en} the ${quorum} votes needed to decide.`,
       `, donc ${who.fr} pas les ${quorum} votes requis pour décider.`,
     )
@@ -128,12 +130,13 @@ function statusOf(army: Army, variant: string): Status {
   const cause = joinPhrases(causes.some(Boolean) ? causes : [strain?.clause])
   if (cause.en)
     return saying(
-      working,
+      'working',
       `, but the loyal generals still agree, and ${en}.`,
       `, mais les généraux loyaux restent d’accord, et ${fr}.`,
       cause,
     )
-  return working(
+  return say(
+    'working',
     `All ${generals.length} generals are loyal, and they all ${en}.`,
     `Les ${generals.length} généraux sont loyaux, et tous ${fr}.`,
   )

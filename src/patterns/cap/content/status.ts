@@ -1,18 +1,11 @@
 // The status: which ATMs can serve their customers, and how far apart their replicas are.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
-import { explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
@@ -47,7 +40,11 @@ export function statusRules(settings: CapSettings, variant: string): StatusRules
       const running = atms.filter(present.isRunning)
       const obstacle = findPeerObstacle(present, atms, ATMS)
       if (obstacle && running.length === 0)
-        return stopped(`${obstacle.en}, so no customer is served.`, `${obstacle.fr}, donc aucun client n’est servi.`)
+        return say(
+          'stopped',
+          `${obstacle.en}, so no customer is served.`,
+          `${obstacle.fr}, donc aucun client n’est servi.`,
+        )
       const reachedBy = (atm: string) => atms.filter((other) => present.canTalk(atm, other))
       const served = running.filter((atm) => isQuorum(votes, reachedBy(atm)))
       const bank = { ...present, settings, variant, atms, running, served, primary, obstacle }
@@ -69,7 +66,7 @@ const MAY_DRIFT = { en: 'may drift apart', fr: 'peuvent diverger' }
 
 function withoutVotes(bank: Bank): Status {
   const { atms, running, obstacle, flights } = bank
-  const status = running.length < atms.length ? partlyDown : behind
+  const status = running.length < atms.length ? 'partly-down' : 'behind'
   const strain = findStrain(bank, atms)
   const drift = findDrift(bank)
   const cause = obstacle ?? (strain?.lossPercent || strain?.delayMs ? strain.clause : undefined)
@@ -79,15 +76,17 @@ function withoutVotes(bank: Bank): Status {
       en: `Each running ATM answers from its own replica, and the balances ${en}.`,
       fr: `Chaque distributeur en marche répond d’après son réplica, et les soldes ${fr}.`,
     }
-    return explainWith({ status, cause }, then)
+    return explainWith({ level: status, cause }, then)
   }
   if (strain) return strainStatus(strain, false)
   if (drift && flights.size === 0)
-    return behind(
+    return say(
+      'behind',
       `The balances still ${drift.en}, because an ATM is missing updates.`,
       `Les soldes ${drift.fr}, car il manque des mises à jour à un distributeur.`,
     )
-  return working(
+  return say(
+    'working',
     'Each ATM answers at once from its own replica, and then updates the others.',
     'Chaque distributeur répond aussitôt d’après son réplica, puis met les autres à jour.',
   )
@@ -106,25 +105,29 @@ function findNoMajority(bank: Bank): Status | undefined {
       en: `After ${timeout.en} without a quorum, an ATM answers alone. The balances ${drift.en}.`,
       fr: `Après ${timeout.fr} sans quorum, un distributeur répond seul. Les soldes ${drift.fr}.`,
     }
-    return explainWith({ status: running.length < atms.length ? partlyDown : behind, cause }, then)
+    return explainWith({ level: running.length < atms.length ? 'partly-down' : 'behind', cause }, then)
   }
   const fate = variant === 'ca' ? { en: 'wait', fr: 'attendent' } : { en: 'time out', fr: 'expirent' }
   if (isPrimaryOut)
-    return stopped(
+    return say(
+      'stopped',
       `${cause.en}. It is the primary, which decides every request, so they all ${fate.en}.`,
       `${cause.fr}. C’est le primaire, qui traite toutes les requêtes\u00a0: elles ${fate.fr} donc toutes.`,
     )
   if (served.length === 0)
-    return stopped(
+    return say(
+      'stopped',
       `${cause.en}. No ATM can gather a majority of the votes, so every request times out.`,
       `${cause.fr}. Aucun distributeur ne réunit la majorité des voix, donc toutes les requêtes expirent.`,
     )
   if (primary)
-    return partlyDown(
+    return say(
+      'partly-down',
       `${cause.en}. @${primary}, the primary, still serves customers, but an isolated ATM’s requests ${fate.en}.`,
       `${cause.fr}. Le primaire, @${primary}, sert toujours ses clients, mais les requêtes d’un distributeur isolé ${fate.fr}.`,
     )
-  return partlyDown(
+  return say(
+    'partly-down',
     `${cause.en}. Only ${served.length} of the ATMs can still gather a majority of the votes, and requests elsewhere time out.`,
     `${cause.fr}. La majorité des voix n’est plus accessible qu’à ${served.length} des distributeurs, et ailleurs les requêtes expirent.`,
   )
@@ -136,7 +139,8 @@ function findSlowRounds({ settings, atms, running, primary, obstacle }: Bank): S
   const [round, timeout] = [formatMs(roundMs), formatMs(settings.patience)]
   const [en, fr] = obstacle ? [`${obstacle.en}. A`, `${obstacle.fr}. Une`] : ['A', 'Une']
   if (running.length > 1 && roundMs + 4 * settings.jitter >= settings.patience)
-    return (primary ? degraded : unsure)(
+    return say(
+      primary ? 'degraded' : null,
       `${en} decision takes about ${round.en}, so requests may outlast their ${timeout.en} timeout.`,
       `${fr} décision prend environ ${round.fr}\u00a0: les requêtes risquent de dépasser leur timeout de ${timeout.fr}.`,
     )
@@ -147,8 +151,9 @@ function findSlowRounds({ settings, atms, running, primary, obstacle }: Bank): S
     fr: `${fr} décision demande ${round.fr} de vote\u00a0: les tours se chevauchent et s’annulent`,
   }
   if (perRound <= 1)
-    return unsure(`${overlap.en}, and requests may time out.`, `${overlap.fr}, et des requêtes risquent d’expirer.`)
-  return (obstacle ? partlyDown : degraded)(
+    return say(null, `${overlap.en}, and requests may time out.`, `${overlap.fr}, et des requêtes risquent d’expirer.`)
+  return say(
+    obstacle ? 'partly-down' : 'degraded',
     `${overlap.en}, and many requests time out.`,
     `${overlap.fr}, et beaucoup de requêtes expirent.`,
   )
@@ -161,13 +166,15 @@ function withMajority(bank: Bank): Status {
     const then = primary
       ? { en: `@${primary}, the primary, decides alone`, fr: `le primaire, @${primary}, décide seul` }
       : { en: 'the others still hold a majority of the votes', fr: 'les autres gardent la majorité des voix' }
-    return partlyDown(
+    return say(
+      'partly-down',
       `${obstacle.en}, so some customers are not served, but ${then.en}.`,
       `${obstacle.fr}, donc certains clients ne sont pas servis, mais ${then.fr}.`,
     )
   }
   if (strain && bank.variant === 'ca' && strain.lossPercent > 0)
-    return degraded(
+    return say(
+      'degraded',
       `${strain.clause.en}, so requests to the primary may have to be resent.`,
       `${strain.clause.fr}, donc il faut parfois renvoyer les requêtes au primaire.`,
     )
@@ -175,22 +182,26 @@ function withMajority(bank: Bank): Status {
   const late = bank.openRequests().filter(({ invoked }) => t - invoked > settings.patience * US_PER_MS).length
   if (primary && late > 0) {
     const { en, fr } = counted(late, ['# request is', '# requests are'], ['# requête attend', '# requêtes attendent'])
-    return degraded(
+    return say(
+      'degraded',
       `The primary is reachable, but ${en} still waiting.`,
       `Le primaire est joignable, mais ${fr} encore.`,
     )
   }
   if (primary)
-    return working(
+    return say(
+      'working',
       `Every ATM can reach @${primary}, the primary, which decides each request.`,
       `Tous les distributeurs peuvent joindre le primaire, @${primary}, qui traite chaque requête.`,
     )
   if (obstacle)
-    return degraded(
+    return say(
+      'degraded',
       `${obstacle.en}, but each ATM can still gather a majority of the votes.`,
       `${obstacle.fr}, mais chaque distributeur peut encore réunir la majorité des voix.`,
     )
-  return working(
+  return say(
+    'working',
     'Each ATM can gather a majority of the votes, which every request needs.',
     'Chaque distributeur peut réunir la majorité des voix, nécessaire à toute requête.',
   )

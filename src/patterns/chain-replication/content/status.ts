@@ -1,17 +1,10 @@
 // The status: whether the master is repairing the chain, and otherwise whether writes and reads get through it.
 import type { Status, StatusRules } from '../../../pattern-api/status.ts'
+import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { ChainSettings } from '../parameters.ts'
@@ -60,7 +53,7 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
   const survivors = chain.filter((server) => isServing(present, server) && canSend(server, 'master'))
   if (survivors.length === 0 || !survivors.every((server) => canSend('master', server))) return undefined
   const willServe = canSend('master', 'reader') && canTalk('reader', tailOf(survivors))
-  const status = willServe && !isNearTimeout(present, settings) ? degraded : unsure
+  const status = willServe && !isNearTimeout(present, settings) ? 'degraded' : null
   const silent = chain.filter((server) => !survivors.includes(server))
   if (silent.length > 0) {
     const { en, fr } =
@@ -68,14 +61,16 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
         ? describeMissing(present, silent, chain.length, NOUN)
         : describeSilence(present, silent[0] as string)
     const timeout = formatMs(settings.failureTimeout)
-    return status(
+    return say(
+      status,
       `${en}. Writes need every server, and @master removes one only after ${timeout.en} without a heartbeat.`,
       `${fr}. Une écriture passe par tous les serveurs, et @master n’en retire un qu’après ${timeout.fr} sans heartbeat.`,
     )
   }
   const isAnnouncing = [...flights.values()].some(({ message }) => message.type === 'newChain')
   if (nodes.master?.state !== 'repairing' && !isAnnouncing) return undefined
-  return status(
+  return say(
+    status,
     `@master is relinking the chain with ${chain.length} of ${SERVERS.length} servers, and then tells the clients.`,
     `@master reforme la chaîne avec ${chain.length} ${chain.length > 1 ? 'serveurs' : 'serveur'} sur ${SERVERS.length}, puis prévient les clients.`,
   )
@@ -97,7 +92,7 @@ function describeNoRepair(present: Now, client: string): LocalizedText {
 function findBlockage(present: Now, settings: ChainSettings, variant: string): Status | undefined {
   if (!SERVERS.some(present.isRunning)) {
     const { en, fr } = describeMissing(present, SERVERS, SERVERS.length, NOUN)
-    return stopped(`${en}, so no request succeeds.`, `${fr}, donc aucune requête n’aboutit.`)
+    return say('stopped', `${en}, so no request succeeds.`, `${fr}, donc aucune requête n’aboutit.`)
   }
   const gap = findGap(present)
   const reads = findReadObstacles(present, variant)
@@ -105,25 +100,31 @@ function findBlockage(present: Now, settings: ChainSettings, variant: string): S
   const writeObstacle = findWriteObstacle(present, settings.replyFromTail)
   const isGapBlocking = gap !== undefined && settings.replyFromTail
   const canRead = reads.includes(undefined)
-  const level = (firm: typeof stopped) => (isNearTimeout(present, settings) ? unsure : firm)
+  const level = (firm: Outlook) => (isNearTimeout(present, settings) ? null : firm)
   const noRepair = describeNoRepair(present, writeObstacle ? 'writer' : 'reader')
   if (!canRead && (writeObstacle || isGapBlocking)) {
     const lost = { en: 'a lost write blocks the chain', fr: 'une écriture perdue bloque la chaîne' }
     const second = readObstacle?.en === writeObstacle?.en ? noRepair : readObstacle
     const { en, fr } = joinClauses([writeObstacle ?? lost, second])
     // Lost heartbeats can make the master remove any server.
-    return (strainOn(present)?.lossPercent ? unsure : stopped)(
+    return say(
+      strainOn(present)?.lossPercent ? null : 'stopped',
       `${en}, so no request succeeds.`,
       `${fr}, donc aucune requête n’aboutit.`,
     )
   }
   if (writeObstacle) {
     const { en, fr } = joinClauses([writeObstacle, present.isRunning('writer') && noRepair])
-    return level(partlyDown)(`${en}, so only reads can succeed.`, `${fr}, donc seules les lectures peuvent aboutir.`)
+    return say(
+      level('partly-down'),
+      `${en}, so only reads can succeed.`,
+      `${fr}, donc seules les lectures peuvent aboutir.`,
+    )
   }
   if (gap) {
     const { en, fr } = counted(gap.count, ['# write', '# writes'], ['# écriture', '# écritures'])
-    return level(isGapBlocking ? partlyDown : behind)(
+    return say(
+      level(isGapBlocking ? 'partly-down' : 'behind'),
       `@${gap.server} missed a write, which is never resent. It accepts no later one, and lacks ${en}.`,
       `@${gap.server} a manqué une écriture, qui ne sera pas renvoyée. Il refuse les suivantes, et a ${fr} de retard.`,
     )
@@ -131,14 +132,15 @@ function findBlockage(present: Now, settings: ChainSettings, variant: string): S
   if (!readObstacle) return undefined
   const { en, fr } = joinClauses([readObstacle, present.isRunning('reader') && noRepair])
   return canRead
-    ? level(partlyDown)(`${en}, so some reads fail.`, `${fr}, donc certaines lectures échouent.`)
-    : level(partlyDown)(`${en}, so only writes succeed.`, `${fr}, donc seules les écritures aboutissent.`)
+    ? say(level('partly-down'), `${en}, so some reads fail.`, `${fr}, donc certaines lectures échouent.`)
+    : say(level('partly-down'), `${en}, so only writes succeed.`, `${fr}, donc seules les écritures aboutissent.`)
 }
 
 function findStaleReader(present: Now, variant: string): Status | undefined {
   const removed = readTargets(present, variant).find((server) => !writePath(present).includes(server))
   if (!removed) return undefined
-  return behind(
+  return say(
+    'behind',
     `@reader still reads from @${removed}, which has left the chain and gets no more writes.`,
     `@reader interroge encore @${removed}, qui a quitté la chaîne et ne reçoit plus les écritures.`,
   )
@@ -149,7 +151,8 @@ function withWholeChain(present: Now, settings: ChainSettings): Status {
   const chain = writePath(present)
   const broken = findWriteObstacle(present, true)
   if (broken)
-    return behind(
+    return say(
+      'behind',
       `${broken.en}, but the head acknowledges writes without waiting for the tail.`,
       `${broken.fr}, mais la tête acquitte les écritures sans attendre la queue.`,
     )
@@ -158,7 +161,8 @@ function withWholeChain(present: Now, settings: ChainSettings): Status {
   const isNearLimit = isNearTimeout(present, settings)
   if (strain?.lossPercent) {
     const { en, fr } = joinClauses([noMaster, strain.clause])
-    return (isNearLimit ? unsure : degraded)(
+    return say(
+      isNearLimit ? null : 'degraded',
       `${en}. One write lost between servers would block every later one.`,
       `${fr}. Une seule écriture perdue entre deux serveurs bloquerait toutes les suivantes.`,
     )
@@ -166,19 +170,22 @@ function withWholeChain(present: Now, settings: ChainSettings): Status {
   if (strain) return strainStatus(strain, isNearLimit, noMaster)
   // A master that only half hears the servers may still reconfigure some of them.
   const isMeddling = noMaster && chain.some((server) => canSend('master', server) && !canSend(server, 'master'))
-  const status = isNearLimit || isMeddling ? unsure : working
+  const status = isNearLimit || isMeddling ? null : 'working'
   if (noMaster)
-    return status(
+    return say(
+      status,
       `${noMaster.en}. Requests do not go through it, but nothing would repair the chain after a crash.`,
       `${noMaster.fr}. Les requêtes ne passent pas par lui, mais rien ne réparerait la chaîne après un crash.`,
     )
   const [head, tail] = [headOf(chain), tailOf(chain)]
   if (head === tail)
-    return status(
+    return say(
+      status,
       `Only @${head} is left in the chain, so one more crash would lose the data.`,
       `Il ne reste que @${head} dans la chaîne\u00a0: une panne de plus ferait perdre les données.`,
     )
-  return status(
+  return say(
+    status,
     `The chain has ${chain.length} of ${SERVERS.length} servers. Writes enter at @${head}, and commit at @${tail}.`,
     `La chaîne compte ${chain.length} serveurs sur ${SERVERS.length}. Les écritures entrent par @${head}, et sont validées par @${tail}.`,
   )

@@ -1,17 +1,10 @@
 // The status: whether the nodes' successors form one true ring, and what that means for lookups.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findCutPair, findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinSentences, toSentence } from '../../../text/sentences.ts'
@@ -37,34 +30,34 @@ function statusOf(present: Now, settings: ChordSettings): Status {
   const obstacle = findPeerObstacle(present, members, NODES)
   const strain = findStrain(present, members)
   const cause = obstacle ?? strain?.clause
-  const say = (status: typeof stopped, then: LocalizedText) => {
+  const tell = (status: Outlook, then: LocalizedText) => {
     const { en, fr } = joinSentences([cause && toSentence(cause), toSentence(then)])
-    return status(en, fr)
+    return say(status, en, fr)
   }
   if (runningIn(present, 'member.linked').length === 0)
-    return say(stopped, {
+    return tell('stopped', {
       en: 'no running node has a successor, so every lookup fails',
       fr: 'aucun nœud en marche n’a de successeur, donc toutes les recherches échouent',
     })
   const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.timeout
   const broken = findBrokenRing(present)
-  if (broken) return say(isNearTimeout ? unsure : partlyDown, broken)
+  if (broken) return tell(isNearTimeout ? null : 'partly-down', broken)
   const repair = findRepair(present, settings)
-  const impaired = obstacle ? partlyDown : behind
-  if (repair) return say(isNearTimeout ? unsure : impaired, repair)
+  const impaired = obstacle ? 'partly-down' : 'behind'
+  if (repair) return tell(isNearTimeout ? null : impaired, repair)
   const timeout = formatMs(settings.timeout)
   if (isNearTimeout || strain?.lossPercent)
-    return say(isNearTimeout ? unsure : impaired, {
+    return tell(isNearTimeout ? null : impaired, {
       en: `a node that does not reply within ${timeout.en} is presumed dead, so lookups may go wrong`,
       fr: `un nœud muet pendant ${timeout.fr} passe pour mort, ce qui peut fausser les recherches`,
     })
   if (findCutPair(present, members) || !present.folded.live.every(present.isRunning))
-    return say(partlyDown, {
+    return tell('partly-down', {
       en: `a lookup waits ${timeout.en} for a silent node, and then looks for a way around it`,
       fr: `une recherche attend un nœud muet pendant ${timeout.fr}, puis tente de le contourner`,
     })
   if (obstacle)
-    return say(partlyDown, {
+    return tell('partly-down', {
       en: 'the ring has closed around the gap, but no lookup can start on a node that is down',
       fr: 'l’anneau s’est refermé, mais aucune recherche ne peut partir d’un nœud en panne',
     })
@@ -119,12 +112,14 @@ function withTrueRing({ nodes, folded: { live } }: Now): Status {
   const fingers = live.flatMap((node) => nodeFields.of(nodes[node]).fingers ?? [])
   const stale = fingers.filter((finger) => finger !== null && !live.includes(finger)).length
   if (stale === 0)
-    return working(
+    return say(
+      'working',
       `All ${live.length} nodes know their true successor, so a lookup finds the owner of its key.`,
       `Les ${live.length} nœuds connaissent leur vrai successeur, donc une recherche trouve le nœud qui détient sa clé.`,
     )
   const { en, fr } = counted(stale, ['# finger points', '# fingers point'], ['# raccourci mène', '# raccourcis mènent'])
-  return degraded(
+  return say(
+    'degraded',
     `The ring is whole, but ${en} to a node that has left, which slows some lookups.`,
     `L’anneau est intact, mais ${fr} à un nœud parti, ce qui ralentit certaines recherches.`,
   )

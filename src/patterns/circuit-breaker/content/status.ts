@@ -1,10 +1,11 @@
 // The status: whether the service can answer, and what the breaker does with the calls meanwhile.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { sampleDurationMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -27,19 +28,21 @@ function statusOf(present: Now, settings: BreakerSettings, variant: string): Sta
   const state = present.nodes.breaker?.state
   const noBreaker = !present.canTalk('client', 'breaker') && findBreak(present, ['client', 'breaker', 'service'])
   if (noBreaker)
-    return stopped(
+    return say(
+      'stopped',
       `${noBreaker.en}, so every call ends in the fallback.`,
       `${noBreaker.fr}, donc chaque appel se termine par la réponse de repli.`,
     )
   if (state === 'forcedOpen')
-    return stopped(
+    return say(
+      'stopped',
       'An operator has forced @breaker open, so it rejects every call.',
       'Un opérateur a forcé l’ouverture de @breaker, qui rejette donc tous les appels.',
     )
   const problem = findServiceProblem(present, settings)
   if (problem) {
     const { en, fr } = describeBreaker(present, settings, variant)
-    return problem.status(`${problem.clause.en}. ${en}`, `${problem.clause.fr}. ${fr}`)
+    return say(problem.status, `${problem.clause.en}. ${en}`, `${problem.clause.fr}. ${fr}`)
   }
   const strain = findStrain(present, ['client', 'breaker'])
   const isClosed = state === 'closed' || state === 'forcedClosed'
@@ -47,16 +50,16 @@ function statusOf(present: Now, settings: BreakerSettings, variant: string): Sta
 }
 
 interface ServiceProblem {
-  readonly status: typeof stopped
+  readonly status: Outlook
   readonly clause: LocalizedText
 }
 
 /** What is wrong with the calls that the breaker lets through. */
 function findServiceProblem(present: Now, settings: BreakerSettings): ServiceProblem | undefined {
-  if (!present.canTalk('breaker', 'service')) return { status: stopped, clause: describeOut(present, 'service') }
+  if (!present.canTalk('breaker', 'service')) return { status: 'stopped', clause: describeOut(present, 'service') }
   const errors = present.faults.fail.service ?? 0
   if (errors === 100)
-    return { status: stopped, clause: { en: '@service fails every call', fr: '@service échoue à chaque appel' } }
+    return { status: 'stopped', clause: { en: '@service fails every call', fr: '@service échoue à chaque appel' } }
   const slowdown = present.faults.slow.service ?? 1
   const strain = findStrain({ ...present, faults: { ...present.faults, slow: { service: slowdown } } }, [
     'breaker',
@@ -66,7 +69,7 @@ function findServiceProblem(present: Now, settings: BreakerSettings): ServicePro
   const timeout = formatMs(callTimeout)
   if (2 * latency + slowdown * sampleDurationMs(serviceTime, 0) > callTimeout + 2 * settings.jitter)
     return {
-      status: stopped,
+      status: 'stopped',
       clause: {
         en: `calls outlast their ${timeout.en} timeout`,
         fr: `les appels dépassent leur timeout de ${timeout.fr}`,
@@ -78,7 +81,7 @@ function findServiceProblem(present: Now, settings: BreakerSettings): ServicePro
     networkMs + slowdown * maxServiceTimeMs(settings) > callTimeout ||
     callsIn(slowdown * serviceTime) > serviceWorkers ||
     callsIn(networkMs + slowdown * serviceTime) > threadPool
-  const status = isNearLimit || isHeavyLoss(strain) ? unsure : degraded
+  const status = isNearLimit || isHeavyLoss(strain) ? null : 'degraded'
   if (errors > 0)
     return {
       status,
@@ -147,12 +150,14 @@ function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings):
   const state = nodes.breaker?.state
   const wait = formatMs(settings.waitDurationInOpenState)
   if (state === 'open')
-    return degraded(
+    return say(
+      'degraded',
       `@service is working, but @breaker is still open, and rejects calls until its ${wait.en} wait ends.`,
       `@service fonctionne, mais @breaker est encore ouvert et rejette les appels jusqu’à la fin de ses ${wait.fr} d’attente.`,
     )
   if (state === 'halfOpen')
-    return degraded(
+    return say(
+      'degraded',
       '@service is working. @breaker is half-open, and closes once its probes succeed.',
       '@service fonctionne. @breaker est semi-ouvert, et se refermera si ses appels de test réussissent.',
     )
@@ -164,23 +169,27 @@ function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings):
       ['# call that was lost', '# calls that were lost'],
       ['# appel perdu va', '# appels perdus vont'],
     )
-    return degraded(
+    return say(
+      'degraded',
       `@service is working, but ${en} will still time out.`,
       `@service fonctionne, mais ${fr} encore expirer.`,
     )
   }
   const calls = counted(queue, ['# call is', '# calls are'], ['# appel attend', '# appels attendent'])
   if (queue > 0)
-    return degraded(
+    return say(
+      'degraded',
       `@service is busy, and ${calls.en} waiting in its queue.`,
       `@service est saturé, et ${calls.fr} dans sa file.`,
     )
   return state === 'forcedClosed'
-    ? working(
+    ? say(
+        'working',
         '@service is working, and with @breaker off, every call reaches it.',
         '@service fonctionne et reçoit tous les appels, car @breaker est désactivé.',
       )
-    : working(
+    : say(
+        'working',
         '@service is working, and @breaker is closed, so every call goes through.',
         '@service fonctionne, et @breaker est fermé\u00a0: tous les appels passent.',
       )

@@ -1,10 +1,11 @@
 // The status: the shards that reads and writes need, and what a wrong clock does to commit wait and to the timestamps.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
-import { explain, NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { TimestampSettings } from '../parameters.ts'
 import { clockOf } from '../protocol/clock.ts'
@@ -46,24 +47,24 @@ function findOutage(present: Present, isNearLimit: boolean): Status | undefined 
   ]
   if (!first) return undefined
   const cause = joinClauses([first, second])
-  const status = isNearLimit ? unsure : partlyDown
+  const status = isNearLimit ? null : 'partly-down'
   const canRead = SHARDS.every((shard) => canTalk(READER, shard))
   const writes = WRITERS.flatMap((writer) => SHARDS.map((shard) => canTalk(writer, shard)))
   if (!canRead && !writes.includes(true)) {
     const effect = { en: 'no read or write succeeds', fr: 'aucune lecture ni écriture n’aboutit' }
-    return explain({ status: stopped, cause, effect })
+    return explain({ level: 'stopped', cause, effect })
   }
   if (canRead) {
     const effect = writes.includes(true)
       ? { en: 'only some writes get through', fr: 'seule une partie des écritures aboutit' }
       : { en: 'only reads get through', fr: 'seules les lectures aboutissent' }
-    return explain({ status, cause, effect })
+    return explain({ level: status, cause, effect })
   }
   const effect = writes.includes(false)
     ? { en: 'all reads and some writes fail', fr: 'toutes les lectures et certaines écritures échouent' }
     : { en: 'only writes get through', fr: 'seules les écritures aboutissent' }
   const rule = { en: 'A read needs both shards.', fr: 'Une lecture exige les deux shards.' }
-  return explain({ status, cause, effect }, missing.length > 0 && !second ? rule : undefined)
+  return explain({ level: status, cause, effect }, missing.length > 0 && !second ? rule : undefined)
 }
 
 const errorMsOf = ({ faults }: Present, id: string, settings: Setup) =>
@@ -85,14 +86,16 @@ function findLongWait(present: Present, setup: Setup): Status | undefined {
     const wait = formatMs(Math.round(waitMs / 10) * 10)
     // Half of the requests write to both shards in turn.
     const isSaturated = waitMs > callTimeout || (requestRate / 2) * waitMs > 1000 * NEAR_CAPACITY
-    const status = isSaturated ? unsure : degraded
+    const status = isSaturated ? null : 'degraded'
     if (leadMs > uncertainty / 2)
-      return status(
+      return say(
+        status,
         `The timestamps of @${shard} are ahead of its clock, so its commit wait has grown to ${wait.en}.`,
         `@${shard} a des estampilles en avance sur son horloge\u00a0: son commit wait s’allonge à ${wait.fr}.`,
       )
     if (queuedWrites > 1 && queuedWrites * waitMs > 0.75 * callTimeout)
-      return status(
+      return say(
+        status,
         `${queuedWrites} writes are queued at @${shard}, because each locks it for a commit wait of ${wait.en}.`,
         `${queuedWrites} écritures attendent sur @${shard}, car chacune le verrouille pendant un commit wait de ${wait.fr}.`,
       )
@@ -105,12 +108,14 @@ function describeOrder(present: Present, setup: Setup): Status {
   const { variant, commitWait, safeTime, uncertainty } = setup
   const errorOf = (node: string) => errorMsOf(present, node, setup)
   if (!safeTime)
-    return working(
+    return say(
+      'working',
       'Without safe time, a write can appear in a snapshot that has already been read.',
       'Sans safe time, une écriture peut apparaître dans un snapshot déjà lu.',
     )
   if (variant === 'hybrid')
-    return working(
+    return say(
+      'working',
       'Nothing waits. Timestamps follow the order of the database’s messages, but not always that of real time.',
       'Rien n’attend. Les estampilles suivent l’ordre des messages de la base, mais pas toujours celui du temps réel.',
     )
@@ -118,11 +123,13 @@ function describeOrder(present: Present, setup: Setup): Status {
     const gapMs = Math.round(Math.abs(errorOf('a') - errorOf('b')))
     const gap = formatMs(gapMs)
     if (gapMs === 0)
-      return working(
+      return say(
+        'working',
         'The shards’ clocks agree, but nothing would detect an error in them.',
         'Les horloges des shards concordent, mais rien ne détecterait leur erreur.',
       )
-    return working(
+    return say(
+      'working',
       `The shards’ clocks are ${gap.en} apart and nothing waits, so a later write can get a smaller timestamp.`,
       `Les horloges des shards diffèrent de ${gap.fr} et rien n’attend\u00a0: une écriture ultérieure peut recevoir une estampille plus petite.`,
     )
@@ -131,12 +138,14 @@ function describeOrder(present: Present, setup: Setup): Status {
   const wrong = [...SHARDS, READER].find((node) => Math.abs(errorOf(node)) > uncertainty)
   if (wrong) {
     const error = formatMs(Math.round(Math.abs(errorOf(wrong))))
-    return working(
+    return say(
+      'working',
       `The clock of @${wrong} is off by ${error.en}, more than ε (${bound.en}), so timestamps can be out of order.`,
       `@${wrong} a une erreur d’horloge de ${error.fr}, supérieure à ε (${bound.fr})\u00a0: l’ordre des estampilles n’est plus garanti.`,
     )
   }
-  return working(
+  return say(
+    'working',
     `The shards’ clocks are within ε (${bound.en}), and each write waits out that uncertainty before it becomes visible.`,
     `L’erreur d’horloge des shards ne dépasse pas ε (${bound.fr}), et chaque écriture laisse passer cette incertitude avant d’être visible.`,
   )

@@ -1,7 +1,7 @@
 // The status: whether the service can be reached, and whether a znode that its client cannot delete blocks the queue.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -54,7 +54,8 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
   const { nodes, flights, canSend, canTalk } = present
   if (!CLIENTS.some((client) => canTalk(client, SERVICE))) {
     const { en, fr } = describeOut(present, SERVICE)
-    return stopped(
+    return say(
+      'stopped',
       `${en}, so no client can take or release the lock.`,
       `${fr}, donc aucun client ne peut prendre ni libérer le verrou.`,
     )
@@ -63,7 +64,8 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
     const { client, owner } = znode
     const absence = findAbsence(present, znode)
     if (absence && owner === null)
-      return stopped(
+      return say(
+        'stopped',
         `${absence.en}, and its znode is not ephemeral, so it stays and blocks the queue.`,
         `${absence.fr}, et son znode n’est pas éphémère\u00a0: il reste en place et bloque la file.`,
       )
@@ -73,7 +75,8 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
       !isHolding(nodes[client]?.state) &&
       nodes[client]?.state !== 'releasing'
     )
-      return stopped(
+      return say(
+        'stopped',
         `@${client} gets no replies, but its messages keep its session alive, so its znode blocks the queue.`,
         `@${client} ne reçoit aucune réponse, mais ses messages maintiennent sa session\u00a0: son znode bloque la file.`,
       )
@@ -85,7 +88,8 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
   )
   if (isNotified || present.folded.includes(first.client)) return undefined
   // A client that reconnects lists the queue again.
-  return (findStrain(present, [SERVICE, first.client]) ? unsure : stopped)(
+  return say(
+    findStrain(present, [SERVICE, first.client]) ? null : 'stopped',
     `@${first.client} is first in the queue, but still waits for a notification about a znode that is gone.`,
     `@${first.client} est en tête de file, mais attend encore une notification sur un znode qui a disparu.`,
   )
@@ -96,17 +100,19 @@ function findDelay(present: Now, settings: LockSettings): Status | undefined {
   const strain = findStrain(present, [SERVICE, ...CLIENTS])
   const isNearTimeout = 3 * (roundTripMs(settings) + 2 * (strain?.delayMs ?? 0)) >= settings.sessionTimeout
   const isUnsure = isNearTimeout || (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT
-  const delayed = isUnsure ? unsure : degraded
+  const delayed = isUnsure ? null : 'degraded'
   const holders = CLIENTS.filter((client) => isHolding(nodes[client]?.state))
   if (holders.length > 1)
-    return delayed(
+    return say(
+      delayed,
       `${holders.length} clients believe that they hold the lock, because an expired session has gone unnoticed.`,
       `${holders.length} clients croient détenir le verrou, car l’expiration d’une session est passée inaperçue.`,
     )
   const [absence] = znodesOf(present).flatMap((znode) => findAbsence(present, znode) ?? [])
   const timeout = formatMs(settings.sessionTimeout)
   if (absence)
-    return delayed(
+    return say(
+      delayed,
       `${absence.en}. Its znode holds up those behind it until its session expires, after ${timeout.en} of silence.`,
       `${absence.fr}. Son znode retient les suivants jusqu’à l’expiration de sa session, après ${timeout.fr} de silence.`,
     )
@@ -115,18 +121,21 @@ function findDelay(present: Now, settings: LockSettings): Status | undefined {
   // A client whose requests still arrive may create a znode that it never hears of.
   const mayBlock = missing.some((client) => present.canSend(client, SERVICE))
   if (missing.some((client) => nodes[client]?.status !== 'crashed') && out)
-    return (isUnsure || mayBlock ? unsure : partlyDown)(
+    return say(
+      isUnsure || mayBlock ? null : 'partly-down',
       `${out.en}, so only the others can take the lock.`,
       `${out.fr}, donc seuls les autres peuvent prendre le verrou.`,
     )
   if (strain || isNearTimeout) {
     const { en, fr } = joinPhrases([out, strain?.clause ?? { en: 'the latency is high', fr: 'la latence est élevée' }])
     return isNearTimeout || strain?.lossPercent
-      ? delayed(
+      ? say(
+          delayed,
           `${en}, so connections may time out, which holds up the queue.`,
           `${fr}, donc des connexions risquent d’expirer, ce qui retarde la file.`,
         )
-      : delayed(
+      : say(
+          delayed,
           `${en}, so the lock can take longer to change hands.`,
           `${fr}, donc le verrou peut mettre plus de temps à changer de mains.`,
         )
@@ -134,7 +143,8 @@ function findDelay(present: Now, settings: LockSettings): Status | undefined {
   const offline = CLIENTS.filter((id) => isRunning(id) && (folded.includes(id) || nodes[id]?.state === 'connecting'))
   if (offline.length === 0) return undefined
   const { en, fr } = counted(offline.length, ['# client has', '# clients have'], ['# client doit', '# clients doivent'])
-  return degraded(
+  return say(
+    'degraded',
     `@zk is running, but ${en} yet to connect to it.`,
     `@zk est en marche, mais ${fr} encore s’y connecter.`,
   )
@@ -144,16 +154,18 @@ function withMovingQueue(present: Now): Status {
   const down = CLIENTS.filter((client) => !present.isRunning(client))
   if (down.length > 0) {
     const { en, fr } = describeMissing(present, down, CLIENTS.length, NOUN)
-    return working(
+    return say(
+      'working',
       `${en}, but no znode is left behind, so the others can take the lock.`,
       `${fr}, mais aucun znode abandonné n’empêche les autres de prendre le verrou.`,
     )
   }
   const { length } = znodesOf(present)
   if (length === 0)
-    return working('The lock is free, and its queue is empty.', 'Le verrou est libre, et sa file est vide.')
+    return say('working', 'The lock is free, and its queue is empty.', 'Le verrou est libre, et sa file est vide.')
   const { en, fr } = counted(length, ['# znode', '# znodes'], ['# znode', '# znodes'])
-  return working(
+  return say(
+    'working',
     `The clients get the lock in the order of the queue, which has ${en}.`,
     `Les clients obtiennent le verrou dans l’ordre de la file, qui compte ${fr}.`,
   )

@@ -1,11 +1,12 @@
 // The status: whether orders and queries are served, and how far the projections are behind the store.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { behind, degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -49,18 +50,18 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Status | un
   if (ofOrders && ofQueries) {
     const effect = { en: 'orders and queries get no response', fr: 'les achats et les lectures restent sans réponse' }
     const rule = { en: 'They share one path.', fr: 'Ils suivent le même chemin.' }
-    if (feeder === 'broker') return explain({ status: stopped, cause: ofOrders, effect }, rule)
+    if (feeder === 'broker') return explain({ level: 'stopped', cause: ofOrders, effect }, rule)
     const isIsolated = ['commands', 'queries'].every((id) => present.isRunning(id) && !present.canTalk('client', id))
     const first = findObstacle(present, 'client', 'commands') ?? ofOrders
     const cause = isIsolated ? describeOut(present, 'client') : joinClauses([first, ofQueries])
-    return explain({ status: stopped, cause, effect })
+    return explain({ level: 'stopped', cause, effect })
   }
   const strain = findStrain(present, ofOrders ? ['client', 'queries'] : WRITE_PATH)
-  const status = strain?.lossPercent || strain?.delayMs ? unsure : partlyDown
+  const status = strain?.lossPercent || strain?.delayMs ? null : 'partly-down'
   if (ofOrders)
     return explain(
       {
-        status: readShare === 0 ? stopped : status,
+        level: readShare === 0 ? 'stopped' : status,
         cause: ofOrders,
         effect: { en: 'orders get no response', fr: 'les achats restent sans réponse' },
       },
@@ -69,7 +70,7 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Status | un
   if (ofQueries)
     return explain(
       {
-        status: readShare === 100 ? stopped : status,
+        level: readShare === 100 ? 'stopped' : status,
         cause: ofQueries,
         effect: { en: 'queries get no response', fr: 'les lectures restent sans réponse' },
       },
@@ -80,7 +81,7 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Status | un
     const { en, fr } = describeLag(present, id)
     if (cause)
       return explainWith(
-        { status: behind, cause },
+        { level: 'behind', cause },
         {
           en: `Orders still succeed, and ${en}.`,
           fr: `Les achats aboutissent toujours, et ${fr}.`,
@@ -100,11 +101,12 @@ function findLag(present: Present, setup: Setup): Status | undefined {
   const fed = findStrain(present, ['store', feeder, ...projections])
   if (fed) {
     const effect = { en: 'projections may lag', fr: 'les projections risquent de prendre du retard' }
-    return explain({ status: degraded, cause: fed.clause, effect })
+    return explain({ level: 'degraded', cause: fed.clause, effect })
   }
   const rebuilding = projections.find((id) => modelsAt(present, id).next)
   if (rebuilding)
-    return behind(
+    return say(
+      'behind',
       `@${rebuilding} is being rebuilt, and keeps its old copy until the new one has caught up.`,
       `@${rebuilding} est en reconstruction, et garde son ancienne copie jusqu’à ce que la nouvelle soit à jour.`,
     )
@@ -116,13 +118,13 @@ function findLag(present: Present, setup: Setup): Status | undefined {
   const rule = catchUp
     ? { en: `@${feeder} catches up from its checkpoint.`, fr: `@${feeder} reprend à partir de son checkpoint.` }
     : { en: `@${feeder} does not catch up on what it missed.`, fr: `@${feeder} ne rattrape pas ce qu’il a manqué.` }
-  return explainWith({ status: behind, cause: describeLag(present, last) }, rule)
+  return explainWith({ level: 'behind', cause: describeLag(present, last) }, rule)
 }
 
 function following(present: Present, { feeder }: Setup): Status {
   const stored = storeFields.of(present.nodes.store)
   const but = (en: string, fr: string) =>
-    working(`Orders and queries succeed, but ${en}.`, `Achats et lectures aboutissent, mais ${fr}.`)
+    say('working', `Orders and queries succeed, but ${en}.`, `Achats et lectures aboutissent, mais ${fr}.`)
   for (const id of projectionsOf(present)) {
     const { at, pieces, counted: ranges } = modelsAt(present, id).live
     if (countedTwice(ranges))
@@ -132,11 +134,13 @@ function following(present: Present, { feeder }: Setup): Status {
       return but(`@${id} disagrees with @store on the total`, `@${id} n’a pas le même total que @store`)
   }
   return feeder === 'broker'
-    ? working(
+    ? say(
+        'working',
         'Orders are appended to @store, and @broker passes each event on to both services.',
         'Les achats s’ajoutent dans @store, et @broker transmet chaque événement aux deux services.',
       )
-    : working(
+    : say(
+        'working',
         'Orders go to @store, and queries to @queries, which follows it with a short delay.',
         'Les achats vont dans @store, et les lectures vers @queries, qui suit avec un léger retard.',
       )

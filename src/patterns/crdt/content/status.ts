@@ -1,7 +1,7 @@
 // The status: how many edits have yet to reach every editor. Typing is local, so its success says nothing.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, formatMs, stopped, working } from '../../../pattern-parts/status/levels.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -43,9 +43,10 @@ function findObstacle(present: Now, { antiEntropy }: CrdtSettings): Status | und
   const obstacle = findPeerObstacle(present, EDITORS, { en: 'editors', fr: 'éditeurs' })
   const logs = EDITORS.filter(present.isRunning).map((editor) => copyOf(present.folded.copies, editor))
   if (obstacle && logs.length === 0)
-    return stopped(`${obstacle.en}, so no one can type.`, `${obstacle.fr}, donc personne ne peut écrire.`)
+    return say('stopped', `${obstacle.en}, so no one can type.`, `${obstacle.fr}, donc personne ne peut écrire.`)
   if (logs.every(({ applied, held }) => applied.length + held.length >= LOG_MAX))
-    return stopped(
+    return say(
+      'stopped',
       `The log has reached this lab’s limit of ${LOG_MAX} edits, so new ones are refused.`,
       `Le journal a atteint la limite de ${LOG_MAX} modifications de cette simulation, donc les suivantes sont refusées.`,
     )
@@ -53,11 +54,13 @@ function findObstacle(present: Now, { antiEntropy }: CrdtSettings): Status | und
   const undelivered = describeUndelivered(present)
   const [en, fr] = [`For now, ${undelivered.en}.`, `Pour l’instant, ${undelivered.fr}.`]
   if (antiEntropy)
-    return behind(
+    return say(
+      'behind',
       `${obstacle.en}, but no editor waits for the others. ${en}`,
       `${obstacle.fr}, mais aucun éditeur n’attend les autres. ${fr}`,
     )
-  return behind(
+  return say(
+    'behind',
     `${obstacle.en}, and without anti-entropy, nothing resends a lost edit. ${en}`,
     `${obstacle.fr}, et sans anti-entropie, ce qui se perd n’est jamais renvoyé. ${fr}`,
   )
@@ -80,7 +83,8 @@ function findLag(present: Now, settings: CrdtSettings): Status | undefined {
   const { en, fr } = describeUndelivered(present)
   const strain = findStrain(present, EDITORS)
   if (strain && strain.lossPercent === 0)
-    return degraded(
+    return say(
+      'degraded',
       `${strain.clause.en}, so edits take longer to spread. For now, ${en}.`,
       `${strain.clause.fr}, ce qui ralentit les échanges. Pour l’instant, ${fr}.`,
     )
@@ -95,8 +99,9 @@ function findLag(present: Now, settings: CrdtSettings): Status | undefined {
         en: 'Without anti-entropy, nothing resends a lost edit.',
         fr: 'Sans anti-entropie, ce qui se perd n’est jamais renvoyé.',
       }
-  if (!strain) return behind(`${en}. ${repair.en}`, `${fr}. ${repair.fr}`)
-  return behind(
+  if (!strain) return say('behind', `${en}. ${repair.en}`, `${fr}. ${repair.fr}`)
+  return say(
+    'behind',
     `${strain.clause.en}. For now, ${en}. ${repair.en}`,
     `${strain.clause.fr}. Pour l’instant, ${fr}. ${repair.fr}`,
   )
@@ -104,7 +109,8 @@ function findLag(present: Now, settings: CrdtSettings): Status | undefined {
 
 function withEditsFlowing({ folded }: Now, variant: string): Status {
   if (variant === 'byIndex')
-    return working(
+    return say(
+      'working',
       'Every edit reaches every editor, but concurrent edits shift the indexes, so the texts can differ.',
       'Chaque modification parvient à tous, mais les modifications concurrentes décalent les indices\u00a0: les textes peuvent différer.',
     )
@@ -113,11 +119,13 @@ function withEditsFlowing({ folded }: Now, variant: string): Status {
     return missing.length + undeleted.length > 0
   })
   if (wrong)
-    return degraded(
+    return say(
+      'degraded',
       `@${wrong} has discarded an edit whose anchor was missing, and so shows the wrong text.`,
       `@${wrong} a écarté une modification dont l’ancre manquait, et affiche donc un texte faux.`,
     )
-  return working(
+  return say(
+    'working',
     'Each edit is applied at once, and then reaches the other editors, who place it by its anchor.',
     'Chaque modification s’applique aussitôt, puis parvient aux autres éditeurs, qui la placent d’après son ancre.',
   )

@@ -1,8 +1,8 @@
 // The status: which devices can sync, and how many items differ between the copies. Edits are local, and always succeed.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { behind, degraded, formatMs, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -46,7 +46,8 @@ function findOffline(present: Now, { freshCopy }: SyncSettings): Status | undefi
   if (out.length > 0 && !present.isRunning('server')) {
     const devices = describeMissing(present, out, DEVICES.length, NOUN)
     const { en, fr } = joinClauses([describeOut(present, 'server'), devices])
-    return behind(
+    return say(
+      'behind',
       `${en}. Nothing syncs, and only a running device can edit offline.`,
       `${fr}. Rien ne se synchronise, et seul un appareil en marche peut modifier la liste hors ligne.`,
     )
@@ -54,7 +55,8 @@ function findOffline(present: Now, { freshCopy }: SyncSettings): Status | undefi
   const gap = describeGap(present)
   if (offline.length === DEVICES.length) {
     const { en, fr } = describeOut(present, 'server')
-    return behind(
+    return say(
+      'behind',
       `${en}, so nothing syncs. Editing works offline, and ${gap.en}.`,
       `${fr}, donc rien ne se synchronise. La liste reste modifiable hors ligne, et ${gap.fr}.`,
     )
@@ -63,11 +65,13 @@ function findOffline(present: Now, { freshCopy }: SyncSettings): Status | undefi
   const { disks } = present.folded
   const forgotten = disks.server?.current?.forgotten ?? 0
   if (!freshCopy && offline.some((device) => (disks[device]?.current?.place ?? 0) < forgotten))
-    return behind(
+    return say(
+      'behind',
       `${en}. @server has since purged a tombstone, so a deleted item may survive.`,
       `${fr}. @server a purgé un tombstone entre-temps\u00a0: un article supprimé risque de survivre.`,
     )
-  return behind(
+  return say(
+    'behind',
     `${en} and cannot sync. For now, ${gap.en}.`,
     `${fr}, ce qui bloque ${offline.length > 1 ? 'leur' : 'sa'} synchronisation. Pour l’instant, ${gap.fr}.`,
   )
@@ -78,7 +82,8 @@ function findLostCounter({ folded: { disks } }: Now): Status | undefined {
   const countAt = (node: string, device: string) => disks[node]?.current.knows[device] ?? 0
   const device = DEVICES.find((id) => countAt(id, id) < countAt('server', id))
   if (!device) return undefined
-  return unsure(
+  return say(
+    null,
     `@${device} lost its edit counter with its disk. Until it has synced, its edits look like duplicates, which @server discards.`,
     `@${device} a perdu son compteur avec son disque. Avant sa prochaine synchronisation, ses modifications passent pour des doublons, que @server écarte.`,
   )
@@ -88,7 +93,8 @@ function findLag(present: Now, settings: SyncSettings): Status | undefined {
   const gap = describeGap(present)
   const strain = findStrain(present, [...DEVICES, 'server'])
   if (strain)
-    return (strain.lossPercent > 0 || strain.delayMs > 0 ? behind : degraded)(
+    return say(
+      strain.lossPercent > 0 || strain.delayMs > 0 ? 'behind' : 'degraded',
       `${strain.clause.en}, so syncing can take longer. For now, ${gap.en}.`,
       `${strain.clause.fr}, donc la synchronisation peut tarder. Pour l’instant, ${gap.fr}.`,
     )
@@ -97,7 +103,8 @@ function findLag(present: Now, settings: SyncSettings): Status | undefined {
   const differing = differingItems(present)
   const isReturning = DEVICES.some((device) => present.nodes[device]?.state === 'offline')
   if (!differing.some(({ lastWrite }) => isReturning || present.t - lastWrite.t > usualUs)) return undefined
-  return behind(
+  return say(
+    'behind',
     `Every device can reach @server, but ${gap.en}.`,
     `Tous les appareils peuvent joindre @server, mais ${gap.fr}.`,
   )
@@ -105,20 +112,21 @@ function findLag(present: Now, settings: SyncSettings): Status | undefined {
 
 function inStep({ nodes }: Now, { syncInterval, versionVectors }: SyncSettings): Status {
   const interval = formatMs(syncInterval)
-  const say = (en: string, fr: string) =>
-    working(
+  const tell = (en: string, fr: string) =>
+    say(
+      'working',
       `Each device syncs at ${interval.en} intervals${en}.`,
       `Chaque appareil se synchronise à ${interval.fr} d’intervalle${fr}.`,
     )
   if (!versionVectors)
-    return say(
+    return tell(
       '. Of two concurrent edits, the one with the earlier timestamp is silently lost',
       '. De deux modifications concurrentes, celle dont l’horodatage est le plus ancien se perd en silence',
     )
   if (nodes.server?.state === 'conflict')
-    return say(
+    return tell(
       '. Concurrent edits are in conflict, and are all kept until someone edits their item again',
       '. Des modifications concurrentes sont en conflit, et sont toutes gardées jusqu’à la prochaine modification de l’article',
     )
-  return say(', so edits reach the others through @server', ', et @server transmet ses modifications aux autres')
+  return tell(', so edits reach the others through @server', ', et @server transmet ses modifications aux autres')
 }

@@ -2,10 +2,10 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -78,18 +78,19 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
   const cutOff = isDbIsolated && !setup.reportsCopy ? describeOut(present, 'db') : several
   const cause = second && failing.length > 1 && failing.every(isCutOff) ? cutOff : joinClauses([first, second])
   if (failing.length === 0)
-    return working(
+    return say(
+      'working',
       `${cause.en}, but orders and payments do not depend on reports.`,
       `${cause.fr}, mais les commandes et les paiements ne dépendent pas des rapports.`,
     )
   if (failing.length === used.length)
-    return explain({ status: stopped, cause, effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' } })
+    return explain({ level: 'stopped', cause, effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' } })
   const spared = used.filter((service) => !failing.includes(service))
-  const isStrained = spared.every((id) => troubleOf(present, id, setup)?.status === unsure)
-  const status = isStrained || findBusyPool(present, setup)?.level === null ? unsure : partlyDown
+  const isStrained = spared.every((id) => troubleOf(present, id, setup)?.level === null)
+  const status = isStrained || findBusyPool(present, setup)?.level === null ? null : 'partly-down'
   const { en, fr } = mention(spared)
   const effect = { en: `only ${en} can respond`, fr: `il ne reste que ${fr} pour répondre` }
-  return explain({ status, cause, effect }, second ? undefined : describeUnpaid(present))
+  return explain({ level: status, cause, effect }, second ? undefined : describeUnpaid(present))
 }
 
 function findBusyPool(present: Now, setup: Setup): Status | undefined {
@@ -114,17 +115,20 @@ function findBusyPool(present: Now, setup: Setup): Status | undefined {
       const [en, fr] = isShared
         ? ['and orders and payments share that queue', 'dans la file qu’empruntent aussi commandes et paiements']
         : ['but orders and payments use other connections', 'mais commandes et paiements ont d’autres connexions']
-      return partlyDown(
+      return say(
+        'partly-down',
         `Reports hold every connection of @${db}. ${waiting.en}, ${en}.`,
         `Les rapports occupent toutes les connexions de @${db}. ${waiting.fr}, ${fr}.`,
       )
     }
     const isTooSmall = needed > workers
     if (!isTooSmall && (queue.length === 0 || waitMs <= BACKLOG_MS)) continue
-    const status = db === 'db' && (isTooSmall || waitMs > setup.callTimeout) ? unsure : degraded
-    if (!isTooSmall) return status(`${waiting.en} for a connection to @${db}.`, `${waiting.fr} une connexion à @${db}.`)
+    const status = db === 'db' && (isTooSmall || waitMs > setup.callTimeout) ? null : 'degraded'
+    if (!isTooSmall)
+      return say(status, `${waiting.en} for a connection to @${db}.`, `${waiting.fr} une connexion à @${db}.`)
     const count = Math.ceil(needed)
-    return status(
+    return say(
+      status,
       `The queries to @${db} need ${count} connections, but it has only ${workers}, so they will pile up.`,
       `Les requêtes vers @${db} demandent ${count} connexions, mais il n’y en a que ${workers}\u00a0: elles vont s’accumuler.`,
     )
@@ -170,5 +174,5 @@ function serving(present: Now, { variant, reportsCopy }: Setup): Status {
     fr: `${cut.fr}, ce qui ne gêne que les requêtes qui ont besoin des deux`,
   }
   const then = describeUnpaid(present) ?? (apart && toSentence(apart))
-  return then ? explainWith({ status: working, cause }, then) : working(`${cause.en}.`, `${cause.fr}.`)
+  return then ? explainWith({ level: 'working', cause }, then) : say('working', `${cause.en}.`, `${cause.fr}.`)
 }

@@ -1,24 +1,9 @@
 // The status: whether reads and writes get through, and whether the cache holds stale prices.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { type Stop, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  type Trouble,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble } from '../../../pattern-parts/status/trouble.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -89,16 +74,22 @@ function findOutage(shop: Shop): Status | undefined {
     const obstacles = noApp ? andAlso(noApp, noWrites) : noReads
     const hasApp = APPS.some((app) => shop.canTalk('client', app))
     const { en, fr } = hasApp ? obstacles : describeMissing(shop, APPS, APPS.length, { en: 'apps', fr: 'applis' })
-    return stopped(`${en}, so reads and writes ${fate.en}.`, `${fr}, donc les lectures et les écritures ${fate.fr}.`)
+    return say(
+      'stopped',
+      `${en}, so reads and writes ${fate.en}.`,
+      `${fr}, donc les lectures et les écritures ${fate.fr}.`,
+    )
   }
   if (noReads)
-    return partlyDown(
+    return say(
+      'partly-down',
       `${noReads.en}, so reads ${fate.en}. They never use @app2.`,
       `${noReads.fr}, donc les lectures ${fate.fr}. Elles ne basculent jamais vers @app2.`,
     )
   if (noDb) {
     const prices = counted(cached, ['# price', '# prices'], ['# prix', '# prix'])
-    return partlyDown(
+    return say(
+      'partly-down',
       `${noDb.en}, so ${noWrites ? 'writes and ' : ''}cache misses ${fate.en}. Reads depend on @cache, which holds ${prices.en}.`,
       `${noDb.fr}\u00a0: ${noWrites ? `les écritures ${fate.fr}, et ` : ''}une lecture n’aboutit que grâce à @cache, qui contient ${prices.fr}.`,
     )
@@ -111,10 +102,10 @@ function findOutage(shop: Shop): Status | undefined {
       }
     : { en: 'Reads take another route, through @app1.', fr: 'Les lectures, elles, passent par @app1.' }
   const effect = { en: `writes ${fate.en}`, fr: `les écritures ${fate.fr}` }
-  return explain({ status: isUncertain(shop.reads) ? unsure : partlyDown, cause: noWrites, effect }, then)
+  return explain({ level: isUncertain(shop.reads) ? null : 'partly-down', cause: noWrites, effect }, then)
 }
 
-const isUncertain = (trouble: Trouble | undefined) => isFatal(trouble) || trouble?.status === unsure
+const isUncertain = (trouble: Trouble | undefined) => isFatal(trouble) || trouble?.level === null
 
 function findNoCache({ noCache, misses }: Shop): Status | undefined {
   if (!noCache) return undefined
@@ -123,7 +114,7 @@ function findNoCache({ noCache, misses }: Shop): Status | undefined {
     en: `each read waits ${en} for it, and then queries @db`,
     fr: `chaque lecture l’attend ${fr}, puis interroge @db`,
   }
-  return explain({ status: isUncertain(misses) ? unsure : degraded, cause: noCache, effect })
+  return explain({ level: isUncertain(misses) ? null : 'degraded', cause: noCache, effect })
 }
 
 function findStaleness(shop: Shop): Status | undefined {
@@ -133,10 +124,11 @@ function findStaleness(shop: Shop): Status | undefined {
   const count = Object.values(folded.stale).filter((since) => t - since.t > usualUs).length
   const stale = counted(count, ['# stale price', '# stale prices'], ['# prix périmé', '# prix périmés'])
   const writer = variant === 'eventFed' ? 'db' : 'app2'
-  const status = isUncertain(shop.reads) ? unsure : behind
+  const status = isUncertain(shop.reads) ? null : 'behind'
   if (!shop.canSend(writer, 'cache')) {
     const { en, fr } = count > 0 ? stale : { en: 'no stale price yet', fr: 'des prix encore à jour' }
-    return status(
+    return say(
+      status,
       `@${writer} cannot reach @cache, so writes do not refresh it. It holds ${en}.`,
       `@${writer} ne peut pas joindre @cache, que les écritures n’actualisent donc plus. Il contient ${fr}.`,
     )
@@ -145,7 +137,7 @@ function findStaleness(shop: Shop): Status | undefined {
   const { en, fr } = describeRefresh(shop)
   // Deleting first leaves stale prices even without a fault.
   const isUsual = variant === 'deleteFirst' && !findSlowness(shop)
-  return (isUsual ? working : status)(`@cache serves ${stale.en}, ${en}.`, `@cache sert ${stale.fr}, ${fr}.`)
+  return say(isUsual ? 'working' : status, `@cache serves ${stale.en}, ${en}.`, `@cache sert ${stale.fr}, ${fr}.`)
 }
 
 function describeRefresh({ settings, variant }: Shop): LocalizedText {
@@ -165,7 +157,7 @@ function describeRefresh({ settings, variant }: Shop): LocalizedText {
 
 function findSlowness(shop: Shop): Status | undefined {
   const { settings, reads, misses, writes } = shop
-  if (reads) return explain(isFatal(reads) ? { ...reads, status: unsure } : reads)
+  if (reads) return explain(isFatal(reads) ? { ...reads, level: null } : reads)
   const route = { from: 'app1', stops: [{ id: 'cache', events: 1 }], timeoutMs: CACHE_TIMEOUT_MS, settings }
   const hits = findTrouble(shop, { ...route, perSecond: settings.requestRate * trafficOf(shop) })
   if (hits) {
@@ -174,21 +166,23 @@ function findSlowness(shop: Shop): Status | undefined {
       en: `Each read waits up to ${en} for @cache before trying @db.`,
       fr: `Chaque lecture attend @cache jusqu’à ${fr} avant d’essayer @db.`,
     }
-    return explainWith({ status: degraded, cause: hits.cause }, then)
+    return explainWith({ level: 'degraded', cause: hits.cause }, then)
   }
   const trouble = misses ?? writes
   if (!trouble) return undefined
   const then = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache n’en pâtissent pas.' }
-  return explainWith({ status: isUncertain(misses) ? unsure : degraded, cause: trouble.cause }, then)
+  return explainWith({ level: isUncertain(misses) ? null : 'degraded', cause: trouble.cause }, then)
 }
 
 function healthy({ variant }: Shop): Status {
   if (variant === 'eventFed')
-    return working(
+    return say(
+      'working',
       '@cache answers the reads, and gets each new price from @db.',
       '@cache répond aux lectures, et @db lui transmet chaque nouveau prix.',
     )
-  return working(
+  return say(
+    'working',
     'Reads try @cache first, so only misses and writes reach @db.',
     'Les lectures essaient d’abord @cache, et @db ne reçoit que les écritures et les lectures qu’il ne peut pas servir.',
   )

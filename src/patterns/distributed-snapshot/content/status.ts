@@ -1,9 +1,9 @@
 // The status: whether a snapshot can finish, and what the faults have cost for good. A transfer succeeds as soon as it
 // leaves its bank, so the requests say little.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, working } from '../../../pattern-parts/status/levels.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
@@ -55,36 +55,42 @@ function findFault(present: Now, usesMarkers: boolean): Status | undefined {
   const banks = membersOf(present, 'bank')
   const obstacle = findPeerObstacle(present, banks, { en: 'banks', fr: 'banques' })
   if (obstacle) {
-    const status = banks.some(present.isRunning) ? partlyDown : stopped
+    const status = banks.some(present.isRunning) ? 'partly-down' : 'stopped'
     return usesMarkers
-      ? status(
+      ? say(
+          status,
           `${obstacle.en}, so no new snapshot can finish: it needs a marker on every channel.`,
           `${obstacle.fr}, donc aucun nouveau snapshot n’aboutit\u00a0: il faut un marqueur sur chaque canal.`,
         )
-      : status(
+      : say(
+          status,
           `${obstacle.en}, and a snapshot needs the balance of every bank.`,
           `${obstacle.fr}, et un snapshot a besoin du solde de chaque banque.`,
         )
   }
   const strain = findStrain(present, banks)
   if (strain?.lossPercent)
-    return degraded(
+    return say(
+      'degraded',
       `${strain.clause.en}, and one lost message blocks a snapshot forever.`,
       `${strain.clause.fr}, et un seul message perdu bloque un snapshot pour toujours.`,
     )
   if (present.faults.duplicates.length > 0)
-    return degraded(
+    return say(
+      'degraded',
       'Messages may arrive twice, and a duplicated transfer creates money.',
       'Des messages peuvent arriver deux fois, et un virement dupliqué crée de l’argent.',
     )
   if (present.faults.reorders.length > 0)
-    return degraded(
+    return say(
+      'degraded',
       'Messages may overtake each other, so a snapshot may miss a transfer or count it twice.',
       'Des messages peuvent se doubler, donc un snapshot risque d’oublier un virement ou de le compter deux fois.',
     )
   return (
     strain &&
-    degraded(
+    say(
+      'degraded',
       `${strain.clause.en}, so snapshots can take longer.`,
       `${strain.clause.fr}, donc les snapshots peuvent prendre plus de temps.`,
     )
@@ -103,7 +109,8 @@ function findStuck({ folded, flights, openRequests }: Now, { requestRate }: Snap
     ['# snapshot est bloqué', '# snapshots sont bloqués'],
   )
   // Without traffic, no snapshot follows the ones that are stuck, so a repair brings nothing back.
-  return (requestRate > 0 ? working : partlyDown)(
+  return say(
+    requestRate > 0 ? 'working' : 'partly-down',
     `${en} stuck for good, since nothing is resent. A new one can finish.`,
     `${fr} pour de bon, car rien n’est renvoyé. Un nouveau peut aboutir.`,
   )
@@ -111,21 +118,25 @@ function findStuck({ folded, flights, openRequests }: Now, { requestRate }: Snap
 
 function describeMethod({ recordChannels, markerFirst }: SnapshotSettings, usesMarkers: boolean): Status {
   if (!usesMarkers)
-    return working(
+    return say(
+      'working',
       'Snapshots finish, but polling can miss a transfer or count it twice.',
       'Les snapshots aboutissent, mais l’interrogation peut oublier un virement ou le compter deux fois.',
     )
   if (!recordChannels)
-    return degraded(
+    return say(
+      'degraded',
       'Snapshots finish, but they record no channel, so they miss any money in transit.',
       'Les snapshots aboutissent, mais sans enregistrer les canaux, donc sans l’argent en transit.',
     )
   if (!markerFirst)
-    return degraded(
+    return say(
+      'degraded',
       'Snapshots finish, but the markers leave late, so a transfer may be counted twice.',
       'Les snapshots aboutissent, mais les marqueurs partent en retard\u00a0: un virement risque d’être compté deux fois.',
     )
-  return working(
+  return say(
+    'working',
     'Markers can cross every channel, so a snapshot can finish while transfers go on.',
     'Les marqueurs passent sur tous les canaux, donc un snapshot peut aboutir sans arrêter les virements.',
   )

@@ -1,7 +1,7 @@
 // The status compares what the monitor believes with the truth. A crash that it has detected is `working`.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'
@@ -30,7 +30,8 @@ export function statusRules(settings: HeartbeatSettings, variant: string): Statu
     status(present) {
       if (!present.isRunning(MONITOR)) {
         const { en, fr } = describeOut(present, MONITOR)
-        return stopped(
+        return say(
+          'stopped',
           `${en}, and no other node detects failures.`,
           `${fr}, et aucun autre nœud ne détecte les pannes.`,
         )
@@ -76,7 +77,8 @@ function findWrongBelief(watch: Watch): Status | undefined {
   const { servers, dead, failed, isSwim, nodes } = watch
   const hidden = failed.find((id) => isHeard(watch, id))
   if (hidden)
-    return partlyDown(
+    return say(
+      'partly-down',
       `@${hidden} is stuck, but a separate thread keeps signalling that it is alive, so @${MONITOR} cannot tell.`,
       `@${hidden} est bloqué, mais un thread séparé continue de donner signe de vie\u00a0: @${MONITOR} n’y voit rien.`,
     )
@@ -85,7 +87,8 @@ function findWrongBelief(watch: Watch): Status | undefined {
   if (accused.length > 0) {
     const { en, fr } = describeServers(watch, accused)
     const { them, les, morts } = pronounsOf(accused)
-    return partlyDown(
+    return say(
+      'partly-down',
       `${en}, but @${MONITOR} cannot tell silence from a crash, and wrongly considers ${them} dead.`,
       `${fr}, mais @${MONITOR} ne distingue pas un silence d’un crash, et ${les} croit ${morts} à tort.`,
     )
@@ -96,7 +99,8 @@ function findWrongBelief(watch: Watch): Status | undefined {
     const { them, les, morts } = pronounsOf(unnoticed)
     const wait = formatMs(Math.max(...unnoticed.map((id) => shownFor(nodes[MONITOR], 'patience', id) ?? 0)))
     const cause = isSwim ? 'suspicion' : 'silence'
-    return degraded(
+    return say(
+      'degraded',
       `${en}. @${MONITOR} will declare ${them} dead after ${wait.en} of ${cause}.`,
       `${fr}. @${MONITOR} ${les} déclarera ${morts} après ${wait.fr} de ${cause}.`,
     )
@@ -104,7 +108,8 @@ function findWrongBelief(watch: Watch): Status | undefined {
   const alive = dead.find((id) => !failed.includes(id))
   if (!alive) return undefined
   const news = isSwim ? 'ack' : 'heartbeat'
-  return degraded(
+  return say(
+    'degraded',
     `@${alive} is running, but @${MONITOR} considers it dead until its next ${news} arrives.`,
     `@${alive} est en marche, mais @${MONITOR} le croit mort jusqu’à l’arrivée de son prochain ${news}.`,
   )
@@ -117,7 +122,8 @@ function withRightBeliefs(watch: Watch, variant: string): Status {
   const busyMs = (settings.nodes * handlingUs(strain?.slowdown ?? 1)) / US_PER_MS
   if (strain && (strain.lossPercent > 0 || strain.delayMs > 0 || busyMs > CHECK_INTERVAL_MS)) {
     const { en, fr } = joinPhrases([out, strain.clause])
-    return degraded(
+    return say(
+      'degraded',
       `${en}, so a live server may be declared dead.`,
       `${fr}, donc un serveur vivant risque d’être déclaré mort.`,
     )
@@ -126,31 +132,36 @@ function withRightBeliefs(watch: Watch, variant: string): Status {
     ? 2 * maxLatencyMs(settings) >= settings.interval + settings.suspicion
     : variant === 'fixed' && settings.timeout <= settings.interval + 2 * settings.jitter
   if (isTight)
-    return unsure(
+    return say(
+      null,
       'The timeout leaves no margin, so a live server may be declared dead.',
       'Le timeout ne laisse aucune marge, donc un serveur vivant risque d’être déclaré mort.',
     )
   const relayed = servers.find((id) => !failed.includes(id) && !isHeardDirectly(watch, id))
   if (relayed) {
     const hasTime = settings.answerTimeout + 4 * maxLatencyMs(settings) < settings.interval
-    return (hasTime ? working : unsure)(
+    return say(
+      hasTime ? 'working' : null,
       `@${MONITOR} gets no direct ack from @${relayed}, but other servers can probe it and relay its acks.`,
       `@${MONITOR} ne reçoit aucun ack direct de @${relayed}, mais d’autres serveurs peuvent le sonder et relayer ses acks.`,
     )
   }
   if (out) {
     const { them, les, morts } = pronounsOf(failed)
-    return working(
+    return say(
+      'working',
       `${out.en}, and @${MONITOR} rightly considers ${them} dead.`,
       `${out.fr}, et @${MONITOR} ${les} tient à juste titre pour ${morts}.`,
     )
   }
   if (strain)
-    return working(
+    return say(
+      'working',
       `${strain.clause.en}, but no silence lasts long enough to be taken for a crash.`,
       `${strain.clause.fr}, mais aucun silence ne dure assez pour passer pour un crash.`,
     )
-  return working(
+  return say(
+    'working',
     `Every server is running, and @${MONITOR} considers them all alive.`,
     `Tous les serveurs sont en marche, et @${MONITOR} les considère tous comme vivants.`,
   )

@@ -1,8 +1,8 @@
 // The status: why the client retries, and whether a retry can make a deposit twice.
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
-import { unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { bottleneckOf, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -29,18 +29,18 @@ export function statusRules(settings: IdempotenceSettings, variant: string): Sta
       const { arriving, capacity } = bottleneckOf(present, route)
       const mayStorm = arriving * settings.maxAttempts > 2 * capacity
       if (!trouble) {
-        const status = mayStorm && present.faults.duplicates.length > 0 ? unsure : working
-        return explainWith({ status, cause: describeClient(present, settings) }, rule)
+        const status = mayStorm && present.faults.duplicates.length > 0 ? null : 'working'
+        return explainWith({ level: status, cause: describeClient(present, settings) }, rule)
       }
       if (trouble.symptom === 'broken')
         return explain({ ...trouble, effect: describeGivingUp(settings) }, damage ?? describeDoubt(present))
       if (trouble.symptom === 'failing') return explain(trouble, damage)
       // A retry can get the stored response of an attempt that timed out.
-      if (trouble.symptom === 'tooSlow') return explain({ ...trouble, status: unsure, effect: TIMEOUTS }, rule)
-      const status = mayStorm || isFatal(trouble) ? unsure : trouble.status
+      if (trouble.symptom === 'tooSlow') return explain({ ...trouble, level: null, effect: TIMEOUTS }, rule)
+      const status = mayStorm || isFatal(trouble) ? null : trouble.level
       return trouble.symptom === 'slow'
-        ? explain({ ...trouble, status }, rule)
-        : explainWith({ ...trouble, status }, rule)
+        ? explain({ ...trouble, level: status }, rule)
+        : explainWith({ ...trouble, level: status }, rule)
     },
   }
 }

@@ -2,10 +2,11 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { raftStatus } from '../../../pattern-parts/raft/status.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
-import { degraded, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, STRAINS, type Strain, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { joinSentences, toSentence } from '../../../text/sentences.ts'
 import type { ElectionSettings } from '../parameters.ts'
@@ -53,16 +54,17 @@ function rankedStatus(cluster: Cluster, variant: string): Status {
   const { members, running, nodes, settings, strain, canTalk, canSend } = cluster
   if (!members.some((node) => canTalk('client', node))) {
     const { en, fr } = describeMissing(cluster, members, members.length, NODES)
-    return stopped(`${en}, so no write is accepted.`, `${fr}, donc aucune écriture n’est acceptée.`)
+    return say('stopped', `${en}, so no write is accepted.`, `${fr}, donc aucune écriture n’est acceptée.`)
   }
   const leaders = running.filter((node) => nodes[node]?.state === 'leader')
   const isReliable = areTimeoutsReliable(settings, variant)
   const isPredictable = isReliable && !strain && hasClearSides(cluster)
   // Each side elects its highest rank.
   const winners = running.filter((node) => !running.some((other) => rank(other) > rank(node) && canTalk(node, other)))
-  const recovering = isPredictable && winners.some((node) => canTalk('client', node)) ? degraded : unsure
+  const recovering = isPredictable && winners.some((node) => canTalk('client', node)) ? 'degraded' : null
   if (leaders.length > 1)
-    return recovering(
+    return say(
+      recovering,
       `${leaders.length} nodes act as the leader, because this algorithm requires no majority. Each can accept writes alone.`,
       `${leaders.length} nœuds se comportent en leader, car cet algorithme n’exige aucune majorité. Chacun peut accepter des écritures.`,
     )
@@ -70,7 +72,7 @@ function rankedStatus(cluster: Cluster, variant: string): Status {
     const missing = members.filter((node) => !canTalk('client', node))
     const out = missing.length > 0 && toSentence(describeMissing(cluster, missing, members.length, NODES))
     const { en, fr } = joinSentences([out, SHORT_TIMEOUTS])
-    return unsure(en, fr)
+    return say(null, en, fr)
   }
   const [leader] = leaders
   if (!leader) return withoutLeader(cluster, winners, recovering)
@@ -80,7 +82,8 @@ function rankedStatus(cluster: Cluster, variant: string): Status {
     others.length > 0
       ? [`${others.length + 1} nodes no longer get`, `${others.length + 1} nœuds ne reçoivent plus`]
       : [`@${orphan} no longer gets`, `@${orphan} ne reçoit plus`]
-  return recovering(
+  return say(
+    recovering,
     `${en} the heartbeats of @${leader}. No majority is required, so a second leader may be elected.`,
     `${fr} les heartbeats de @${leader}. Aucune majorité n’étant exigée, un second leader risque d’être élu.`,
   )
@@ -92,19 +95,22 @@ function hasClearSides({ running, canSend }: Cluster): boolean {
   return running.every((node) => sideOf(node).every((other) => sideOf(other).join() === sideOf(node).join()))
 }
 
-function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[], status: typeof degraded): Status {
+function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[], status: Outlook): Status {
   const { running, nodes, settings } = cluster
   if (settings.heartbeatInterval === 0 && running.every((node) => nodes[node]?.state === 'follower'))
-    return unsure(
+    return say(
+      null,
       'There is no working leader. Without heartbeats, an election starts only on request.',
       'Aucun leader n’est en fonction. Sans heartbeats, une élection ne commence que sur demande.',
     )
   if (others.length > 0)
-    return status(
+    return say(
+      status,
       'There is no working leader. The nodes cannot all reach each other, so several may be elected.',
       'Aucun leader n’est en fonction. Les nœuds ne peuvent pas tous se joindre, donc plusieurs risquent d’être élus.',
     )
-  return status(
+  return say(
+    status,
     `There is no working leader. @${winner} has the highest rank among the running nodes, so it should be elected.`,
     `Aucun leader n’est en fonction. @${winner} a le plus haut rang parmi les nœuds en marche, et devrait donc être élu.`,
   )
@@ -114,29 +120,33 @@ function withLeader(cluster: Cluster, leader: string): Status {
   const { members, running, nodes, settings, strain, canTalk } = cluster
   const isSettled = running.every((node) => rankedFields.of(nodes[node]).leader === leader)
   if (!canTalk('client', leader))
-    return (isSettled && !strain ? stopped : unsure)(
+    return say(
+      isSettled && !strain ? 'stopped' : null,
       `@client cannot reach the leader, @${leader}, and no other node accepts writes.`,
       `@client ne peut pas joindre le leader, @${leader}, et aucun autre nœud n’accepte d’écritures.`,
     )
   const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.requestTimeout
-  const recovering = isNearTimeout ? unsure : degraded
+  const recovering = isNearTimeout ? null : 'degraded'
   const misled = findMisledClient(cluster, ['client'], leader, settings.requestRate)
-  if (misled) return recovering(misled.en, misled.fr)
+  if (misled) return say(recovering, misled.en, misled.fr)
   const missing = members.filter((node) => !cluster.canSend(leader, node))
   const out = missing.length > 0 ? describeMissing(cluster, missing, members.length, NODES) : undefined
   if (strain) return strainStatus(strain, isNearTimeout, out)
   if (!isSettled)
-    return recovering(
+    return say(
+      recovering,
       `@${leader} is the leader, but some nodes do not follow it yet.`,
       `@${leader} est le leader, mais certains nœuds ne le suivent pas encore.`,
     )
-  const status = isNearTimeout ? unsure : working
+  const status = isNearTimeout ? null : 'working'
   if (out)
-    return status(
+    return say(
+      status,
       `${out.en}, but @${leader} is the leader, and accepts writes without consulting any other node.`,
       `${out.fr}, mais @${leader} est le leader et accepte les écritures sans consulter aucun autre nœud.`,
     )
-  return status(
+  return say(
+    status,
     `@${leader} is the leader, and all ${members.length} nodes are running.`,
     `@${leader} est le leader, et les ${members.length} nœuds sont en marche.`,
   )

@@ -1,17 +1,10 @@
 // The status: whether the client has a leader to write to, whether that leader has its followers, and who serves reads.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { logLength, logOf } from '../claims/disks.ts'
@@ -110,8 +103,9 @@ function withoutWrites(cluster: Cluster, cause: LocalizedText): Status {
   const answerLater = readersOf(cluster, up).some((server) => answersReads(cluster, server))
   const isFirm = !strainOn(cluster)
   if (!answerNow && !answerLater)
-    return (isFirm ? stopped : unsure)(`${cause.en}. No request succeeds.`, `${cause.fr}. Aucune requête n’aboutit.`)
-  return (answerLater && !isNearTimeout(cluster) ? partlyDown : unsure)(
+    return say(isFirm ? 'stopped' : null, `${cause.en}. No request succeeds.`, `${cause.fr}. Aucune requête n’aboutit.`)
+  return say(
+    answerLater && !isNearTimeout(cluster) ? 'partly-down' : null,
     `${cause.en}. Only reads can succeed.`,
     `${cause.fr}. Seules les lectures peuvent aboutir.`,
   )
@@ -123,14 +117,15 @@ function findStop(cluster: Cluster): Status | undefined {
   const { en, fr } = servers.some(isRunning)
     ? { en: '@client is cut off from the servers', fr: '@client est coupé des serveurs' }
     : describeMissing(cluster, servers, servers.length, SERVERS)
-  return stopped(`${en}, so no request succeeds.`, `${fr}, donc aucune requête n’aboutit.`)
+  return say('stopped', `${en}, so no request succeeds.`, `${fr}, donc aucune requête n’aboutit.`)
 }
 
 function findForgottenEpoch(cluster: Cluster): Status | undefined {
   const { term } = monitorFields.of(cluster.nodes.monitor)
   const latest = Math.max(...cluster.servers.map((server) => termOf(cluster, server)))
   if (!cluster.isRunning('monitor') || term === undefined || term >= latest) return undefined
-  return unsure(
+  return say(
+    null,
     `@monitor has forgotten epoch ${latest}, so the servers in that epoch ignore it.`,
     `@monitor a oublié l’époque ${latest}, donc les serveurs qui y sont passés l’ignorent.`,
   )
@@ -152,18 +147,20 @@ function findFailover(cluster: Cluster): Status | undefined {
     if (!canTalk('client', leader) || !isLeading(cluster, leader)) return withoutWrites(cluster, tooFew)
     // A monitor that reaches nobody fences nobody off.
     if (!servers.some((server) => canSend('monitor', server))) return undefined
-    return unsure(`@${leader} still leads, but ${tooFew.en}.`, `@${leader} est encore leader, mais ${tooFew.fr}.`)
+    return say(null, `@${leader} still leads, but ${tooFew.en}.`, `@${leader} est encore leader, mais ${tooFew.fr}.`)
   }
   const isHeard = canSend('monitor', 'client') && voters.every((voter) => canTalk('client', voter))
-  const status = isHeard && !isNearTimeout(cluster) ? degraded : unsure
+  const status = isHeard && !isNearTimeout(cluster) ? 'degraded' : null
   if (!named)
-    return status(
+    return say(
+      status,
       '@monitor is comparing the servers’ logs to choose a new leader.',
       '@monitor compare les journaux des serveurs pour choisir un nouveau leader.',
     )
   const { en, fr } = describeOut(cluster, named)
   const silence = formatMs(settings.failoverAfter)
-  return status(
+  return say(
+    status,
     `${en}. @monitor replaces a leader only after ${silence.en} of silence.`,
     `${fr}. @monitor ne remplace un leader qu’après ${silence.fr} de silence.`,
   )
@@ -174,8 +171,9 @@ function findLeaderTrouble(cluster: Cluster): Status | undefined {
   const obstacle = findObstacle(cluster, 'client', leader)
   const named = isRunning('monitor') ? monitorFields.of(nodes.monitor).leader : null
   if (named && named !== leader) {
-    const status = canSend('monitor', 'client') && canTalk('client', named) ? degraded : unsure
-    return status(
+    const status = canSend('monitor', 'client') && canTalk('client', named) ? 'degraded' : null
+    return say(
+      status,
       `@${named} is the new leader, but @client has not heard so, and still writes to @${leader}.`,
       `@${named} est le nouveau leader, mais @client l’ignore, et envoie encore ses écritures à @${leader}.`,
     )
@@ -194,7 +192,8 @@ function findLeaderTrouble(cluster: Cluster): Status | undefined {
       en: `${obstacle.en}, but @monitor still hears that leader, and keeps it`,
       fr: `${obstacle.fr}, mais @monitor entend encore ce leader, et le garde`,
     })
-  return degraded(
+  return say(
+    'degraded',
     `@${leader} accepts no writes until @monitor tells it that it leads.`,
     `@${leader} n’accepte aucune écriture tant que @monitor ne lui a pas annoncé qu’il est leader.`,
   )
@@ -203,7 +202,8 @@ function findLeaderTrouble(cluster: Cluster): Status | undefined {
 function findUnconfirmed(cluster: Cluster): Status | undefined {
   const { leader, followers, nodes, settings, variant } = cluster
   if (nodes[leader]?.state === 'alone')
-    return behind(
+    return say(
+      'behind',
       `@${leader} has stopped waiting for its followers, so a failover could lose acknowledged writes.`,
       `@${leader} a cessé d’attendre ses followers\u00a0: un failover pourrait perdre des écritures acquittées.`,
     )
@@ -216,7 +216,8 @@ function findUnconfirmed(cluster: Cluster): Status | undefined {
   }
   if (variant === 'sync') return withoutWrites(cluster, cause)
   const timeout = formatMs(settings.timeout)
-  return degraded(
+  return say(
+    'degraded',
     `${cause.en}. After ${timeout.en}, it acknowledges the write anyway.`,
     `${cause.fr}. Au bout de ${timeout.fr}, il l’acquitte quand même.`,
   )
@@ -236,18 +237,21 @@ function findFollowerTrouble(cluster: Cluster): Status | undefined {
     const isReported =
       canTalk('monitor', leader) && canSend('monitor', 'client') && !silent.some((id) => canTalk('monitor', id))
     return isReported
-      ? degraded(
+      ? say(
+          'degraded',
           `${en}, and reads sent there fail until @monitor reports it.`,
           `${fr}, et les lectures qui y sont envoyées échouent tant que @monitor ne l’a pas signalé.`,
         )
-      : partlyDown(
+      : say(
+          'partly-down',
           `${en}, but @monitor does not tell @client, so reads sent there fail.`,
           `${fr}, mais @monitor n’en informe pas @client\u00a0: les lectures qui y sont envoyées échouent.`,
         )
   }
   const diverged = followers.find((follower) => canTalk(leader, follower) && hasDiverged(cluster, follower))
   if (diverged)
-    return behind(
+    return say(
+      'behind',
       `@${diverged} has writes that the new leader never received, and cannot follow it without truncating its log.`,
       `@${diverged} a des écritures que le nouveau leader n’a jamais reçues, et ne peut pas le suivre sans tronquer son journal.`,
     )
@@ -258,7 +262,8 @@ function findFollowerTrouble(cluster: Cluster): Status | undefined {
     ? { en: `@${stale} lacks ${entries.en}`, fr: `@${stale} a ${entries.fr} de retard` }
     : { en: `@${stale} may fall behind`, fr: `@${stale} risque de prendre du retard` }
   const risk = settings.readFromLeader ? { en: 'fail', fr: 'd’échouer' } : { en: 'be stale', fr: 'd’être obsolètes' }
-  return behind(
+  return say(
+    'behind',
     `${lag.en}, because it has lost contact with the leader. Its reads may ${risk.en}.`,
     `${lag.fr}, faute de contact avec le leader. Ses lectures risquent ${risk.fr}.`,
   )
@@ -277,7 +282,7 @@ function withLeader(cluster: Cluster): Status {
     fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader`,
   }
   const withLead = ({ en, fr }: LocalizedText) =>
-    (isNearTimeout(cluster) ? unsure : working)(`${lead.en}${en}.`, `${lead.fr}${fr}.`)
+    say(isNearTimeout(cluster) ? null : 'working', `${lead.en}${en}.`, `${lead.fr}${fr}.`)
   const lost = folded.history.lost.size
   if (lost > 0)
     return withLead(

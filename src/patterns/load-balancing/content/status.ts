@@ -1,13 +1,11 @@
 // The status: which load balancer gets the requests, and whether the servers that it believes healthy really are.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import {
   describeDead,
-  explain,
-  explainWith,
   findTrouble,
   isFatal,
   ROUTE_FAULTS,
@@ -50,21 +48,24 @@ function findFailover(present: Now): Status | undefined {
   const { canSend, canTalk, folded: holder } = present
   const claims = (id: string) => canSend(id, 'client') && (id === PRIMARY || !canSend(PRIMARY, STANDBY))
   if (claims(PRIMARY) && claims(STANDBY))
-    return unsure(
+    return say(
+      null,
       `@${STANDBY} no longer hears @${PRIMARY}, so both will claim the address.`,
       `@${STANDBY} n’entend plus @${PRIMARY}, donc les deux vont revendiquer l’adresse.`,
     )
   const next = [PRIMARY, STANDBY].find((id) => id !== holder && claims(id))
   if (!next) return undefined
   const isUseful = canTalk('client', next) && membersOf(present, 'server').some((server) => canTalk(next, server))
-  const status = isUseful ? degraded : unsure
+  const status = isUseful ? 'degraded' : null
   if (next === PRIMARY)
-    return status(
+    return say(
+      status,
       `@${PRIMARY} is back, and is reclaiming the address.`,
       `@${PRIMARY} est de retour et reprend l’adresse.`,
     )
   const [{ en, fr }, silence] = [describeOut(present, PRIMARY), formatMs(FAILOVER_TIMEOUT_MS)]
-  return status(
+  return say(
+    status,
     `${en}. @${STANDBY} takes over its address after ${silence.en} of silence.`,
     `${fr}. @${STANDBY} reprend son adresse après ${silence.fr} de silence.`,
   )
@@ -107,7 +108,7 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
   const describe = (group: readonly string[]) => describeDead(present, [balancer], group, servers.length, SERVERS)
   if (dead.length === servers.length)
     return explain({
-      status: stopped,
+      level: 'stopped',
       cause: describe(dead),
       effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' },
     })
@@ -119,18 +120,22 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
   if (database) return database
   const alive = used.filter((server) => !dead.includes(server))
   const troubles = alive.map((server) => troubleOf(server, 1 / used.length))
-  const isAtRisk = front?.status === unsure || troubles.every((trouble) => trouble && trouble.status !== degraded)
-  const status = isAtRisk ? unsure : degraded
+  const isAtRisk = front?.level === null || troubles.every((trouble) => trouble && trouble.level !== 'degraded')
+  const status = isAtRisk ? null : 'degraded'
   if (used.length === 0) {
     const isRecovering = !front && servers.some((server) => !troubleOf(server))
-    return (isRecovering ? degraded : unsure)(
+    return say(
+      isRecovering ? 'degraded' : null,
       `Every server has failed its health checks, so @${balancer} rejects all requests for now.`,
       `Tous les serveurs ont échoué aux health checks, donc @${balancer} rejette toutes les requêtes pour l’instant.`,
     )
   }
   const stillUsed = dead.filter((server) => used.includes(server))
   if (stillUsed.length > 0)
-    return explainWith({ status, cause: describe(stillUsed) }, describeDetection(present, stillUsed.length, settings))
+    return explainWith(
+      { level: status, cause: describe(stillUsed) },
+      describeDetection(present, stillUsed.length, settings),
+    )
   const out = dead.length > 0 && describe(dead)
   const trouble = worstOf([front, ...troubles])
   if (trouble) {
@@ -145,29 +150,31 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
         en: 'attempts and health checks may fail',
         fr: 'des tentatives et des health checks risquent d’échouer',
       }
-      return explain({ status, cause: joinClauses([out, trouble.cause]), effect })
+      return explain({ level: status, cause: joinClauses([out, trouble.cause]), effect })
     }
-    if (out) return explainWith({ status, cause: out }, toSentence(trouble.cause))
+    if (out) return explainWith({ level: status, cause: out }, toSentence(trouble.cause))
     return isOneServer
-      ? explainWith({ status, cause: trouble.cause }, describeShare(variant))
-      : explain({ ...trouble, status })
+      ? explainWith({ level: status, cause: trouble.cause }, describeShare(variant))
+      : explain({ ...trouble, level: status })
   }
   const [left] = removed.filter((server) => !dead.includes(server))
-  if (left) return degraded(...describeReturn(left, troubleOf(left), settings))
+  if (left) return say('degraded', ...describeReturn(left, troubleOf(left), settings))
   const count = used.length
   if (out)
-    return working(
+    return say(
+      'working',
       `${out.en}, but health checks have steered all requests to ${count > 1 ? `the other ${count}` : 'the last server'}.`,
       `${out.fr}, mais grâce aux health checks, toutes les requêtes vont ${count > 1 ? `aux ${count} autres` : 'au dernier serveur'}.`,
     )
   const [en, fr] =
     count > 1 ? [`${count} healthy servers`, `${count} serveurs sains`] : ['its only server', 'son unique serveur']
   return balancer === STANDBY
-    ? working(
+    ? say(
+        'working',
         `@${STANDBY} has taken over, and sends requests to ${en}.`,
         `@${STANDBY} a pris le relais et envoie les requêtes à ${fr}.`,
       )
-    : working(`@${PRIMARY} sends requests to ${en}.`, `@${PRIMARY} envoie les requêtes à ${fr}.`)
+    : say('working', `@${PRIMARY} sends requests to ${en}.`, `@${PRIMARY} envoie les requêtes à ${fr}.`)
 }
 
 function findDatabaseTrouble(
@@ -190,17 +197,17 @@ function findDatabaseTrouble(
       en: 'every server fails its deep health checks, even for requests that need no data',
       fr: 'tous les serveurs échouent aux health checks approfondis, même si une requête peut s’en passer',
     }
-    return explain({ status: present.nodes[present.folded]?.state === 'helpless' ? stopped : unsure, cause, effect })
+    return explain({ level: present.nodes[present.folded]?.state === 'helpless' ? 'stopped' : null, cause, effect })
   }
   if (!isLost) {
     const effect = { en: 'queries may be late or fail', fr: 'des accès aux données risquent de tarder ou d’échouer' }
-    return explain({ status: isChecked ? unsure : degraded, cause, effect })
+    return explain({ level: isChecked ? null : 'degraded', cause, effect })
   }
   const effect = {
     en: `the ${databaseShare}% of requests that need it fail`,
     fr: `les ${frenchPercent(databaseShare)} de requêtes qui en ont besoin échouent`,
   }
-  return explain({ status: databaseShare === 100 ? stopped : partlyDown, cause, effect })
+  return explain({ level: databaseShare === 100 ? 'stopped' : 'partly-down', cause, effect })
 }
 
 /** Why servers that cannot answer still get requests. */

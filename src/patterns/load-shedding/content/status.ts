@@ -1,12 +1,10 @@
 // The status: whether the server is overloaded, what it then sheds, and whether the rest is served in time.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { bottleneckOf, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import {
   describeCapacity,
-  explain,
-  explainWith,
   findTrouble,
   isFatal,
   NEAR_CAPACITY,
@@ -49,13 +47,14 @@ function statusOf(present: Now, settings: SheddingSettings, variant: string): St
   const overload = findOverload(present, route, settings, variant)
   if (lost) {
     const effect = { en: `only @${route.from} gets responses`, fr: `seul @${route.from} obtient des réponses` }
-    const status = overload && overload.level !== 'degraded' ? unsure : partlyDown
-    return explain({ status, cause: lost.cause, effect })
+    const status = overload && overload.level !== 'degraded' ? null : 'partly-down'
+    return explain({ level: status, cause: lost.cause, effect })
   }
   if (overload) return overload
   const trouble = worstOf(troubles)
   if (trouble) return explain(trouble)
-  return working(
+  return say(
+    'working',
     '@server has spare capacity, so only a burst can make it fall behind.',
     '@server a de la marge\u00a0: seule une rafale peut le mettre en retard.',
   )
@@ -68,8 +67,9 @@ function findOverload(present: Now, route: Route, settings: SheddingSettings, va
   const { meanMs } = timesOf(present, route)
   const isLate = (queued: number) => (1000 * queued) / capacity + meanMs > settings.callTimeout
   if (!settings.shedding && waiting > 1 && isLate(waiting)) {
-    const draining = arriving < NEAR_CAPACITY * capacity ? degraded : unsure
-    return (arriving > 1.3 * capacity && isLate(waiting / 2) ? stopped : draining)(
+    const draining = arriving < NEAR_CAPACITY * capacity ? 'degraded' : null
+    return say(
+      arriving > 1.3 * capacity && isLate(waiting / 2) ? 'stopped' : draining,
       `Without shedding, ${waiting} requests are queued, so @server answers new ones after their deadline.`,
       `Sans délestage, ${waiting} requêtes sont en file, donc @server répond aux nouvelles après leur deadline.`,
     )
@@ -78,19 +78,19 @@ function findOverload(present: Now, route: Route, settings: SheddingSettings, va
   const cause = describeCapacity(present, load)
   if (!settings.shedding)
     return explainWith(
-      { status: unsure, cause },
+      { level: null, cause },
       { en: 'Without shedding, its queue keeps growing.', fr: 'Sans délestage, sa file ne cesse de s’allonger.' },
     )
   const mayBeLate = variant === 'codel' ? settings.target + meanMs > settings.callTimeout : isLate(settings.queue)
   if (mayBeLate || load.isSwamped)
     return explainWith(
-      { status: unsure, cause },
+      { level: null, cause },
       {
         en: 'Despite shedding, accepted requests may miss their deadline.',
         fr: 'Malgré le délestage, celles qu’il accepte risquent de rater leur deadline.',
       },
     )
-  return explainWith({ status: degraded, cause }, describeShedding(settings, variant))
+  return explainWith({ level: 'degraded', cause }, describeShedding(settings, variant))
 }
 
 function describeShedding({ target }: SheddingSettings, variant: string): LocalizedText {

@@ -1,8 +1,8 @@
 // The status: whether timestamps respect causality, and whether broadcasts get delivered. A request is a local event, so
 // it succeeds whatever happens to its messages.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -38,7 +38,8 @@ export function statusRules(settings: ClockSettings, variant: string): StatusRul
     ],
     status(present) {
       if (!nodesOf(settings).some(present.isRunning))
-        return stopped(
+        return say(
+          'stopped',
           'No node is running, so nothing happens.',
           'Aucun nœud n’est en marche, donc il ne se passe rien.',
         )
@@ -54,21 +55,24 @@ function describeClocks(present: Now, settings: ClockSettings, variant: string):
   const nodes = nodesOf(settings)
   const obstacle = findPeerObstacle(present, nodes, NODES)
   if (obstacle && !nodes.every(isRunning))
-    return partlyDown(
+    return say(
+      'partly-down',
       `${obstacle.en}, but each running node timestamps its events without waiting for the others.`,
       `${obstacle.fr}, mais chaque nœud en marche estampille ses événements sans attendre les autres.`,
     )
   const strain = findStrain(present, nodes)
   const loss = obstacle ?? (strain?.lossPercent ? strain.clause : undefined)
   if (loss)
-    return (obstacle ? partlyDown : degraded)(
+    return say(
+      obstacle ? 'partly-down' : 'degraded',
       `${loss.en}. A lost message is never resent, but the clocks carry on without it.`,
       `${loss.fr}. Un message perdu n’est jamais renvoyé, mais les horloges continuent sans lui.`,
     )
   if (variant === 'wallClock') {
     const clocks = new Set(nodes.map((id) => `${faults.skewUs[id] ?? 0} ${faults.drift[id] ?? 1}`))
     if (clocks.size > 1)
-      return degraded(
+      return say(
+        'degraded',
         'The clocks disagree, so a message can seem to arrive before it was sent.',
         'Les horloges ne concordent pas, donc un message peut sembler arriver avant son envoi.',
       )
@@ -76,86 +80,94 @@ function describeClocks(present: Now, settings: ClockSettings, variant: string):
       'the clocks agree, so timestamps follow real time.',
       'les horloges concordent, donc les estampilles suivent le temps réel.',
     ]
-    return strain ? working(`${strain.clause.en}, but ${en}`, `${strain.clause.fr}, mais ${fr}`) : working(en, fr)
+    return strain
+      ? say('working', `${strain.clause.en}, but ${en}`, `${strain.clause.fr}, mais ${fr}`)
+      : say('working', en, fr)
   }
   if (!settings.mergeOnReceive)
-    return degraded(
+    return say(
+      'degraded',
       'Nodes ignore the timestamps that they receive, so an effect may not be ordered after its cause.',
       'Les nœuds ignorent les estampilles reçues, donc un effet risque de ne pas être classé après sa cause.',
     )
   if (strain)
-    return (strain.slowdown > 1 ? degraded : working)(
+    return say(
+      strain.slowdown > 1 ? 'degraded' : 'working',
       `${strain.clause.en}, but a logical clock counts events, however long they take.`,
       `${strain.clause.fr}, mais une horloge logique compte les événements, quelle que soit leur durée.`,
     )
-  return working(
+  return say(
+    'working',
     'Every node counts its events, and an effect always gets a larger timestamp than its cause.',
     'Chaque nœud compte ses événements, et un effet a toujours une estampille plus grande que sa cause.',
   )
 }
 
 /** Ends a status with the longest hold-back queue. */
-function withQueue({ nodes }: Now, status: typeof stopped, en: string, fr: string): Status {
+function withQueue({ nodes }: Now, status: Outlook, en: string, fr: string): Status {
   const [fullest] = Object.values(nodes)
     .map((node) => ({ id: node.id, length: memberFields.of(node).queueLength ?? 0 }))
     .sort((a, b) => b.length - a.length)
-  if (!fullest?.length) return status(en, fr)
+  if (!fullest?.length) return say(status, en, fr)
   const held = counted(fullest.length, ['# message', '# messages'], ['# message', '# messages'])
-  return status(`${en} @${fullest.id} holds back ${held.en}.`, `${fr} @${fullest.id} retient ${held.fr}.`)
+  return say(status, `${en} @${fullest.id} holds back ${held.en}.`, `${fr} @${fullest.id} retient ${held.fr}.`)
 }
 
 function describeDeliveries(present: Now, settings: ClockSettings, isTotal: boolean): Status {
-  const say = (status: typeof stopped, en: string, fr: string) => withQueue(present, status, en, fr)
+  const say = (status: Outlook, en: string, fr: string) => withQueue(present, status, en, fr)
   const { missedBy, forgottenBy } = present.folded
   const obstacle = findPeerObstacle(present, nodesOf(settings), NODES)
   if (obstacle && isTotal && settings.holdBack)
     return say(
-      behind,
+      'behind',
       `${obstacle.en}, so deliveries stall: total order needs every node’s acknowledgement.`,
       `${obstacle.fr}, donc les livraisons se bloquent\u00a0: l’ordre total exige l’acquittement de chaque nœud.`,
     )
   if (obstacle)
     return say(
-      behind,
+      'behind',
       `${obstacle.en}, so broadcasts do not reach every node.`,
       `${obstacle.fr}, donc les diffusions n’atteignent pas tous les nœuds.`,
     )
   const strain = findStrain(present, nodesOf(settings))
   if (strain?.lossPercent)
     return say(
-      behind,
+      'behind',
       `${strain.clause.en}, and none is ever resent.`,
       `${strain.clause.fr}, et aucun n’est jamais renvoyé.`,
     )
   if (!settings.holdBack)
-    return degraded(
+    return say(
+      'degraded',
       'Without a hold-back queue, messages are delivered as they arrive, possibly out of order.',
       'Sans file de rétention, les messages sont livrés dès leur arrivée, parfois dans le désordre.',
     )
   if (forgottenBy)
     return say(
-      isTotal && !missedBy ? unsure : behind,
+      isTotal && !missedBy ? null : 'behind',
       `@${forgottenBy} has restarted with its clock at zero, and earlier messages are never resent.`,
       `@${forgottenBy} a redémarré avec son horloge à zéro, et les anciens messages ne sont jamais renvoyés.`,
     )
   if (missedBy)
     return say(
-      behind,
+      'behind',
       `@${missedBy} has missed a message, which is never resent.`,
       `@${missedBy} a manqué un message, qui ne sera jamais renvoyé.`,
     )
   if (strain)
     return say(
-      behind,
+      'behind',
       `${strain.clause.en}, so deliveries can be late.`,
       `${strain.clause.fr}, donc les livraisons peuvent tarder.`,
     )
   return isTotal
-    ? working(
+    ? say(
+        'working',
         'Every node delivers the broadcasts in the same order, once they are acknowledged.',
         'Tous les nœuds livrent les diffusions dans le même ordre, une fois celles-ci acquittées.',
       )
-    : working(
+    : say(
+        'working',
         'Every node delivers each broadcast, after those that it depends on.',
         'Tous les nœuds livrent chaque diffusion, après celles dont elle dépend.',
       )

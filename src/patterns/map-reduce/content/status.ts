@@ -1,7 +1,7 @@
 // The status: whether the latest job can finish, and what it is waiting for.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
@@ -36,7 +36,8 @@ function findMissingWorkers(present: Now): LocalizedText | undefined {
 function findStop(present: Now): Status | undefined {
   const { nodes, folded, flights, isRunning } = present
   if (nodes.coordinator?.status === 'crashed' && folded.end?.isAborted)
-    return stopped(
+    return say(
+      'stopped',
       '@coordinator is down, and the job is lost, since it was only in its memory.',
       '@coordinator est en panne, et le job est perdu, car il n’existait que dans sa mémoire.',
     )
@@ -49,17 +50,22 @@ function findStop(present: Now): Status | undefined {
   }
   const { en, fr } = out.length > 0 ? joinPhrases(out.slice(0, 2)) : split
   if (folded.end)
-    return stopped(`${en}, so a new job could not finish.`, `${fr}, donc un nouveau job ne pourrait pas aboutir.`)
+    return say(
+      'stopped',
+      `${en}, so a new job could not finish.`,
+      `${fr}, donc un nouveau job ne pourrait pas aboutir.`,
+    )
   const isClosing = [...flights.values()].some(({ message }) => ['close', 'closed', 'completed'].includes(message.type))
   if (isClosing && isRunning('coordinator') && folded.attempts.some(({ task }) => !isMap(task)))
-    return unsure(
+    return say(
+      null,
       `${en}, so no further output can be committed.`,
       `${fr}, donc plus aucune sortie ne peut être validée.`,
     )
-  return withCount(present, stopped, `${en}, so the job cannot finish.`, `${fr}, donc le job ne peut pas aboutir.`)
+  return withCount(present, 'stopped', `${en}, so the job cannot finish.`, `${fr}, donc le job ne peut pas aboutir.`)
 }
 
-function withCount({ folded: { job, attempts } }: Now, status: typeof stopped, en: string, fr: string): Status {
+function withCount({ folded: { job, attempts } }: Now, status: Outlook, en: string, fr: string): Status {
   const tasks = [...mapsOf(job), ...REDUCES]
   const count = tasks.filter((task) => keptAttempt(attempts, task)).length
   const done = counted(
@@ -67,30 +73,37 @@ function withCount({ folded: { job, attempts } }: Now, status: typeof stopped, e
     [`# of ${tasks.length} tasks is done`, `# of ${tasks.length} tasks are done`],
     [`# tâche sur ${tasks.length} est terminée`, `# tâches sur ${tasks.length} sont terminées`],
   )
-  return count === 0 ? status(en, fr) : status(`${en} ${done.en}.`, `${fr} ${done.fr}.`)
+  return count === 0 ? say(status, en, fr) : say(status, `${en} ${done.en}.`, `${fr} ${done.fr}.`)
 }
 
 function findEnd(present: Now): Status | undefined {
   const { folded } = present
   if (!folded.end) return undefined
   if (!isFinished(folded))
-    return degraded(
+    return say(
+      'degraded',
       '@coordinator has restarted without the job, which has to be submitted again.',
       '@coordinator a redémarré sans le job, qu’il faut donc soumettre à nouveau.',
     )
   if (findWrongWord(folded))
-    return degraded(
+    return say(
+      'degraded',
       'The job has finished, but its output is wrong: a word does not have exactly one correct line.',
       'Le job est terminé, mais sa sortie est fausse\u00a0: un mot n’a pas exactement une ligne correcte.',
     )
   const fault =
     findMissingWorkers(present) ?? findBadLink(present) ?? findStrain(present, Object.keys(present.nodes))?.clause
   return fault
-    ? working(
+    ? say(
+        'working',
         `${fault.en}, but the job has finished, and its output is in @store.`,
         `${fault.fr}, mais le job est terminé, et sa sortie est dans @store.`,
       )
-    : working('The job has finished, and its output is in @store.', 'Le job est terminé, et sa sortie est dans @store.')
+    : say(
+        'working',
+        'The job has finished, and its output is in @store.',
+        'Le job est terminé, et sa sortie est dans @store.',
+      )
 }
 
 /** Without reruns, a reduce task that lacks a bin can get it only from the worker that mapped it. */
@@ -116,7 +129,8 @@ function findMissingOutput(present: Now, { rerunLostMaps }: MapReduceSettings): 
   )
   if (!gone) return undefined
   const isOnItsWay = [...flights.values()].some(({ message }) => ['bin', 'completed'].includes(message.type))
-  return (isOnItsWay ? unsure : stopped)(
+  return say(
+    isOnItsWay ? null : 'stopped',
     `The reducers cannot fetch the output of ${gone.task} from @${gone.worker}, and lost map tasks are not rerun.`,
     `Les reducers ne peuvent plus obtenir la sortie de ${gone.task} auprès de @${gone.worker}, et les tâches map perdues ne sont pas relancées.`,
   )
@@ -138,11 +152,11 @@ function describeJob(present: Now, settings: MapReduceSettings): Status {
     canSend,
     faults,
   } = present
-  const say = (status: typeof stopped, en: string, fr: string) => withCount(present, status, en, fr)
+  const say = (status: Outlook, en: string, fr: string) => withCount(present, status, en, fr)
   const link = findBadLink(present)
   if (link)
     return say(
-      unsure,
+      null,
       `${link.en}, so tasks may keep failing.`,
       `${link.fr}, donc des tâches risquent d’échouer sans cesse.`,
     )
@@ -151,13 +165,14 @@ function describeJob(present: Now, settings: MapReduceSettings): Status {
   const mayTimeOut =
     strain &&
     (strain.lossPercent > LOSS_LIMIT_PERCENT || 2 * (settings.latency + strain.delayMs) >= settings.failureTimeout)
-  const status = mayTimeOut ? unsure : behind
+  const status = mayTimeOut ? null : 'behind'
   const held = attempts.filter(
     (one) => one.status === 'running' || (one.status === 'kept' && isMap(one.task) && settings.rerunLostMaps),
   )
   const timeout = formatMs(settings.failureTimeout)
   if (out && held.some(({ worker }) => !canSend(worker, 'coordinator')))
-    return status(
+    return say(
+      status,
       `${out.en}. @coordinator reassigns a worker’s tasks only after ${timeout.en} without a heartbeat.`,
       `${out.fr}. @coordinator ne réattribue les tâches d’un worker qu’après ${timeout.fr} sans heartbeat.`,
     )
@@ -165,13 +180,14 @@ function describeJob(present: Now, settings: MapReduceSettings): Status {
     return say(status, `${out.en}, so the job runs on the others.`, `${out.fr}, donc le job continue sur les autres.`)
   const wiped = held.find(({ wipedAt }) => wipedAt !== undefined)
   if (wiped)
-    return status(
+    return say(
+      status,
       `@${wiped.worker} lost ${wiped.task} when it crashed, and @coordinator has not noticed yet.`,
       `@${wiped.worker} a perdu ${wiped.task} dans son crash, et @coordinator ne le sait pas encore.`,
     )
   if (!strain)
     return say(
-      working,
+      'working',
       'All workers are running, and the job is under way.',
       'Tous les workers sont en marche, et le job avance.',
     )

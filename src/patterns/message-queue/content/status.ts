@@ -1,20 +1,12 @@
 // The status: whether the queue accepts messages, and whether the workers keep up with them.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  stopped,
-  unsure,
-  working,
-  workingAfterLoss,
-} from '../../../pattern-parts/status/levels.ts'
 import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
+import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import type { QueueSettings } from '../parameters.ts'
@@ -62,16 +54,21 @@ function findStop(now: Now): Status | undefined {
     const [en, fr] = membersOf(now, 'consumer').some(now.isRunning)
       ? ['', '']
       : [' No worker is running either.', ' De plus, aucun worker ne fonctionne.']
-    return stopped(`${obstacle.en}, so every send times out.${en}`, `${obstacle.fr}, donc chaque envoi expire.${fr}`)
+    return say(
+      'stopped',
+      `${obstacle.en}, so every send times out.${en}`,
+      `${obstacle.fr}, donc chaque envoi expire.${fr}`,
+    )
   }
   if (!out || active.length > 0) return undefined
   if (folded.queue.waiting.length >= settings.queueSize && !deaf)
-    return stopped(
+    return say(
+      'stopped',
       `${out.en}, and @queue is full, so it rejects new messages.`,
       `${out.fr}, et @queue est pleine\u00a0: elle rejette les nouveaux messages.`,
     )
   const effect = { en: 'nothing is processed', fr: 'rien n’est traité' }
-  return explain({ status: behind, cause: out, effect }, toSentence(waiting))
+  return explain({ level: 'behind', cause: out, effect }, toSentence(waiting))
 }
 
 function findOverload(now: Now): Status | undefined {
@@ -84,8 +81,9 @@ function findOverload(now: Now): Status | undefined {
   // No link joins two workers, so this can only name a slow one.
   const cause = out ?? findStrain(now, active)?.clause
   const [en, fr] = cause ? [`${cause.en}, so `, `${cause.fr}, donc `] : ['', '']
-  const nearCapacity = cause ? degraded : unsure
-  return (arriving > capacity ? behind : nearCapacity)(
+  const nearCapacity = cause ? 'degraded' : null
+  return say(
+    arriving > capacity ? 'behind' : nearCapacity,
     `${en}capacity is ${capacity} messages a minute, while ${arriving} arrive. ${toSentence(waiting).en}`,
     `${fr}la capacité est de ${capacity} messages par minute, pour ${arriving} qui arrivent. ${toSentence(waiting).fr}`,
   )
@@ -96,7 +94,8 @@ function findRedelivery(now: Now): Status | undefined {
   const { settings, faults, folded, active, missing, deaf, out } = now
   const lease = formatMs(settings.visibilityTimeout)
   if (deaf)
-    return degraded(
+    return say(
+      'degraded',
       `@${deaf} still polls, but the messages that @queue sends it never arrive.`,
       `@${deaf} interroge toujours @queue, mais ne reçoit jamais les messages qu’elle lui livre.`,
     )
@@ -105,7 +104,8 @@ function findRedelivery(now: Now): Status | undefined {
       missing.length > 1
         ? ['Any message that they took stays hidden', 'Tout message qu’ils ont pris reste masqué']
         : ['Its message stays hidden from the other workers', 'Son message reste masqué aux autres workers']
-    return behind(
+    return say(
+      'behind',
       `${out.en}. ${en} until the ${lease.en} visibility timeout expires.`,
       `${out.fr}. ${fr} pendant le délai de visibilité de ${lease.fr}.`,
     )
@@ -114,20 +114,23 @@ function findRedelivery(now: Now): Status | undefined {
   if (failing) {
     const percent = faults.fail[failing] ?? 0
     const [en, fr] = settings.acknowledge ? ['stay in @queue', 'restent dans @queue'] : ['are lost', 'sont perdus']
-    return degraded(
+    return say(
+      'degraded',
       `@${failing} fails on ${percent}% of its messages, which ${en}.`,
       `@${failing} échoue sur ${frenchPercent(percent)} de ses messages, qui ${fr}.`,
     )
   }
   const workMs = settings.serviceTime * Math.max(...active.map((worker) => faults.slow[worker] ?? 1))
   if (settings.acknowledge && !settings.extendLease && workMs + 2 * settings.latency > settings.visibilityTimeout)
-    return degraded(
+    return say(
+      'degraded',
       `Processing a message can take ${formatMs(workMs).en}, so the ${lease.en} visibility timeout may expire first, and @queue delivers it again.`,
       `Un traitement peut durer ${formatMs(workMs).fr}\u00a0: le délai de visibilité de ${lease.fr} risque d’expirer avant, et le message d’être livré de nouveau.`,
     )
   const deliveries = Math.max(...Object.keys(folded.queue.handedOut).map((id) => latestReceipt(folded, Number(id))))
   if (deliveries <= settings.maxReceiveCount) return undefined
-  return degraded(
+  return say(
+    'degraded',
     `One message has been delivered ${deliveries} times. Without a dead-letter queue, nothing sets it aside.`,
     `Un même message a été livré ${deliveries} fois. Sans dead-letter queue, rien ne le met à l’écart.`,
   )
@@ -145,13 +148,15 @@ function findDelay(now: Now): Status | undefined {
   if (strain) return strainedDelivery(strain, out)
   if (hasLostPoll(now)) {
     const timeout = formatMs(Math.round(pollTimeoutMs(settings) / 1000) * 1000)
-    return behind(
+    return say(
+      'behind',
       `${waiting.en}. An idle worker whose poll went unanswered polls again only after about ${timeout.en}.`,
       `${waiting.fr}. Un worker libre dont la demande est restée sans réponse ne la renouvelle qu’après environ ${timeout.fr}.`,
     )
   }
   if (folded.queue.waiting.length <= settings.consumers) return undefined
-  return behind(
+  return say(
+    'behind',
     `${waiting.en}, and the workers are catching up.`,
     `${waiting.fr}, et les workers rattrapent leur retard.`,
   )
@@ -162,12 +167,13 @@ function keepingUp({ settings, folded, missing, out }: Now): Status {
     ? [`${out.en}, but processing keeps up.`, `${out.fr}, mais le traitement tient le rythme.`]
     : ['Messages are processed as fast as they arrive.', 'Les messages sont traités au rythme où ils arrivent.']
   if (!settings.acknowledge && missing.some((worker) => folded.workers[worker]?.interrupted !== undefined))
-    return workingAfterLoss(
+    return say(
+      'working',
       `${en} Without acknowledgements, the crash lost a message.`,
       `${fr} Faute d’acquittement, le crash a fait perdre un message.`,
     )
   const { length } = folded.queue.setAside
-  if (length === 0) return working(en, fr)
+  if (length === 0) return say('working', en, fr)
   const dead = counted(length, ['# message is', '# messages are'], ['# message est', '# messages sont'])
-  return workingAfterLoss(`${en} ${dead.en} in the dead-letter queue.`, `${fr} ${dead.fr} dans la dead-letter queue.`)
+  return say('working', `${en} ${dead.en} in the dead-letter queue.`, `${fr} ${dead.fr} dans la dead-letter queue.`)
 }

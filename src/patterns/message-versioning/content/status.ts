@@ -1,11 +1,11 @@
 // The status: whether orders reach the topic, and whether each consumer gets them and can read their schema.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, partlyDown, stopped, working } from '../../../pattern-parts/status/levels.ts'
 import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { outcomeOf } from '../claims/readings.ts'
@@ -44,7 +44,7 @@ function findStop(now: Now): Status | undefined {
   const effect = { en: 'no order is acknowledged', fr: 'aucune commande n’est acquittée' }
   const rule = { en: 'Producers never resend an order.', fr: 'Les producteurs ne renvoient jamais une commande.' }
   const cutOff = { en: 'neither producer is in touch with @topic', fr: 'aucun producteur ne communique avec @topic' }
-  return explain({ status: stopped, cause: now.isRunning('topic') ? cutOff : describeOut(now, 'topic'), effect }, rule)
+  return explain({ level: 'stopped', cause: now.isRunning('topic') ? cutOff : describeOut(now, 'topic'), effect }, rule)
 }
 
 /** What a consumer makes of the backlog that it is reading, and of the next order of each producer. */
@@ -65,7 +65,7 @@ function findMismatch(now: Now): Status | undefined {
     const { en, fr } = describeMismatch(now, consumer, reading)
     const [absent] = missingOf(now, [...PRODUCERS, ...CONSUMERS])
     const obstacle = absent && describeOut(now, absent)
-    return obstacle ? partlyDown(`${obstacle.en}. ${en}`, `${obstacle.fr}. ${fr}`) : partlyDown(en, fr)
+    return obstacle ? say('partly-down', `${obstacle.en}. ${en}`, `${obstacle.fr}. ${fr}`) : say('partly-down', en, fr)
   }
   return undefined
 }
@@ -103,11 +103,12 @@ function findAbsence(now: Now): Status | undefined {
       en: `only @${other} gets its orders acknowledged`,
       fr: `seules les commandes de @${other} sont acquittées`,
     }
-    return explain({ status: partlyDown, cause: describeOut(now, producer), effect }, out && toSentence(out))
+    return explain({ level: 'partly-down', cause: describeOut(now, producer), effect }, out && toSentence(out))
   }
   if (!out) return undefined
   const waiting = toSentence(describeWaiting(Math.max(...consumers.map((id) => lagOf(now, id)))))
-  return behind(
+  return say(
+    'behind',
     `${out.en}, but @topic keeps every order, and each consumer has its own offset. ${waiting.en}`,
     `${out.fr}, mais @topic garde toutes les commandes, et chaque consommateur a son propre offset. ${waiting.fr}`,
   )
@@ -123,7 +124,7 @@ function findDelay(now: Now, strain: Strain | undefined): Status | undefined {
     en: `@${slowest} fetches one message at a time, and has a lag of ${lag}.`,
     fr: `@${slowest} ne lit qu’un message à la fois, et a un lag de ${lag}.`,
   }
-  return strain ? explainWith({ status: behind, cause: strain.clause }, pace) : behind(pace.en, pace.fr)
+  return strain ? explainWith({ level: 'behind', cause: strain.clause }, pace) : say('behind', pace.en, pace.fr)
 }
 
 function readingAll(now: Now): Status {
@@ -142,19 +143,25 @@ function readingAll(now: Now): Status {
       ['# earlier message', '# earlier messages'],
       ['# ancien message', '# anciens messages'],
     )
-    return working(
+    return say(
+      'working',
       `${en}, but @${consumer} has rejected ${earlier.en}.`,
       `${fr}, mais @${consumer} a rejeté ${earlier.fr}.`,
     )
   }
   if (barred)
-    return working(
+    return say(
+      'working',
       `${en}. The registry has refused schema v${barred} as incompatible.`,
       `${fr}. Le registre a refusé le schéma v${barred}, incompatible.`,
     )
   const versions = [...new Set(all.map((id) => versionOf(now, id)))].sort()
   const list = joinPhrases(versions.map((version) => ({ en: `v${version}`, fr: `v${version}` })))
   return versions.length > 1
-    ? working(`${en}, although schemas ${list.en} coexist.`, `${fr}, bien que les schémas ${list.fr} coexistent.`)
-    : working(`${en}. Everyone uses schema ${list.en}.`, `${fr}. Tout le monde utilise le schéma ${list.fr}.`)
+    ? say(
+        'working',
+        `${en}, although schemas ${list.en} coexist.`,
+        `${fr}, bien que les schémas ${list.fr} coexistent.`,
+      )
+    : say('working', `${en}. Everyone uses schema ${list.en}.`, `${fr}. Tout le monde utilise le schéma ${list.fr}.`)
 }

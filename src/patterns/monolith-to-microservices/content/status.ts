@@ -1,18 +1,10 @@
 // The status: how far a fault reaches. It can be every page, one replica's share, or only what the cache does not hold.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { bottleneckOf, nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import {
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  type Trouble,
-  worstOf,
-} from '../../../pattern-parts/status/trouble.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -72,7 +64,7 @@ export function statusRules(settings: ShopSettings, variant: string): StatusRule
 function troubleOn(present: Now, route: Route): Trouble | undefined {
   const trouble = findTrouble(present, route)
   const lossPercent = findStrain(present, nodesOn(route))?.lossPercent ?? 0
-  if (trouble?.status === degraded && lossPercent > LOSS_LIMIT_PERCENT) return { ...trouble, status: unsure }
+  if (trouble?.level === 'degraded' && lossPercent > LOSS_LIMIT_PERCENT) return { ...trouble, level: null }
   if (trouble?.symptom !== 'overload' || !isFatal(trouble)) return trouble
   // This leaves room to say how far the outage reaches.
   const { id } = bottleneckOf(present, route).stop
@@ -97,13 +89,17 @@ function withoutServers(present: Now, settings: ShopSettings, variant: string, c
   const isFresh = storedAt !== null && present.t < storedAt + settings.maxAge * US_PER_S
   if (isFresh && present.canTalk('client', 'cache'))
     return explainWith(
-      { status: partlyDown, cause },
+      { level: 'partly-down', cause },
       {
         en: '@cache serves only the public page, until it expires.',
         fr: '@cache ne sert plus que la page publique, jusqu’à son expiration.',
       },
     )
-  const outage = { status: stopped, cause, effect: { en: 'no page is served', fr: 'aucune page n’est servie' } }
+  const outage = {
+    level: 'stopped' as const,
+    cause,
+    effect: { en: 'no page is served', fr: 'aucune page n’est servie' },
+  }
   if (variant === 'monolith')
     return explain(outage, {
       en: 'The whole shop runs in this one process.',
@@ -120,7 +116,7 @@ function withSomeServers(
   cause: Trouble['cause'],
   failing: number,
 ): Status {
-  const because = (en: string, fr: string) => explainWith({ status: partlyDown, cause }, { en, fr })
+  const because = (en: string, fr: string) => explainWith({ level: 'partly-down', cause }, { en, fr })
   if (hasReplicas(variant))
     return because(
       `Without health checks, @balancer skips no replica, so ${failing} in ${settings.copies} of its calls ${failing > 1 ? 'fail' : 'fails'}.`,
@@ -139,17 +135,20 @@ function withSomeServers(
 
 function describeService(present: Now, settings: ShopSettings, variant: string): Status {
   if (hasCache(variant))
-    return working(
+    return say(
+      'working',
       '@cache serves the public page, and passes the other requests on.',
       '@cache sert la page publique et transmet les autres requêtes.',
     )
   if (variant === 'monolith')
-    return working(
+    return say(
+      'working',
       '@shop serves every page by itself, and keeps up.',
       '@shop sert toutes les pages à lui seul, et suit la cadence.',
     )
   if (variant !== 'migration')
-    return working(
+    return say(
+      'working',
       'Every page goes through both services, and they keep up.',
       'Chaque page passe par les deux services, qui suivent la cadence.',
     )
@@ -158,16 +157,19 @@ function describeService(present: Now, settings: ShopSettings, variant: string):
     .gateway?.map((id) => findObstacle(present, 'gateway', id))
     .find(Boolean)
   if (unused)
-    return working(
+    return say(
+      'working',
       `${unused.en}, but at a share of ${share}%, no request goes there.`,
       `${unused.fr}, mais avec une part de ${frenchPercent(share)}, aucune requête ne passe par là.`,
     )
   return settings.sticky
-    ? working(
+    ? say(
+        'working',
         `Both sides are running, and @gateway sends ${share}% of users to the new services.`,
         `Les deux systèmes sont en marche, et @gateway envoie ${frenchPercent(share)} des utilisateurs aux nouveaux services.`,
       )
-    : working(
+    : say(
+        'working',
         `@gateway sends ${share}% of requests to the new services at random, whoever the user is.`,
         `@gateway envoie au hasard ${frenchPercent(share)} des requêtes aux nouveaux services, quel que soit l’utilisateur.`,
       )

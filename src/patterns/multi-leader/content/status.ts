@@ -2,11 +2,12 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { type Copies, findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
 import { PRODUCT_KEY, productRecord } from '../protocol/leader.ts'
@@ -45,7 +46,7 @@ function findUnservedSite(present: Now, settings: MultiLeaderSettings): Status |
   const tally = isLeadersFault ? describeMissing(present, unserved, cities.length, LEADERS) : undefined
   if (served.length === 0) {
     const { en, fr } = tally ?? joinClauses([first, second])
-    return stopped(`${en}, so no site serves its users.`, `${fr}, donc aucun site ne sert ses usagers.`)
+    return say('stopped', `${en}, so no site serves its users.`, `${fr}, donc aucun site ne sert ses usagers.`)
   }
   const { en, fr } = tally ?? first
   const others =
@@ -59,7 +60,7 @@ function findUnservedSite(present: Now, settings: MultiLeaderSettings): Status |
   const rule = unserved.some((city) => present.isRunning(CLIENTS[cities.indexOf(city)] as string))
     ? { en: ', and users cannot switch sites', fr: ', et un usager ne peut pas changer de site' }
     : { en: '', fr: '' }
-  return partlyDown(`${en}${rule.en}. ${then.en}.`, `${fr}${rule.fr}. ${then.fr}.`)
+  return say('partly-down', `${en}${rule.en}. ${then.en}.`, `${fr}${rule.fr}. ${then.fr}.`)
 }
 
 /** A leader that has lost its disk numbers its versions from 1 again, so the others take them for old ones. */
@@ -74,7 +75,8 @@ function findLostCounter({ nodes }: Now, settings: MultiLeaderSettings): Status 
     registers.some(([key, versions]) => key !== LIKES_KEY && isNextSuperseded(id, key, versions)),
   )
   if (!city) return undefined
-  return unsure(
+  return say(
+    null,
     `@${city} lost its version counter with its disk, so its new writes to a key look older than its former ones, and are discarded.`,
     `@${city} a perdu son compteur de versions avec son disque\u00a0: ses nouvelles écritures d’une clé paraissent antérieures aux anciennes, et sont écartées.`,
   )
@@ -83,7 +85,8 @@ function findLostCounter({ nodes }: Now, settings: MultiLeaderSettings): Status 
 function findConflict({ nodes }: Now, settings: MultiLeaderSettings): Status | undefined {
   const city = citiesOf(settings).find((id) => nodes[id]?.state === 'undecided')
   if (!city || settings.conflict !== 'manual') return undefined
-  return partlyDown(
+  return say(
+    'partly-down',
     `@${city} holds conflicting versions of a key, and refuses to write it until an operator picks one.`,
     `@${city} détient des versions concurrentes d’une clé, et refuse de la modifier tant qu’un opérateur n’a pas tranché.`,
   )
@@ -94,24 +97,28 @@ function withWritesFlowing(present: Now, settings: MultiLeaderSettings): Status 
   const strain = findStrain(present, Object.keys(nodes))
   if (strain) return strainStatus(strain, strain.delayMs > LONG_DELAY_MS)
   if (citiesOf(settings).some((city) => nodes[city]?.state === 'undecided'))
-    return working(
+    return say(
+      'working',
       'The leaders keep conflicting writes as siblings, until a new write replaces them.',
       'Les leaders gardent toutes les versions en conflit, jusqu’à ce qu’une nouvelle écriture les remplace.',
     )
   const usesClocks = settings.conflict === 'lww' || settings.conflict === 'fww'
   const hasWrongClock = Object.values(faults.skewUs).some(Boolean) || Object.keys(faults.drift).length > 0
   if (usesClocks && hasWrongClock)
-    return working(
+    return say(
+      'working',
       'Every site accepts writes, but the clocks disagree, so timestamps may keep the wrong write.',
       'Chaque site accepte les écritures, mais les horloges divergent\u00a0: les horodatages risquent de retenir la mauvaise.',
     )
   const lead = { en: 'Every site accepts and replicates writes.', fr: 'Chaque site accepte et réplique les écritures.' }
   return usesClocks
-    ? working(
+    ? say(
+        'working',
         `${lead.en} When two conflict, timestamps decide, and one is silently discarded.`,
         `${lead.fr} En cas de conflit, les horodatages tranchent, et l’une d’elles est écartée sans prévenir.`,
       )
-    : working(
+    : say(
+        'working',
         `${lead.en} Version vectors detect conflicts without using clocks.`,
         `${lead.fr} Les vecteurs de versions détectent les conflits sans horloge.`,
       )

@@ -1,7 +1,7 @@
 // The status: what keeps the peers out of the critical section. Each algorithm's obstacles are in status/.
 import type { Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing } from '../../../pattern-parts/status/obstacles.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { joinPhrases } from '../../../text/sentences.ts'
@@ -40,7 +40,8 @@ function withoutObstacle(group: Group): Status {
   const { t, peers, nodes, settings, variant, strain } = group
   const inside = peers.filter((peer) => nodes[peer]?.state === 'held')
   if (inside.length > 1)
-    return (strain?.lossPercent ? unsure : degraded)(
+    return say(
+      strain?.lossPercent ? null : 'degraded',
       `${inside.length} peers are in the critical section at the same time.`,
       `${inside.length} pairs sont en section critique en même temps.`,
     )
@@ -49,12 +50,14 @@ function withoutObstacle(group: Group): Status {
   if (strain) {
     const { en, fr } = joinPhrases([out, strain.clause])
     if (strain.lossPercent === 0)
-      return degraded(
+      return say(
+        'degraded',
         `${en}, so a peer can wait longer for its turn.`,
         `${fr}, donc un pair peut attendre son tour plus longtemps.`,
       )
     const recovers = variant === 'tokenRing' ? settings.regenerate : settings.resend
-    return (recovers && strain.lossPercent < HEAVY_LOSS_PERCENT ? degraded : unsure)(
+    return say(
+      recovers && strain.lossPercent < HEAVY_LOSS_PERCENT ? 'degraded' : null,
       `${en}. One lost message can hold up every peer.`,
       `${fr}. Un seul message perdu peut bloquer tous les pairs.`,
     )
@@ -62,16 +65,19 @@ function withoutObstacle(group: Group): Status {
   const waiting = describeWaiting(group)
   const [oldest] = group.openRequests()
   if (oldest && t - oldest.invoked > longestWaitMs(settings) * US_PER_MS)
-    return degraded(
+    return say(
+      'degraded',
       `The peers are catching up, one turn at a time, and ${waiting.en}.`,
       `Le retard se résorbe, une entrée après l’autre, et ${waiting.fr}.`,
     )
   if (out)
-    return working(
+    return say(
+      'working',
       `${out.en}, but the others only need permission from @server.`,
       `${out.fr}, mais les autres n’ont besoin que de la permission de @server.`,
     )
-  return working(
+  return say(
+    'working',
     `The peers can take turns in the critical section, and ${waiting.en}.`,
     `Les pairs peuvent entrer à tour de rôle en section critique, et ${waiting.fr}.`,
   )

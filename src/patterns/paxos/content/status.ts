@@ -1,9 +1,10 @@
 // The status: whether a proposer can still reach a majority of the acceptors, what is chosen, and who knows it.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type History, historyFold } from '../claims/history.ts'
@@ -54,19 +55,22 @@ function findTrouble(present: Now, settings: PaxosSettings): Status | undefined 
     const votes = counted(needed, ['# vote', '# votes'], ['# vote', '# votes'])
     const { en, fr } =
       acceptors.length > 1 ? describeTooFew(present, acceptors, most, ACCEPTORS) : describeOut(present, 'a1')
-    return stopped(
+    return say(
+      'stopped',
       `${en}, and a ballot needs ${votes.en}. ${choice.en}`,
       `${fr}, et un scrutin exige ${votes.fr}. ${choice.fr}`,
     )
   }
   if (settings.timeout <= phaseMs(settings))
-    return unsure(
+    return say(
+      null,
       `The acceptors’ responses can arrive after the timeout, so ballots may keep failing. ${choice.en}`,
       `Les réponses des accepteurs peuvent arriver après le timeout, et faire échouer tous les scrutins. ${choice.fr}`,
     )
   const busy = proposers.filter((proposer) => isRunning(proposer) && nodes[proposer]?.state !== 'idle')
   if (!settings.randomBackoff && busy.length > 1)
-    return unsure(
+    return say(
+      null,
       `${busy.length} proposers are competing. Without randomized backoff, they may keep preempting each other’s ballots.`,
       `${busy.length} proposants sont en concurrence. Sans backoff aléatoire, ils risquent de s’interrompre l’un l’autre sans fin.`,
     )
@@ -77,13 +81,15 @@ function findTrouble(present: Now, settings: PaxosSettings): Status | undefined 
     const [en, fr] = isRunning(stranded)
       ? ['cannot reach a majority', 'ne peut pas joindre une majorité']
       : ['is paused', 'est en pause']
-    return partlyDown(
+    return say(
+      'partly-down',
       `@${stranded} ${en}, so its proposals wait. Another proposer can run ballots. ${choice.en}`,
       `@${stranded} ${fr}\u00a0: ses propositions attendent, mais un autre peut mener des scrutins. ${choice.fr}`,
     )
   }
   if (folded.votes.chosen.length > 1)
-    return degraded(
+    return say(
+      'degraded',
       `${choice.en} Ballots still succeed, but the nodes may disagree on the outcome.`,
       `${choice.fr} Les scrutins aboutissent encore, mais les nœuds peuvent être en désaccord sur le résultat.`,
     )
@@ -97,13 +103,15 @@ function findUninformedLearner(present: Now, { acceptors }: PaxosSettings): Stat
   const needed = majorityOf(acceptors)
   if (membersOf(present, 'acceptor').filter((acceptor) => canSend(acceptor, LEARNER)).length < needed) {
     const { en, fr } = describeOut(present, LEARNER)
-    return behind(
+    return say(
+      'behind',
       `${en}, and does not know that the value ${chosen.value} is chosen.`,
       `${fr} et ignore que la valeur ${chosen.value} est choisie.`,
     )
   }
   if (folded.bestTally.length >= needed || [...flights.values()].some(({ to }) => to === LEARNER)) return undefined
-  return behind(
+  return say(
+    'behind',
     `The value ${chosen.value} is chosen, but @learner has missed the votes, and must wait for another ballot.`,
     `La valeur ${chosen.value} est choisie, mais @learner a manqué les votes et doit attendre un autre scrutin.`,
   )
@@ -119,15 +127,17 @@ function withMajority(present: Now, settings: PaxosSettings): Status {
   const choice = describeChoice(present)
   if (tolerated) {
     const { out, rule } = tolerated
-    return working(`${out.en}, but ${rule.en}. ${choice.en}`, `${out.fr}, mais ${rule.fr}. ${choice.fr}`)
+    return say('working', `${out.en}, but ${rule.en}. ${choice.en}`, `${out.fr}, mais ${rule.fr}. ${choice.fr}`)
   }
   if (present.folded.votes.chosen.length > 0 && !(settings.adoptValue && settings.persistAcceptor))
-    return working(
+    return say(
+      'working',
       `${choice.en} With a safeguard off, a later ballot could choose another.`,
       `${choice.fr} Comme une protection est désactivée, un autre scrutin pourrait en choisir une seconde.`,
     )
   const needed = majorityOf(settings.acceptors)
-  return working(
+  return say(
+    'working',
     `${choice.en} Every acceptor is running, and a ballot needs ${needed} of ${settings.acceptors}.`,
     `${choice.fr} Tous les accepteurs sont en marche, et un scrutin en exige ${needed} sur ${settings.acceptors}.`,
   )

@@ -1,8 +1,9 @@
 // The status: how many nodes have the latest update, and whether it can still reach the others.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -34,9 +35,10 @@ export function statusRules(settings: GossipSettings, variant: string): StatusRu
       const running = peers.filter(present.isRunning)
       if (latest.news === 0) {
         if (present.isRunning('n1'))
-          return working('No update has been published yet.', 'Aucune mise à jour n’a encore été publiée.')
+          return say('working', 'No update has been published yet.', 'Aucune mise à jour n’a encore été publiée.')
         const { en, fr } = describeOut(present, 'n1')
-        return stopped(
+        return say(
+          'stopped',
           `${en}, and has not published the first update.`,
           `${fr}, et n’a pas publié la première mise à jour.`,
         )
@@ -57,13 +59,13 @@ export function statusRules(settings: GossipSettings, variant: string): StatusRu
 }
 
 /** Ends a status with the picture's count. */
-function withCount({ folded, peers: { length } }: Network, status: typeof stopped, en: string, fr: string): Status {
+function withCount({ folded, peers: { length } }: Network, status: Outlook, en: string, fr: string): Status {
   const count = counted(
     folded.informed,
     [`# of ${length} nodes has it`, `# of ${length} nodes have it`],
     [`# nœud sur ${length} l’a`, `# nœuds sur ${length} l’ont`],
   )
-  return status(`${en} ${count.en}.`, `${fr} ${count.fr}.`)
+  return say(status, `${en} ${count.en}.`, `${fr} ${count.fr}.`)
 }
 
 /** The nodes that an update can reach from `sources`, hop by hop. A pull needs both directions of a link. */
@@ -91,17 +93,19 @@ function findAbsent(network: Network) {
 function describeEnd(network: Network): Status {
   const { running, peers } = network
   if (reachOf(network, running.slice(0, 1)).size < running.length)
-    return partlyDown(
+    return say(
+      'partly-down',
       'Every running node has the update, but the network is split, so the next one cannot reach them all.',
       'Tous les nœuds en marche ont la mise à jour, mais le réseau est coupé\u00a0: la prochaine ne pourra pas tous les atteindre.',
     )
   const fault = findAbsent(network) ?? findStrain(network, peers)?.clause
   return fault
-    ? working(
+    ? say(
+        'working',
         `${fault.en}, but every running node has the update.`,
         `${fault.fr}, mais tous les nœuds en marche ont la mise à jour.`,
       )
-    : working(`All ${peers.length} nodes have the update.`, `Les ${peers.length} nœuds ont la mise à jour.`)
+    : say('working', `All ${peers.length} nodes have the update.`, `Les ${peers.length} nœuds ont la mise à jour.`)
 }
 
 function isOnItsWay({ flights, folded, informed, nodes, settings, t }: Network): boolean {
@@ -114,11 +118,12 @@ function isOnItsWay({ flights, folded, informed, nodes, settings, t }: Network):
 
 function describeSpread(network: Network): Status {
   const { variant, settings, running, informed, nodes, peers } = network
-  const say = (status: typeof stopped, en: string, fr: string) => withCount(network, status, en, fr)
+  const say = (status: Outlook, en: string, fr: string) => withCount(network, status, en, fr)
   const isMoving = isOnItsWay(network)
-  const stuck = isMoving ? unsure : stopped
+  const stuck = isMoving ? null : 'stopped'
   if (informed.length === 0)
-    return stuck(
+    return say(
+      stuck,
       'No running node has the latest update, so none can pass it on.',
       'Aucun nœud en marche n’a la dernière mise à jour, donc aucun ne peut la transmettre.',
     )
@@ -132,7 +137,7 @@ function describeSpread(network: Network): Status {
       ['# nœud en marche', '# nœuds en marche'],
     )
     const hasEnded = variant === 'flooding' || areTired || reach === informed.length
-    const spreading = mayTire ? unsure : partlyDown
+    const spreading = mayTire ? null : 'partly-down'
     return say(
       hasEnded ? stuck : spreading,
       `The update has no path to ${out.en}.`,
@@ -143,7 +148,7 @@ function describeSpread(network: Network): Status {
   const absent = findAbsent(network)
   if (variant === 'flooding' && !isMoving)
     return say(
-      stopped,
+      'stopped',
       'Flooding never resends the update to a node that missed it.',
       'L’inondation ne renvoie jamais la mise à jour à un nœud qui l’a manquée.',
     )
@@ -155,23 +160,23 @@ function describeSpread(network: Network): Status {
           'Après trop d’appels inutiles, plus personne ne diffuse la mise à jour.',
         )
       : say(
-          unsure,
+          null,
           'Nodes stop after too many redundant calls, so the update may miss some.',
           'Les nœuds s’arrêtent après trop d’appels inutiles, donc la mise à jour risque d’en oublier.',
         )
   const fault = absent ?? strain?.clause
-  if (!fault) return say(working, 'The update is spreading.', 'La mise à jour se propage.')
+  if (!fault) return say('working', 'The update is spreading.', 'La mise à jour se propage.')
   const { en, fr } = fault
   if (!strain?.lossPercent && !strain?.delayMs)
-    return say(working, `${en}, but the update still spreads.`, `${fr}, mais la mise à jour se propage quand même.`)
+    return say('working', `${en}, but the update still spreads.`, `${fr}, mais la mise à jour se propage quand même.`)
   return variant === 'flooding'
     ? say(
-        unsure,
+        null,
         `${en}, and each node forwards the update only once.`,
         `${fr}, et chaque nœud ne relaie la mise à jour qu’une fois.`,
       )
     : say(
-        isHeavyLoss(strain) ? unsure : behind,
+        isHeavyLoss(strain) ? null : 'behind',
         `${en}, but gossip offers the update again in every round.`,
         `${fr}, mais le gossip repropose la mise à jour à chaque tour.`,
       )

@@ -1,8 +1,9 @@
 // The status: whether the clients can correct their clocks, and how far the worst one is from true time.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { exceeds, type Reading, type Readings, readingsFold } from '../claims/readings.ts'
 import { describeError, formatMs } from '../claims/wording.ts'
@@ -46,7 +47,7 @@ export function statusRules(settings: ClockSettings, variant: string): StatusRul
         const { en, fr } = describeMissing(present, all, all.length, CLIENTS)
         return clients.length > 0
           ? undefined
-          : stopped(`${en}, so no clock is read.`, `${fr}, donc aucune horloge n’est lue.`)
+          : say('stopped', `${en}, so no clock is read.`, `${fr}, donc aucune horloge n’est lue.`)
       }
       const clocks = { ...present, settings, clients, worst }
       if (!SYNCHRONIZED.includes(variant)) return describeFreeClocks(clocks)
@@ -56,19 +57,23 @@ export function statusRules(settings: ClockSettings, variant: string): StatusRul
 }
 
 /** Ends a status with the largest error. */
-function withError({ worst, folded, clients }: Clocks, status: typeof stopped, en: string, fr: string): Status {
+function withError({ worst, folded, clients }: Clocks, status: Outlook, en: string, fr: string): Status {
   const { jumped } = folded
   if (jumped && clients.includes(jumped))
-    return status(`${en} The clock of @${jumped} has just jumped.`, `${fr} L’horloge de @${jumped} vient de sauter.`)
+    return say(
+      status,
+      `${en} The clock of @${jumped} has just jumped.`,
+      `${fr} L’horloge de @${jumped} vient de sauter.`,
+    )
   const error = describeError(worst.error)
-  return status(`${en} @${worst.node} is ${error.en}.`, `${fr} @${worst.node} est ${error.fr}.`)
+  return say(status, `${en} @${worst.node} is ${error.en}.`, `${fr} @${worst.node} est ${error.fr}.`)
 }
 
 const hasClockFault = ({ faults }: Clocks, node: string) =>
   Boolean(faults.skewUs[node]) || (faults.drift[node] ?? 1) !== 1
 
 function describeFreeClocks(clocks: Clocks): Status {
-  const status = clocks.clients.some((id) => hasClockFault(clocks, id)) ? behind : working
+  const status = clocks.clients.some((id) => hasClockFault(clocks, id)) ? 'behind' : 'working'
   return withError(
     clocks,
     status,
@@ -82,12 +87,17 @@ function findUncorrected(clocks: Clocks): Status | undefined {
   if (cutOff.length === 0) return undefined
   if (cutOff.length === clocks.clients.length) {
     const { en, fr } = describeOut(clocks, SERVER)
-    return withError(clocks, stopped, `${en}, so no clock is corrected.`, `${fr}, donc aucune horloge n’est corrigée.`)
+    return withError(
+      clocks,
+      'stopped',
+      `${en}, so no clock is corrected.`,
+      `${fr}, donc aucune horloge n’est corrigée.`,
+    )
   }
   const { en, fr } = describeMissing(clocks, cutOff, clocks.settings.clients, CLIENTS)
   return withError(
     clocks,
-    partlyDown,
+    'partly-down',
     `${en}, and a clock drifts without replies from @server.`,
     `${fr}, et une horloge dérive sans les réponses de @server.`,
   )
@@ -95,25 +105,25 @@ function findUncorrected(clocks: Clocks): Status | undefined {
 
 function findBadSamples(clocks: Clocks, variant: string): Status | undefined {
   const { settings, faults, clients } = clocks
-  const say = (status: typeof stopped, en: string, fr: string) => withError(clocks, status, en, fr)
+  const say = (status: Outlook, en: string, fr: string) => withError(clocks, status, en, fr)
   const strain = findStrain(clocks, [...clients, SERVER])
   const tripMs = 2 * (settings.latency + (strain?.delayMs ?? 0)) + settings.processingTime * (faults.slow[SERVER] ?? 1)
   if (tripMs >= settings.pollInterval)
     return say(
-      unsure,
+      null,
       'A reply can arrive after the next request, and is then discarded.',
       'Une réponse peut arriver après la requête suivante, et elle est alors ignorée.',
     )
   if (hasClockFault(clocks, SERVER))
     return say(
-      behind,
+      'behind',
       'The clock of @server is wrong, and the clients copy it.',
       'L’horloge de @server est fausse, et les clients la recopient.',
     )
   const drifting = clients.find((id) => (faults.drift[id] ?? 1) !== 1)
   if (drifting)
     return say(
-      behind,
+      'behind',
       `The clock of @${drifting} drifts abnormally, and polls never correct its rate.`,
       `L’horloge de @${drifting} dérive anormalement, et rien ne corrige sa vitesse.`,
     )
@@ -121,18 +131,19 @@ function findBadSamples(clocks: Clocks, variant: string): Status | undefined {
   const { en, fr } = strain.clause
   if (strain.lossPercent > 0)
     return say(
-      isHeavyLoss(strain) ? unsure : degraded,
+      isHeavyLoss(strain) ? null : 'degraded',
       `${en}, so clocks may drift for longer.`,
       `${fr}, donc les horloges risquent de dériver plus longtemps.`,
     )
   const isOnlyServer = strain.delayMs === 0 && !clients.some((id) => faults.slow[id])
   if (variant === 'ntp' && isOnlyServer && !exceeds(clocks.worst, settings.target) && !clocks.folded.jumped)
-    return working(
+    return say(
+      'working',
       `${en}, but NTP subtracts its processing time.`,
       `${fr}, mais NTP retranche son temps de traitement.`,
     )
   return say(
-    degraded,
+    'degraded',
     `${en}, and longer round trips make corrections less certain.`,
     `${fr}, et un aller-retour plus long rend les corrections moins sûres.`,
   )
@@ -145,24 +156,26 @@ function describeAccuracy(clocks: Clocks): Status {
     return worst.pending === 0 || folded.jumped
       ? withError(
           clocks,
-          behind,
+          'behind',
           `Clocks are only checked every ${poll.en}, and the target is ${target.en}.`,
           `Il s’écoule ${poll.fr} entre deux vérifications, pour un objectif de ${target.fr}.`,
         )
       : withError(
           clocks,
-          behind,
+          'behind',
           `Slewing corrects a clock by only ${10 * settings.slewRate} ms a second.`,
           `La correction progressive ne rattrape que ${formatMs(10 * settings.slewRate).fr} par seconde.`,
         )
   const missing = membersOf(clocks, 'client').filter((id) => !clients.includes(id))
   if (missing.length === 0)
-    return working(
+    return say(
+      'working',
       `Every clock is within ${target.en} of true time, and is checked every ${poll.en}.`,
       `Chaque horloge est à moins de ${target.fr} de l’heure exacte, avec ${poll.fr} entre deux vérifications.`,
     )
   const { en, fr } = describeMissing(clocks, missing, settings.clients, CLIENTS)
-  return working(
+  return say(
+    'working',
     `${en}, but no client depends on another. Every running clock is within ${target.en} of true time.`,
     `${fr}, mais aucun client ne dépend d’un autre. Toute horloge en marche est à moins de ${target.fr} de l’heure exacte.`,
   )

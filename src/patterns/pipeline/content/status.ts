@@ -1,10 +1,11 @@
 // The status: whether orders enter the pipeline, and which stage holds them up.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { behind, stopped, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { PipelineSettings } from '../parameters.ts'
@@ -56,15 +57,19 @@ const isUsable = (present: Now, worker: string) =>
 /** Ends a status with the backlog of a stage. */
 function lateAt(present: Now, stage: Stage, en: string, fr: string): Status {
   const count = waitingFor(present, stage)
-  if (count === 0) return behind(en, fr)
+  if (count === 0) return say('behind', en, fr)
   const orders = counted(count, ['# order waits', '# orders wait'], ['# commande attend', '# commandes attendent'])
-  return behind(`${en} ${orders.en} in @${queueBefore(stage)}.`, `${fr} ${orders.fr} dans @${queueBefore(stage)}.`)
+  return say(
+    'behind',
+    `${en} ${orders.en} in @${queueBefore(stage)}.`,
+    `${fr} ${orders.fr} dans @${queueBefore(stage)}.`,
+  )
 }
 
 function findStop(present: Now): Status | undefined {
   const entry = findObstacle(present, 'client', queueBefore('address'))
   if (entry)
-    return stopped(`${entry.en}, so no order is accepted.`, `${entry.fr}, donc aucune commande n’est acceptée.`)
+    return say('stopped', `${entry.en}, so no order is accepted.`, `${entry.fr}, donc aucune commande n’est acceptée.`)
   const stage = STAGES.find((one) => !workersIn(present, one).some((id) => isUsable(present, id)))
   if (!stage) return undefined
   const [cause, name] = [explainHalt(present, stage), nameOf(stage)]
@@ -166,22 +171,25 @@ function describeFlow(present: Now, settings: PipelineSettings): Status {
     return lateAt(present, stage, `${en} has a backlog.`, `${fr} a du retard.`)
   }
   if (out && !settings.keepUntilDone && missing.some((id) => present.canSend(id, queueBefore(stageOf(id)))))
-    return behind(
+    return say(
+      'behind',
       `${out.en}, and queues delete orders on delivery, so some may be lost.`,
       `${out.fr}, et les files suppriment les commandes dès leur livraison\u00a0: certaines risquent de se perdre.`,
     )
   const { interrupted } = present.folded.orders.flow
   if (!settings.keepUntilDone && interrupted.length > 0) {
     const lost = counted(interrupted.length, ['# order', '# orders'], ['# commande', '# commandes'])
-    return working(
+    return say(
+      'working',
       `Crashed workers have lost ${lost.en}, since queues delete orders on delivery.`,
       `Les crashs ont fait perdre ${lost.fr}, car les files suppriment les commandes dès leur livraison.`,
     )
   }
   return out
-    ? working(
+    ? say(
+        'working',
         `${out.en}, but the remaining workers keep up.`,
         `${out.fr}, mais les workers restants suivent la cadence.`,
       )
-    : working('Every stage keeps up with the orders that arrive.', 'Chaque étape suit la cadence des commandes.')
+    : say('working', 'Every stage keeps up with the orders that arrive.', 'Chaque étape suit la cadence des commandes.')
 }

@@ -2,17 +2,10 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
 import type { PrimerSettings } from '../parameters.ts'
 import { balancerFields, REMOVAL_MS } from '../protocol/balancer.ts'
@@ -64,8 +57,9 @@ function findOutage(shop: Shop): Status | undefined {
   if (noEntry || noServer) {
     const { en, fr } = joinPhrases([noServer, noEntry])
     return noServer
-      ? stopped(`${en}, so every request fails.`, `${fr}, donc toutes les requêtes échouent.`)
-      : stopped(
+      ? say('stopped', `${en}, so every request fails.`, `${fr}, donc toutes les requêtes échouent.`)
+      : say(
+          'stopped',
           `${en}. There is no other way into the shop, so every request fails.`,
           `${fr}. La boutique n’a pas d’autre entrée, donc toutes les requêtes échouent.`,
         )
@@ -74,23 +68,27 @@ function findOutage(shop: Shop): Status | undefined {
   const [canRead, canSell] = [usable.length > 0, reachable.some((id) => canTalk(id, DATABASE))]
   if (canRead && canSell) return undefined
   const { en, fr } = describeOut(shop, canSell ? reader : DATABASE)
-  const partly = shop.settings.serviceTime < timeLeftMs(shop) ? partlyDown : unsure
+  const partly = shop.settings.serviceTime < timeLeftMs(shop) ? 'partly-down' : null
   if (canRead)
-    return partly(
+    return say(
+      partly,
       `${en}, so purchases fail. Pages are still read from @replica.`,
       `${fr}, donc les achats échouent. Les pages sont toujours lues sur @replica.`,
     )
   if (canSell)
-    return partly(
+    return say(
+      partly,
       `${en}, and every page is read from it, so only purchases can succeed.`,
       `${fr}, et toutes les pages y sont lues\u00a0: seuls les achats peuvent aboutir.`,
     )
   if (reader === REPLICA)
-    return stopped(
+    return say(
+      'stopped',
       'The servers can reach neither @db nor @replica, so every request fails.',
       'Les serveurs ne peuvent joindre ni @db ni @replica, donc toutes les requêtes échouent.',
     )
-  return stopped(
+  return say(
+    'stopped',
     `${en}, so the servers can neither show nor sell tickets.`,
     `${fr}, donc les serveurs ne peuvent ni afficher ni vendre de billets.`,
   )
@@ -127,17 +125,20 @@ function findOverload(shop: Shop): Status | undefined {
         ? { en: `, and has ${queue} waiting`, fr: `, et en a ${queue} en attente` }
         : { en: ', so requests can pile up', fr: '\u00a0: elles risquent de s’accumuler' }
     if (workMs > gapMs)
-      return unsure(
+      return say(
+        null,
         `${lead}@${server} needs ${work.en} per request but gets one every ${gap.en}${backlog.en}.`,
         `${debut}@${server} met ${work.fr} par requête, mais en reçoit une toutes les ${gap.fr}${backlog.fr}.`,
       )
     if (workMs >= timeLeftMs(shop))
-      return unsure(
+      return say(
+        null,
         `${lead}@${server} needs ${work.en} per request. With the network’s latency, responses may miss their timeout.`,
         `${debut}@${server} met ${work.fr} par requête. Avec la latence du réseau, ses réponses risquent de dépasser le timeout.`,
       )
     if (queue > 1 && queue * workMs >= timeLeftMs(shop))
-      return unsure(
+      return say(
+        null,
         `${lead}@${server} has ${queue} requests in its queue, so new ones may time out.`,
         `${debut}@${server} a ${queue} requêtes dans sa file, donc les suivantes risquent d’expirer.`,
       )
@@ -152,13 +153,15 @@ function findMissingServer(shop: Shop): Status | undefined {
   const missing = servers.filter((id) => !usable.includes(id))
   const [them, lui, le] = missing.length > 1 ? ['them', 'leur', 'les '] : ['it', 'lui', 'l’']
   if (out && !settings.detectFailures)
-    return degraded(
+    return say(
+      'degraded',
       `${out.en}. Without failure detection, @balancer keeps sending ${them} requests, which fail.`,
       `${out.fr}. Sans détection des pannes, @balancer continue de ${lui} envoyer des requêtes, qui échouent.`,
     )
   const [timeout, removal] = [formatMs(settings.serverTimeout), formatMs(REMOVAL_MS)]
   if (out && missing.some((id) => !removed.includes(id)))
-    return degraded(
+    return say(
+      'degraded',
       `${out.en}, but @balancer only notices when a request times out, after ${timeout.en}.`,
       `${out.fr}, mais @balancer ne s’en aperçoit que lorsqu’une requête expire, après ${timeout.fr}.`,
     )
@@ -166,13 +169,15 @@ function findMissingServer(shop: Shop): Status | undefined {
   if (strain) return strainStatus(strain, strain.delayMs > 0, out)
   const skipped = usable.find((id) => removed.includes(id))
   if (skipped && removed.length < servers.length)
-    return degraded(
+    return say(
+      'degraded',
       `@${skipped} is running, but it missed a timeout, so @balancer skips it for ${removal.en}.`,
       `@${skipped} est en marche, mais a dépassé un timeout\u00a0: @balancer l’écarte pendant ${removal.fr}.`,
     )
   if (!out) return undefined
   // Each time that the load balancer tries a missing server again, a few requests fail.
-  return (missing.length > usable.length || skipped ? degraded : working)(
+  return say(
+    missing.length > usable.length || skipped ? 'degraded' : 'working',
     `${out.en}. @balancer skips ${them} for ${removal.en} at a time, and the shop carries on.`,
     `${out.fr}. @balancer ${le}écarte ${removal.fr} avant de réessayer, et la boutique continue de tourner.`,
   )
@@ -182,7 +187,8 @@ function withEveryServer(shop: Shop): Status {
   const { variant, servers, nodes, canSend, canTalk } = shop
   const cutOff = servers.find((id) => hasDatabase(variant) && !canTalk(id, DATABASE))
   if (cutOff)
-    return partlyDown(
+    return say(
+      'partly-down',
       `@${cutOff} cannot reach @db, so the purchases that it gets fail.`,
       `@${cutOff} ne peut pas joindre @db, donc les achats qu’il reçoit échouent.`,
     )
@@ -191,21 +197,25 @@ function withEveryServer(shop: Shop): Status {
     const lag = (replicaFields.of(nodes[REPLICA]).left ?? 0) - (databaseFields.of(nodes[DATABASE]).left ?? 0)
     const sales = counted(lag, ['# sale', '# sales'], ['# vente', '# ventes'])
     return lag > 0
-      ? behind(
+      ? say(
+          'behind',
           `@replica gets no updates from @db and has missed ${sales.en}, so its count is out of date.`,
           `@replica ne reçoit plus les mises à jour de @db et a manqué ${sales.fr}\u00a0: son compte est périmé.`,
         )
-      : working(
+      : say(
+          'working',
           `${en}, but @db confirms sales without waiting for it.`,
           `${fr}, mais @db confirme les ventes sans l’attendre.`,
         )
   }
   if (servers.length === 1)
-    return working(
+    return say(
+      'working',
       '@s1 is running, and keeps up with the requests.',
       '@s1 est en marche, et suit le rythme des requêtes.',
     )
-  return working(
+  return say(
+    'working',
     `@balancer shares the requests among ${servers.length} servers, which keep up.`,
     `@balancer répartit les requêtes entre ${servers.length} serveurs, qui suivent le rythme.`,
   )

@@ -1,8 +1,8 @@
 // The status without a bus: a sign-up needs a response from every handler in turn.
 import type { Present, Status } from '../../../pattern-api/status.ts'
-import { formatMs, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { HANDLERS } from './topology.ts'
@@ -37,11 +37,12 @@ export function directCallStatus(present: Present, settings: PubSubSettings): St
   if (routes.some((route) => timesOf(present, route).meanMs >= settings.callTimeout)) {
     const { en, fr } = formatMs(settings.callTimeout)
     const cause = { en: `calls use up their ${en} timeout`, fr: `les appels épuisent leur timeout de ${fr}` }
-    return explainWith({ status: unsure, cause }, IN_TURN)
+    return explainWith({ level: null, cause }, IN_TURN)
   }
   const trouble = worstOf(troubles)
   if (trouble) return explain(trouble, IN_TURN)
-  return working(
+  return say(
+    'working',
     `@users calls its ${HANDLERS.length} handlers in turn, and they all respond.`,
     `@users appelle les ${HANDLERS.length} services l’un après l’autre, et tous répondent.`,
   )

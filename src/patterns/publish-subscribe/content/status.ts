@@ -1,11 +1,11 @@
 // The status: whether messages reach the broker, and whether each subscriber's session and QoS keep its copy.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
@@ -61,9 +61,9 @@ function findStop(now: Now): Status | undefined {
     : { en: 'no new message reaches any subscriber', fr: 'aucun nouveau message ne parvient aux abonnés' }
   if (settings.qos === '0') {
     // Until it notices, the publisher counts each message as published.
-    const status = isConnected(now, publisher) ? unsure : stopped
+    const status = isConnected(now, publisher) ? null : 'stopped'
     return explain(
-      { status, cause, effect },
+      { level: status, cause, effect },
       { en: 'With QoS 0, nothing is resent.', fr: 'En QoS 0, rien n’est renvoyé.' },
     )
   }
@@ -72,12 +72,12 @@ function findStop(now: Now): Status | undefined {
       en: 'Without persistence, its sessions and queues are lost.',
       fr: 'Faute de persistance, ses sessions et ses files sont perdues.',
     }
-    return explain({ status: stopped, cause, effect }, lost)
+    return explain({ level: 'stopped', cause, effect }, lost)
   }
   const { waiting = 0 } = publisherFields.of(nodes[publisher])
   const { en, fr } = messages(waiting)
   const kept = { en: `@${publisher} keeps ${en} to resend.`, fr: `@${publisher} garde ${fr} à renvoyer.` }
-  return explain({ status: stopped, cause, effect }, waiting > 0 ? kept : undefined)
+  return explain({ level: 'stopped', cause, effect }, waiting > 0 ? kept : undefined)
 }
 
 /** Why the broker keeps nothing for this subscriber, if it does not. */
@@ -95,13 +95,15 @@ function explainCopies(now: Now, ids: readonly string[], cause: LocalizedText): 
     const { size } = receiverOf(folded.deliveries, id).owed
     const { en, fr } = messages(size)
     const [lacks, manque] = size > 0 ? [`, so @${id} lacks ${en}`, `, donc il manque ${fr} à @${id}`] : ['', '']
-    return partlyDown(
+    return say(
+      'partly-down',
       `${cause.en}. ${leak.en}, @${broker} keeps no copy${lacks}.`,
       `${cause.fr}. ${leak.fr}, @${broker} ne garde aucune copie${manque}.`,
     )
   }
   const waiting = toSentence(describeWaiting(ids.reduce((sum, id) => sum + backlogOf(now, id), 0)))
-  return behind(
+  return say(
+    'behind',
     `${cause.en}, but @${broker} keeps each unacknowledged copy. ${waiting.en}`,
     `${cause.fr}, mais @${broker} garde chaque copie jusqu’à son acquittement. ${waiting.fr}`,
   )
@@ -128,11 +130,12 @@ function findReconnection(now: Now): Status | undefined {
       en: 'connections break, and clients must reconnect',
       fr: 'des connexions se rompent, et les clients doivent se reconnecter',
     }
-    return explain({ status: degraded, cause: strain.clause, effect })
+    return explain({ level: 'degraded', cause: strain.clause, effect })
   }
   const client = [publisher, ...subscribers].find((id) => !isConnected(now, id))
   if (!client) return undefined
-  return degraded(
+  return say(
+    'degraded',
     `@${client} has no connection to @${broker} yet, and tries to open one every second.`,
     `@${client} n’a pas encore de connexion avec @${broker}, et tente d’en ouvrir une chaque seconde.`,
   )
@@ -146,7 +149,8 @@ function findForgotten({ settings, broker, subscribers, nodes, folded }: Now): S
     return latest && latest.t > (nodes[id]?.since ?? 0) && backlog === 0 && newest < folded.handedOver - 1
   })
   if (!forgotten || settings.persistence || findLeak({ settings }, forgotten)) return undefined
-  return partlyDown(
+  return say(
+    'partly-down',
     `@${forgotten} is connected, but gets nothing. Without persistence, @${broker} has forgotten its subscription.`,
     `@${forgotten} a une connexion, mais ne reçoit rien. Faute de persistance, @${broker} a oublié son abonnement.`,
   )
@@ -165,7 +169,7 @@ function findDelay(now: Now): Status | undefined {
     { en: `${waiting.en} for @${slowest}`, fr: `${waiting.fr} pour @${slowest}` },
   ])
   return explainWith(
-    { status: behind, cause },
+    { level: 'behind', cause },
     { en: 'Each subscriber has its own queue.', fr: 'Chaque abonné a sa propre file.' },
   )
 }
@@ -178,7 +182,7 @@ function copyingAll(now: Now): Status {
     const { lost } = fatesOf({ snapshot: now, variant, folded }, id)
     if (lost.length === 0) continue
     const count = messages(lost.length)
-    return working(`${en} @${id} has lost ${count.en}.`, `${fr} @${id} a perdu ${count.fr}.`)
+    return say('working', `${en} @${id} has lost ${count.en}.`, `${fr} @${id} a perdu ${count.fr}.`)
   }
-  return working(en, fr)
+  return say('working', en, fr)
 }

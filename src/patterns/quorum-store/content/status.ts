@@ -1,18 +1,11 @@
 // The status: whether each key in use still has its quorums, and whether its replicas agree.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -94,12 +87,12 @@ function findLostQuorum(store: Store): Status | undefined {
   let needs = { en: `a quorum needs ${Math.min(R, W)}`, fr: `il en faut ${Math.min(R, W)} pour un quorum` }
   if (worst.count >= R) needs = { en: `a write needs ${W}`, fr: `il en faut ${W} pour écrire` }
   if (worst.count >= W) needs = { en: `a read needs ${R}`, fr: `il en faut ${R} pour lire` }
-  const status = (level: typeof stopped, then: LocalizedText) =>
-    level(`${en}, and ${needs.en}.${then.en}`, `${fr}, et ${needs.fr}.${then.fr}`)
+  const status = (level: Outlook, then: LocalizedText) =>
+    say(level, `${en}, and ${needs.en}.${then.en}`, `${fr}, et ${needs.fr}.${then.fr}`)
   const nothing = { en: '', fr: '' }
   if (counts.every(({ count }) => count < Math.min(R, W)))
     return status(
-      stopped,
+      'stopped',
       keys.length > 1 ? { en: ' No key is served.', fr: ' Aucune clé n’est disponible.' } : nothing,
     )
   const others = counted(
@@ -107,7 +100,7 @@ function findLostQuorum(store: Store): Status | undefined {
     [' # other key is still served.', ' # other keys are still served.'],
     [' # autre clé reste disponible.', ' # autres clés restent disponibles.'],
   )
-  return status(isNearTimeout(store) ? unsure : partlyDown, short.length < keys.length ? others : nothing)
+  return status(isNearTimeout(store) ? null : 'partly-down', short.length < keys.length ? others : nothing)
 }
 
 function describeShortage(store: Store, key: string, count: number): LocalizedText {
@@ -138,10 +131,11 @@ function findBadCoordinator(store: Store): Status | undefined {
   const { ring, keys, clients, settings, canTalk } = store
   const needed = Math.max(settings.R, settings.W)
   const hints = describeHints(store)
-  const level = (firm: typeof degraded) => (isNearTimeout(store) ? unsure : firm)
+  const level = (firm: Outlook) => (isNearTimeout(store) ? null : firm)
   const stranded = clients.find((client) => keys.some((key) => bestCount(store, key, [client]) < needed))
   if (stranded)
-    return level(partlyDown)(
+    return say(
+      level('partly-down'),
       `@${stranded} reaches too few replicas for a quorum of ${needed}, although another client still can.`,
       `@${stranded} joint trop peu de réplicas pour un quorum de ${needed}, alors qu’un autre client y parvient.`,
     )
@@ -159,7 +153,8 @@ function findBadCoordinator(store: Store): Status | undefined {
       ? { en: 'Other nodes can stand in', fr: 'D’autres nœuds peuvent prendre le relais' }
       : { en: `A quorum of ${needed} remains`, fr: `Il reste un quorum de ${needed}` }
     const [it, le] = bad.length > 1 ? ['them', 'les'] : ['it', 'le']
-    return level(degraded)(
+    return say(
+      level('degraded'),
       `${obstacle.en}. ${rule.en}, but requests that pick ${it} as coordinator fail.${hints.en}`,
       `${obstacle.fr}. ${rule.fr}, mais les requêtes qui ${le} prennent pour coordinateur échouent.${hints.fr}`,
     )
@@ -170,7 +165,8 @@ function findBadCoordinator(store: Store): Status | undefined {
     settings.fanOut === 'quorum'
       ? { en: 'a request that needs that link may fail', fr: 'une requête qui passe par ce lien risque d’échouer' }
       : { en: `@${to} may miss writes`, fr: `@${to} risque de manquer des écritures` }
-  return level(behind)(
+  return say(
+    level('behind'),
     `@${from} cannot reach @${to}. Quorums remain, but ${risk.en}.${hints.en}`,
     `@${from} ne peut pas joindre @${to}. Les quorums restent possibles, mais ${risk.fr}.${hints.fr}`,
   )
@@ -196,7 +192,11 @@ function findStaleCopy(store: Store): Status | undefined {
     settings,
     first.hintedBy.find((holder) => store.canSend(holder, first.node)),
   )
-  return behind(`@${first.node} is behind on ${lag.en}. ${en}.`, `@${first.node} est en retard sur ${lag.fr}. ${fr}.`)
+  return say(
+    'behind',
+    `@${first.node} is behind on ${lag.en}. ${en}.`,
+    `@${first.node} est en retard sur ${lag.fr}. ${fr}.`,
+  )
 }
 
 function describeRepair({ antiEntropy, readRepair }: QuorumSettings, holder: string | undefined): LocalizedText {
@@ -220,7 +220,8 @@ function findIdleClient(store: Store): Status | undefined {
   const idle = all.filter((client) => !store.isRunning(client))
   if (idle.length === 0) return undefined
   const { en, fr } = describeMissing(store, idle, all.length, { en: 'clients', fr: 'clients' })
-  return (isNearTimeout(store) || isHeavyLoss(strainOn(store)) ? unsure : partlyDown)(
+  return say(
+    isNearTimeout(store) || isHeavyLoss(strainOn(store)) ? null : 'partly-down',
     `${en}. Any other client can still reach its quorums.`,
     `${fr}. Tout autre client peut encore réunir ses quorums.`,
   )
@@ -232,28 +233,32 @@ function withQuorums(store: Store): Status {
   const spare = out.length > 0 ? describeMissing(store, out, ring.length, REPLICAS) : undefined
   const strain = strainOn(store)
   if (strain) return strainStatus(strain, isNearTimeout(store), spare)
-  const status = isNearTimeout(store) ? unsure : working
+  const status = isNearTimeout(store) ? null : 'working'
   if (spare)
-    return status(
+    return say(
+      status,
       `${spare.en}, but every key in use still has all its replicas.`,
       `${spare.fr}, mais chaque clé utilisée a encore tous ses réplicas.`,
     )
   if (settings.conflict === 'lww' && clientIds(settings).some((client) => faults.skewUs[client]))
-    return status(
+    return say(
+      status,
       'The clients’ clocks disagree, so timestamps may keep the wrong one of two writes.',
       'Les horloges des clients divergent\u00a0: entre deux écritures, les horodatages risquent de retenir la mauvaise.',
     )
   const sizes = `N\u00a0=\u00a0${copyCount(settings)}, R\u00a0=\u00a0${settings.R}`
   const [en, fr] = [`With ${sizes} and W\u00a0=\u00a0${settings.W}`, `Avec ${sizes} et W\u00a0=\u00a0${settings.W}`]
   if (quorumsOverlap(settings))
-    return status(
+    return say(
+      status,
       `${en}, every read quorum shares a replica with every write quorum.`,
       `${fr}, tout quorum de lecture a un réplica en commun avec tout quorum d’écriture.`,
     )
   return settings.R + settings.W > copyCount(settings)
-    ? status(
+    ? say(
+        status,
         `${en}, quorums overlap, unless they use stand-ins.`,
         `${fr}, les quorums se recoupent, sauf s’ils comptent des remplaçants.`,
       )
-    : status(`${en}, a read may miss the latest write.`, `${fr}, une lecture peut manquer la dernière écriture.`)
+    : say(status, `${en}, a read may miss the latest write.`, `${fr}, une lecture peut manquer la dernière écriture.`)
 }

@@ -1,8 +1,8 @@
 // The status: what the limiter does with the traffic, and whether the service can take what it admits.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { CLIENT_TIMEOUT_MS, type RateLimiterSettings } from '../parameters.ts'
@@ -30,7 +30,8 @@ function statusOf(present: Now, settings: RateLimiterSettings): Status {
     )
   if (trouble) return explain(trouble)
   if (!limiter)
-    return working(
+    return say(
+      'working',
       'Rate limiting is off, so every request reaches @service.',
       'Le rate limiting est désactivé, donc toutes les requêtes parviennent à @service.',
     )
@@ -38,12 +39,14 @@ function statusOf(present: Now, settings: RateLimiterSettings): Status {
   const isSurge = perSecond > requestRate
   const { en, fr } = describeExcess(present)
   if (perSecond > rate)
-    return (isSurge ? degraded : working)(
+    return say(
+      isSurge ? 'degraded' : 'working',
       `${Math.ceil(perSecond)} requests arrive each second, and the limit is ${rate}. @limiter ${en}.`,
       `Il arrive ${Math.ceil(perSecond)} requêtes par seconde, et la limite est fixée à ${rate}. @limiter ${fr}.`,
     )
   const limit = counted(rate, ['# request', '# requests'], ['# requête', '# requêtes'])
-  return (isSurge && perSecond > NEAR_CAPACITY * rate ? unsure : working)(
+  return say(
+    isSurge && perSecond > NEAR_CAPACITY * rate ? null : 'working',
     `@limiter enforces a limit of ${limit.en} a second, and ${en}.`,
     `@limiter plafonne le débit à ${limit.fr} par seconde, et ${fr}.`,
   )

@@ -1,16 +1,9 @@
 // The status: whether an attempt can succeed, and whether retries hide the failures or add to the load.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
-import { stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { bottleneckOf, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  explain,
-  findTrouble,
-  isFatal,
-  NEAR_CAPACITY,
-  queuedAt,
-  ROUTE_FAULTS,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { RetrySettings } from '../parameters.ts'
@@ -33,16 +26,19 @@ function statusOf(present: Now, settings: RetrySettings): Status {
   const trouble = findTrouble(present, route)
   if (trouble?.symptom !== 'broken' && present.folded.service === 'affected')
     return settings.tellErrorsApart || settings.maxAttempts === 1
-      ? stopped(
+      ? say(
+          'stopped',
           '@service returns a permanent error. No retry could fix it, so @client gives up at once.',
           '@service renvoie une erreur permanente. Aucun retry n’y changerait rien, donc @client abandonne aussitôt.',
         )
-      : stopped(
+      : say(
+          'stopped',
           '@service returns a permanent error. No retry can fix it, but @client retries anyway.',
           '@service renvoie une erreur permanente. Aucun retry n’y changera rien, mais @client réessaie quand même.',
         )
   if (!trouble)
-    return working(
+    return say(
+      'working',
       '@service answers in time, so new requests succeed on their first attempt.',
       '@service répond à temps, donc les nouvelles requêtes aboutissent dès la première tentative.',
     )
@@ -80,7 +76,8 @@ function findStorm(present: Now, route: Route, settings: RetrySettings): Status 
   const load = (route.perSecond * maxAttempts) / capacity
   const timeouts = (1000 * queued) / capacity / callTimeout
   if (retryBudget || maxAttempts === 1 || dropExpired || load < NEAR_CAPACITY || timeouts < 1) return undefined
-  return (load > 1.2 && timeouts > 4 ? stopped : unsure)(
+  return say(
+    load > 1.2 && timeouts > 4 ? 'stopped' : null,
     `With no budget, a retry storm keeps ${queued} attempts queued at @service, and they time out before their turn.`,
     `Sans budget, une tempête de retries maintient ${queued} tentatives dans la file de @service, où elles expirent avant leur tour.`,
   )

@@ -1,18 +1,11 @@
 // The status: whether a saga can get through every step, and how many are left unfinished.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -65,7 +58,7 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
   const services = servicesOf(setup)
   const hasReads = requestRate > 0 && readShare > 0
   const [unread] = services.flatMap((service) => findObstacle(present, 'reader', service) ?? [])
-  const status = hasReads && !unread ? partlyDown : stopped
+  const status = hasReads && !unread ? 'partly-down' : 'stopped'
   const unfinished = present.folded.size > 0 ? toSentence(describeUnfinished(present)) : undefined
   const missing = services.filter((id) => !(present.isRunning(hub) ? present.canTalk(hub, id) : present.isRunning(id)))
   const out =
@@ -73,10 +66,13 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
   const none = { en: 'no saga can complete', fr: 'aucune saga ne peut aboutir' }
   if (!present.isRunning(hub)) {
     const both = out ? undefined : findOutAndCut(present, hub, services)
-    return explain({ status, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none }, unfinished)
+    return explain(
+      { level: status, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none },
+      unfinished,
+    )
   }
   const obstacle = missing.includes(entry) ? undefined : findObstacle(present, 'client', entry)
-  if (out && obstacle) return explain({ status, cause: joinClauses([obstacle, out]), effect: none })
+  if (out && obstacle) return explain({ level: status, cause: joinClauses([obstacle, out]), effect: none })
   if (out) {
     const effect =
       hub === 'bus'
@@ -85,7 +81,7 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
             en: 'sagas can neither complete nor finish compensating',
             fr: 'les sagas ne peuvent ni aboutir ni achever leur compensation',
           }
-    return explain({ status, cause: out, effect }, unfinished)
+    return explain({ level: status, cause: out, effect }, unfinished)
   }
   if (obstacle) {
     const effect = present.canSend('client', entry)
@@ -94,17 +90,17 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
           fr: 'les sagas s’exécutent sans que @client apprenne leur issue',
         }
       : { en: 'no new saga starts', fr: 'aucune nouvelle saga ne démarre' }
-    return explain({ status, cause: obstacle, effect })
+    return explain({ level: status, cause: obstacle, effect })
   }
   const rejecting = services.find((service) => present.faults.fail[service] === 100)
   if (rejecting) {
     const cause = { en: `@${rejecting} rejects every step`, fr: `@${rejecting} refuse toutes ses étapes` }
-    return explain({ status, cause, effect: none }, unfinished)
+    return explain({ level: status, cause, effect: none }, unfinished)
   }
   if (!hasReads || !unread) return undefined
   const effect = { en: 'no read succeeds', fr: 'aucune lecture n’aboutit' }
   const rule = { en: 'A read needs every service.', fr: 'Une lecture exige tous les services.' }
-  return explain({ status: readShare === 100 ? stopped : partlyDown, cause: unread, effect }, rule)
+  return explain({ level: readShare === 100 ? 'stopped' : 'partly-down', cause: unread, effect }, rule)
 }
 
 function findSetback(present: Now, setup: Setup): Status | undefined {
@@ -113,7 +109,8 @@ function findSetback(present: Now, setup: Setup): Status | undefined {
   const rejecting = services.find((service) => present.faults.fail[service])
   if (rejecting) {
     const percent = present.faults.fail[rejecting] ?? 0
-    return degraded(
+    return say(
+      'degraded',
       `@${rejecting} rejects ${percent}% of its steps, and those sagas must undo their earlier steps.`,
       `@${rejecting} refuse ${frenchPercent(percent)} de ses étapes, et ces sagas doivent compenser les précédentes.`,
     )
@@ -122,10 +119,10 @@ function findSetback(present: Now, setup: Setup): Status | undefined {
   if (!strain) return undefined
   const mayGiveUp =
     hub !== 'bus' && serviceTime + 2 * (latency + strain.delayMs) + 20 * strain.slowdown > attempts * retryDelay
-  const status = mayGiveUp || isHeavyLoss(strain) || strain.delayMs > 500 ? unsure : degraded
+  const status = mayGiveUp || isHeavyLoss(strain) || strain.delayMs > 500 ? null : 'degraded'
   const retry = formatMs(retryDelay)
   return explainWith(
-    { status, cause: strain.clause },
+    { level: status, cause: strain.clause },
     {
       en: `Each step waits for the one before, and unanswered messages are resent after ${retry.en}.`,
       fr: `Chaque étape attend la précédente, et un message sans réponse est renvoyé après ${retry.fr}.`,
@@ -138,7 +135,7 @@ function findLeftover(present: Now, setup: Setup): Status | undefined {
   const stuck = stuckSagas(present).length
   if (stuck > 0) {
     const { en, fr } = counted(stuck, ['# saga waits', '# sagas wait'], ['# saga attend', '# sagas attendent'])
-    return behind(`${en} for an operator, after too many errors.`, `${fr} un opérateur, après trop d’erreurs.`)
+    return say('behind', `${en} for an operator, after too many errors.`, `${fr} un opérateur, après trop d’erreurs.`)
   }
   const oldest = folded.first()?.value
   if (!oldest) return undefined
@@ -152,12 +149,13 @@ function findLeftover(present: Now, setup: Setup): Status | undefined {
             'Faute d’outbox, un crash a fait perdre l’événement d’une saga',
           ]
         : ['Without a progress log, @orchestrator forgot a saga', 'Faute de journal, @orchestrator a oublié une saga']
-    return behind(`${en}, which stays half done.`, `${fr}, qui reste à moitié faite.`)
+    return say('behind', `${en}, which stays half done.`, `${fr}, qui reste à moitié faite.`)
   }
   const { rollingBack = [] } = orchestratorFields.of(nodes.orchestrator)
   if (rollingBack.length > 0) {
     const { en, fr } = counted(rollingBack.length, ['# saga', '# sagas'], ['# saga', '# sagas'])
-    return degraded(
+    return say(
+      'degraded',
       `@orchestrator is compensating ${en}, undoing the steps in reverse order.`,
       `@orchestrator compense ${fr}, en annulant les étapes dans l’ordre inverse.`,
     )
@@ -165,7 +163,8 @@ function findLeftover(present: Now, setup: Setup): Status | undefined {
   // Long enough for every step and its compensation.
   const usualMs = 2 * servicesOf(setup).length * (setup.serviceTime + 2 * maxLatencyMs(setup))
   if (t - oldest.since <= usualMs * US_PER_MS) return undefined
-  return behind(
+  return say(
+    'behind',
     `Every service is reachable, but ${unfinished.en}.`,
     `Tous les services sont joignables, mais ${unfinished.fr}.`,
   )
@@ -173,11 +172,13 @@ function findLeftover(present: Now, setup: Setup): Status | undefined {
 
 function completing({ hub, deduplication }: Setup): Status {
   if (!deduplication)
-    return working(
+    return say(
+      'working',
       'Sagas advance, but without deduplication, a message that is resent runs its step again.',
       'Les sagas avancent, mais sans déduplication, un message renvoyé fait rejouer son étape.',
     )
-  return working(
+  return say(
+    'working',
     `@${hub} reaches every service, so each saga runs its steps in turn, or compensates them if one is rejected.`,
     `@${hub} joint tous les services\u00a0: chaque saga enchaîne ses étapes, ou les compense si l’une est refusée.`,
   )

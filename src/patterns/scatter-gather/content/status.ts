@@ -2,12 +2,10 @@
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { clientTimeoutMs } from '../../../pattern-parts/roles/partialResults.ts'
 import { behindFront, explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
-import { degraded, formatMs, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import {
   describeDead,
-  explain,
-  explainWith,
   findTrouble,
   isFatal,
   ROUTE_FAULTS,
@@ -48,7 +46,7 @@ function statusOf(present: Now, settings: ScatterGatherSettings, variant: string
   const dead = leaves.filter(({ trouble }) => isFatal(trouble))
   const strained = leaves.filter(({ trouble }) => trouble && !isFatal(trouble))
   const strain = worstOf([front, ...strained.map(({ trouble }) => trouble)])
-  const status = strain?.status ?? degraded
+  const status = strain?.level ?? 'degraded'
   const isSpared = !front && total - dead.length - strained.length >= needed
   const cause =
     dead.length > 0
@@ -65,7 +63,7 @@ function statusOf(present: Now, settings: ScatterGatherSettings, variant: string
     en: `@root needs only the first ${needed} of ${total} parts.`,
     fr: `@root n’attend ${needed > 1 ? `que ${needed} parties` : 'qu’une partie'} sur ${total}.`,
   }
-  if (isSpared) return explainWith({ status: working, cause }, enough)
+  if (isSpared) return explainWith({ level: 'working', cause }, enough)
   const waitMs = variant === 'hedged' ? settings.hedgingDelay : settings.partTimeout
   const isSilent = dead.some(({ trouble }) => trouble?.symptom !== 'failing')
   const asksAgain = maxAttempts > 1 && (waitMs < deadline || !isSilent)
@@ -77,9 +75,9 @@ function statusOf(present: Now, settings: ScatterGatherSettings, variant: string
   if (total - dead.length >= needed) {
     if (dead.length > 0 && strain) return explain({ ...strain, cause: joinPhrases([cause, strain.cause]) })
     if (front || strain?.symptom !== 'slow') return explain(strain as Trouble)
-    if (variant === 'hedged' && asksAgain) return explainWith({ status, cause }, again)
+    if (variant === 'hedged' && asksAgain) return explainWith({ level: status, cause }, again)
     return explainWith(
-      { status, cause },
+      { level: status, cause },
       {
         en: `@root needs ${needed} parts, so it has to wait.`,
         fr: `Il faut ${needed} ${needed > 1 ? 'parties' : 'partie'}, donc @root doit attendre.`,
@@ -93,7 +91,7 @@ function statusOf(present: Now, settings: ScatterGatherSettings, variant: string
   }
   // The other leaf can be dead too.
   const mayFail = settings.gaps === 'refused' && dead.length > 1
-  const trouble = { status: mayFail ? unsure : status, cause }
+  const trouble = { level: mayFail ? null : status, cause }
   const attempts = isSilent ? Math.min(maxAttempts, deadline / waitMs) : maxAttempts
   if (dead.length < attempts) return explainWith(trouble, isSilent ? again : atOnce)
   const effect = mayFail
@@ -115,14 +113,16 @@ function withHealthyLeaves(
 ): Status {
   const [en, fr] = [`All ${leaves} leaves are working, and @root`, `Les ${leaves} feuilles fonctionnent, et @root`]
   if (needed < leaves)
-    return working(
+    return say(
+      'working',
       `${en} responds once ${needed} of them have answered.`,
       `${fr} répond dès qu’elle a ${needed} ${needed > 1 ? 'résultats' : 'résultat'}.`,
     )
   if (variant !== 'hedged' || maxAttempts === 1)
-    return working(`${en} waits for the slowest.`, `${fr} attend la plus lente.`)
+    return say('working', `${en} waits for the slowest.`, `${fr} attend la plus lente.`)
   const delay = formatMs(hedgingDelay)
-  return working(
+  return say(
+    'working',
     `${en} hedges any part that takes over ${delay.en}.`,
     `${fr} redemande ailleurs toute partie qui tarde plus de ${delay.fr}.`,
   )

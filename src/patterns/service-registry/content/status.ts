@@ -1,17 +1,11 @@
 // The status: how the caller's list differs from the instances that can answer, and what keeps it that way.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, strainStatus } from '../../../pattern-parts/status/strain.ts'
-import {
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  ROUTE_FAULTS,
-  worstOf,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain } from '../../../pattern-parts/status/strain.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
@@ -73,10 +67,11 @@ function findStop(now: Discovery): Status | undefined {
       : { en: 'every instance has left', fr: 'toutes les instances sont parties' }
   const obstacle = findObstacle(now, 'client', caller) ?? (alive.length === 0 && none)
   if (obstacle)
-    return stopped(`${obstacle.en}, so no request succeeds.`, `${obstacle.fr}, donc aucune requête n’aboutit.`)
+    return say('stopped', `${obstacle.en}, so no request succeeds.`, `${obstacle.fr}, donc aucune requête n’aboutit.`)
   const noLookup = findObstacle(now, caller, 'registry')
   if (noLookup && !settings.clientCache)
-    return stopped(
+    return say(
+      'stopped',
       `${noLookup.en}, and without a cache, every request needs a lookup.`,
       `${noLookup.fr}, et sans cache, chaque requête doit consulter le registre.`,
     )
@@ -85,19 +80,22 @@ function findStop(now: Discovery): Status | undefined {
     en: `@${caller} knows no instance that can answer`,
     fr: `@${caller} ne connaît aucune instance capable de répondre`,
   }
-  if (noLookup) return stopped(`${noLookup.en}, and ${lost.en}.`, `${noLookup.fr}, et ${lost.fr}.`)
+  if (noLookup) return say('stopped', `${noLookup.en}, and ${lost.en}.`, `${noLookup.fr}, et ${lost.fr}.`)
   if (!alive.some((id) => canTalk(id, 'registry')))
-    return (alive.some((id) => now.offered.includes(id)) ? unsure : stopped)(
+    return say(
+      alive.some((id) => now.offered.includes(id)) ? null : 'stopped',
       `${lost.en}, and no such instance can register.`,
       `${lost.fr}, et celles qui le sont ne peuvent pas s’enregistrer.`,
     )
   const wait = formatMs(WARM_UP_MS)
   return now.isWarmingUp
-    ? degraded(
+    ? say(
+        'degraded',
         `After a restart, @registry ignores lookups for ${wait.en}, so @${caller} finds no working instance.`,
         `Après un redémarrage, @registry ne répond pas pendant ${wait.fr}, donc @${caller} ne trouve aucune instance disponible.`,
       )
-    : degraded(
+    : say(
+        'degraded',
         `${lost.en}, so requests fail until its list is updated.`,
         `${lost.fr}, donc les requêtes échouent jusqu’à la mise à jour de sa liste.`,
       )
@@ -114,7 +112,7 @@ function findStaleList(now: Discovery): Status | undefined {
     [`# requête sur ${called.length} échoue`, `# requêtes sur ${called.length} échouent`],
   )
   const { en, fr } = explainStaleness(now, dead)
-  return degraded(`${out.en}, so ${share.en}. ${en}`, `${out.fr}, donc ${share.fr}. ${fr}`)
+  return say('degraded', `${out.en}, so ${share.en}. ${en}`, `${out.fr}, donc ${share.fr}. ${fr}`)
 }
 
 function explainStaleness(now: Discovery, dead: readonly string[]): LocalizedText {
@@ -159,7 +157,7 @@ function findSlowCalls(now: Discovery): Status | undefined {
   }
   if (!isFatal(trouble) || troubles.every(isFatal)) return explain(trouble)
   return explainWith(
-    { ...trouble, status: degraded },
+    { ...trouble, level: 'degraded' },
     {
       en: 'Some calls fail, which heartbeats do not reveal.',
       fr: 'Certains appels échouent, ce que les heartbeats ne révèlent pas.',
@@ -177,7 +175,8 @@ function withTrueList(now: Discovery): Status {
   }
   const noLookup = findObstacle(now, caller, 'registry') ?? (now.isWarmingUp && warmingUp)
   if (noLookup)
-    return working(
+    return say(
+      'working',
       `${noLookup.en}, but requests still go to the ${list.en} in the cached list.`,
       `${noLookup.fr}, mais les requêtes suivent toujours la liste en cache, qui compte ${list.fr}.`,
     )
@@ -188,13 +187,15 @@ function withTrueList(now: Discovery): Status {
       ['# working instance', '# working instances'],
       ['# instance en marche', '# instances en marche'],
     )
-    const status = silent.length < called.length ? working : unsure
+    const status = silent.length < called.length ? 'working' : null
     return now.nodes.registry?.state === 'preserving'
-      ? working(
+      ? say(
+          'working',
           `@registry gets no heartbeat from ${en}, but in self-preservation it evicts nothing.`,
           `@registry ne reçoit plus de heartbeats pour ${fr}, mais en autopréservation, il n’évince personne.`,
         )
-      : status(
+      : say(
+          status,
           `@registry gets no heartbeat from ${en}, which it may evict by mistake.`,
           `@registry ne reçoit plus de heartbeats pour ${fr}, d’où un risque d’éviction à tort.`,
         )
@@ -216,14 +217,16 @@ function withTrueList(now: Discovery): Status {
   if (!strain && evicted.length > 0) {
     const out = describeMissing(now, evicted, instances.length, INSTANCES)
     const [them, les] = evicted.length > 1 ? ['them', 'les a évincées'] : ['it', 'l’a évincée']
-    return working(
+    return say(
+      'working',
       `${out.en}, and @registry has evicted ${them}, so ${calls.en}.`,
       `${out.fr}, et @registry ${les}, donc ${calls.fr}.`,
     )
   }
   const { en, fr } = joinPhrases([calls, unlisted.length > 0 && absent])
-  if (!strain) return working(`${en}.`, `${fr}.`)
-  return (strain.lossPercent > 0 ? unsure : working)(
+  if (!strain) return say('working', `${en}.`, `${fr}.`)
+  return say(
+    strain.lossPercent > 0 ? null : 'working',
     `${strain.clause.en}, but ${calls.en}, from its cached list.`,
     `${strain.clause.fr}, mais ${calls.fr}, d’après sa liste en cache.`,
   )

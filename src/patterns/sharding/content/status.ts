@@ -1,17 +1,10 @@
 // The status: which keys the router can reach, how loaded their shards are, and how far a rebalancing has got.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  partlyDown,
-  stopped,
-  unsure,
-  unsureIf,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+import { unsureIf } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { ShardingSettings } from '../parameters.ts'
@@ -85,7 +78,8 @@ const shardsInUse = (present: Now) =>
 function findNoPlacement(present: Now, { redirects }: ShardingSettings): Status | undefined {
   const obstacle = findObstacle(present, 'router', COORDINATOR)
   if (redirects || !present.folded.isRouterNew || !obstacle) return undefined
-  return stopped(
+  return say(
+    'stopped',
     `${obstacle.en}. Since its restart, @router has no placement, so it routes nothing.`,
     `${obstacle.fr}. Depuis son redémarrage, @router ignore où sont les clés, et ne transmet donc rien.`,
   )
@@ -98,11 +92,12 @@ function findLostKeys(present: Now): Status | undefined {
   if (missing.length === 0) return undefined
   const { en, fr } = describeMissing(present, missing, shards.length, SHARDS)
   if (reachable.length === 0)
-    return stopped(`${en}, so no key can be read or written.`, `${fr}, donc aucune clé n’est accessible.`)
+    return say('stopped', `${en}, so no key can be read or written.`, `${fr}, donc aucune clé n’est accessible.`)
   const total = countKeys(present, shards)
   const lost = total - countKeys(present, reachable)
   if (lost === 0)
-    return behind(
+    return say(
+      'behind',
       `${en}. Every key is still on another shard, but some are due to move there.`,
       `${fr}. Toutes les clés sont encore sur d’autres shards, mais certaines doivent y migrer.`,
     )
@@ -111,7 +106,8 @@ function findLostKeys(present: Now): Status | undefined {
     [`# of ${total} keys is unavailable`, `# of ${total} keys are unavailable`],
     [`# clé sur ${total} est inaccessible`, `# clés sur ${total} sont inaccessibles`],
   )
-  return partlyDown(
+  return say(
+    'partly-down',
     `${en}. Each key is stored on only one shard, so ${keys.en}.`,
     `${fr}. Chaque clé n’est stockée que sur un shard, donc ${keys.fr}.`,
   )
@@ -139,12 +135,12 @@ function findShardTrouble(present: Now, settings: ShardingSettings, hotKey: stri
   if (!worst) return undefined
   // The router still relays a late reply, so a slow shard is never sure to stop it.
   if (troubles.length > 1 || reachable.length === 1 || worst.share === 1)
-    return explain(isFatal(worst) ? { ...worst, status: unsure } : worst)
+    return explain(isFatal(worst) ? { ...worst, level: null } : worst)
   const then = {
     en: `This affects only the keys of @${worst.shard}: ${worst.count} of ${total}.`,
     fr: `Seules les clés de @${worst.shard} en pâtissent, soit ${worst.count} sur ${total}.`,
   }
-  return explainWith({ status: isFatal(worst) ? partlyDown : degraded, cause: worst.cause }, then)
+  return explainWith({ level: isFatal(worst) ? 'partly-down' : 'degraded', cause: worst.cause }, then)
 }
 
 function findRebalancing(present: Now, { redirects }: ShardingSettings): Status | undefined {
@@ -164,16 +160,19 @@ function findRebalancing(present: Now, { redirects }: ShardingSettings): Status 
   const stuck = moves.find(({ from, to }) => !present.canTalk(from, to))
   const obstacle = stuck ? findObstacle(present, stuck.from, stuck.to) : undefined
   if (obstacle)
-    return behind(
+    return say(
+      'behind',
       `${obstacle.en}, so the rebalancing cannot finish: ${keys.en}.`,
       `${obstacle.fr}, donc le rééquilibrage ne peut pas s’achever\u00a0: ${keys.fr}.`,
     )
   if (!redirects)
-    return degraded(
+    return say(
+      'degraded',
       `${keys.en}. Without redirects, @router already asks the new shard, so reads may find nothing.`,
       `${keys.fr}. Sans redirections, @router s’adresse déjà au nouveau shard, où une lecture peut ne rien trouver.`,
     )
-  return degraded(
+  return say(
+    'degraded',
     `${keys.en}. Each shard serves a key until it has left, and then redirects its requests.`,
     `${keys.fr}. Un shard sert chaque clé jusqu’à son départ, puis redirige ses requêtes.`,
   )
@@ -184,19 +183,22 @@ function settled(present: Now): Status {
   const gone = routerFields.of(present.nodes.router).shards?.find((shard) => !present.canTalk('router', shard))
   if (gone) {
     const { en, fr } = describeOut(present, gone)
-    return degraded(
+    return say(
+      'degraded',
       `${en}, but is still in the placement that @router uses, so some requests may time out.`,
       `${fr}, mais @router lui attribue encore des clés\u00a0: des requêtes risquent d’expirer.`,
     )
   }
   const obstacle = shards.map((shard) => findObstacle(present, shard, COORDINATOR)).find(Boolean)
   if (obstacle)
-    return working(
+    return say(
+      'working',
       `${obstacle.en}, so no rebalancing can finish, but requests go straight from @router to the shards.`,
       `${obstacle.fr}, donc aucun rééquilibrage ne peut aboutir, mais les requêtes vont droit aux shards.`,
     )
   const total = countKeys(present, shards)
-  return working(
+  return say(
+    'working',
     `@router can reach all ${total} keys, and sends each request to the shard that owns its key.`,
     `@router a accès aux ${total} clés, et transmet chaque requête au shard qui détient sa clé.`,
   )

@@ -1,16 +1,9 @@
 // The status: where log lines wait when they cannot be shipped, or what the proxy does about the calls that fail.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { findBreak, type Stop, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import {
-  explain,
-  findTrouble,
-  isFatal,
-  NEAR_CAPACITY,
-  ROUTE_FAULTS,
-  worstOf,
-} from '../../../pattern-parts/status/trouble.ts'
+import { findTrouble, isFatal, NEAR_CAPACITY, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -55,18 +48,21 @@ function ofLogShipper(present: Now, settings: SidecarSettings): Status {
   const obstacle = findBreak(present, ['volume', 'sidecar', 'collector'])
   const { lost } = present.folded.totals
   if (obstacle && isFull && keepEveryLine)
-    return stopped(
+    return say(
+      'stopped',
       `${obstacle.en}. @volume is full, so @app rejects every order.`,
       `${obstacle.fr}. @volume est plein, donc @app rejette toutes les commandes.`,
     )
-  const status = orders?.status === unsure ? unsure : behind
+  const status = orders?.level === null ? null : 'behind'
   if (obstacle && isFull && lost > 0)
-    return status(
+    return say(
+      status,
       `${obstacle.en}. @volume is full, so new lines erase the oldest: ${lost} lost.`,
       `${obstacle.fr}. @volume est plein\u00a0: chaque ligne efface la plus ancienne, et il en manque déjà ${lost}.`,
     )
   if (obstacle)
-    return status(
+    return say(
+      status,
       `${obstacle.en}, so logs pile up on @volume: ${lines} of ${diskSize} lines.`,
       `${obstacle.fr}, donc les logs s’accumulent sur @volume\u00a0: ${lines} ${lines > 1 ? 'lignes' : 'ligne'} sur ${diskSize}.`,
     )
@@ -75,7 +71,8 @@ function ofLogShipper(present: Now, settings: SidecarSettings): Status {
   const perFlush = (requestRate * shipInterval) / 1000
   const fills = perFlush * trafficOf(present) > NEAR_CAPACITY * diskSize
   if (strain || isFull || fills || lines > 2 * perFlush + 10)
-    return behind(
+    return say(
+      'behind',
       `${strain ? `${strain.clause.en}, and ` : ''}@sidecar may lag behind: @volume holds ${lines} of ${diskSize} log lines.`,
       `${strain ? `${strain.clause.fr}, et ` : ''}@sidecar peut prendre du retard\u00a0: @volume contient ${lines} ${lines > 1 ? 'lignes' : 'ligne'} sur ${diskSize}.`,
     )
@@ -85,7 +82,8 @@ function ofLogShipper(present: Now, settings: SidecarSettings): Status {
     [' # line was lost.', ' # lines were lost.'],
     [' # ligne a été perdue.', ' # lignes ont été perdues.'],
   )
-  return working(
+  return say(
+    'working',
     `@app logs each order, and @sidecar ships the new lines every ${en}.${lost > 0 ? loss.en : ''}`,
     `@app journalise chaque commande, et @sidecar expédie les nouvelles lignes à intervalles de ${fr}.${lost > 0 ? loss.fr : ''}`,
   )
@@ -101,7 +99,8 @@ function ofProxy(present: Now, settings: SidecarSettings): Status {
   }
   const ended = ['app', 'sidecar', 'sidecar2'].find((id) => nodes[id]?.state.startsWith('end'))
   if (ended)
-    return stopped(
+    return say(
+      'stopped',
       `@${ended} ${nodes[ended]?.state === 'ended' ? 'has shut down' : 'is shutting down'}, so new orders fail.`,
       `@${ended} ${nodes[ended]?.state === 'ended' ? 'est à l’arrêt' : 's’arrête'}, donc les nouvelles commandes échouent.`,
     )
@@ -115,15 +114,17 @@ function ofProxy(present: Now, settings: SidecarSettings): Status {
   if (remote && isFatal(remote))
     return remote.symptom === 'overload' ? explain(remote) : explain(remote, describeRetries(settings))
   const trouble = worstOf([local, remote])
-  const status = trouble?.status ?? degraded
+  const status = trouble?.level ?? 'degraded'
   if (nodes.sidecar?.state === 'starting') {
     const { en, fr } = formatMs(settings.proxyStart)
     return nodes.app?.state === 'starting'
-      ? status(
+      ? say(
+          status,
           `@sidecar takes ${en} to start, and @app waits for it.`,
           `@sidecar met ${fr} à démarrer, et @app l’attend.`,
         )
-      : status(
+      : say(
+          status,
           `@sidecar takes ${en} to start, and meanwhile calls from @app fail.`,
           `@sidecar met ${fr} à démarrer, et en attendant, les appels de @app échouent.`,
         )
@@ -141,7 +142,8 @@ function ofProxy(present: Now, settings: SidecarSettings): Status {
     t - endedAt < CIRCUIT_OPEN_MS * US_PER_MS
   ) {
     const { en, fr } = formatMs(CIRCUIT_OPEN_MS)
-    return degraded(
+    return say(
+      'degraded',
       `@service is working, but the breaker in @sidecar may still reject calls, for up to ${en}.`,
       `@service fonctionne, mais le disjoncteur de @sidecar peut encore rejeter des appels, pendant ${fr} au plus.`,
     )
@@ -152,7 +154,8 @@ function ofProxy(present: Now, settings: SidecarSettings): Status {
     [' Retries have caused # duplicate order.', ' Retries have caused # duplicate orders.'],
     [' Les retries ont créé # commande en double.', ' Les retries ont créé # commandes en double.'],
   )
-  return working(
+  return say(
+    'working',
     `Calls from @app reach @service through both proxies.${duplicates > 0 ? twice.en : ''}`,
     `Les appels de @app parviennent à @service par les deux proxys.${duplicates > 0 ? twice.fr : ''}`,
   )

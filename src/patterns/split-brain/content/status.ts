@@ -1,10 +1,11 @@
 // The status: who leads, whether it may and can sell, and whether the other servers lead the client to it.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { historyFold, type WriteHistory } from '../claims/history.ts'
@@ -68,7 +69,7 @@ function describeNoLease(cluster: Cluster): LocalizedText {
 function findStop(cluster: Cluster): Status | undefined {
   const { servers, leaders, variant, isRunning, canTalk, canSend } = cluster
   const noSale = ({ en, fr }: LocalizedText) =>
-    stopped(`${en}, so no ticket can be sold.`, `${fr}, donc aucun billet ne peut être vendu.`)
+    say('stopped', `${en}, so no ticket can be sold.`, `${fr}, donc aucun billet ne peut être vendu.`)
   if (!servers.some(isRunning)) return noSale(describeMissing(cluster, servers, servers.length, SERVERS))
   if (!servers.some((server) => canSend('client', server)) || !servers.some((server) => canSend(server, 'client')))
     return noSale({ en: '@client is cut off from the servers', fr: '@client est coupé des serveurs' })
@@ -76,7 +77,8 @@ function findStop(cluster: Cluster): Status | undefined {
   if (!servers.some((server) => canTalk(server, 'storage'))) {
     const { en, fr } = describeOut(cluster, 'storage')
     if (noLease) return noSale(joinClauses([{ en, fr }, noLease]))
-    return stopped(
+    return say(
+      'stopped',
       `${en}, and no sale can be confirmed without a record there.`,
       `${fr}, et aucune vente ne peut être confirmée sans y être enregistrée.`,
     )
@@ -84,17 +86,20 @@ function findStop(cluster: Cluster): Status | undefined {
   if (!noLease) return undefined
   const holder = leaders.find((leader) => !findBlock(cluster, leader))
   if (holder)
-    return degraded(
+    return say(
+      'degraded',
       `${noLease.en}, so @${holder} cannot renew its lease, and must stop selling when it expires.`,
       `${noLease.fr}\u00a0: @${holder} ne peut pas renouveler son bail, et devra cesser de vendre à son expiration.`,
     )
   const needed = majorityOf(servers.length)
   return variant === 'lease'
-    ? stopped(
+    ? say(
+        'stopped',
         `${noLease.en}, and no server may sell without a lease.`,
         `${noLease.fr}, et aucun serveur ne peut vendre sans bail.`,
       )
-    : stopped(
+    : say(
+        'stopped',
         `${noLease.en}, and a lease needs ${needed} votes.`,
         `${noLease.fr}, et il faut ${needed} voix pour obtenir un bail.`,
       )
@@ -120,7 +125,8 @@ function withoutSeller(cluster: Cluster): Status {
   const { servers, leaders, variant, settings, canSend } = cluster
   const { en, fr } = describeVacancy(cluster)
   if (variant === 'manual')
-    return stopped(
+    return say(
+      'stopped',
       `${en}, and only an operator can appoint a new leader.`,
       `${fr}, et seul un opérateur peut désigner un nouveau leader.`,
     )
@@ -134,7 +140,8 @@ function withoutSeller(cluster: Cluster): Status {
     const isOutranked = servers.some(
       (server) => variant !== 'lease' && tokenOf(cluster, server) > tokenOf(cluster, incumbent),
     )
-    return (isUnstable || isOutranked ? unsure : stopped)(
+    return say(
+      isUnstable || isOutranked ? null : 'stopped',
       `${en}, so nothing is sold. @${incumbent} still looks healthy, so nobody replaces it as leader.`,
       `${fr}, donc rien ne se vend. @${incumbent} semble en bonne santé, et reste donc leader.`,
     )
@@ -142,12 +149,14 @@ function withoutSeller(cluster: Cluster): Status {
   const blocked = successors.filter((server) => findBlock(cluster, server))
   const isHopeless = blocked.length === successors.length && leaders.every((leader) => findBlock(cluster, leader))
   if (isHopeless)
-    return (isUnstable ? unsure : stopped)(
+    return say(
+      isUnstable ? null : 'stopped',
       `${en}, and no server that could take over reaches both @client and @storage.`,
       `${fr}, et aucun successeur possible ne peut joindre à la fois @client et @storage.`,
     )
   const lease = formatMs(settings.lease)
-  return (blocked.length > 0 || isNearTimeout(cluster) ? unsure : degraded)(
+  return say(
+    blocked.length > 0 || isNearTimeout(cluster) ? null : 'degraded',
     `${en}. A new leader can take over only after ${lease.en} of silence from the last one.`,
     `${fr}. Un nouveau leader ne prend le relais qu’après ${lease.fr} de silence du précédent.`,
   )
@@ -176,7 +185,8 @@ function withSeller(cluster: Cluster, leader: string): Status {
           fr: '@storage n’accepte que le plus grand jeton qu’il a vu',
         }
       : { en: `Without fencing, ${damage.en}`, fr: `Sans fencing, ${damage.fr}` }
-    return (findBlock(cluster, rival) ? partlyDown : degraded)(
+    return say(
+      findBlock(cluster, rival) ? 'partly-down' : 'degraded',
       `@${rival} and @${leader} both act as leader. ${en}.`,
       `@${rival} et @${leader} se croient tous deux leader. ${fr}.`,
     )
@@ -186,13 +196,13 @@ function withSeller(cluster: Cluster, leader: string): Status {
     en: `@${leader} is the ${isNew ? 'new ' : ''}leader`,
     fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader`,
   }
-  const status = (level: typeof working, en: string, fr: string) =>
-    (isNearTimeout(cluster) ? unsure : level)(`${lead.en}${en}.`, `${lead.fr}${fr}.`)
+  const status = (level: Outlook, en: string, fr: string) =>
+    say(isNearTimeout(cluster) ? null : level, `${lead.en}${en}.`, `${lead.fr}${fr}.`)
   const deadEnds = servers.filter((server) => !canSend('client', server) || !canSend(server, leader))
   if (deadEnds.length > 0) {
     const { en, fr } = describeMissing(cluster, deadEnds, servers.length, SERVERS)
     return status(
-      partlyDown,
+      'partly-down',
       `, but ${en}, and requests sent there get no answer`,
       `, mais ${fr}, et les requêtes qui y sont envoyées restent sans réponse`,
     )
@@ -200,23 +210,23 @@ function withSeller(cluster: Cluster, leader: string): Status {
   const deaf = servers.find((server) => !canSend(leader, server))
   if (deaf && variant === 'generation')
     return status(
-      degraded,
+      'degraded',
       `, but @${deaf} misses its heartbeats, and will appoint itself too`,
       `, mais @${deaf} ne reçoit pas ses heartbeats, et va se proclamer leader à son tour`,
     )
   const misled = servers.find((server) => sellerFields.of(nodes[server]).leader !== leader)
   if (misled)
     return status(
-      degraded,
+      'degraded',
       `, but @${misled} does not know it, so requests sent there fail`,
       `, mais @${misled} l’ignore, donc les requêtes qui lui sont envoyées échouent`,
     )
   const strain = findStrain(cluster, Object.keys(nodes))
   if (strain) return strainStatus(strain, isNearTimeout(cluster))
-  if (folded.forgotten > 0) return status(working, `, but ${lost.en}`, `, mais ${lost.fr}`)
+  if (folded.forgotten > 0) return status('working', `, but ${lost.en}`, `, mais ${lost.fr}`)
   const token = tokenOf(cluster, leader)
   return status(
-    working,
+    'working',
     `, with token ${token}, and the other servers forward their requests to it`,
     `, avec le jeton ${token}, et les autres serveurs lui transmettent leurs requêtes`,
   )

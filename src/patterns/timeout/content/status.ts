@@ -1,16 +1,8 @@
 // The status: whether a call gets through the chain in time, and how long the servers hold on to one that does not.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
 import { timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import {
-  explain,
-  explainWith,
-  findTrouble,
-  isFatal,
-  NEAR_CAPACITY,
-  queuedAt,
-  ROUTE_FAULTS,
-} from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { TimeoutSettings } from '../parameters.ts'
@@ -56,26 +48,28 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Sta
   const queued = queuedAt(present, 'shop')
   if (trouble?.symptom === 'loss' && !settings.timeouts)
     return explainWith(
-      { status: unsure, cause: trouble.cause },
+      { level: null, cause: trouble.cause },
       {
         en: 'Without timeouts, one lost message can block a worker forever.',
         fr: 'Sans timeout, un seul message perdu peut bloquer un worker pour toujours.',
       },
     )
-  const status = isBusy ? unsure : degraded
-  if (trouble) return explain(isBusy ? { ...trouble, status } : trouble)
+  const status = isBusy ? null : 'degraded'
+  if (trouble) return explain(isBusy ? { ...trouble, level: status } : trouble)
   if (blocked) return blocked
   // Without any randomness, a worker can be busy nearly all the time and still keep up.
   const isSteady = settings.arrivals === 'regular' && settings.jitter === 0 && load <= 1 && queued === 0
   if (queued > 2 * settings.workers || (isBusy && !isSteady)) {
     const calls = counted(queued, ['# call is', '# calls are'], ['# appel attend', '# appels attendent'])
-    return status(
+    return say(
+      status,
       `Each call holds a worker of @shop until the whole chain has answered, and ${calls.en} queued there.`,
       `Chaque appel occupe un worker de @shop jusqu’à la réponse de toute la chaîne, et ${calls.fr} dans sa file.`,
     )
   }
   const mean = formatMs(10 * Math.round(meanMs / 10))
-  return working(
+  return say(
+    'working',
     `All three servers are working, and a call through them takes about ${mean.en}.`,
     `Les trois serveurs fonctionnent, et un appel les traverse en ${mean.fr} environ.`,
   )
@@ -122,16 +116,19 @@ function findBlockedWorkers({ nodes, flights }: Now, { timeouts, workers }: Time
   const { server, count } = counts.reduce((most, other) => (other.count > most.count ? other : most))
   if (count === 0) return undefined
   if (timeouts)
-    return degraded(
+    return say(
+      'degraded',
       `The servers are working, but @${server} still waits for a lost response, until a timeout frees its worker.`,
       `Les serveurs fonctionnent, mais @${server} attend encore une réponse perdue, jusqu’à ce qu’un timeout libère son worker.`,
     )
   return count === workers
-    ? stopped(
+    ? say(
+        'stopped',
         `Without a timeout, @${server} waits forever for a lost response, and has no worker left.`,
         `Sans timeout, @${server} attend indéfiniment une réponse perdue, et n’a plus de worker libre.`,
       )
-    : degraded(
+    : say(
+        'degraded',
         `Without a timeout, lost responses block ${count} of the ${workers} workers of @${server} forever.`,
         `Sans timeout, des réponses perdues bloquent pour toujours ${count} des ${workers} workers de @${server}.`,
       )

@@ -1,10 +1,11 @@
 // The status: whether orders commit, and where their events wait or are lost on the way to the warehouse.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { behind, degraded, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
@@ -84,10 +85,11 @@ function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events):
   const obstacle = findBreak(present, ORDER_PATH)
   if (obstacle) {
     const effect = { en: 'no order is confirmed', fr: 'aucune commande n’est confirmée' }
-    return explain({ status: stopped, cause: obstacle, effect }, events.lost > 0 ? describeEvents(events) : undefined)
+    return explain({ level: 'stopped', cause: obstacle, effect }, events.lost > 0 ? describeEvents(events) : undefined)
   }
   if (present.faults.fail.db === 100)
-    return stopped(
+    return say(
+      'stopped',
       '@db rolls back every transaction, so no order is saved.',
       '@db annule chaque transaction\u00a0: aucune commande n’est enregistrée.',
     )
@@ -108,7 +110,8 @@ function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events):
     events.lost > 0
       ? describeLost(events.lost)
       : { en: `their events ${place.en}${en}`, fr: `leurs événements ${place.fr}${fr}` }
-  return behind(
+  return say(
+    'behind',
     `${cause.en}. Orders still commit, but ${harm.en}.`,
     `${cause.fr}. Les commandes passent encore, mais ${harm.fr}.`,
   )
@@ -117,7 +120,11 @@ function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events):
 function findDelay(present: Now, setup: Setup, events: Events): Status | undefined {
   const percent = present.faults.fail.db
   if (percent)
-    return degraded(`@db rolls back ${percent}% of the orders.`, `@db annule ${frenchPercent(percent)} des commandes.`)
+    return say(
+      'degraded',
+      `@db rolls back ${percent}% of the orders.`,
+      `@db annule ${frenchPercent(percent)} des commandes.`,
+    )
   const relay = setup.variant === 'dualWrite' ? [] : ['relay']
   const strain = findStrain(present, [...ORDER_PATH, ...relay, 'broker', 'consumer'])
   const ofOrders = findStrain(present, ORDER_PATH)
@@ -126,12 +133,12 @@ function findDelay(present: Now, setup: Setup, events: Events): Status | undefin
     const effect = ofOrders.lossPercent
       ? { en: 'orders may time out', fr: 'des commandes risquent d’expirer' }
       : { en: 'orders take longer', fr: 'les commandes prennent plus de temps' }
-    const status = isHeavyLoss(ofOrders) || ofOrders.delayMs > 0 ? unsure : degraded
-    return explain({ status, cause: ofOrders.clause, effect }, describeEvents(events))
+    const status = isHeavyLoss(ofOrders) || ofOrders.delayMs > 0 ? null : 'degraded'
+    return explain({ level: status, cause: ofOrders.clause, effect }, describeEvents(events))
   }
   if (strain) {
     const effect = { en: 'events may be late', fr: 'des événements risquent de tarder' }
-    return explain({ status: degraded, cause: strain.clause, effect }, describeEvents(events))
+    return explain({ level: 'degraded', cause: strain.clause, effect }, describeEvents(events))
   }
   const usualMs = setup.pollInterval + 10 * maxLatencyMs(setup) + 300
   if (events.waitMs <= usualMs && events.inBroker < BACKLOG) return undefined
@@ -141,7 +148,7 @@ function findDelay(present: Now, setup: Setup, events: Events): Status | undefin
     ['@consumer attend encore # événement', '@consumer attend encore # événements'],
   )
   return explainWith(
-    { status: behind, cause },
+    { level: 'behind', cause },
     lost ?? { en: 'Events are sent one at a time, in order.', fr: 'Les événements partent un par un, dans l’ordre.' },
   )
 }
@@ -150,7 +157,7 @@ function flowing(present: Now, settings: Setup, { lost }: Events): Status {
   const { folded } = present
   const { variant } = settings
   const but = ({ en, fr }: LocalizedText) =>
-    working(`New events reach @consumer, but ${en}.`, `@consumer reçoit les nouveaux événements, mais ${fr}.`)
+    say('working', `New events reach @consumer, but ${en}.`, `@consumer reçoit les nouveaux événements, mais ${fr}.`)
   if (lost > 0) return but(describeLost(lost))
   const odd = lookUp(folded.orders.byId, folded.orders.lastAnomaly ?? '')
   if (odd && odd.applications.length > 1)
@@ -161,11 +168,13 @@ function flowing(present: Now, settings: Setup, { lost }: Events): Status {
       fr: 'l’un d’eux annonçait une commande jamais enregistrée',
     })
   if (variant === 'dualWrite')
-    return working(
+    return say(
+      'working',
       '@service saves each order and publishes its event separately, so a crash can leave one without the other.',
       '@service enregistre la commande et publie son événement séparément\u00a0: un crash peut laisser l’un sans l’autre.',
     )
-  return working(
+  return say(
+    'working',
     'Each order commits together with its event, which @relay then publishes.',
     'Chaque commande est enregistrée avec son événement, que @relay publie ensuite.',
   )

@@ -1,19 +1,12 @@
 // The status: a commit needs every vote, and a bank that has voted yes keeps its locks until it learns the decision.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
 import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { timesOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, isHeavyLoss, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -74,13 +67,13 @@ function findOutage(present: Present, settings: TwoPhaseSettings): Status | unde
   const areTooFew = banks.length - missing.length < 2
   if (obstacle && out && areTooFew) {
     const effect = { en: 'no transfer commits', fr: 'aucun virement n’est validé' }
-    return explain({ status: stopped, cause: joinClauses([obstacle, out]), effect })
+    return explain({ level: 'stopped', cause: joinClauses([obstacle, out]), effect })
   }
   if (obstacle) {
     const effect = present.canSend('client', 'coordinator')
       ? { en: '@client learns no outcome', fr: '@client n’apprend aucun résultat' }
       : { en: 'no transfer starts', fr: 'aucun virement ne démarre' }
-    return explain({ status: stopped, cause: both ?? obstacle, effect }, both ? undefined : doubt)
+    return explain({ level: 'stopped', cause: both ?? obstacle, effect }, both ? undefined : doubt)
   }
   if (!out) return undefined
   if (areTooFew) {
@@ -89,14 +82,15 @@ function findOutage(present: Present, settings: TwoPhaseSettings): Status | unde
       en: 'A commit needs the vote of every bank involved.',
       fr: 'Il faut le vote de chaque banque concernée.',
     }
-    return explain({ status: stopped, cause: out, effect }, doubt ?? rule)
+    return explain({ level: 'stopped', cause: out, effect }, doubt ?? rule)
   }
   const strain = findStrain(present, ['client', 'coordinator', ...banks])
-  const status = isHeavyLoss(strain) || hasLateVotes(present, settings) ? unsure : partlyDown
+  const status = isHeavyLoss(strain) || hasLateVotes(present, settings) ? null : 'partly-down'
   const effect = { en: 'only the others can commit', fr: 'seules les autres peuvent valider' }
-  if (doubt) return explain({ status, cause: out, effect }, doubt)
+  if (doubt) return explain({ level: status, cause: out, effect }, doubt)
   const timeout = formatMs(settings.voteTimeout)
-  return status(
+  return say(
+    status,
     `${out.en}. A transfer that lacks a vote aborts after ${timeout.en}, but those between the other banks can commit.`,
     `${out.fr}. Un virement auquel il manque un vote est annulé après ${timeout.fr}, mais ceux entre les autres banques restent possibles.`,
   )
@@ -114,17 +108,18 @@ function findDelay(present: Present, settings: TwoPhaseSettings): Status | undef
       en: `A transfer aborts unless all its votes arrive within ${en}.`,
       fr: `Un virement est annulé si tous ses votes n’arrivent pas en ${fr}.`,
     }
-    return explainWith({ status: isLate || isHeavyLoss(strain) ? unsure : degraded, cause }, doubt ?? rule)
+    return explainWith({ level: isLate || isHeavyLoss(strain) ? null : 'degraded', cause }, doubt ?? rule)
   }
   const failing = banks.filter((bank) => present.faults.fail[bank])
   if (failing[0]) {
     const percent = present.faults.fail[failing[0]] ?? 0
-    return (banks.length - failing.length < 2 ? unsure : degraded)(
+    return say(
+      banks.length - failing.length < 2 ? null : 'degraded',
       `@${failing[0]} votes no on ${percent}% of its transfers, and a single no aborts a transfer.`,
       `@${failing[0]} vote non sur ${frenchPercent(percent)} de ses virements, et un seul non suffit à annuler.`,
     )
   }
-  if (doubt) return behind(doubt.en, doubt.fr)
+  if (doubt) return say('behind', doubt.en, doubt.fr)
   return strain && strainStatus(strain, strain.slowdown > 10)
 }
 
@@ -134,12 +129,14 @@ function committing(present: Present): Status {
   // While a lock is held, half of a transfer may be applied.
   if (surplus !== 0 && accounts.every(({ holder }) => holder === null)) {
     const { en, fr } = formatAmount(Math.abs(surplus))
-    return working(
+    return say(
+      'working',
       `New transfers can commit, but the banks’ total is off by ${en}.`,
       `Les nouveaux virements peuvent aboutir, mais le total des banques est faux de ${fr}.`,
     )
   }
-  return working(
+  return say(
+    'working',
     '@coordinator reaches every bank, and commits a transfer once all its banks vote yes.',
     '@coordinator joint toutes les banques, et valide un virement dès que chaque banque concernée vote oui.',
   )

@@ -1,9 +1,10 @@
 // The status: what the transactions are waiting for, and whether anything will end that wait.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, partlyDown, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/trouble.ts'
+import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+
 import { SYNC_MS } from '../../../sim/interventions/slowdown.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -65,25 +66,28 @@ function findBlockage(present: Now, rule: string): Status | undefined {
   const clients = membersOf(present, 'client')
   const running = clients.filter(isRunning)
   const stuck = findStuckClients(present, running, rule)
-  const status = stuck.length === running.length ? stopped : partlyDown
+  const status = stuck.length === running.length ? 'stopped' : 'partly-down'
   const missing = SITES.filter((site) => !running.some((client) => canTalk(client, site)))
   const out = missing.length > 0 && describeMissing(present, missing, SITES.length, { en: 'sites', fr: 'sites' })
   const deadlock = rule === 'none' && findDeadlock(present)
   if (deadlock) {
     const en = `the transactions ${deadlock} are deadlocked for good`
     const cause = joinPhrases([out, { en, fr: `les transactions ${deadlock} sont interbloquées pour de bon` }])
-    return explainWith({ status, cause }, { en: 'Deadlock handling is off.', fr: 'Rien ne traite les interblocages.' })
+    return explainWith(
+      { level: status, cause },
+      { en: 'Deadlock handling is off.', fr: 'Rien ne traite les interblocages.' },
+    )
   }
   const blocked = stuck.length > 0 ? describeStuck(stuck.length, clients.length) : undefined
   if (missing.length >= SITES.length - 1 && out) {
     const effect = { en: 'no transfer gets both its locks', fr: 'aucun virement n’obtient ses deux verrous' }
-    return explain({ status: stopped, cause: out, effect }, blocked)
+    return explain({ level: 'stopped', cause: out, effect }, blocked)
   }
   const waits = {
     en: 'transfers that need that site wait, and keep their locks',
     fr: 'les virements qui ont besoin de ce site attendent en gardant leurs verrous',
   }
-  if (out) return explain({ status, cause: out, effect: waits }, blocked)
+  if (out) return explain({ level: status, cause: out, effect: waits }, blocked)
   for (const site of SITES) {
     const holder = folded.graph.tables[site]?.holder
     const cause = holder && !canSend(holder.client, site) && findObstacle(present, holder.client, site)
@@ -91,15 +95,15 @@ function findBlockage(present: Now, rule: string): Status | undefined {
     const name = nameOf(holder)
     const effect = { en: `${name} keeps its lock on @${site}`, fr: `${name} garde son verrou sur @${site}` }
     const why = { en: 'Only its client can release it.', fr: 'Seul son client peut le libérer.' }
-    return explain({ status, cause, effect }, blocked ?? why)
+    return explain({ level: status, cause, effect }, blocked ?? why)
   }
   const [cut] = running.flatMap((client) => SITES.flatMap((site) => findObstacle(present, client, site) ?? []))
-  if (cut) return explain({ status, cause: cut, effect: waits }, blocked)
+  if (cut) return explain({ level: status, cause: cut, effect: waits }, blocked)
   const absent = clients.filter((client) => !isRunning(client))
   if (absent.length === 0) return undefined
   const cause = describeMissing(present, absent, clients.length, { en: 'clients', fr: 'clients' })
   return explainWith(
-    { status, cause },
+    { level: status, cause },
     {
       en: 'No other node can take over a client’s transfers.',
       fr: 'Aucun autre nœud ne peut reprendre les virements d’un client.',
@@ -130,7 +134,7 @@ function findDelay(present: Now, rule: string, { arrivals }: LockingSettings): S
   const strain = findStrain(present, [...clients, ...SITES])
   if (strain?.lossPercent)
     return explainWith(
-      { status: isHeavyLoss(strain) ? unsure : degraded, cause: strain.clause },
+      { level: isHeavyLoss(strain) ? null : 'degraded', cause: strain.clause },
       {
         en: `Each loss can keep a lock held for ${RESEND.en} more.`,
         fr: `Chaque perte peut prolonger un verrou de ${RESEND.fr}.`,
@@ -138,18 +142,20 @@ function findDelay(present: Now, rule: string, { arrivals }: LockingSettings): S
     )
   if (strain) {
     const effect = { en: 'locks are held longer', fr: 'les verrous sont gardés plus longtemps' }
-    return explain({ status: strain.delayMs > 0 ? unsure : degraded, cause: strain.clause, effect })
+    return explain({ level: strain.delayMs > 0 ? null : 'degraded', cause: strain.clause, effect })
   }
   const isProbing = () => [...present.flights.values()].some(({ message }) => message.type === 'probe')
   const deadlock = rule === 'edgeChasing' && !isProbing() && findDeadlock(present)
   if (deadlock)
-    return degraded(
+    return say(
+      'degraded',
       `The deadlock ${deadlock} lasts until its lost probe is resent, within ${RESEND.en}.`,
       `L’interblocage ${deadlock} dure jusqu’au renvoi de la sonde perdue, d’ici ${RESEND.fr}.`,
     )
   const unanswered = clients.find((client) => hasLostRequest(present, client))
   if (unanswered)
-    return degraded(
+    return say(
+      'degraded',
       `A lock request of @${unanswered} got no reply, and is resent within ${RESEND.en}.`,
       `@${unanswered} n’a pas eu de réponse à sa demande de verrou, et la renverra d’ici ${RESEND.fr}.`,
     )
@@ -157,7 +163,8 @@ function findDelay(present: Now, rule: string, { arrivals }: LockingSettings): S
   // With random arrivals, a short queue forms without any fault.
   if (queued <= (arrivals === 'regular' ? 0 : clients.length)) return undefined
   const transfers = counted(queued, ['# transfer is', '# transfers are'], ['# virement est', '# virements sont'])
-  return degraded(
+  return say(
+    'degraded',
     `${transfers.en} queued, because each client runs only one at a time.`,
     `${transfers.fr} en file, car chaque client n’en exécute qu’un à la fois.`,
   )
@@ -168,14 +175,15 @@ function takingTurns(present: Now, rule: string, { holdLocks, requestRate }: Loc
   const then = RULES[rule] ?? NO_RULE
   if (deadlock) {
     const cause = { en: `${deadlock} is a deadlock`, fr: `${deadlock} est un interblocage` }
-    return explainWith({ status: working, cause }, then)
+    return explainWith({ level: 'working', cause }, then)
   }
   if (!holdLocks)
-    return working(
+    return say(
+      'working',
       'Transfers release a lock before they commit, so one can overwrite the update of another.',
       'Les virements libèrent un verrou avant leur commit\u00a0: l’un peut écraser la mise à jour d’un autre.',
     )
   const cause = { en: 'Transfers take turns on each account', fr: 'Les virements se succèdent sur chaque compte' }
   const mayDeadlock = rule === 'none' && requestRate > 0
-  return explainWith({ status: mayDeadlock ? unsure : working, cause }, then)
+  return explainWith({ level: mayDeadlock ? null : 'working', cause }, then)
 }

@@ -1,9 +1,10 @@
 // The status: whether the database is open, whether its disk keeps up, and what its log has saved or lost.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { degraded, formatMs, stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -57,34 +58,40 @@ function findStop(present: Now, variant: string): Status | undefined {
     const { atRisk, badKeys } = folded.history
     const risk = describeAcknowledged(atRisk.size)
     if (atRisk.size > 0)
-      return stopped(
+      return say(
+        'stopped',
         `${en}. Its recovery may not find ${risk.en}.`,
         `${fr}. Sa reprise risque de ne pas retrouver ${risk.fr}.`,
       )
     if (badKeys.length > 0)
-      return stopped(
+      return say(
+        'stopped',
         `${en}. Its recovery will have to deal with a torn or corrupt record.`,
         `${fr}. Sa reprise devra composer avec un enregistrement incomplet ou corrompu.`,
       )
-    return stopped(
+    return say(
+      'stopped',
       `${en}. No replica can take over, but a restart replays its log.`,
       `${fr}. Aucun réplica ne prend le relais, mais un redémarrage rejoue son journal.`,
     )
   }
   const obstacle = findObstacle(present, 'client', 'store')
   if (obstacle)
-    return stopped(
+    return say(
+      'stopped',
       `${obstacle.en}, and no replica can take over.`,
       `${obstacle.fr}, et aucun réplica ne peut prendre le relais.`,
     )
   if (nodes.store?.state === 'damaged')
-    return stopped(
+    return say(
+      'stopped',
       'Recovery found a corrupt record, so @store refuses all requests until an operator truncates the log.',
       'La reprise a trouvé un enregistrement corrompu\u00a0: @store refuse tout tant qu’un opérateur n’a pas tronqué le journal.',
     )
   if (!isFull) return undefined
   // With a periodic fsync, writes are acknowledged until then.
-  return (variant === 'background' ? degraded : stopped)(
+  return say(
+    variant === 'background' ? 'degraded' : 'stopped',
     'The disk is full, so the next fsync will fail, and stop @store.',
     'Le disque est plein\u00a0: le prochain fsync va échouer, et arrêter @store.',
   )
@@ -110,7 +117,8 @@ function findDelay(present: Now, settings: WalSettings, variant: string): Status
         ? { en: 'each write waits for its own fsync', fr: 'chaque écriture attend son propre fsync' }
         : { en: 'a node is slow', fr: 'un nœud tourne au ralenti' }
     const backlog = folded.waiting.size > 0 ? { en: ` ${waiting.en}.`, fr: ` ${waiting.fr}.` } : { en: '', fr: '' }
-    return (load > 1.2 && waitMs > TIMEOUT_MS ? stopped : unsure)(
+    return say(
+      load > 1.2 && waitMs > TIMEOUT_MS ? 'stopped' : null,
       `${cause.en}, which allows ${capacity} writes a second, while ${arriving} arrive.${backlog.en}`,
       `${cause.fr}, ce qui limite le débit à ${capacity} écritures par seconde, alors qu’il en arrive ${arriving}.${backlog.fr}`,
     )
@@ -118,9 +126,9 @@ function findDelay(present: Now, settings: WalSettings, variant: string): Status
   const roundTripMs = 2 * (settings.latency + (strain?.delayMs ?? 0))
   const isNearTimeout = roundTripMs + 2 * fsyncMs > TIMEOUT_MS || waitMs / (1 - load) > CATCH_UP_MS
   if (strain) return strainStatus(strain, isNearTimeout)
-  const status = isNearTimeout ? unsure : degraded
+  const status = isNearTimeout ? null : 'degraded'
   if (waitMs > BACKLOG_MS)
-    return status(`${waiting.en}, and @store is catching up.`, `${waiting.fr}, et @store rattrape son retard.`)
+    return say(status, `${waiting.en}, and @store is catching up.`, `${waiting.fr}, et @store rattrape son retard.`)
   if (fsyncMs <= FSYNC_MS && faults.traffic <= 1 && !isNearTimeout) return undefined
   const { en, fr } = formatMs(fsyncMs)
   const surge =
@@ -128,14 +136,19 @@ function findDelay(present: Now, settings: WalSettings, variant: string): Status
       ? { en: `${arriving} writes arrive a second. `, fr: `Il arrive ${arriving} écritures par seconde. ` }
       : { en: '', fr: '' }
   const rule = FSYNC_RULES[variant] as LocalizedText
-  return status(`${surge.en}An fsync takes ${en}, and ${rule.en}.`, `${surge.fr}Un fsync prend ${fr}, et ${rule.fr}.`)
+  return say(
+    status,
+    `${surge.en}An fsync takes ${en}, and ${rule.en}.`,
+    `${surge.fr}Un fsync prend ${fr}, et ${rule.fr}.`,
+  )
 }
 
 function findDamage({ folded: { history } }: Now): Status | undefined {
   const { restart, badKeys } = history
   if (restart?.lost.length) {
     const { en, fr } = describeAcknowledged(restart.lost.length)
-    return working(
+    return say(
+      'working',
       `@store is running again, but its recovery lost ${en}.`,
       `@store est de nouveau en marche, mais sa reprise a perdu ${fr}.`,
     )
@@ -146,13 +159,15 @@ function findDamage({ folded: { history } }: Now): Status | undefined {
       ['# wrong value', '# wrong values'],
       ['# valeur fausse', '# valeurs fausses'],
     )
-    return working(
+    return say(
+      'working',
       `@store is running again, but its recovery produced ${en}.`,
       `@store est de nouveau en marche, mais sa reprise a produit ${fr}.`,
     )
   }
   if (badKeys.length === 0) return undefined
-  return working(
+  return say(
+    'working',
     '@store works from memory, but its disk holds a damaged record, which only a recovery would read.',
     '@store travaille en mémoire, mais son disque contient un enregistrement abîmé, que seule une reprise lirait.',
   )
@@ -162,17 +177,20 @@ function keepingUp({ nodes, folded }: Now, variant: string): Status {
   if (folded.history.restart) {
     const { replayed = 0 } = storeFields.of(nodes.store)
     const { en, fr } = counted(replayed, ['# log record', '# log records'], ['# enregistrement', '# enregistrements'])
-    return working(
+    return say(
+      'working',
       `@store is running again. Its last recovery replayed ${en}, and lost no acknowledged write.`,
       `@store est de nouveau en marche. Sa dernière reprise a rejoué ${fr}, sans perdre d’écriture acquittée.`,
     )
   }
   return variant === 'background'
-    ? working(
+    ? say(
+        'working',
         '@store acknowledges writes before their fsync, so a crash could lose the latest ones.',
         '@store acquitte les écritures avant leur fsync\u00a0: un crash pourrait faire perdre les plus récentes.',
       )
-    : working(
+    : say(
+        'working',
         '@store acknowledges each write only once an fsync has put it on disk.',
         '@store n’acquitte une écriture qu’une fois qu’un fsync l’a mise sur le disque.',
       )

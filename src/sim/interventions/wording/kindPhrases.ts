@@ -107,23 +107,8 @@ export function trafficSentence({ first, factor }: Extract<Intervention, { kind:
   }
 }
 
-export function clauseAbout({ en, fr }: LocalizedText, predicate: LocalizedText): LocalizedText {
-  return sentenceAbout({ en: uncapitalize(en), fr: uncapitalize(fr) }, predicate)
-}
-
-export function isDown(node: string): LocalizedText {
-  return { en: `${node} is down`, fr: `${node} est en panne` }
-}
-
 export function smallestSide(groups: readonly (readonly string[])[]): readonly string[] {
   return groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)[0] ?? []
-}
-
-export function trafficClause(peak: number, isRamp: boolean): LocalizedText {
-  return {
-    en: `traffic is ${isRamp ? 'up to ' : ''}${peak === 2 ? 'twice' : `${peak} times`} its normal rate`,
-    fr: `le trafic est multiplié par ${withDecimalComma(peak)}${isRamp ? ' au plus' : ''}`,
-  }
 }
 
 export function restoreLink({ link }: { readonly link: LinkSelector }): LocalizedText {
@@ -133,18 +118,4 @@ export function restoreLink({ link }: { readonly link: LinkSelector }): Localize
 
 export function repairDisk({ node }: { readonly node: string }): LocalizedText {
   return { en: `repair the disk on ${node}`, fr: `réparer le disque de ${node}` }
-}
-
-export function partitionClause({ groups }: Extract<Intervention, { kind: 'partition' }>): LocalizedText {
-  const side = smallestSide(groups)
-  const [en, fr] = [joinWithAnd(side, 'en'), joinWithAnd(side, 'fr')]
-  if (side.length === 1)
-    return {
-      en: `a partition isolates ${en}`,
-      fr: `une partition isole ${fr}`,
-    }
-  return {
-    en: `a partition separates ${en} from the other nodes`,
-    fr: `une partition sépare ${fr} des autres nœuds`,
-  }
 }

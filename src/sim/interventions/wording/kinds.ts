@@ -8,25 +8,21 @@ import { NNBSP, withDecimalComma } from '../../../text/punctuation.ts'
 import type { Intervention, InterventionKind } from '../../intervention.ts'
 import { ownerOf, slowNodeOf } from '../nodeLinks.ts'
 import {
-  clauseAbout,
   diskRecovers,
   diskSubject,
   formatLink,
   formatLinks,
   formatOffset,
   frenchPercent,
-  isDown,
   isEveryLink,
   linkRecovers,
   linkSubject,
   NORMAL_TRAFFIC,
   nodeRecovers,
-  partitionClause,
   partitionSentence,
   repairDisk,
   restoreLink,
   sentenceAbout,
-  trafficClause,
   trafficSentence,
 } from './kindPhrases.ts'
 
@@ -49,8 +45,6 @@ interface FaultWording<Fault> extends KindNames {
   readonly hasCaption: boolean
   /** The caption for the end of the fault. Faults on the same node, disk or link must have the same one. */
   readonly end?: (fault: Fault, duration: LocalizedText) => LocalizedText
-  /** A clause for a fault that is in force, such as "n1 is down". */
-  readonly state?: (fault: Fault) => LocalizedText
   /** How to end a fault that lasts, as an infinitive: "resume n1". Crashed and slow nodes are repaired several at a time. */
   readonly repair?: (fault: Fault) => LocalizedText
 }
@@ -71,7 +65,6 @@ export const KIND_WORDING: KindWording = {
     label: ({ node }) => ({ en: `crash of ${node}`, fr: `crash ${withDe(node)}` }),
     start: ({ node }) => ({ en: `${node} crashes.`, fr: `${node} plante.` }),
     hasCaption: false,
-    state: ({ node }) => isDown(node),
   },
   kill: {
     name: { en: 'killed process', fr: 'processus tué' },
@@ -82,7 +75,6 @@ export const KIND_WORDING: KindWording = {
       fr: `Le processus de ${node} est tué\u00a0: ses appelants reçoivent aussitôt une erreur.`,
     }),
     hasCaption: true,
-    state: ({ node }) => isDown(node),
   },
   restart: {
     name: { en: 'restart', fr: 'redémarrage' },
@@ -97,10 +89,6 @@ export const KIND_WORDING: KindWording = {
     label: ({ node }) => ({ en: `pause of ${node}`, fr: `pause ${withDe(node)}` }),
     start: ({ node }) => ({ en: `${node} is paused.`, fr: `${node} est en pause.` }),
     hasCaption: false,
-    state: ({ node }) => ({
-      en: `${node} is paused`,
-      fr: `${node} est en pause`,
-    }),
     repair: ({ node }) => ({ en: `resume ${node}`, fr: `relancer ${node}` }),
   },
   slow: {
@@ -116,10 +104,6 @@ export const KIND_WORDING: KindWording = {
     }),
     hasCaption: true,
     end: nodeRecovers,
-    state: ({ node, factor }) => ({
-      en: `${node} runs ${factor === 2 ? 'at half speed' : `${factor} times slower`}`,
-      fr: `${node} tourne ${withDecimalComma(factor)} fois plus lentement`,
-    }),
   },
   slowCall: {
     name: { en: 'slow call', fr: 'appel lent' },
@@ -133,10 +117,6 @@ export const KIND_WORDING: KindWording = {
       fr: `${node} mettra ${formatDuration(byUs).fr} de plus à traiter ${pluralize('fr', calls, 'le prochain appel', `chacun des ${calls} prochains appels`)}.`,
     }),
     hasCaption: true,
-    state: ({ node, byUs }) => ({
-      en: `a call to ${node} takes ${formatDuration(byUs).en} longer than usual`,
-      fr: `un appel à ${node} prend ${formatDuration(byUs).fr} de plus que d’habitude`,
-    }),
   },
   partition: {
     name: { en: 'network partition', fr: 'partition réseau' },
@@ -147,7 +127,6 @@ export const KIND_WORDING: KindWording = {
     },
     start: partitionSentence,
     hasCaption: true,
-    state: partitionClause,
     repair: () => ({ en: 'heal the network', fr: 'rétablir le réseau' }),
   },
   heal: {
@@ -171,7 +150,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
-    state: ({ link }) => clauseAbout(linkSubject(link), { en: 'is cut', fr: 'est coupé' }),
     repair: restoreLink,
   },
   drop: {
@@ -188,11 +166,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
-    state: ({ link, percent }) =>
-      clauseAbout(linkSubject(link), {
-        en: `drops ${percent}% of messages`,
-        fr: `perd ${frenchPercent(percent)} des messages`,
-      }),
     repair: () => ({ en: 'stop the message loss', fr: 'mettre fin aux pertes de messages' }),
   },
   duplicate: {
@@ -209,11 +182,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
-    state: ({ link, percent }) =>
-      clauseAbout(linkSubject(link), {
-        en: `duplicates ${percent}% of messages`,
-        fr: `duplique ${frenchPercent(percent)} des messages`,
-      }),
     repair: (fault) =>
       ownerOf(fault) ? { en: 'stop the duplication', fr: 'mettre fin aux doublons' } : restoreLink(fault),
   },
@@ -231,11 +199,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
-    state: ({ link, byUs }) =>
-      clauseAbout(linkSubject(link), {
-        en: `delays messages by ${formatDuration(byUs).en}`,
-        fr: `retarde les messages de ${formatDuration(byUs).fr}`,
-      }),
     repair: (fault) => (ownerOf(fault) ? { en: 'end the delay', fr: 'mettre fin au retard' } : restoreLink(fault)),
   },
   reorder: {
@@ -252,11 +215,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: linkRecovers,
-    state: ({ link }) =>
-      clauseAbout(linkSubject(link), {
-        en: 'reorders messages',
-        fr: 'livre les messages dans le désordre',
-      }),
     repair: (fault) =>
       ownerOf(fault) ? { en: 'stop the reordering', fr: 'mettre fin au réordonnancement' } : restoreLink(fault),
   },
@@ -292,10 +250,6 @@ export const KIND_WORDING: KindWording = {
       fr: `L’horloge de ${node} ${byUs > 0 ? 'avance' : 'recule'} d’un coup de ${formatDuration(Math.abs(byUs)).fr}.`,
     }),
     hasCaption: false,
-    state: ({ node, byUs }) => ({
-      en: `the clock of ${node} is ${formatDuration(Math.abs(byUs)).en} ${byUs > 0 ? 'ahead' : 'behind'}`,
-      fr: `l’horloge de ${node} ${byUs > 0 ? 'avance' : 'retarde'} de ${formatDuration(Math.abs(byUs)).fr}`,
-    }),
   },
   drift: {
     name: { en: 'clock drift', fr: 'dérive d’horloge' },
@@ -309,10 +263,6 @@ export const KIND_WORDING: KindWording = {
       fr: `L’horloge de ${node} tourne maintenant à ${withDecimalComma(rate)} fois sa vitesse normale.`,
     }),
     hasCaption: false,
-    state: ({ node, rate }) => ({
-      en: `the clock of ${node} runs at ${rate} times its normal speed`,
-      fr: `l’horloge de ${node} tourne à ${withDecimalComma(rate)} fois sa vitesse normale`,
-    }),
     repair: ({ node }) => ({ en: `end the clock drift of ${node}`, fr: `mettre fin à la dérive d’horloge de ${node}` }),
   },
   diskLose: {
@@ -325,7 +275,6 @@ export const KIND_WORDING: KindWording = {
         fr: `est effacé${NNBSP}: toutes ses données sont perdues.`,
       }),
     hasCaption: true,
-    state: ({ node }) => clauseAbout(diskSubject(node), { en: 'was wiped', fr: 'a été effacé' }),
   },
   diskCorrupt: {
     name: { en: 'corrupted disk', fr: 'disque corrompu' },
@@ -337,7 +286,6 @@ export const KIND_WORDING: KindWording = {
         fr: 'contient maintenant des données corrompues.',
       }),
     hasCaption: true,
-    state: ({ node }) => clauseAbout(diskSubject(node), { en: 'was corrupted', fr: 'a été corrompu' }),
   },
   diskFull: {
     name: { en: 'full disk', fr: 'disque plein' },
@@ -350,7 +298,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: diskRecovers,
-    state: ({ node }) => clauseAbout(diskSubject(node), { en: 'is full', fr: 'est plein' }),
     repair: repairDisk,
   },
   diskSlow: {
@@ -367,11 +314,6 @@ export const KIND_WORDING: KindWording = {
       }),
     hasCaption: true,
     end: diskRecovers,
-    state: ({ node, factor }) =>
-      clauseAbout(diskSubject(node), {
-        en: `is ${factor} times slower`,
-        fr: `est ${withDecimalComma(factor)} fois plus lent`,
-      }),
     repair: repairDisk,
   },
   fail: {
@@ -387,10 +329,6 @@ export const KIND_WORDING: KindWording = {
     }),
     hasCaption: true,
     end: nodeRecovers,
-    state: ({ node, percent }) => ({
-      en: `${node} returns an error for ${percent}% of requests`,
-      fr: `${node} répond par une erreur à ${frenchPercent(percent)} des requêtes`,
-    }),
     repair: ({ node }) => ({ en: `end the errors of ${node}`, fr: `mettre fin aux erreurs de ${node}` }),
   },
   traffic: {
@@ -403,7 +341,6 @@ export const KIND_WORDING: KindWording = {
     start: trafficSentence,
     hasCaption: true,
     end: () => NORMAL_TRAFFIC,
-    state: ({ first, factor }) => trafficClause(Math.max(factor, first ?? 0), first !== undefined),
     repair: () => ({ en: 'bring traffic back to normal', fr: 'ramener le trafic à la normale' }),
   },
   ask: { name: { en: 'request', fr: 'requête' }, shortName: { en: 'request', fr: 'requête' } },
@@ -424,10 +361,6 @@ const SLOW_NODE: KindWording['delay'] = {
   }),
   hasCaption: true,
   end: ({ link }, duration) => nodeRecovers({ node: link.a }, duration),
-  state: ({ link, byUs }) => ({
-    en: `${link.a} sends every message ${formatDuration(byUs).en} late`,
-    fr: `${link.a} envoie chaque message avec ${formatDuration(byUs).fr} de retard`,
-  }),
 }
 
 /** Returns the row of this fault. TypeScript cannot see that a row's functions accept the fault that selected it. */

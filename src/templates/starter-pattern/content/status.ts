@@ -1,8 +1,9 @@
 // The status: one sentence about the present. The first case that applies wins, so the worst comes first.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { stopped, unsure, working } from '../../../pattern-parts/status/levels.ts'
+import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findStrain, STRAINS, strainStatus } from '../../../pattern-parts/status/strain.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
 
@@ -13,7 +14,8 @@ export function statusRules(settings: StarterPatternSettings): StatusRules {
 function statusOf(present: Present, settings: StarterPatternSettings): Status {
   const obstacle = findObstacle(present, 'client', 'store')
   if (obstacle)
-    return stopped(
+    return say(
+      'stopped',
       `${obstacle.en}, and there is no other copy of the value, so every request times out.`,
       `${obstacle.fr}, et la valeur n’a pas d’autre copie, donc chaque requête expire.`,
     )
@@ -21,14 +23,16 @@ function statusOf(present: Present, settings: StarterPatternSettings): Status {
   const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.callTimeout
   if (strain) return strainStatus(strain, isNearTimeout)
   if (isNearTimeout)
-    return unsure(
+    return say(
+      null,
       'A round trip can outlast the timeout, so requests may fail.',
       'Un aller-retour peut dépasser le timeout, donc des requêtes risquent d’échouer.',
     )
   if (present.nodes.store?.state === 'unsynced')
-    return working(
+    return say(
+      'working',
       '@store has acknowledged a write that is not on disk yet, so a crash would lose it.',
       '@store a confirmé une écriture qui n’est pas encore sur le disque\u00a0: un crash la ferait disparaître.',
     )
-  return working('@store responds, and has synced its disk.', '@store répond, et son disque est synchronisé.')
+  return say('working', '@store responds, and has synced its disk.', '@store répond, et son disque est synchronisé.')
 }

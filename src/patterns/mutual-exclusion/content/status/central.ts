@@ -1,7 +1,7 @@
 // The obstacles of the central server: the server itself, and a lock that does not come back.
 import type { Status } from '../../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped } from '../../../../pattern-parts/status/levels.ts'
 import { describeMissing, describeOut, predicateOf } from '../../../../pattern-parts/status/obstacles.ts'
+import { say } from '../../../../pattern-parts/status/say.ts'
 import { serverFields } from '../../protocol/central.ts'
 import { SERVER } from '../../protocol/trace.ts'
 import { describeResending, type Group, isUnderWay, PEERS } from './group.ts'
@@ -11,7 +11,8 @@ export function findServerObstacle(group: Group): Status | undefined {
   const missing = peers.filter((peer) => !canTalk(peer, SERVER))
   if (missing.length === peers.length) {
     const { en, fr } = describeOut(group, SERVER)
-    return stopped(
+    return say(
+      'stopped',
       `${en}, and no peer can enter without its permission.`,
       `${fr}, et aucun pair ne peut entrer sans sa permission.`,
     )
@@ -29,7 +30,8 @@ export function findServerObstacle(group: Group): Status | undefined {
     const { en, fr } = predicateOf(group, blocker)
     const [has, detient] =
       blocker === holder ? ['has the lock', 'détient le verrou'] : ['is in the queue', 'est dans la file']
-    return stopped(
+    return say(
+      'stopped',
       `@${blocker} ${has} but ${en}. @server never takes a lock back, so later requests wait.`,
       `@${blocker} ${detient} mais ${fr}. @server ne reprend jamais un verrou, donc les requêtes suivantes attendent.`,
     )
@@ -37,7 +39,8 @@ export function findServerObstacle(group: Group): Status | undefined {
   const resending = describeResending(group)
   const isResentUnderLoss = settings.resend && Boolean(group.strain?.lossPercent)
   if (holder && !isInside(holder) && !isUnderWay(group, holder, SERVER) && !isResentUnderLoss)
-    return (settings.resend ? degraded : stopped)(
+    return say(
+      settings.resend ? 'degraded' : 'stopped',
       `@server has granted the lock to @${holder}, which is not using it. ${resending.en}`,
       `@server a accordé le verrou à @${holder}, qui ne s’en sert pas. ${resending.fr}`,
     )
@@ -46,8 +49,9 @@ export function findServerObstacle(group: Group): Status | undefined {
       nodes[peer]?.state === 'wanted' && ![...queue, ...missing].includes(peer) && !isUnderWay(group, peer, SERVER),
   )
   if (forgotten.length > 0 && !isResentUnderLoss) {
-    const withoutResending = forgotten.length + missing.length === peers.length ? stopped : partlyDown
-    return (settings.resend ? degraded : withoutResending)(
+    const withoutResending = forgotten.length + missing.length === peers.length ? 'stopped' : 'partly-down'
+    return say(
+      settings.resend ? 'degraded' : withoutResending,
       `@${forgotten[0]} is waiting, but @server does not have its request. ${resending.en}`,
       `@${forgotten[0]} attend, mais @server n’a pas sa requête. ${resending.fr}`,
     )
@@ -56,11 +60,13 @@ export function findServerObstacle(group: Group): Status | undefined {
   if (stranded.length === 0) return undefined
   const { en, fr } = describeMissing(group, missing, peers.length, PEERS)
   if (stranded.some((peer) => canSend(peer, SERVER)))
-    return partlyDown(
+    return say(
+      'partly-down',
       `${en}. A grant that gets lost on the way will block every peer.`,
       `${fr}. Une permission qui se perd en route bloquera tous les pairs.`,
     )
-  return partlyDown(
+  return say(
+    'partly-down',
     `${en}, so only the others can get permission from @server.`,
     `${fr}, donc seuls les autres peuvent obtenir la permission de @server.`,
   )

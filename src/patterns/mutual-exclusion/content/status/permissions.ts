@@ -1,8 +1,8 @@
 // The obstacles of the algorithms in which a peer needs an answer from every other: Ricart–Agrawala's and Lamport's.
 import type { Status } from '../../../../pattern-api/status.ts'
-import { degraded, partlyDown, stopped, unsure } from '../../../../pattern-parts/status/levels.ts'
 import { describeMissing } from '../../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../../pattern-parts/status/quorum.ts'
+import { say } from '../../../../pattern-parts/status/say.ts'
 import { peerFields } from '../../protocol/peer.ts'
 import { describeResending, type Group, isUnderWay, PEERS } from './group.ts'
 
@@ -20,13 +20,15 @@ export function findPermissionObstacle(group: Group): Status | undefined {
     .flatMap((peer) => (peerFields.of(nodes[peer]).missing ?? []).map((other): Wait => [peer, other]))
   const stuck = waits.find(([peer, other]) => !canSend(other, peer) && holdsUp(group, peer, able))
   if (stuck)
-    return stopped(
+    return say(
+      'stopped',
       `@${stuck[0]} cannot get an answer from @${stuck[1]}, and every later request must wait behind its own.`,
       `@${stuck[0]} ne peut pas obtenir la réponse de @${stuck[1]}, et toutes les requêtes suivantes attendent derrière la sienne.`,
     )
   const [cut] = peers.flatMap((from) => peers.filter((to) => !canSend(from, to)).map((to) => [from, to]))
   if (cut)
-    return partlyDown(
+    return say(
+      'partly-down',
       `@${cut[0]} cannot reach @${cut[1]}. A request that lacks one answer will block all later ones.`,
       `@${cut[0]} ne peut pas joindre @${cut[1]}. Une requête à laquelle il manque une réponse bloquera toutes les suivantes.`,
     )
@@ -35,9 +37,10 @@ export function findPermissionObstacle(group: Group): Status | undefined {
   if (!lost || (group.strain?.lossPercent && settings.resend)) return undefined
   const [peer, other] = lost
   const isForGood = variant !== 'lamport' && holdsUp(group, peer, peers)
-  const withoutResending = isForGood ? stopped : unsure
+  const withoutResending = isForGood ? 'stopped' : null
   const { en, fr } = describeResending(group)
-  return (settings.resend ? degraded : withoutResending)(
+  return say(
+    settings.resend ? 'degraded' : withoutResending,
     `@${peer} is still waiting for @${other}, because a message was lost. ${en}`,
     `@${peer} attend la réponse de @${other}, car un message s’est perdu. ${fr}`,
   )
@@ -48,7 +51,8 @@ function withoutAnswers(group: Group): Status {
   const together = largestGroup(group, peers)
   const missing = peers.filter((peer) => (peers.every(isRunning) ? !together.includes(peer) : !isRunning(peer)))
   const { en, fr } = describeMissing(group, missing.length > 0 ? missing : peers, peers.length, PEERS)
-  return stopped(
+  return say(
+    'stopped',
     `${en}, and no peer can enter without an answer from every other.`,
     `${fr}, et aucun pair ne peut entrer sans la réponse de tous les autres.`,
   )

@@ -1,7 +1,7 @@
 // The obstacles of the token ring: a gap in the ring, and a token that is lost.
 import type { Status } from '../../../../pattern-api/status.ts'
-import { degraded, formatMs, partlyDown, stopped } from '../../../../pattern-parts/status/levels.ts'
 import { describeMissing } from '../../../../pattern-parts/status/obstacles.ts'
+import { formatMs, say } from '../../../../pattern-parts/status/say.ts'
 import type { TraceFold } from '../../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { longestWaitMs } from '../../parameters.ts'
@@ -25,33 +25,39 @@ export function findRingObstacle(group: Group): Status | undefined {
   const canRegenerate = settings.regenerate && isRunning(TOKEN_CREATOR)
   const gap = findGap(group)
   if (gap && canRegenerate)
-    return partlyDown(
+    return say(
+      'partly-down',
       `${gap.en}, so each token that @${TOKEN_CREATOR} creates only serves the peers before that gap.`,
       `${gap.fr}, donc chaque jeton créé par @${TOKEN_CREATOR} ne sert qu’aux pairs situés avant cette coupure.`,
     )
   if (gap && isMoving)
-    return degraded(
+    return say(
+      'degraded',
       `${gap.en}, and the token must pass through every peer, so it will not complete its round.`,
       `${gap.fr}, et le jeton doit passer par tous les pairs\u00a0: il ne finira pas son tour.`,
     )
   if (holder && !isMoving)
-    return stopped(
+    return say(
+      'stopped',
       `@${holder} is paused with the token, and no peer can enter without it.`,
       `@${holder} est en pause avec le jeton, sans lequel aucun pair ne peut entrer.`,
     )
   if (gap)
-    return stopped(
+    return say(
+      'stopped',
       `${gap.en}, and the token is lost, so no peer can enter.`,
       `${gap.fr}, et le jeton est perdu, donc aucun pair ne peut entrer.`,
     )
   if (isMoving) return undefined
   if (!canRegenerate)
-    return stopped(
+    return say(
+      'stopped',
       'The token is lost and nothing regenerates it, so no peer can enter.',
       'Le jeton est perdu et rien ne le régénère, donc aucun pair ne peut entrer.',
     )
   const { en, fr } = formatMs(longestWaitMs(settings))
-  return degraded(
+  return say(
+    'degraded',
     `The token is lost. @${TOKEN_CREATOR} creates a new one after ${en} without seeing it.`,
     `Le jeton est perdu. @${TOKEN_CREATOR} en crée un nouveau après ${fr} sans le voir passer.`,
   )

@@ -1,9 +1,9 @@
 // Whether each consumer group reads all the partitions, and keeps up with them.
 import type { Status } from '../../../../pattern-api/status.ts'
-import { behind, degraded, formatMs } from '../../../../pattern-parts/status/levels.ts'
 import { describeOut, findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../../pattern-parts/status/routes.ts'
-import { explain } from '../../../../pattern-parts/status/trouble.ts'
+import { explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
+
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { joinPhrases, toSentence } from '../../../../text/sentences.ts'
 import { lagOf } from '../../picture/lags.ts'
@@ -26,7 +26,7 @@ function describeLag(now: Now, group: string): LocalizedText {
 }
 
 function explainLag(now: Now, group: string, cause: LocalizedText, effect: LocalizedText): Status {
-  return explain({ status: behind, cause, effect }, toSentence(describeLag(now, group)))
+  return explain({ level: 'behind', cause, effect }, toSentence(describeLag(now, group)))
 }
 
 export function findUnread(now: Now): Status | undefined {
@@ -89,14 +89,16 @@ function findRebalance(now: Now, group: string): Status | undefined {
   }
   if (isUnread) {
     const [letter, lag] = [groupLetter(group), totalLagOf(now, group)]
-    return behind(
+    return say(
+      'behind',
       `Group ${letter} is rebalancing, so some partitions go unread. Its lag is ${lag}.`,
       `Le groupe ${letter} est en plein rééquilibrage, donc certaines partitions ne sont pas lues. Son lag est de ${lag}.`,
     )
   }
   const isolated = running.find((id) => assignedTo(now, id).length > 0 && !now.canTalk(id, CONTROLLER))
   if (!isolated || !now.hasController) return undefined
-  return degraded(
+  return say(
+    'degraded',
     `@${isolated} is out of touch with @controller, but keeps reading its partitions, so records may be processed twice.`,
     `@${isolated} ne communique plus avec @controller, mais lit toujours ses partitions\u00a0: des messages risquent d’être traités deux fois.`,
   )
@@ -106,7 +108,8 @@ function findOldLeader(now: Now, consumer: string): Status | undefined {
   for (const partition of now.partitions.filter(({ index }) => assignedTo(now, consumer).includes(index))) {
     const deposed = findDeposed(now, partition, consumer)
     if (deposed)
-      return behind(
+      return say(
+        'behind',
         `@${consumer} still fetches partition ${partition.index} from its former leader, @${deposed}, and gets no new records until it refreshes its metadata.`,
         `@${consumer} lit encore la partition ${partition.index} sur son ancien leader, @${deposed}, et ne reçoit rien de nouveau avant d’actualiser ses métadonnées.`,
       )
@@ -125,12 +128,14 @@ export function findLag(now: Now, strain: LocalizedText | undefined): Status | u
   const capacity = Math.floor(readers.reduce((sum, id) => sum + rateOf(id), 0))
   const { en, fr } = joinPhrases([strain, describeLag(now, group)])
   if (arriving > capacity)
-    return behind(
+    return say(
+      'behind',
       `${en}. It can process only ${capacity} of ${arriving} records a second.`,
       `${fr}. Sa capacité est de ${capacity} par seconde, pour ${arriving} messages qui arrivent.`,
     )
   if (totalLagOf(now, group) <= USUAL_LAG.records + USUAL_LAG.seconds * arriving) return undefined
-  return behind(
+  return say(
+    'behind',
     `${en}. Its consumers read the log at their own pace.`,
     `${fr}. Ses consommateurs lisent le journal à leur rythme.`,
   )

@@ -1,8 +1,8 @@
 // Whether each partition takes writes, and which of Kafka's rules decides it.
 import type { Status } from '../../../../pattern-api/status.ts'
-import { behind, degraded, formatMs, partlyDown, stopped, unsure } from '../../../../pattern-parts/status/levels.ts'
 import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { explain } from '../../../../pattern-parts/status/trouble.ts'
+import { explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
+
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'
 import { CONTROLLER } from '../../protocol/config.ts'
@@ -93,11 +93,11 @@ export function findBlockedWrites(now: Now): Status | undefined {
     const effect = isTotal
       ? { en: 'no record is stored', fr: 'aucun message n’est stocké' }
       : { en: 'some records are not stored', fr: 'certains messages ne sont pas stockés' }
-    return explain({ status: isTotal ? unsure : partlyDown, cause, effect }, RULES.noAcks)
+    return explain({ level: isTotal ? null : 'partly-down', cause, effect }, RULES.noAcks)
   }
   if (isTotal)
     return explain(
-      { status: stopped, cause, effect: { en: 'no write succeeds', fr: 'aucune écriture n’aboutit' } },
+      { level: 'stopped', cause, effect: { en: 'no write succeeds', fr: 'aucune écriture n’aboutit' } },
       block.rule,
     )
   const closed = partitions.filter(
@@ -111,7 +111,7 @@ export function findBlockedWrites(now: Now): Status | undefined {
           ['les écritures échouent dans # partition', 'les écritures échouent dans # partitions'],
         )
       : { en: 'some writes fail', fr: 'certaines écritures échouent' }
-  return explain({ status: partlyDown, cause, effect }, block.rule)
+  return explain({ level: 'partly-down', cause, effect }, block.rule)
 }
 
 /** The mechanisms that are under way, in partitions that are not blocked. */
@@ -125,7 +125,8 @@ function findElection(now: Now): Status | undefined {
     const { index } = partition
     const deposed = producers.map((producer) => findDeposed(now, partition, producer)).find(Boolean)
     if (deposed && config.acks !== 'all')
-      return degraded(
+      return say(
+        'degraded',
         `@${deposed} does not know that it no longer leads partition ${index}. With acks=${config.acks}, the writes that it accepts are lost.`,
         `@${deposed} ignore qu’il ne dirige plus la partition ${index}. Avec acks=${config.acks}, les écritures qu’il accepte sont perdues.`,
       )
@@ -139,7 +140,8 @@ function findElection(now: Now): Status | undefined {
   const vacant = partitions.filter((partition) => !isLed(partition))
   if (vacant.length === 0) return undefined
   if (folded.record === 'forgotten')
-    return unsure(
+    return say(
+      null,
       '@controller has forgotten its past decisions, and the brokers ignore any new one that looks older than theirs.',
       '@controller a oublié ses décisions passées, et les brokers ignorent toute décision qui semble antérieure à celles qu’ils connaissent.',
     )
@@ -150,7 +152,8 @@ function findElection(now: Now): Status | undefined {
   )
   const cause = describeCluster(now)
   if (!cause || vacant.every(({ chosen }) => chosen === null || now.canSend(chosen, CONTROLLER)))
-    return degraded(
+    return say(
+      'degraded',
       `${effect.en}, and @controller is appointing one.`,
       `${effect.fr}, que @controller est en train de désigner.`,
     )
@@ -159,7 +162,7 @@ function findElection(now: Now): Status | undefined {
     en: `@controller elects one after ${en} without heartbeats.`,
     fr: `@controller en élit un après ${fr} sans heartbeat.`,
   }
-  return explain({ status: degraded, cause, effect }, rule)
+  return explain({ level: 'degraded', cause, effect }, rule)
 }
 
 function findIsrChange(now: Now): Status | undefined {
@@ -176,18 +179,20 @@ function findIsrChange(now: Now): Status | undefined {
       en: 'A record is committed once every in-sync replica has it.',
       fr: 'Un message n’est validé qu’une fois copié par tous les réplicas synchronisés.',
     }
-    return explain({ status: acks === 'all' ? degraded : behind, cause, effect }, rule)
+    return explain({ level: acks === 'all' ? 'degraded' : 'behind', cause, effect }, rule)
   }
   const short = partitions.find(({ isr }) => isr.length < minIsr)
   if (!short) return undefined
   const en = `Partition ${short.index} has only ${short.isr.length} of the ${minIsr} in-sync replicas that it needs`
   const fr = `La partition ${short.index} manque de réplicas synchronisés (${short.isr.length} sur les ${minIsr} requis)`
   return acks === 'all'
-    ? degraded(
+    ? say(
+        'degraded',
         `${en}, and rejects writes until another catches up.`,
         `${fr}, et rejette les écritures jusqu’à ce qu’un autre rattrape son retard.`,
       )
-    : behind(
+    : say(
+        'behind',
         `${en}, so consumers cannot read its new records.`,
         `${fr}, donc ses nouveaux messages restent illisibles.`,
       )
@@ -197,7 +202,8 @@ function findRetries({ producers, nodes }: Now): Status | undefined {
   const held = producers.reduce((sum, id) => sum + (producerFields.of(nodes[id]).held ?? 0), 0)
   if (held === 0) return undefined
   const { en, fr } = counted(held, ['# record is', '# records are'], ['# message attend', '# messages attendent'])
-  return degraded(
+  return say(
+    'degraded',
     `Every partition has a leader, but ${en} still waiting to be resent.`,
     `Chaque partition a un leader, mais ${fr} encore un nouvel envoi.`,
   )

@@ -1,0 +1,46 @@
+// Checks what only a whole history shows: a level that flaps, lost work that goes unsaid, and missing levels. Times are in µs.
+import type { StatusHistory } from '../../src/impact/status/statusHistory.ts'
+import { isServing } from '../../src/pattern-api/status.ts'
+import { boundariesOf } from '../../src/sim/interventions/boundaries.ts'
+import type { Recording } from '../../src/sim/replay/recording.ts'
+import type { Run } from '../../src/sim/run.ts'
+import { US_PER_MS } from '../../src/sim/time.ts'
+import type { LevelCheck } from './levelCheck.ts'
+
+interface Finding {
+  readonly t: number
+  readonly problem: string
+}
+
+/** One recovery is one change, and a second one may be a true relapse. */
+const RECOVERIES_MAX = 2
+const STEP_US = 100 * US_PER_MS
+
+export function findFlap({ changes }: StatusHistory, run: Run): Finding | undefined {
+  const actions = boundariesOf(run.interventions).map(({ at }) => at)
+  const recoveries = changes.filter((change, index) => isServing(change) && !isServing(changes[index - 1] ?? change))
+  const flap = recoveries.find(({ t }, index) => {
+    const earlier = recoveries[index - RECOVERIES_MAX]
+    return earlier && !actions.some((at) => earlier.t < at && at <= t)
+  })
+  return flap && { t: flap.t, problem: `it has recovered ${RECOVERIES_MAX + 1} times since the latest action` }
+}
+
+export function findHiddenLoss(
+  history: StatusHistory,
+  recording: Recording,
+  { until }: Run,
+  { lossClaims = [] }: LevelCheck,
+): Finding | undefined {
+  const { claims } = recording.snapshotAt(until)
+  const claim = lossClaims.find((id) => claims[id]?.verdict === 'violated')
+  const { kind } = history.statusAt(until) ?? {}
+  const isSaid = kind === 'some-failed' || kind === 'partly-down'
+  return claim && !isSaid ? { t: until, problem: `${claim} is violated, and \`findLoss\` names no loss` } : undefined
+}
+
+/** The share of the instants, 100 ms apart, at which the status has no level. */
+export function shareWithoutLevel({ changes, knownUntil }: StatusHistory): number {
+  const instants = Array.from({ length: Math.floor(knownUntil / STEP_US) + 1 }, (_, index) => index * STEP_US)
+  return instants.filter((at) => changes.findLast(({ t }) => t <= at)?.level === null).length / instants.length
+}
