@@ -14,7 +14,7 @@ export interface RequestSummary {
   readonly slowest: number
   /** The longest that a request has been waiting at the end. */
   readonly longestWait: number
-  /** Those that a success has ended, and the one that goes on at the end. */
+  /** Those that a later request has ended, even if their own requests succeeded afterwards, and the one that goes on. */
   readonly pastSilences: readonly Silence[]
   readonly lastSilence: Silence
 }
@@ -24,7 +24,13 @@ export function summarizeRequests(log: RequestLog, from: number, to: number): Re
   const counts = noMarks()
   const latencies: number[] = []
   const pastSilences: Silence[] = []
-  let unserved = { since: to, sent: 0 }
+  /** When each request was sent, and those that were served sooner than every later one. */
+  const sentTimes: number[] = []
+  const firstServed: { readonly count: number; readonly at: number }[] = []
+  const silenceUntil = (end: number): Silence => {
+    const first = firstServed.at(-1)?.count ?? 0
+    return { duration: end - (sentTimes[first] ?? end), sent: sentTimes.length - first }
+  }
   let longestWait = 0
   for (let index = 0, end = countSent(log, to); index < end; index++) {
     const [sentAt, endedAt] = [log.sentAt[index] as number, log.endedAt[index] as number]
@@ -34,14 +40,16 @@ export function summarizeRequests(log: RequestLog, from: number, to: number): Re
     if (mark === 'waiting') longestWait = Math.max(longestWait, to - sentAt)
     if (mark === 'succeeded') latencies.push(endedAt - sentAt)
     if (mark === 'succeeded' || mark === 'partial') {
-      if (unserved.sent > 0) pastSilences.push({ duration: sentAt - unserved.since, sent: unserved.sent })
-      unserved = { since: to, sent: 0 }
-    } else if (mark !== 'refused') unserved = { since: Math.min(unserved.since, sentAt), sent: unserved.sent + 1 }
+      while ((firstServed.at(-1)?.at ?? 0) > endedAt) firstServed.pop()
+      const silence = silenceUntil(sentAt)
+      if (silence.sent > 0) pastSilences.push(silence)
+      firstServed.push({ count: sentTimes.length + 1, at: endedAt })
+    }
+    if (mark !== 'refused') sentTimes.push(sentAt)
   }
   latencies.sort((a, b) => a - b)
   const [median = 0, slowest = 0] = [latencies[latencies.length >> 1], latencies.at(-1)]
-  const lastSilence = { duration: to - unserved.since, sent: unserved.sent }
-  return { counts, median, slowest, longestWait, pastSilences, lastSilence }
+  return { counts, median, slowest, longestWait, pastSilences, lastSilence: silenceUntil(to) }
 }
 
 export const countFailures = ({ failed, unknown, partial }: MarkCounts): number => failed + unknown + partial

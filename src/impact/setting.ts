@@ -29,10 +29,12 @@ const PACE = ['requestRate', 'arrivals', 'latency', 'jitter', 'serviceTime']
 
 /** Both runs are judged some time after `t`, since a safeguard can take a while to work. */
 export function findBetterSetting({ pattern, compare }: Comparer, run: Run, t: number): BetterSetting | undefined {
-  const candidates = listCandidates(run, pattern)
+  const now = compare(run, t)
+  if (!now || !isWorse(now.kind, 'unnoticed')) return undefined
+  // A mere delay is worth a step only if it shows what a safeguard is for.
+  const candidates = listCandidates(run, pattern).filter(([{ safeguard }]) => safeguard || now.kind !== 'slower')
   const until = Math.min(run.until, t + horizonOf(pattern))
-  const now = candidates.length > 0 && compare(run, t)
-  const original = now && isWorse(now.kind, 'slower') && compare(run, until)
+  const original = candidates.length > 0 && compare(run, until)
   if (!original) return undefined
   const guaranteed = claimsOf(run, pattern).filter((claim) => assumptionsHoldIn(run, pattern, claim))
   for (const [parameter, value] of candidates.slice(0, EVENTS_MAX / (2 * original.eventCount))) {
@@ -60,7 +62,7 @@ function measureGain(original: Difference, changed: Difference): BetterSetting['
 }
 
 /**
- * The default of each setting that was changed, then each safeguard that is off. The traffic, the network and what "Your turn"
+ * The default of each setting that was changed, then each protection that is off. The traffic, the network and what "Your turn"
  * chooses only set the pace of the scene, and a milder scene is no remedy.
  */
 function listCandidates(run: Run, pattern: Pattern): (readonly [Parameter, ParameterValue])[] {
@@ -71,12 +73,17 @@ function listCandidates(run: Run, pattern: Pattern): (readonly [Parameter, Param
   const changed = parameters.filter(
     ({ id, safeguard }) => settings[id] !== defaults[id] && (safeguard || !pace.includes(id)),
   )
-  const off = parameters.filter(
-    ({ id, safeguard, isUnsafeWhenOn }) =>
-      safeguard && !isUnsafeWhenOn && settings[id] === false && defaults[id] === false,
-  )
+  const off = parameters.filter(({ id }) => !settings[id] && !defaults[id])
   return [
     ...changed.map((parameter) => [parameter, defaults[parameter.id] as ParameterValue] as const),
-    ...off.map((parameter) => [parameter, true] as const),
+    ...off.flatMap((parameter) => {
+      const value = onValueOf(parameter)
+      return value ? [[parameter, value] as const] : []
+    }),
   ]
+}
+
+function onValueOf(parameter: Parameter): ParameterValue | undefined {
+  if (parameter.kind === 'number') return parameter.onValue
+  return parameter.kind === 'switch' && parameter.safeguard && !parameter.isUnsafeWhenOn
 }

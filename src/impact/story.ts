@@ -1,6 +1,7 @@
 // Tells what a run's faults have done, for the command line and the library. Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { describeFaultAction, isFaultIn } from '../pattern-api/faultActions.ts'
+import { isServing, type Status } from '../pattern-api/status.ts'
 import { categoryOf } from '../sim/interventionCategory.ts'
 import { type Boundary, boundariesOf } from '../sim/interventions/boundaries.ts'
 import { renameNodes } from '../sim/interventions/renameNodes.ts'
@@ -15,17 +16,22 @@ import type { ImpactKind } from './kind.ts'
 import { countAll, type RequestSummary } from './requestSummary.ts'
 
 /** What the status at the end does not tell. */
-const PAST: Partial<Record<ImpactKind, LocalizedText>> = {
-  untouched: { en: 'The faults changed no message.', fr: 'Les pannes n’ont changé aucun message.' },
-  interrupted: { en: 'Service was interrupted, and is back.', fr: 'Le service a été interrompu, puis il a repris.' },
+function describeKind(kind: ImpactKind, status: Status): LocalizedText | undefined {
+  if (kind === 'untouched')
+    return { en: 'The faults changed no message.', fr: 'Les pannes n’ont changé aucun message.' }
+  if (kind !== 'interrupted') return undefined
+  return isServing(status)
+    ? { en: 'Service was interrupted, and is back.', fr: 'Le service a été interrompu, puis il a repris.' }
+    : { en: 'Service was interrupted.', fr: 'Le service a été interrompu.' }
 }
 
 /** The requests since the first fault, beside those of the healthy run, and whether service is back. */
 export function describePast(kind: ImpactKind, { run, healthy }: Difference): LocalizedText {
-  if (countAll(run.requests.counts) + countAll(healthy.requests.counts) === 0) return joinSentences([PAST[kind]])
+  const past = describeKind(kind, run.status)
+  if (countAll(run.requests.counts) + countAll(healthy.requests.counts) === 0) return joinSentences([past])
   const [actual, usual] = [describeRequests(run.requests), describeRequests(healthy.requests)]
   return joinSentences([
-    PAST[kind],
+    past,
     { en: `Since the first fault, ${actual.en}.`, fr: `Depuis la première panne, ${actual.fr}.` },
     kind !== 'untouched' && { en: `Without the faults, ${usual.en}.`, fr: `Sans les pannes, ${usual.fr}.` },
   ])

@@ -25,6 +25,8 @@ export interface NumberParameter<Id extends string = string> extends ParameterBa
   readonly max: number
   readonly step: number
   readonly default: number
+  /** For a protection that is off at 0: a usual value, which the next step may offer. */
+  readonly onValue?: number
 }
 
 export interface SwitchParameter<Id extends string = string> extends ParameterBase<Id> {

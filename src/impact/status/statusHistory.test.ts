@@ -52,7 +52,7 @@ test('a fault that the pattern has not examined gets no level, and hides no cras
   const { level, says } =
     historyOf(['disk slow queue x2 from 2s', 'crash c1 at 0s', 'traffic x0.2 from 0s']).statusAt(20 * US_PER_S) ?? {}
   expect(level).toBeNull()
-  expect(says?.en).toMatch(/^3 faults are active\. \d+ of the last 10 requests succeeded/)
+  expect(says?.en).toMatch(/^3 faults are active\. The last 10 requests succeeded/)
   expect(historyOf(['disk slow queue x2 from 2s']).statusAt(2 * US_PER_S)?.says.en).toMatch(
     /^The disk on the queue is 2 times slower\./,
   )

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isServing } from '../../../pattern-api/status.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { changedParameters } from '../../../session/branches/runDiff.ts'
 import { openedRunOf } from '../../../session/origin.ts'
@@ -68,7 +69,8 @@ function Watch({ run, firstFaultUs, isViolated }: WatchProps) {
   }, [])
   useLayoutEffect(() => followStatus(run), [run])
 
-  const level = useShownStatus(({ status }) => status?.level ?? null)
+  // No repair brings back lost work.
+  const level = useShownStatus(({ status }) => status && (isServing(status) ? 'working' : status.level))
   const actionCount = useShownStatus((shown) => shown.actionCount)
   // A step could be the solution of a task.
   const offersStep = useAtPlayhead(({ t }) => t >= firstFaultUs) && !isTask(run)

@@ -1,0 +1,77 @@
+// The judge, with rules that are made for each test.
+import { expect, test } from 'vitest'
+import type { Pattern } from '../../pattern-api/definePattern.ts'
+import type { StatusRules } from '../../pattern-api/status.ts'
+import { absorbing } from '../../pattern-parts/status/absorbed.ts'
+import { counting, say } from '../../pattern-parts/status/say.ts'
+import { findStrain, STRAINS } from '../../pattern-parts/status/strain.ts'
+import { simulateSpec } from '../../pattern-parts/testing/simulate.ts'
+import { loadPattern } from '../../patterns/loadPattern.ts'
+import type { Settings } from '../../sim/run.ts'
+import { US_PER_S } from '../../sim/time.ts'
+import { createObserver } from '../observer.ts'
+
+const retry = (await loadPattern('retry')) as Pattern
+const STEADY = { requestRate: 2, arrivals: 'regular', jitter: 0, latency: 50, serviceTime: 100, maxAttempts: 1 }
+const inBoth = (text: string) => ({ en: text, fr: text })
+const FINE = say('working', 'All is well.', 'Tout va bien.')
+
+function statusesOf(rules: StatusRules, interventions: readonly string[], changes: Settings = {}) {
+  const pattern = { ...retry, impact: () => rules }
+  const spec = simulateSpec(pattern, { interventions, parameters: { ...STEADY, ...changes }, untilMs: 0 })
+  const run = { ...spec.run, until: 20 * US_PER_S }
+  const { history } = createObserver(run, pattern)(run, run.until)
+  return (seconds: number) => {
+    const { level, says } = history.statusAt(seconds * US_PER_S) ?? FINE
+    return `${level}: ${says.en}`
+  }
+}
+
+const strainRules = (mechanism?: string): StatusRules => ({
+  examines: STRAINS,
+  status(present) {
+    const strain = findStrain(present, ['client', 'service'])
+    return strain ? counting(strain.clause, mechanism === undefined ? undefined : inBoth(mechanism)) : FINE
+  },
+})
+
+test('a slow node gets its effect, and a level, from the requests sent since it slowed down', () => {
+  const at = statusesOf(strainRules(), ['delay +400ms on service->* from 3s', 'slow service x2 from 10s'])
+  expect(at(3)).toBe('null: The service sends everything 400 ms late.')
+  expect(at(9)).toBe(
+    'degraded: The service sends everything 400 ms late. Requests take about 600 ms instead of 200 ms.',
+  )
+  expect(at(10)).toBe('null: The service is slow.')
+  expect(at(12)).toMatch(/^degraded: The service is slow\. Requests take about 7\d0 ms instead of 200 ms\.$/)
+})
+
+test('ten failures in a row mean a stop', () => {
+  const at = statusesOf(strainRules(), ['delay +2s on client->service from 3s'])
+  expect(at(19)).toBe('stopped: The link from the client to the service adds 2 s. The last 20 requests failed.')
+})
+
+test('the mechanism yields to the effect beyond 24 words', () => {
+  const mechanism = 'This sentence is short enough to fit until the marks have something to show.'
+  const at = statusesOf(strainRules(mechanism), ['delay +400ms on service->* from 3s'])
+  expect(at(3)).toContain(mechanism)
+  expect(at(9)).toMatch(/instead of 200 ms\.$/)
+})
+
+test('timeouts refute `working`', () => {
+  const at = statusesOf({ status: () => FINE }, [], { callTimeout: 150 })
+  expect(at(19)).toMatch(/: No fault is active\. The last 20 requests failed\.$/)
+  expect(at(19)).not.toMatch(/^working/)
+})
+
+test('an absorbed fault gets its reason, but hides no cut', () => {
+  const rules = { absorbs: absorbing({ drift: inBoth('nothing reads it') }), status: () => FINE }
+  const at = statusesOf(rules, ['drift service 1.2 from 3s', 'cut client--service from 10s'])
+  expect(at(5)).toBe('working: The clock of the service runs 20% fast, but nothing reads it.')
+  expect(at(10)).toBe('working: All is well.')
+})
+
+test('lost work is named first, and is never `working`', () => {
+  const findLoss: StatusRules['findLoss'] = ({ t }) => (t >= 5 * US_PER_S ? inBoth('1 write was lost') : undefined)
+  const at = statusesOf({ findLoss, status: () => FINE }, [])
+  expect([at(4), at(5)]).toEqual(['working: All is well.', 'degraded: 1 write was lost. All is well.'])
+})
