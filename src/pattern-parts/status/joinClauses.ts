@@ -3,7 +3,7 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { inBoth } from '../../text/sentences.ts'
 
 const AND = { en: 'and', fr: 'et' }
-const SUBJECT = /^@[\w-]+ /
+const SUBJECT = /^@[\w-]+ (?!and |et )/
 
 /** A subject is not repeated: "@a is slow and lacks 2 writes". */
 export const joinClauses = (clauses: readonly (LocalizedText | false | undefined)[]): LocalizedText =>
@@ -11,7 +11,7 @@ export const joinClauses = (clauses: readonly (LocalizedText | false | undefined
     const texts = clauses.flatMap((clause) => (clause ? clause[lang] : []))
     const continuations = texts.slice(1).map((text, index) => {
       const [subject] = SUBJECT.exec(texts[index] as string) ?? []
-      return subject && text.startsWith(subject)
+      return subject && SUBJECT.exec(text)?.[0] === subject
         ? ` ${AND[lang]} ${text.slice(subject.length)}`
         : `, ${AND[lang]} ${text}`
     })
