@@ -1,13 +1,16 @@
 // The status: whether the trouble of one service stays in its own pool, or spreads to the calls for the other.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain } from '../../../pattern-parts/status/strain.ts'
+import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
-import { appFields, hasBulkheads, isService, poolLimits, SERVICES, type Service } from '../protocol/app.ts'
+import { appFields, hasBulkheads, isService, poolLimits, SERVICES, type Service, serviceOf } from '../protocol/app.ts'
 import type { BulkheadTrace } from '../protocol/trace.ts'
 
 type Now = Present<unknown, BulkheadTrace>
@@ -16,8 +19,29 @@ const BOTH = { en: 'services', fr: 'services' }
 /** A pool that is this full on average overflows now and then. */
 const CROWDED = 0.5
 
+const KINDS = {
+  a: { en: 'Checkout requests', fr: 'requêtes de paiement' },
+  b: { en: 'Search requests', fr: 'requêtes de recherche' },
+}
+
 export function statusRules(settings: BulkheadSettings, variant: string): StatusRules<unknown, BulkheadTrace> {
-  return { examines: ROUTE_FAULTS, status: (present) => statusOf(present, settings, variant) }
+  return {
+    examines: ROUTE_FAULTS,
+    absorbs: absorbingCalls((present: Now) => [
+      frontRoute(present, settings),
+      ...SERVICES.map((id) => routeTo(present, id, settings)),
+    ]),
+    kindOf({ operation }) {
+      const service = serviceOf(operation)
+      return isService(service) ? KINDS[service] : null
+    },
+    status: (present) => statusOf(present, settings, variant),
+  }
+}
+
+function frontRoute(present: Now, settings: BulkheadSettings): Route {
+  const perSecond = settings.requestRate * trafficOf(present)
+  return { from: 'client', stops: [{ id: 'app' }], perSecond, timeoutMs: clientTimeoutMs(settings), settings }
 }
 
 function routeTo(present: Now, service: Service, settings: BulkheadSettings): Route {
@@ -26,33 +50,26 @@ function routeTo(present: Now, service: Service, settings: BulkheadSettings): Ro
   return { from: 'app', stops: [serverStop(service, settings)], perSecond, timeoutMs: settings.callTimeout, settings }
 }
 
-function statusOf(present: Now, settings: BulkheadSettings, variant: string): Status {
-  const front = findTrouble(present, {
-    from: 'client',
-    stops: [{ id: 'app' }],
-    perSecond: settings.requestRate * trafficOf(present),
-    timeoutMs: clientTimeoutMs(settings),
-    settings,
-  })
+function statusOf(present: Now, settings: BulkheadSettings, variant: string): Ruling {
+  const front = findTrouble(present, frontRoute(present, settings))
   if (front && isFatal(front)) return explain(front)
   const [a, b] = SERVICES.map((service) => findTrouble(present, routeTo(present, service, settings)))
   if (a && b && isFatal(a) && isFatal(b))
     return explain({ ...a, cause: describeDead(present, ['app'], SERVICES, SERVICES.length, BOTH) })
-  if (front?.level === null) return explain(front)
   const [struck, other, trouble] = isFatal(b) || !a ? (['b', 'a', b] as const) : (['a', 'b', a] as const)
+  const elsewhere = front ?? (other === 'a' ? a : b)
   const pool = describePool(present, struck, other, settings, variant)
-  if (isFatal(trouble))
-    return explainWith(
-      { level: 'partly-down', cause: describeDead(present, ['app'], [struck], SERVICES.length, BOTH) },
-      pool,
-    )
-  const isOnLink = trouble?.symptom === 'loss' || present.faults.delays.length > 0
-  if (trouble && !front && !(a && b))
-    return isOnLink
-      ? explain({ ...trouble, level: 'degraded' })
-      : explainWith({ level: 'degraded', cause: trouble.cause }, pool)
-  const shared = worstOf([front, a, b])
-  return shared ? explain(shared) : withHealthyServices(present, settings, variant)
+  if (isFatal(trouble)) {
+    const cause = describeDead(present, ['app'], [struck], SERVICES.length, BOTH)
+    if (!elsewhere) return explainWith({ level: 'partly-down', cause }, pool)
+    return counting(joinClauses([cause, findStrain(present, ['client', 'app', other])?.brief ?? elsewhere.cause]))
+  }
+  if (elsewhere) return counting(findStrain(present, ['client', 'app', ...SERVICES])?.clause ?? elsewhere.cause)
+  if (!trouble) return withHealthyServices(present, settings, variant)
+  const ownPool = { en: `@${other} has its own pool.`, fr: `@${other} a son propre pool.` }
+  const mechanism = hasBulkheads(settings, variant) ? ownPool : pool
+  // An error frees its slot as soon as a response does.
+  return counting(trouble.cause, trouble.symptom === 'errors' ? undefined : mechanism)
 }
 
 function describePool(
@@ -93,18 +110,17 @@ function countLostCalls({ nodes, flights }: Now): number {
   return toA + toB - travelling - atServices
 }
 
-function withHealthyServices(present: Now, settings: BulkheadSettings, variant: string): Status {
+function withHealthyServices(present: Now, settings: BulkheadSettings, variant: string): Ruling {
   const routes = SERVICES.map((service) => routeTo(present, service, settings))
   const demands = routes.map((route) => (route.perSecond * timesOf(present, route).meanMs) / 1000)
   const isSplit = hasBulkheads(settings, variant)
   const demand = isSplit ? Math.max(...demands) : demands.reduce((sum, calls) => sum + calls)
   const { maxSize } = poolLimits(settings, variant)
   if (demand > CROWDED * maxSize)
-    return say(
-      'degraded',
-      `A pool of ${maxSize} is small for this traffic, so calls may wait or be rejected.`,
-      `Un pool limité à ${maxSize} est trop juste pour ce trafic\u00a0: des appels risquent d’attendre ou d’être rejetés.`,
-    )
+    return counting({
+      en: `a pool of ${maxSize} leaves little room for this traffic`,
+      fr: `un pool limité à ${maxSize} est un peu juste pour ce trafic`,
+    })
   const lost = countLostCalls(present)
   if (lost > 0) {
     const calls = counted(

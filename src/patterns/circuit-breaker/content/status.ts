@@ -1,31 +1,58 @@
 // The status: whether the service can answer, and what the breaker does with the calls meanwhile.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { sampleDurationMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findBreak, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain } from '../../../pattern-parts/status/strain.ts'
+import { describeCapacity, findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import { breakerFields } from '../protocol/breaker.ts'
-import { maxServiceTimeMs, serviceFields } from '../protocol/service.ts'
+import { DEADLINE_MARGIN_MS } from '../protocol/client.ts'
+import { serviceFields } from '../protocol/service.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
 
 type Now = Present<unknown, BreakerTrace>
 
+/** These leave room for the count of the requests. */
+const STATES: Readonly<Record<string, LocalizedText>> = {
+  closed: { en: '@breaker is closed.', fr: '@breaker est fermé.' },
+  open: {
+    en: '@breaker is open, so calls fail fast.',
+    fr: '@breaker est ouvert\u00a0: les appels échouent tout de suite.',
+  },
+  halfOpen: {
+    en: '@breaker is half-open, and sends only probes.',
+    fr: '@breaker est semi-ouvert et n’envoie que des appels de test.',
+  },
+  forcedClosed: { en: '@breaker is off.', fr: '@breaker est désactivé.' },
+}
+
 export function statusRules(settings: BreakerSettings, variant: string): StatusRules<unknown, BreakerTrace> {
   return {
-    examines: [...STRAINS, 'fail', 'duplicate', 'skew'],
+    examines: ROUTE_FAULTS,
+    absorbs: absorbingCalls((present: Now) => routesOf(present, settings)),
     status: (present) => statusOf(present, settings, variant),
   }
 }
 
-function statusOf(present: Now, settings: BreakerSettings, variant: string): Status {
-  const state = present.nodes.breaker?.state
+/** The calls of the breaker, and those of the client. The service's times vary even without jitter. */
+function routesOf(present: Now, settings: BreakerSettings): [Route, Route] {
+  const service = { id: 'service', workMs: settings.serviceTime, workers: settings.serviceWorkers }
+  const shared = { perSecond: settings.requestRate * trafficOf(present), settings: { jitter: 1 } }
+  const timeoutMs = settings.callTimeout
+  return [
+    { ...shared, from: 'breaker', stops: [service], timeoutMs },
+    { ...shared, from: 'client', stops: [{ id: 'breaker' }, service], timeoutMs: timeoutMs + DEADLINE_MARGIN_MS },
+  ]
+}
+
+function statusOf(present: Now, settings: BreakerSettings, variant: string): Ruling {
+  const state = present.nodes.breaker?.state ?? ''
   const noBreaker = !present.canTalk('client', 'breaker') && findBreak(present, ['client', 'breaker', 'service'])
   if (noBreaker)
     return say(
@@ -39,63 +66,23 @@ function statusOf(present: Now, settings: BreakerSettings, variant: string): Sta
       'An operator has forced @breaker open, so it rejects every call.',
       'Un opérateur a forcé l’ouverture de @breaker, qui rejette donc tous les appels.',
     )
-  const problem = findServiceProblem(present, settings)
-  if (problem) {
-    const { en, fr } = describeBreaker(present, settings, variant)
-    return say(problem.status, `${problem.clause.en}. ${en}`, `${problem.clause.fr}. ${fr}`)
-  }
-  const strain = findStrain(present, ['client', 'breaker'])
-  const isClosed = state === 'closed' || state === 'forcedClosed'
-  return strain && isClosed ? strainStatus(strain, strain.delayMs > 0) : withHealthyService(present, settings)
-}
-
-interface ServiceProblem {
-  readonly status: Outlook
-  readonly clause: LocalizedText
-}
-
-/** What is wrong with the calls that the breaker lets through. */
-function findServiceProblem(present: Now, settings: BreakerSettings): ServiceProblem | undefined {
-  if (!present.canTalk('breaker', 'service')) return { status: 'stopped', clause: describeOut(present, 'service') }
-  const errors = present.faults.fail.service ?? 0
-  if (errors === 100)
-    return { status: 'stopped', clause: { en: '@service fails every call', fr: '@service échoue à chaque appel' } }
-  const slowdown = present.faults.slow.service ?? 1
-  const strain = findStrain({ ...present, faults: { ...present.faults, slow: { service: slowdown } } }, [
-    'breaker',
-    'service',
-  ])
-  const { callTimeout, latency, serviceTime, requestRate, serviceWorkers, threadPool } = settings
-  const timeout = formatMs(callTimeout)
-  if (2 * latency + slowdown * sampleDurationMs(serviceTime, 0) > callTimeout + 2 * settings.jitter)
-    return {
-      status: 'stopped',
-      clause: {
-        en: `calls outlast their ${timeout.en} timeout`,
-        fr: `les appels dépassent leur timeout de ${timeout.fr}`,
-      },
-    }
-  const networkMs = 2 * (latency + (strain?.delayMs ?? 0))
-  const callsIn = (ms: number) => (requestRate * ms) / 1000
-  const isNearLimit =
-    networkMs + slowdown * maxServiceTimeMs(settings) > callTimeout ||
-    callsIn(slowdown * serviceTime) > serviceWorkers ||
-    callsIn(networkMs + slowdown * serviceTime) > threadPool
-  const status = isNearLimit || isHeavyLoss(strain) ? null : 'degraded'
-  if (errors > 0)
-    return {
-      status,
-      clause: {
-        en: `@service fails ${errors}% of calls`,
-        fr: `@service échoue sur ${frenchPercent(errors)} des appels`,
-      },
-    }
-  if (strain) return { status, clause: strain.clause }
-  const nearLimit = {
-    en: 'calls are close to their timeout or to capacity',
-    fr: 'les appels frôlent leur timeout ou la capacité du système',
-  }
-  return isNearLimit ? { status, clause: nearLimit } : undefined
+  const breaker = describeBreaker(present, settings, variant)
+  if (!present.canSend('breaker', 'service'))
+    return explainWith({ level: 'stopped', cause: describeOut(present, 'service') }, breaker)
+  const [ofBreaker, ofClient] = routesOf(present, settings)
+  const behind = findTrouble(present, ofBreaker)
+  const trouble = behind?.symptom === 'tooSlow' ? behind : findTrouble(present, ofClient)
+  if (trouble?.symptom === 'tooSlow') return explain(trouble, STATES[state])
+  // What the breaker has counted is the effect, if every failure is one that it sees.
+  const isStrained = findStrain(present, ['client', 'breaker', 'service'])
+  if (trouble && (['broken', 'failing'].includes(trouble.symptom) || (trouble.symptom === 'errors' && !isStrained)))
+    return explainWith(trouble, breaker)
+  if (trouble) return counting(trouble.cause, STATES[state])
+  const capacity = (1000 * settings.threadPool) / timesOf(present, ofClient).meanMs
+  const threads = { stop: { id: 'client' }, arriving: ofClient.perSecond, capacity, isSwamped: false }
+  const pool = { en: 'Its thread pool is too small.', fr: 'Son pool de threads est trop petit.' }
+  if (threads.arriving > capacity) return counting(describeCapacity(present, threads), pool)
+  return withHealthyService(present, settings)
 }
 
 function describeBreaker({ nodes }: Now, settings: BreakerSettings, variant: string): LocalizedText {
@@ -120,8 +107,16 @@ function describeBreaker({ nodes }: Now, settings: BreakerSettings, variant: str
       en: '@breaker stays closed unless an operator opens it.',
       fr: '@breaker reste fermé tant qu’un opérateur ne l’ouvre pas.',
     }
+  const hasOpened = (breakerFields.of(nodes.breaker).rejected ?? 0) > 0
+  if (hasOpened && variant === 'timed')
+    return {
+      en: '@breaker opened, but is closed again, since its timer closes it without a probe.',
+      fr: '@breaker s’est ouvert, puis refermé, car son temporisateur le referme sans appel de test.',
+    }
   const { en, fr } = describeCount(nodes.breaker, settings)
-  return { en: `@breaker is still closed: ${en}.`, fr: `@breaker est encore fermé\u00a0: ${fr}.` }
+  return hasOpened
+    ? { en: `@breaker is closed again: ${en}.`, fr: `@breaker s’est refermé\u00a0: ${fr}.` }
+    : { en: `@breaker is still closed: ${en}.`, fr: `@breaker est encore fermé\u00a0: ${fr}.` }
 }
 
 /** How far a closed breaker is from opening. */
@@ -146,7 +141,7 @@ function describeCount(breaker: NodeSnapshot | undefined, settings: BreakerSetti
   }
 }
 
-function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings): Status {
+function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings): Ruling {
   const state = nodes.breaker?.state
   const wait = formatMs(settings.waitDurationInOpenState)
   if (state === 'open')
@@ -162,7 +157,8 @@ function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings):
       '@service fonctionne. @breaker est semi-ouvert, et se refermera si ses appels de test réussissent.',
     )
   const { queue = 0, working: started = 0 } = serviceFields.of(nodes.service)
-  const lost = (breakerFields.of(nodes.breaker).inFlight ?? 0) - flights.size - started - queue
+  const travelling = [...flights.values()].filter(({ from, to }) => from === 'service' || to === 'service').length
+  const lost = (breakerFields.of(nodes.breaker).inFlight ?? 0) - travelling - started - queue
   if (lost > 0) {
     const { en, fr } = counted(
       lost,
@@ -175,13 +171,6 @@ function withHealthyService({ nodes, flights }: Now, settings: BreakerSettings):
       `@service fonctionne, mais ${fr} encore expirer.`,
     )
   }
-  const calls = counted(queue, ['# call is', '# calls are'], ['# appel attend', '# appels attendent'])
-  if (queue > 0)
-    return say(
-      'degraded',
-      `@service is busy, and ${calls.en} waiting in its queue.`,
-      `@service est saturé, et ${calls.fr} dans sa file.`,
-    )
   return state === 'forcedClosed'
     ? say(
         'working',

@@ -21,7 +21,7 @@ export const poolFields = shownFields(({ open, node }: PooledClientContext) => (
 }))
 
 /** How much longer than the breaker's timeout the client waits, in ms. */
-const DEADLINE_MARGIN_MS = 100
+export const DEADLINE_MARGIN_MS = 100
 
 const shared = clientReducer<BreakerSettings, BreakerTrace>({
   buildRequest: () => ({ to: 'breaker', message: { type: 'request' } }),

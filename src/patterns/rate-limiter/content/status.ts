@@ -1,7 +1,8 @@
 // The status: what the limiter does with the traffic, and whether the service can take what it admits.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbingCalls, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -11,16 +12,39 @@ import { type RateLimiterTrace, timers } from '../protocol/trace.ts'
 
 type Now = Present<unknown, RateLimiterTrace>
 
-export function statusRules(settings: RateLimiterSettings): StatusRules<unknown, RateLimiterTrace> {
-  return { examines: ROUTE_FAULTS, status: (present) => statusOf(present, settings) }
+const UNDER_LIMIT = { en: 'the requests stay under the limit', fr: 'les requêtes restent sous la limite' }
+const COPIES_COUNT = {
+  en: 'Each copy counts against the limit.',
+  fr: 'Chaque copie compte dans le calcul du débit.',
 }
 
-function statusOf(present: Now, settings: RateLimiterSettings): Status {
+export function statusRules(settings: RateLimiterSettings): StatusRules<unknown, RateLimiterTrace> {
+  const usualReason = absorbingCalls((present: Now) => [routeOf(present, settings)])
+  return {
+    examines: ROUTE_FAULTS,
+    absorbs(kind, node, present) {
+      const isAboutRate = kind === 'traffic' || (kind === 'drift' && node === 'limiter')
+      if (!isAboutRate || !settings.limiter) return usualReason(kind, node, present)
+      // The limiter measures the rate by its own clock.
+      const limit = settings.rate * (present.faults.drift.limiter ?? 1)
+      return routeOf(present, settings).perSecond < NEAR_CAPACITY * limit ? UNDER_LIMIT : undefined
+    },
+    status: (present) => statusOf(present, settings),
+  }
+}
+
+function routeOf(present: Now, settings: RateLimiterSettings): Route {
   const { limiter, rate, requestRate } = settings
   const perSecond = requestRate * trafficOf(present)
   const service = { ...serverStop('service', settings), perSecond: limiter ? Math.min(rate, perSecond) : perSecond }
-  const stops = [{ id: 'limiter' }, service]
-  const trouble = findTrouble(present, { from: 'client', stops, perSecond, timeoutMs: CLIENT_TIMEOUT_MS, settings })
+  return { from: 'client', stops: [{ id: 'limiter' }, service], perSecond, timeoutMs: CLIENT_TIMEOUT_MS, settings }
+}
+
+function statusOf(present: Now, settings: RateLimiterSettings): Ruling {
+  const { limiter, rate, requestRate } = settings
+  const route = routeOf(present, settings)
+  const { perSecond } = route
+  const trouble = findTrouble(present, route)
   if (trouble?.symptom === 'overload' && (present.faults.slow.limiter ?? 1) === 1)
     return explain(
       trouble,
@@ -28,15 +52,17 @@ function statusOf(present: Now, settings: RateLimiterSettings): Status {
         ? { en: '@limiter cannot tell.', fr: '@limiter n’en sait rien.' }
         : { en: 'Rate limiting is off.', fr: 'Le rate limiting est désactivé.' },
     )
-  if (trouble) return explain(trouble)
+  // Rejections are the limiter's job, unless extra traffic causes them. They then matter more than the service's queue.
+  const isSurge = limiter && perSecond > requestRate
+  if (trouble && !(trouble.symptom === 'backlog' && isSurge && perSecond > rate)) return explain(trouble)
   if (!limiter)
     return say(
       'working',
       'Rate limiting is off, so every request reaches @service.',
       'Le rate limiting est désactivé, donc toutes les requêtes parviennent à @service.',
     )
-  // Rejections are the limiter's job, unless extra traffic causes them.
-  const isSurge = perSecond > requestRate
+  const copies = findDuplicates(present, [['client', 'limiter']])
+  if (copies) return counting(copies, COPIES_COUNT)
   const { en, fr } = describeExcess(present)
   if (perSecond > rate)
     return say(

@@ -1,8 +1,17 @@
 // The status: whether a call gets through the chain in time, and how long the servers hold on to one that does not.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
+import { absorbingCalls, deliveryRatio } from '../../../pattern-parts/status/callFaults.ts'
+import { type Load, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, type Hop } from '../../../pattern-parts/status/strain.ts'
+import {
+  describeCapacity,
+  findTrouble,
+  isFatal,
+  queuedAt,
+  ROUTE_FAULTS,
+} from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { TimeoutSettings } from '../parameters.ts'
@@ -17,18 +26,32 @@ const CALLERS = [
   ['payment', 'bank'],
 ] as const
 
-export function statusRules(settings: TimeoutSettings, variant: string): StatusRules<unknown, TimeoutTrace> {
-  return { examines: ROUTE_FAULTS, status: (present) => statusOf(present, settings, variant) }
+const SAME_CALL = {
+  en: 'a server ignores a copy of a call that it is handling',
+  fr: 'un serveur ignore toute copie d’un appel qu’il est en train de traiter',
 }
 
-function statusOf(present: Now, settings: TimeoutSettings, variant: string): Status {
-  const route = {
-    from: 'client',
-    stops: Object.entries(SERVICE_TIME_PARAMETERS).map(([id, parameter]) => ({ id, workMs: settings[parameter] })),
-    perSecond: settings.requestRate * trafficOf(present),
-    timeoutMs: settings.timeouts ? settings.callTimeout : Infinity,
-    settings,
+export function statusRules(settings: TimeoutSettings, variant: string): StatusRules<unknown, TimeoutTrace> {
+  return {
+    examines: ROUTE_FAULTS,
+    absorbs: absorbingCalls((present: Now) => routesOf(present, settings, variant), { duplicate: SAME_CALL }),
+    status: (present) => statusOf(present, settings, variant),
   }
+}
+
+/** The calls that the client makes, and then those of the shop and of the payment service. */
+function routesOf(present: Now, settings: TimeoutSettings, variant: string): [Route, Route, Route] {
+  const stops = Object.entries(SERVICE_TIME_PARAMETERS).map(([id, parameter]) => ({ id, workMs: settings[parameter] }))
+  const routeFrom = (from: string, first: number): Route => {
+    const ownMs = first > 0 && variant === 'fixed' ? settings.serverTimeout : settings.callTimeout
+    const perSecond = settings.requestRate * trafficOf(present)
+    return { from, stops: stops.slice(first), perSecond, timeoutMs: settings.timeouts ? ownMs : Infinity, settings }
+  }
+  return [routeFrom('client', 0), routeFrom('shop', 1), routeFrom('payment', 2)]
+}
+
+function statusOf(present: Now, settings: TimeoutSettings, variant: string): Ruling {
+  const [route, ofShop] = routesOf(present, settings, variant)
   const trouble = findTrouble(present, route)
   if (trouble?.symptom === 'broken') return explainWith(trouble, describeWait(present, settings, variant))
   if (trouble?.symptom === 'tooSlow')
@@ -41,38 +64,59 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Sta
   if (trouble && isFatal(trouble)) return explain(trouble)
   const blocked = findBlockedWorkers(present, settings)
   if (blocked?.level === 'stopped') return blocked
-  // A call keeps a worker of the shop for as long as the whole chain takes.
-  const { meanMs } = timesOf(present, route)
-  const load = (route.perSecond * meanMs) / 1000 / settings.workers
-  const isBusy = load > NEAR_CAPACITY
+  const load = loadOfShop(present, settings, ofShop)
   const queued = queuedAt(present, 'shop')
-  if (trouble?.symptom === 'loss' && !settings.timeouts)
-    return explainWith(
-      { level: null, cause: trouble.cause },
-      {
-        en: 'Without timeouts, one lost message can block a worker forever.',
-        fr: 'Sans timeout, un seul message perdu peut bloquer un worker pour toujours.',
-      },
-    )
-  const status = isBusy ? null : 'degraded'
-  if (trouble) return explain(isBusy ? { ...trouble, level: status } : trouble)
-  if (blocked) return blocked
-  // Without any randomness, a worker can be busy nearly all the time and still keep up.
-  const isSteady = settings.arrivals === 'regular' && settings.jitter === 0 && load <= 1 && queued === 0
-  if (queued > 2 * settings.workers || (isBusy && !isSteady)) {
-    const calls = counted(queued, ['# call is', '# calls are'], ['# appel attend', '# appels attendent'])
-    return say(
-      status,
-      `Each call holds a worker of @shop until the whole chain has answered, and ${calls.en} queued there.`,
-      `Chaque appel occupe un worker de @shop jusqu’à la réponse de toute la chaîne, et ${calls.fr} dans sa file.`,
-    )
+  const cause = trouble?.cause ?? (load.arriving > load.capacity ? describeCapacity(present, load) : undefined)
+  // Only a deadline removes a call from the queue once its client has given up.
+  const isHopeless = load.arriving > 1.2 * load.capacity && (1000 * queued) / load.capacity > 2 * route.timeoutMs
+  if (cause && isHopeless && variant === 'fixed' && trouble?.symptom !== 'errors') {
+    const effect = {
+      en: 'calls time out while they wait for a worker',
+      fr: 'les appels expirent en attendant un worker',
+    }
+    return explain({ level: 'stopped', cause, effect })
   }
-  const mean = formatMs(10 * Math.round(meanMs / 10))
+  const isLossy = findStrain(present, nodesOn(ofShop))?.lossPercent
+  if (trouble) return explain(trouble, isLossy ? describeBlocking(ofShop) : undefined)
+  if (blocked) return blocked
+  const backlog = counted(
+    queued,
+    ['# call is queued at @shop', '# calls are queued at @shop'],
+    ['# appel attend dans la file de @shop', '# appels attendent dans la file de @shop'],
+  )
+  if (cause || queued > (present.wasWorking ? 2 * settings.workers : 0)) return counting(cause ?? backlog, HELD_WORKER)
+  const mean = formatMs(10 * Math.round(timesOf(present, route).meanMs / 10))
   return say(
     'working',
     `All three servers are working, and a call through them takes about ${mean.en}.`,
     `Les trois serveurs fonctionnent, et un appel les traverse en ${mean.fr} environ.`,
   )
+}
+
+const HELD_WORKER = {
+  en: 'Each call holds a worker until the whole chain answers.',
+  fr: 'Chaque appel occupe un worker jusqu’à la réponse de toute la chaîne.',
+}
+
+/** A call holds a worker of the shop until the rest of the chain answers or, if a message is lost, until its timeout. */
+function loadOfShop(present: Now, settings: TimeoutSettings, route: Route): Load {
+  const hops = CALLERS.flatMap(([from, to]): Hop[] => [
+    [from, to],
+    [to, from],
+  ])
+  const answered = hops.reduce((share, hop) => share * Math.min(1, deliveryRatio(present, hop)), 1)
+  const waitMs = Math.min(timesOf(present, route).meanMs, route.timeoutMs)
+  const lostMs = answered < 1 ? (1 - answered) * route.timeoutMs : 0
+  const holdMs = meanWorkMs(settings.workShop, settings) + answered * waitMs + lostMs
+  const arriving = route.perSecond * Math.min(1, deliveryRatio(present, ['client', 'shop']))
+  return { stop: { id: 'shop' }, arriving, capacity: (1000 * settings.workers) / holdMs, isSwamped: false }
+}
+
+function describeBlocking({ timeoutMs }: Route): LocalizedText {
+  if (timeoutMs === Infinity)
+    return { en: 'One loss can block a worker forever.', fr: 'Une seule perte peut bloquer un worker pour toujours.' }
+  const { en, fr } = formatMs(timeoutMs)
+  return { en: `One loss can block a worker for ${en}.`, fr: `Une seule perte peut bloquer un worker pendant ${fr}.` }
 }
 
 function describeWait(present: Now, settings: TimeoutSettings, variant: string): LocalizedText {
@@ -101,7 +145,7 @@ function describeWait(present: Now, settings: TimeoutSettings, variant: string):
 }
 
 /** A worker is blocked if it has forwarded a call that is no longer anywhere else. */
-function findBlockedWorkers({ nodes, flights }: Now, { timeouts, workers }: TimeoutSettings): Status | undefined {
+function findBlockedWorkers({ nodes, flights }: Now, { timeouts, workers }: TimeoutSettings): Ruling | undefined {
   const inFlight = [...flights.values()].map(({ message }) => message.call)
   const counts = CALLERS.map(([server, next]) => {
     const { calls = [], queue = [] } = chainFields.of(nodes[next])
