@@ -9,6 +9,7 @@ export const levelCheck: LevelCheck = {
       const isShipped = event.type === 'message.delivered' && event.message.type === 'logs'
       return isShipped ? sum + (event.message.lines as readonly number[]).length : sum
     }, 0),
+  lossClaims: ['no-log-lost'],
   exceptions: [
     {
       why: 'An order takes four messages, so if each is lost one time in three, ten orders in a row can fail by chance.',

@@ -1,9 +1,11 @@
 // The status: which load balancer gets the requests, and whether the servers that it believes healthy really are.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeDead,
   findTrouble,
@@ -19,12 +21,16 @@ import { counted, toSentence } from '../../../text/sentences.ts'
 import type { LoadBalancingSettings } from '../parameters.ts'
 import { FAILOVER_TIMEOUT_MS, PRIMARY, STANDBY } from '../protocol/failover.ts'
 import { balancerFields } from '../protocol/routing.ts'
-import { serversOf } from '../protocol/servers.ts'
+import { CHECK_MS, serversOf } from '../protocol/servers.ts'
 import type { LoadBalancingTrace } from '../protocol/trace.ts'
 
 type Now = Present<string, LoadBalancingTrace>
 
 const SERVERS = { en: 'servers', fr: 'serveurs' }
+const ALL_REMOVED = {
+  en: 'Every server has failed its health checks.',
+  fr: 'Tous les serveurs ont échoué aux health checks.',
+}
 
 /** The load balancer to which the client sends its requests. */
 const addressFold: TraceFold<string, LoadBalancingTrace> = {
@@ -40,11 +46,35 @@ export function statusRules(settings: LoadBalancingSettings, variant: string): S
   return {
     fold: addressFold,
     examines: ROUTE_FAULTS,
+    absorbs: absorbingCalls((present: Now) =>
+      serversOf(settings).flatMap((server) => Object.values(routesVia(present, server, settings))),
+    ),
     status: (present) => (settings.standby && findFailover(present)) || statusOf(present, settings, variant),
   }
 }
 
-function findFailover(present: Now): Status | undefined {
+/** The calls that involve a server: from the client, from the load balancer, and its health checks. */
+function routesVia(present: Now, server: string, settings: LoadBalancingSettings) {
+  const { folded: from } = present
+  const call: Route = {
+    from,
+    stops: [serverStop(server, settings)],
+    perSecond: 0,
+    timeoutMs: settings.callTimeout,
+    settings,
+  }
+  return {
+    call,
+    request: { ...call, from: 'client', stops: [{ id: from }, ...call.stops], timeoutMs: 2 * settings.callTimeout },
+    check: { ...call, stops: [{ id: server, workMs: CHECK_MS }], timeoutMs: settings.checkTimeout },
+  }
+}
+
+function failEveryCheck(present: Now, servers: readonly string[], settings: LoadBalancingSettings): boolean {
+  return servers.every((server) => isFatal(findTrouble(present, routesVia(present, server, settings).check)))
+}
+
+function findFailover(present: Now): Ruling | undefined {
   const { canSend, canTalk, folded: holder } = present
   const claims = (id: string) => canSend(id, 'client') && (id === PRIMARY || !canSend(PRIMARY, STANDBY))
   if (claims(PRIMARY) && claims(STANDBY))
@@ -56,16 +86,16 @@ function findFailover(present: Now): Status | undefined {
   const next = [PRIMARY, STANDBY].find((id) => id !== holder && claims(id))
   if (!next) return undefined
   const isUseful = canTalk('client', next) && membersOf(present, 'server').some((server) => canTalk(next, server))
-  const status = isUseful ? 'degraded' : null
+  const level = isUseful ? 'degraded' : null
   if (next === PRIMARY)
     return say(
-      status,
+      level,
       `@${PRIMARY} is back, and is reclaiming the address.`,
       `@${PRIMARY} est de retour et reprend l’adresse.`,
     )
   const [{ en, fr }, silence] = [describeOut(present, PRIMARY), formatMs(FAILOVER_TIMEOUT_MS)]
   return say(
-    status,
+    level,
     `${en}. @${STANDBY} takes over its address after ${silence.en} of silence.`,
     `${fr}. @${STANDBY} reprend son adresse après ${silence.fr} de silence.`,
   )
@@ -82,83 +112,60 @@ function describeNoFailover(present: Now): LocalizedText {
   return { en: `${en} too.`, fr: `${fr}, lui aussi.` }
 }
 
-function statusOf(present: Now, settings: LoadBalancingSettings, variant: string): Status {
+function statusOf(present: Now, settings: LoadBalancingSettings, variant: string): Ruling {
   const { folded: balancer, nodes } = present
   const perSecond = settings.requestRate * trafficOf(present)
-  const route = { perSecond, timeoutMs: settings.callTimeout, settings }
-  const front = findTrouble(present, {
-    ...route,
-    from: 'client',
-    stops: [{ id: balancer }],
-    timeoutMs: 2 * settings.callTimeout,
-  })
+  const timeoutMs = 2 * settings.callTimeout
+  const front = findTrouble(present, { from: 'client', stops: [{ id: balancer }], perSecond, timeoutMs, settings })
   if (front?.symptom === 'broken' && settings.standby) return explain(front, describeNoFailover(present))
   if (front && isFatal(front)) return explain(front)
+  // A slow load balancer has no bounded queue. It is hopeless once nearly every request that has not timed out is waiting.
+  if (front?.symptom === 'overload' && present.openRequests().length > (0.9 * perSecond * timeoutMs) / 1000)
+    return explain({ ...front, level: 'stopped' })
   const servers = serversOf(settings)
   const removed = nodes[balancer]?.state === 'panicking' ? [] : (balancerFields.of(nodes[balancer]).down ?? [])
   const used = servers.filter((server) => !removed.includes(server))
   const troubleOf = (server: string, share = 0) =>
-    findTrouble(present, {
-      ...route,
-      from: balancer,
-      stops: [serverStop(server, settings)],
-      perSecond: perSecond * share,
-    })
+    findTrouble(present, { ...routesVia(present, server, settings).call, perSecond: perSecond * share })
   const dead = servers.filter((server) => isFatal(troubleOf(server)))
+  const able = servers.filter((server) => !dead.includes(server))
   const describe = (group: readonly string[]) => describeDead(present, [balancer], group, servers.length, SERVERS)
-  if (dead.length === servers.length)
-    return explain({
-      level: 'stopped',
-      cause: describe(dead),
-      effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' },
-    })
-  const database = findDatabaseTrouble(
-    present,
-    servers.filter((server) => !dead.includes(server)),
-    settings,
-  )
-  if (database) return database
-  const alive = used.filter((server) => !dead.includes(server))
-  const troubles = alive.map((server) => troubleOf(server, 1 / used.length))
-  const isAtRisk = front?.level === null || troubles.every((trouble) => trouble && trouble.level !== 'degraded')
-  const status = isAtRisk ? null : 'degraded'
+  if (able.length === 0) {
+    const isLate = servers.every((server) => troubleOf(server)?.symptom === 'tooSlow')
+    const cause = (isLate && findStrain(present, [balancer, ...servers])?.clause) || describe(dead)
+    return explain({ level: 'stopped', cause, effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' } })
+  }
+  const database = findDatabaseTrouble(present, able, settings)
+  if (database && isFatal(database)) return withoutDatabase(present, database.cause, settings, front)
+  const out = dead.length > 0 && describe(dead)
   if (used.length === 0) {
-    const isRecovering = !front && servers.some((server) => !troubleOf(server))
+    const cause =
+      front?.cause ?? (able.every((server) => troubleOf(server)) ? troubleOf(able[0] as string) : database)?.cause
+    if (cause) return explain({ level: failEveryCheck(present, able, settings) ? 'stopped' : null, cause }, ALL_REMOVED)
     return say(
-      isRecovering ? 'degraded' : null,
+      'degraded',
       `Every server has failed its health checks, so @${balancer} rejects all requests for now.`,
       `Tous les serveurs ont échoué aux health checks, donc @${balancer} rejette toutes les requêtes pour l’instant.`,
     )
   }
+  const alive = able.filter((server) => used.includes(server))
+  const troubles = alive.map((server) => troubleOf(server, 1 / used.length))
+  const level = !front && !database && troubles.includes(undefined) ? 'degraded' : null
+  const trouble = worstOf([front, ...troubles, database])
+  if (trouble && out) {
+    const second = findStrain(present, ['client', balancer, ...alive, 'db'])?.brief ?? trouble.cause
+    return explain({ level, cause: joinClauses([out, second]) })
+  }
+  if (trouble) {
+    const [struck, ...others] = alive.filter((_, index) => troubles[index])
+    const share = level && struck && others.length === 0 ? describeShare(struck, used.length, variant) : undefined
+    return explain({ level, cause: trouble.cause }, share)
+  }
   const stillUsed = dead.filter((server) => used.includes(server))
   if (stillUsed.length > 0)
-    return explainWith(
-      { level: status, cause: describe(stillUsed) },
-      describeDetection(present, stillUsed.length, settings),
-    )
-  const out = dead.length > 0 && describe(dead)
-  const trouble = worstOf([front, ...troubles])
-  if (trouble) {
-    const isOneServer =
-      !front &&
-      troubles.filter(Boolean).length === 1 &&
-      alive.length > 1 &&
-      trouble.symptom !== 'loss' &&
-      present.faults.delays.length === 0
-    if (out && trouble.symptom === 'loss') {
-      const effect = {
-        en: 'attempts and health checks may fail',
-        fr: 'des tentatives et des health checks risquent d’échouer',
-      }
-      return explain({ level: status, cause: joinClauses([out, trouble.cause]), effect })
-    }
-    if (out) return explainWith({ level: status, cause: out }, toSentence(trouble.cause))
-    return isOneServer
-      ? explainWith({ level: status, cause: trouble.cause }, describeShare(variant))
-      : explain({ ...trouble, level: status })
-  }
-  const [left] = removed.filter((server) => !dead.includes(server))
-  if (left) return say('degraded', ...describeReturn(left, troubleOf(left), settings))
+    return explainWith({ level, cause: describe(stillUsed) }, describeDetection(present, stillUsed.length, settings))
+  const left = able.filter((server) => removed.includes(server))
+  if (left[0]) return explainRemoval(present, left, troubleOf(left[0]), settings)
   const count = used.length
   if (out)
     return say(
@@ -177,32 +184,32 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
     : say('working', `@${PRIMARY} sends requests to ${en}.`, `@${PRIMARY} envoie les requêtes à ${fr}.`)
 }
 
+/** It is fatal only if none of these servers can use the database. */
 function findDatabaseTrouble(
   present: Now,
   servers: readonly string[],
   settings: LoadBalancingSettings,
-): Status | undefined {
-  const { databaseShare, deepChecks, healthChecks, panicThreshold, callTimeout: timeoutMs } = settings
-  const isChecked = deepChecks && healthChecks
-  if (!isChecked && databaseShare === 0) return undefined
+): Trouble | undefined {
+  const { databaseShare, deepChecks, healthChecks, callTimeout: timeoutMs } = settings
+  if (!(deepChecks && healthChecks) && databaseShare === 0) return undefined
   const troubles = servers.map((from) =>
     findTrouble(present, { from, stops: [{ id: 'db' }], perSecond: 0, timeoutMs, settings }),
   )
-  const isLost = troubles.every(isFatal)
-  const trouble = troubles.find(isFatal) ?? (present.faults.fail.db || present.faults.slow.db ? troubles[0] : undefined)
-  if (!trouble) return undefined
-  const cause = isLost && trouble.symptom === 'broken' ? describeOut(present, 'db') : trouble.cause
-  if (isLost && isChecked && panicThreshold === 0) {
+  const trouble = troubles.find(isFatal) ?? troubles.find(Boolean)
+  if (!trouble || !troubles.every(isFatal)) return trouble && { ...trouble, level: null }
+  return trouble.symptom === 'broken' ? { ...trouble, cause: describeOut(present, 'db') } : trouble
+}
+
+function withoutDatabase(present: Now, cause: LocalizedText, settings: LoadBalancingSettings, front?: Trouble): Ruling {
+  const { databaseShare, deepChecks, healthChecks, panicThreshold } = settings
+  if (deepChecks && healthChecks && panicThreshold === 0) {
     const effect = {
       en: 'every server fails its deep health checks, even for requests that need no data',
       fr: 'tous les serveurs échouent aux health checks approfondis, même si une requête peut s’en passer',
     }
     return explain({ level: present.nodes[present.folded]?.state === 'helpless' ? 'stopped' : null, cause, effect })
   }
-  if (!isLost) {
-    const effect = { en: 'queries may be late or fail', fr: 'des accès aux données risquent de tarder ou d’échouer' }
-    return explain({ level: isChecked ? null : 'degraded', cause, effect })
-  }
+  if (front && databaseShare < 100) return counting(joinClauses([cause, front.cause]))
   const effect = {
     en: `the ${databaseShare}% of requests that need it fail`,
     fr: `les ${frenchPercent(databaseShare)} de requêtes qui en ont besoin échouent`,
@@ -225,30 +232,37 @@ function describeDetection({ nodes, folded }: Now, count: number, settings: Load
   return { en: `Until ${checks.en}, ${en} requests.`, fr: `Tant que ${checks.fr}, ${fr} encore des requêtes.` }
 }
 
-function describeShare(variant: string): LocalizedText {
+function describeShare(server: string, count: number, variant: string): LocalizedText {
+  if (variant === 'roundRobin') return describeTurn(server, count)
   return variant === 'leastConnections' || variant === 'twoChoices'
-    ? { en: 'Its share depends on its open requests.', fr: 'Sa part dépend de ses requêtes en cours.' }
-    : { en: 'It still gets its full share.', fr: 'Il reçoit toujours toute sa part.' }
+    ? { en: 'Busier servers get fewer requests.', fr: 'Les serveurs les plus occupés reçoivent moins de requêtes.' }
+    : { en: `@${server} still gets its full share.`, fr: `@${server} reçoit toujours toute sa part.` }
 }
 
-/** For a server that can answer, but is out of rotation. */
-function describeReturn(
-  server: string,
+/** For servers that can answer, but are out of rotation. `trouble` is that of the first. */
+function explainRemoval(
+  present: Now,
+  servers: readonly string[],
   trouble: Trouble | undefined,
   settings: LoadBalancingSettings,
-): [string, string] {
-  if (trouble)
-    return [
-      `${trouble.cause.en}, and health checks have taken @${server} out of rotation.`,
-      `${trouble.cause.fr}, et les health checks ont retiré @${server} de la rotation.`,
-    ]
+): Ruling {
+  const [server] = servers
+  if (trouble) {
+    const level = failEveryCheck(present, servers, settings) ? 'working' : 'degraded'
+    const mechanism = {
+      en: `Health checks have taken @${server} out of rotation.`,
+      fr: `Les health checks ont retiré @${server} de la rotation.`,
+    }
+    return { level, says: toSentence(trouble.cause), mechanism }
+  }
   const checks = counted(
     settings.healthyThreshold,
     ['a health check', '# health checks in a row'],
     ['un health check', '# health checks de suite'],
   )
-  return [
+  return say(
+    'degraded',
     `@${server} is working, but gets no requests until it passes ${checks.en}.`,
     `@${server} fonctionne, mais ne recevra de requêtes qu’après avoir réussi ${checks.fr}.`,
-  ]
+  )
 }

@@ -1,11 +1,13 @@
 // The status: how the caller's list differs from the instances that can answer, and what keeps it that way.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import type { InterventionKind } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
@@ -28,37 +30,62 @@ interface Discovery extends Present<number | null, RegistryTrace> {
 
 const INSTANCES = { en: 'instances', fr: 'instances' }
 
+const REASONS = {
+  renewed: {
+    en: 'heartbeats still renew every lease in time',
+    fr: 'les heartbeats renouvellent encore chaque bail à temps',
+  },
+  inMemory: { en: 'Eureka keeps its list in memory', fr: 'Eureka garde sa liste en mémoire' },
+  unchanged: { en: 'Consul writes to it only when its list changes', fr: 'Consul n’y écrit que si sa liste change' },
+  cached: { en: 'requests follow the cached list', fr: 'les requêtes suivent la liste en cache' },
+}
+
 export function statusRules(settings: RegistrySettings, variant: string): StatusRules<number | null, RegistryTrace> {
   const caller = variant === 'serverSide' ? 'router' : 'client'
+  function survey(present: Present<number | null, RegistryTrace>): Discovery {
+    const { t, nodes, folded: restartedAt } = present
+    const { listed = [], left = [] } = registryFields.of(nodes.registry)
+    const offered = listed.filter((_, index) => !isConsul(settings) || (left[index] ?? 0) > 0)
+    const called = settings.clientCache ? (callerFields.of(nodes[caller]).knows ?? []) : offered
+    const isWarmingUp = !isConsul(settings) && restartedAt !== null && t < restartedAt + WARM_UP_MS * US_PER_MS
+    return { ...present, settings, caller, instances: membersOf(present, 'server'), offered, called, isWarmingUp }
+  }
   return {
     fold: {
       start: null,
       next: (at, event) => (event.type === 'node.restarted' && event.node === 'registry' ? event.t : at),
     },
-    examines: [...ROUTE_FAULTS.filter((kind) => kind !== 'skew'), 'duplicate'],
+    examines: ROUTE_FAULTS,
+    absorbs: (kind, node, present) => findExcuse(survey(present), kind, node),
     status(present) {
-      const { t, nodes, folded: restartedAt } = present
-      const { listed = [], left = [] } = registryFields.of(nodes.registry)
-      const offered = listed.filter((_, index) => !isConsul(settings) || (left[index] ?? 0) > 0)
-      const called = settings.clientCache ? (callerFields.of(nodes[caller]).knows ?? []) : offered
-      const isWarmingUp = !isConsul(settings) && restartedAt !== null && t < restartedAt + WARM_UP_MS * US_PER_MS
-      const now = {
-        ...present,
-        settings,
-        caller,
-        instances: membersOf(present, 'server'),
-        offered,
-        called,
-        isWarmingUp,
-      }
-      const slow = findSlowCalls(now)
-      const stale = slow?.level === 'stopped' ? undefined : findStaleList(now)
-      return findStop(now) ?? stale ?? slow ?? withTrueList(now)
+      const now = survey(present)
+      return findStop(now) ?? findSlowCalls(now) ?? findStaleList(now) ?? withTrueList(now)
     },
   }
 }
 
-function findStop(now: Discovery): Status | undefined {
+const usualReason = absorbingCalls((now: Discovery) =>
+  now.instances.flatMap((id) => ['client', now.caller].map((from) => ({ ...routeTo(now, id), from }))),
+)
+
+function findExcuse(now: Discovery, kind: InterventionKind, node: string | undefined): LocalizedText | undefined {
+  const { caller, instances, offered, settings } = now
+  if (kind === 'diskFull') return isConsul(settings) ? REASONS.unchanged : REASONS.inMemory
+  const isAboutLeases = (kind === 'drift' || kind === 'skew') && node !== 'client' && node !== caller
+  if (!isAboutLeases) return usualReason(kind, node, now)
+  const { left = [] } = registryFields.of(now.nodes.registry)
+  return offered.length === instances.length && left.every((ms) => ms > 0) ? REASONS.renewed : undefined
+}
+
+function routeTo(now: Discovery, instance: string): Route {
+  const { caller, called, settings } = now
+  const perSecond = (settings.requestRate * trafficOf(now)) / called.length
+  const extraMs = settings.clientCache ? 0 : 2 * settings.latency
+  const stops = [serverStop(instance, settings)]
+  return { from: caller, stops, perSecond, timeoutMs: settings.callTimeout, extraMs, settings }
+}
+
+function findStop(now: Discovery): Ruling | undefined {
   const { caller, instances, called, settings, canTalk } = now
   const alive = instances.filter((id) => canTalk(caller, id))
   const none =
@@ -101,7 +128,7 @@ function findStop(now: Discovery): Status | undefined {
       )
 }
 
-function findStaleList(now: Discovery): Status | undefined {
+function findStaleList(now: Discovery): Ruling | undefined {
   const { caller, called, canTalk } = now
   const dead = called.filter((id) => !canTalk(caller, id))
   if (dead.length === 0) return undefined
@@ -142,31 +169,28 @@ function explainStaleness(now: Discovery, dead: readonly string[]): LocalizedTex
     : { en: 'Eviction waits for the lease to expire.', fr: 'Il n’y a pas d’éviction avant l’expiration du bail.' }
 }
 
-function findSlowCalls(now: Discovery): Status | undefined {
-  const { caller, called, settings } = now
-  const perSecond = (settings.requestRate * trafficOf(now)) / called.length
-  const lookupMs = settings.clientCache ? 0 : 2 * settings.latency
-  const route = { from: caller, perSecond, timeoutMs: settings.callTimeout, extraMs: lookupMs, settings }
-  const troubles = called
-    .filter((id) => now.canTalk(caller, id))
-    .map((id) => findTrouble(now, { ...route, stops: [serverStop(id, settings)] }))
+/** Loss, errors or slowness on the way of the requests, besides the listed instances that cannot be reached. */
+function findSlowCalls(now: Discovery): Ruling | undefined {
+  const { caller, called, settings, canTalk } = now
+  const alive = called.filter((id) => canTalk(caller, id))
+  const troubles = alive.map((id) => findTrouble(now, routeTo(now, id)))
   const trouble = worstOf(troubles)
-  if (!trouble) {
-    const front = findStrain(now, ['client', caller])
-    return front && strainStatus(front, front.delayMs > 0)
+  if (trouble && troubles.every(isFatal)) return explain(trouble)
+  const front = findStrain(now, ['client', caller]) ?? (!settings.clientCache && findStrain(now, [caller, 'registry']))
+  const cause = front ? front.clause : trouble?.cause
+  if (!cause) return undefined
+  const dead = called.filter((id) => !alive.includes(id))
+  if (dead.length > 0) {
+    const second = (front || findStrain(now, [caller, ...alive]))?.brief ?? cause
+    return counting(joinClauses([describeMissing(now, dead, called.length, INSTANCES), second]))
   }
-  if (!isFatal(trouble) || troubles.every(isFatal)) return explain(trouble)
-  return explainWith(
-    { ...trouble, level: 'degraded' },
-    {
-      en: 'Some calls fail, which heartbeats do not reveal.',
-      fr: 'Certains appels échouent, ce que les heartbeats ne révèlent pas.',
-    },
-  )
+  const [struck, ...others] = alive.filter((_, index) => troubles[index])
+  if (front || !struck || others.length > 0 || alive.length === 1) return counting(cause)
+  return explain({ level: 'degraded', cause }, describeTurn(struck, alive.length))
 }
 
 /** Every instance that is called can answer. */
-function withTrueList(now: Discovery): Status {
+function withTrueList(now: Discovery): Ruling {
   const { caller, instances, called, settings, canSend } = now
   const list = counted(called.length, ['# instance', '# instances'], ['# instance', '# instances'])
   const warmingUp = {
@@ -187,7 +211,7 @@ function withTrueList(now: Discovery): Status {
       ['# working instance', '# working instances'],
       ['# instance en marche', '# instances en marche'],
     )
-    const status = silent.length < called.length ? 'working' : null
+    const level = silent.length < called.length ? 'working' : null
     return now.nodes.registry?.state === 'preserving'
       ? say(
           'working',
@@ -195,13 +219,14 @@ function withTrueList(now: Discovery): Status {
           `@registry ne reçoit plus de heartbeats pour ${fr}, mais en autopréservation, il n’évince personne.`,
         )
       : say(
-          status,
+          level,
           `@registry gets no heartbeat from ${en}, which it may evict by mistake.`,
           `@registry ne reçoit plus de heartbeats pour ${fr}, d’où un risque d’éviction à tort.`,
         )
   }
   const strain = findStrain(now, [caller, 'registry', ...called])
-  if (strain && !settings.clientCache) return strainStatus(strain, strain.delayMs > 0)
+  const heartbeats = { en: 'requests do not wait for heartbeats', fr: 'les requêtes n’attendent pas les heartbeats' }
+  if (strain) return tolerating(strain.clause, settings.clientCache ? REASONS.cached : heartbeats)
   const unlisted = instances.filter((id) => !called.includes(id))
   const absent = counted(
     unlisted.length,
@@ -214,7 +239,7 @@ function withTrueList(now: Discovery): Status {
     [`@${caller} appelle # instance en marche`, `@${caller} appelle à tour de rôle # instances en marche`],
   )
   const evicted = unlisted.filter((id) => !canSend(id, 'registry') && !now.offered.includes(id))
-  if (!strain && evicted.length > 0) {
+  if (evicted.length > 0) {
     const out = describeMissing(now, evicted, instances.length, INSTANCES)
     const [them, les] = evicted.length > 1 ? ['them', 'les a évincées'] : ['it', 'l’a évincée']
     return say(
@@ -224,10 +249,5 @@ function withTrueList(now: Discovery): Status {
     )
   }
   const { en, fr } = joinPhrases([calls, unlisted.length > 0 && absent])
-  if (!strain) return say('working', `${en}.`, `${fr}.`)
-  return say(
-    strain.lossPercent > 0 ? null : 'working',
-    `${strain.clause.en}, but ${calls.en}, from its cached list.`,
-    `${strain.clause.fr}, mais ${calls.fr}, d’après sa liste en cache.`,
-  )
+  return say('working', `${en}.`, `${fr}.`)
 }

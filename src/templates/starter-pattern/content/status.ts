@@ -1,17 +1,55 @@
 // The status: one sentence about the present. The first case that applies wins, so the worst comes first.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import { counting, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
 import type { StarterPatternSettings } from '../parameters.ts'
 
-export function statusRules(settings: StarterPatternSettings): StatusRules {
-  return { examines: STRAINS, status: (present) => statusOf(present, settings) }
+/** The writes that are only in the store's memory, and those that a crash has erased from it. */
+interface Writes {
+  readonly unsynced: number
+  readonly lost: number
 }
 
-function statusOf(present: Present, settings: StarterPatternSettings): Status {
+const writesFold: TraceFold<Writes> = {
+  start: { unsynced: 0, lost: 0 },
+  next(writes, event) {
+    if (event.type === 'disk.written') return { ...writes, unsynced: writes.unsynced + 1 }
+    if (event.type === 'disk.synced') return { ...writes, unsynced: 0 }
+    const isCrash = event.type === 'node.crashed' && event.node === 'store'
+    return isCrash ? { unsynced: 0, lost: writes.lost + writes.unsynced } : writes
+  },
+}
+
+export function statusRules({ syncFirst }: StarterPatternSettings): StatusRules<Writes> {
+  return {
+    fold: writesFold,
+    examines: STRAINS,
+    // Each reason follows the name of its fault and "but".
+    absorbs: absorbing({
+      duplicate: { en: 'a copy only repeats the same request', fr: 'une copie ne fait que répéter la même requête' },
+      drift: ONLY_TIMEOUTS,
+      traffic: { en: '@store answers each request immediately', fr: '@store répond aussitôt à chaque requête' },
+    }),
+    // A store that syncs first has not acknowledged the writes that it loses.
+    findLoss: ({ folded: { lost } }) => (lost > 0 && !syncFirst ? describeLostWrites(lost) : undefined),
+    status: statusOf,
+  }
+}
+
+function describeLostWrites(count: number): LocalizedText {
+  return counted(
+    count,
+    ['# acknowledged write was lost', '# acknowledged writes were lost'],
+    ['# écriture confirmée a été perdue', '# écritures confirmées ont été perdues'],
+  )
+}
+
+function statusOf(present: Present): Ruling {
   const obstacle = findObstacle(present, 'client', 'store')
   if (obstacle)
     return say(
@@ -19,15 +57,9 @@ function statusOf(present: Present, settings: StarterPatternSettings): Status {
       `${obstacle.en}, and there is no other copy of the value, so every request times out.`,
       `${obstacle.fr}, et la valeur n’a pas d’autre copie, donc chaque requête expire.`,
     )
+  // Under loss or delay, name only the cause. The requests that follow give the effect and the level.
   const strain = findStrain(present, ['client', 'store'])
-  const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.callTimeout
-  if (strain) return strainStatus(strain, isNearTimeout)
-  if (isNearTimeout)
-    return say(
-      null,
-      'A round trip can outlast the timeout, so requests may fail.',
-      'Un aller-retour peut dépasser le timeout, donc des requêtes risquent d’échouer.',
-    )
+  if (strain) return counting(describeStrain(strain))
   if (present.nodes.store?.state === 'unsynced')
     return say(
       'working',

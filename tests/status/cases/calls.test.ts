@@ -1,0 +1,103 @@
+// What a student reads after breaking the patterns in which one node calls another.
+import { expect, test } from 'vitest'
+import { type RunDescription, readInput } from '../../../src/api/simulate.ts'
+import { createObserver } from '../../../src/impact/observer.ts'
+import { defaultRun } from '../../../src/pattern-api/initialRuns.ts'
+import { US_PER_S } from '../../../src/sim/time.ts'
+import starter from '../../../src/templates/starter-pattern/pattern.ts'
+import { parseLines } from '../../recovery/repairedRuns.ts'
+
+const CASES: readonly (readonly [RunDescription, RegExp])[] = [
+  [
+    { pattern: 'retry', interventions: ['drop 30% on service--* from 3s'] },
+    /^degraded: The links of the service lose 30% of messages\. \d+ of the last 20 requests failed\. The client retries while its budget lasts\.$/,
+  ],
+  [
+    { pattern: 'retry', parameters: { idempotencyKey: false }, interventions: ['duplicate 50% on client--* from 3s'] },
+    /^degraded: .* Without idempotency keys, each copy of a request places another order\.$/,
+  ],
+  [
+    {
+      pattern: 'circuit-breaker',
+      variant: 'timed',
+      interventions: ['partition service | client,breaker at 2.7s'],
+      until: '10.2s',
+    },
+    /^stopped: The service is cut off\. The breaker opened, but is closed again, since its timer closes it without a probe\.$/,
+  ],
+  [
+    { pattern: 'bulkhead', interventions: ['delay +100ms on b->* from 3s'] },
+    /^degraded: The Search service sends everything 100 ms late\. Search requests take about \d+ ms instead of \d+ ms\./,
+  ],
+  [
+    { pattern: 'load-balancing', interventions: ['delay +2s on client->* from 3s'] },
+    /^stopped: The client sends everything 2 s late/,
+  ],
+  [
+    {
+      pattern: 'load-balancing',
+      parameters: { servers: 1, requestRate: 10 },
+      interventions: ['delay +300ms on balancer--s1 from 3s'],
+    },
+    /^stopped: The link between the load balancer and Server 1 adds 300 ms\. /,
+  ],
+  [
+    { pattern: 'load-balancing', parameters: { databaseShare: 50 }, interventions: ['drop 30% on db--* from 3s'] },
+    /^degraded: The links of the database lose 30% of messages\. \d+ of the last \d+ requests failed\.$/,
+  ],
+  [
+    { pattern: 'load-balancing', interventions: ['delay +600ms on s1->* from 1s'] },
+    /^working: Server 1 sends everything 600 ms late\. Health checks have taken Server 1 out of rotation\.$/,
+  ],
+  [
+    {
+      pattern: 'primer',
+      variant: 'database',
+      parameters: { detectFailures: false },
+      interventions: ['traffic x5 from 3s'],
+    },
+    /^(degraded|stopped): Server 1 needs 100 ms per request and gets one every 100 ms\. .* failed\.$/,
+  ],
+  [
+    {
+      pattern: 'sidecar',
+      parameters: { keepEveryLine: false, diskSize: 50 },
+      interventions: ['crash collector at 1s', 'restart collector at 5s'],
+    },
+    /^degraded: \d+ log lines were lost\. /,
+  ],
+  [
+    { pattern: 'service-registry', interventions: ['crash s1 at 3s', 'drop 30% on client--* from 4s'] },
+    /^degraded: Instance 1 is down, and the links of the client lose messages\. \d+ of the last 20 requests failed\.$/,
+  ],
+]
+
+test.each(CASES)('%j ends on %s', async (description, expected) => {
+  const { run, pattern } = await readInput({ until: '9s', ...description })
+  const status = createObserver(run, pattern)(run, run.until).history.statusAt(run.until)
+  expect(`${status?.level}: ${status?.says.en}`).toMatch(expected)
+})
+
+test('the primer recovers once from a crash, although its load balancer tries the server again', async () => {
+  const { run, pattern } = await readInput({
+    pattern: 'primer',
+    variant: 'balanced',
+    interventions: ['crash s1 at 1s'],
+    until: '20s',
+  })
+  const levels = createObserver(run, pattern)(run, run.until).history.changes.map(({ level }) => level)
+  expect(levels.filter((level, index) => level !== levels[index - 1])).toEqual(['working', 'degraded', 'working'])
+})
+
+test.each([
+  [false, /^1 acknowledged write was lost\. /],
+  [true, /^The store responds/],
+])('after a crash of the starter’s store with syncFirst %s, the status is %s', (syncFirst, expected) => {
+  const run = {
+    ...defaultRun(starter, 'basic'),
+    parameters: { syncFirst, requestRate: 0 },
+    interventions: parseLines(['ask client put value=1 at 1s', 'crash store at 2s', 'restart store at 3s']),
+    until: 4 * US_PER_S,
+  }
+  expect(createObserver(run, starter)(run, run.until).history.statusAt(run.until)?.says.en).toMatch(expected)
+})
