@@ -21,6 +21,7 @@ const DESIGNS = [
 ]
 
 const CHECK: LevelCheck = {
+  lossClaims: ['no-lost-write', 'no-lost-message'],
   exceptions: [
     {
       why: 'Calls that hang keep their workers, and soon leave none for the requests that could succeed.',
@@ -93,6 +94,8 @@ test.each([
     'stopped',
     'db-3 may hold a write that db-2 lacks.',
   ],
+  [{ ...LAGGING, lagMs: 2000 }, ['crash db-1 at 3s'], 'degraded', 'acknowledged writes were lost.'],
+  [{}, ['delay +200ms on db->* from 3s'], 'degraded', 'db sends everything 200 ms late. Requests take about'],
   [{ replicas: 2 }, ['crash db-1 at 2s'], 'stopped', 'Without failover'],
 ])('a database like %j, after %j, is %s: “%s”', async (database, lines, level, says) => {
   const design = designWith(database)

@@ -16,20 +16,39 @@ interface Replica {
 
 const EMPTY_REPLICA: Replica = { accepted: SortedMap.EMPTY, durable: SortedMap.EMPTY, isDown: false }
 
+export type Replicas = Readonly<Record<string, Replica>>
+
+/** `lost` has the ids of the events that accepted the messages which this event has destroyed. */
+interface Holdings {
+  readonly replicas: Replicas
+  readonly lost?: readonly number[]
+}
+
 /** `nodes` are the replicas of all queues. */
+export function trackMessages(
+  nodes: ReadonlySet<string>,
+  replicas: Replicas,
+  event: TraceEvent<DesignTrace>,
+  id: number,
+): Holdings {
+  const node = nodeOf(event)
+  if (node === null || !nodes.has(node)) return { replicas }
+  const after = followReplica(replicas[node] ?? EMPTY_REPLICA, event, id)
+  // A replica that is down changes only through faults, so this search is rare.
+  const gone = after.isDown ? after.accepted.keys().filter((message) => !after.durable.has(message)) : []
+  return {
+    replicas: { ...replicas, [node]: { ...after, accepted: without(after.accepted, gone) } },
+    lost: gone.map((message) => after.accepted.get(message) as number),
+  }
+}
+
 export function lostMessageMonitor(nodes: ReadonlySet<string>): Monitor<unknown> {
-  const start: Readonly<Record<string, Replica>> = Object.fromEntries([...nodes].map((node) => [node, EMPTY_REPLICA]))
   return exercisedBy(
     (event) => event.type === 'message.sent' && acceptedMessage(event) !== null,
-    safetyMonitor<typeof start, DesignTrace>(start, (replicas, event, id, reportViolation) => {
-      const node = nodeOf(event)
-      const before = node === null ? undefined : replicas[node]
-      const after = before && followReplica(before, event, id)
-      if (node === null || !after || after === before) return replicas
-      // A replica that is down changes only through faults, so this search is rare.
-      const lost = after.isDown && after.accepted.keys().find((message) => !after.durable.has(message))
-      if (typeof lost === 'number') reportViolation(after.accepted.get(lost) as number, id)
-      return { ...replicas, [node]: after }
+    safetyMonitor<Replicas, DesignTrace>({}, (before, event, id, reportViolation) => {
+      const { replicas, lost: [first] = [] } = trackMessages(nodes, before, event, id)
+      if (first !== undefined) reportViolation(first, id)
+      return replicas
     }),
   )
 }

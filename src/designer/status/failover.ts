@@ -29,7 +29,7 @@ export function findPrimaryTrouble(now: Now, database: FailingOver): Trouble | u
     }
     return { harm: 'some', cause: obstacle, rule }
   }
-  const leaseEndMs = (now.folded[primary] ?? 0) + database.failover.detectMs
+  const leaseEndMs = (now.folded.renewals[primary] ?? 0) + database.failover.detectMs
   const hasLease = now.isRunning(primary) && now.t / US_PER_MS < leaseEndMs
   return { harm: hasLease ? 'some' : 'all', cause: obstacle, rule: refusal, isUnsure: hasLease }
 }

@@ -1,8 +1,5 @@
 // Whether the replicas that are running have more work than they can do.
 import { trafficOf } from '../../pattern-parts/status/routes.ts'
-import type { Strain } from '../../pattern-parts/status/strain.ts'
-import { handlingUs } from '../../sim/interventions/slowdown.ts'
-import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { getsRequests } from '../control/configuration.ts'
 import type { Component } from '../design.ts'
@@ -14,8 +11,6 @@ import type { Now } from './survey.ts'
 
 /** A shorter queue forms by chance. */
 const USUAL_QUEUE = 10
-/** A replica handles a call's arrival, the end of its work, and the response to a call of its own. */
-const EVENTS_PER_CALL = 3
 
 /** Names the replica with the longest queue, if that queue is long or full. */
 export function describeSaturation({ components, nodes, isRunning }: Now): LocalizedText | undefined {
@@ -55,17 +50,4 @@ export function describeOverload(now: Now): LocalizedText | undefined {
     en: `@${node}${en} can handle only ${handled} of ${arriving} requests a second`,
     fr: `la capacité de @${node}${fr} est de ${handled} par seconde, pour ${arriving} requêtes`,
   }
-}
-
-/** True if a slow replica or a delay may use up the shortest timeout. */
-export function isNearTimeout({ design, components, faults }: Now, { delayMs }: Strain): boolean {
-  const timeoutMs = Math.min(
-    ...design.connections.flatMap(({ timeoutMs, deadlineMs }) => [timeoutMs ?? Infinity, deadlineMs ?? Infinity]),
-  )
-  const workMs = [...components].map(([node, component]) => {
-    const factor = faults.slow[node] ?? 1
-    const ownMs = component.kind === 'client' ? 0 : component.timeMs
-    return factor > 1 ? factor * ownMs + (EVENTS_PER_CALL * handlingUs(factor)) / US_PER_MS : 0
-  })
-  return 2 * delayMs + Math.max(...workMs) > timeoutMs / 2
 }

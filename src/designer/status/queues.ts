@@ -17,24 +17,27 @@ import { isFailing, type Now, worstTrouble } from './survey.ts'
 /** This many messages may wait by chance, beyond those that the workers hold. */
 const USUAL_BACKLOG = 10
 
-const queuesOf = ({ design }: Now) => design.components.filter((component) => component.kind === 'queue')
+type Queues = Pick<Now, 'design' | 'nodes'>
 
-function countIn({ nodes }: Now, queues: readonly Queue[], field: 'messages' | 'deadLetters'): number {
+const queuesOf = ({ design }: Queues) => design.components.filter((component) => component.kind === 'queue')
+
+function countIn({ nodes }: Queues, queues: readonly Queue[], field: 'messages' | 'deadLetters'): number {
   return queues.flatMap(nodeIdsOf).reduce((sum, node) => sum + (designFields.of(nodes[node])[field] ?? 0), 0)
 }
 
-export function describeDeadLetters(now: Now): LocalizedText | undefined {
+export function describeDeadLetters(now: Queues): LocalizedText | undefined {
   const count = countIn(now, queuesOf(now), 'deadLetters')
   const en = ['# message is in a dead-letter queue', '# messages are in a dead-letter queue'] as const
   const fr = ['# message est en dead-letter queue', '# messages sont en dead-letter queue'] as const
-  return count > 0 ? toSentence(counted(count, en, fr)) : undefined
+  return count > 0 ? counted(count, en, fr) : undefined
 }
 
-export function findBacklog(walk: Walk): Status | undefined {
+/** `strain` names the loss or the slowness that the workers suffer, if any. */
+export function findBacklog(walk: Walk, strain: LocalizedText | undefined): Status | undefined {
   const queues = queuesOf(walk)
   return (
     queues.map((queue) => findStall(walk, queue)).find(Boolean) ??
-    queues.map((queue) => findLongWait(walk, queue)).find(Boolean)
+    queues.map((queue) => findLongWait(walk, queue, strain)).find(Boolean)
   )
 }
 
@@ -48,7 +51,7 @@ function workersOf({ design, phases }: Now, queue: Queue) {
 
 function findStall(walk: Walk, queue: Queue): Status | undefined {
   const workers = workersOf(walk, queue)
-  const damage = describeDeadLetters(walk) ?? toSentence(describeWaiting(countIn(walk, [queue], 'messages')))
+  const damage = toSentence(describeWaiting(countIn(walk, [queue], 'messages')))
   for (const source of nodeIdsOf(queue)) {
     const obstacles = workers.map(({ node }) => findObstacle(walk, node, source))
     const [obstacle] = obstacles
@@ -71,10 +74,12 @@ function findStall(walk: Walk, queue: Queue): Status | undefined {
   return explain({ level: 'behind', cause: trouble.cause, effect }, damage)
 }
 
-function findLongWait(now: Now, queue: Queue): Status | undefined {
+function findLongWait(now: Now, queue: Queue, strain: LocalizedText | undefined): Status | undefined {
   const workers = workersOf(now, queue).filter(({ node }) => now.isRunning(node))
   const count = countIn(now, [queue], 'messages')
-  if (count <= workers.reduce((slots, { component }) => slots + component.workers, USUAL_BACKLOG)) return undefined
-  const { en, fr } = describeWaiting(count)
-  return say('behind', `The workers have fallen behind, and ${en}.`, `Les workers ont pris du retard, et ${fr}.`)
+  const slots = workers.reduce((sum, { component }) => sum + component.workers, 0)
+  if (count <= slots + (now.wasWorking ? USUAL_BACKLOG : USUAL_BACKLOG / 2)) return undefined
+  const waiting = describeWaiting(count)
+  const { en, fr } = strain ?? { en: 'the workers have fallen behind', fr: 'les workers ont pris du retard' }
+  return say('behind', `${en}, and ${waiting.en}.`, `${fr}, et ${waiting.fr}.`)
 }

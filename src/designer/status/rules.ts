@@ -8,8 +8,8 @@ export const RULES = {
     fr: 'Une lecture ratée compte comme un défaut de cache.',
   },
   failsFast: {
-    en: 'An open breaker makes them fail fast.',
-    fr: 'Un circuit breaker ouvert les fait échouer tout de suite.',
+    en: 'An open breaker makes calls fail fast.',
+    fr: 'Un circuit breaker ouvert fait échouer les appels tout de suite.',
   },
   trialCalls: {
     en: 'It closes once its trial calls succeed.',
@@ -26,6 +26,10 @@ export const RULES = {
   retried: {
     en: 'Failed calls are retried on another replica.',
     fr: 'Un appel qui échoue est retenté sur un autre réplica.',
+  },
+  oneReplica: {
+    en: 'Only the requests that go through this replica are late.',
+    fr: 'Seules les requêtes qui passent par ce réplica sont retardées.',
   },
   notYetAvoided: { en: 'Health checks have not noticed yet.', fr: 'Les health checks ne l’ont pas encore détecté.' },
   noHealthCheck: { en: 'No health check diverts the calls.', fr: 'Aucun health check ne détourne les appels.' },

@@ -7,6 +7,7 @@ import type { Phases } from '../control/configuration.ts'
 import type { Component, Design } from '../design.ts'
 import type { Visit } from '../document/traffic.ts'
 import type { DesignTrace } from '../messages.ts'
+import { type Losses, lossesFold } from './losses.ts'
 
 /** By node, when the control plane last answered one of its reports (ms). That renews a primary's lease. */
 export type Renewals = Readonly<Record<string, number>>
@@ -20,7 +21,23 @@ export const renewalsFold: TraceFold<Renewals, DesignTrace> = {
   },
 }
 
-export interface Now extends Present<Renewals, DesignTrace> {
+export interface Past {
+  readonly renewals: Renewals
+  readonly losses: Losses
+}
+
+export function pastFold(design: Design): TraceFold<Past, DesignTrace> {
+  const { start, next } = lossesFold(design)
+  return {
+    start: { renewals: renewalsFold.start, losses: start },
+    next(past, event, id) {
+      const [renewals, losses] = [renewalsFold.next(past.renewals, event, id), next(past.losses, event, id)]
+      return renewals === past.renewals && losses === past.losses ? past : { renewals, losses }
+    },
+  }
+}
+
+export interface Now extends Present<Past, DesignTrace> {
   readonly design: Design
   /** By node. */
   readonly components: ReadonlyMap<string, Component>
