@@ -2,19 +2,11 @@
 import type { EndedRequest, Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { GathererSettings } from '../roles/partialResults.ts'
-import { unsureIf } from './formulas.ts'
 import { explain } from './say.ts'
-import type { Trouble } from './trouble.ts'
 
 /** A response that hides its gaps is partial too. */
 export function markPartial({ completed: { outcome, value } }: EndedRequest, needed: number): 'partial' | undefined {
   return outcome === 'ok' && (value as { readonly parts: number }).parts < needed ? 'partial' : undefined
-}
-
-/** A partial response leaves at the deadline, just before the client gives up, so any delay on the way can lose it. */
-export function behindFront(status: Status, front: Trouble | undefined): Status {
-  const isLate = front !== undefined && (front.symptom !== 'loss' || front.level === null)
-  return unsureIf(isLate, status)
 }
 
 /** The status when every response lacks `missing` of its `total` parts, because of `cause`. */

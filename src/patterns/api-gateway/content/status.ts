@@ -1,16 +1,21 @@
 // The status: whether clients have a way in, which routes have a service behind them, and what the filters do.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
+import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { nodesOn, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { GatewaySettings } from '../parameters.ts'
-import { gatewayFields, maxResponseMs } from '../protocol/gateway.ts'
+import { gatewayFields } from '../protocol/gateway.ts'
 import { baseId, CLIENTS, instanceIds, isGateway, SERVICES } from '../protocol/nodes.ts'
+import { requestFieldsOf, serviceOf } from '../protocol/requests.ts'
 import type { GatewayTrace } from '../protocol/trace.ts'
 
 type Now = Present<number, GatewayTrace>
@@ -18,6 +23,7 @@ type Now = Present<number, GatewayTrace>
 /** About the share of the requests that is for each service. */
 const SHARE = 1 / SERVICES.length
 const CUSTOMERS = 8
+const GATEWAYS = { en: 'gateways', fr: 'passerelles' }
 
 /** When a gateway last received a product page, which its cache can then serve. */
 const lastPageFold: TraceFold<number, GatewayTrace> = {
@@ -31,32 +37,36 @@ const lastPageFold: TraceFold<number, GatewayTrace> = {
       : last,
 }
 
+const KINDS: Readonly<Record<string, LocalizedText>> = {
+  users: { en: 'Accounts requests', fr: 'requêtes vers Comptes' },
+  products: { en: 'Products requests', fr: 'requêtes vers Produits' },
+  orders: { en: 'Orders requests', fr: 'requêtes vers Commandes' },
+}
+const ONLY_BOT = { en: 'Customers are not affected.', fr: 'Les visiteurs n’en pâtissent pas.' }
+const RETRY = { en: 'A failed read is retried once.', fr: 'Une lecture qui échoue est relancée une fois.' }
+const FAILS_FAST = { en: 'An open breaker returns 503 at once.', fr: 'Un disjoncteur ouvert renvoie aussitôt une 503.' }
+
 export function statusRules(settings: GatewaySettings, variant: string): StatusRules<number, GatewayTrace> {
-  return { fold: lastPageFold, examines: ROUTE_FAULTS, status: (present) => statusOf(present, settings, variant) }
+  // Only a gateway ignores the copy of a request. A service would count it against the rate limit.
+  const duplicate = variant === 'gateway' ? SECOND_RESPONSE : undefined
+  const callers = [...CLIENTS, ...instanceIds('gateway', settings.gateways)]
+  return {
+    fold: lastPageFold,
+    examines: ROUTE_FAULTS,
+    absorbs: absorbedByCalls(callers, [], { ...offRoute(), duplicate }),
+    // The filters are there to reject the bot's requests.
+    kindOf: ({ client, operation }) =>
+      (client !== 'bot' && KINDS[serviceOf(requestFieldsOf(operation, client).path) ?? '']) || null,
+    status: (present) => findFault(present, settings, variant) ?? withHealthyServices(present, settings, variant),
+  }
 }
 
-function statusOf(present: Now, settings: GatewaySettings, variant: string): Status {
+function findFault(present: Now, settings: GatewaySettings, variant: string): Ruling | undefined {
   const gateways = membersOf(present, 'gateway')
   const clients = CLIENTS.filter(present.isRunning)
-  const perSecond = settings.requestRate * trafficOf(present)
-  const timeoutMs = maxResponseMs(settings) + 1000
-  const doors = gateways.flatMap((id) =>
-    clients.map((from) => ({
-      id,
-      from,
-      trouble: findTrouble(present, {
-        from,
-        stops: [{ id }],
-        perSecond: perSecond / gateways.length,
-        timeoutMs,
-        settings,
-      }),
-    })),
-  )
-  const open = gateways.filter((id) => doors.some((door) => door.id === id && !isFatal(door.trouble)))
+  const open = gateways.filter((id) => clients.some((client) => present.canTalk(client, id)))
   const shut = gateways.filter((id) => !open.includes(id))
-  const noGateway =
-    shut.length > 0 && describeMissing(present, shut, gateways.length, { en: 'gateways', fr: 'passerelles' })
+  const noGateway = shut.length > 0 ? describeMissing(present, shut, gateways.length, GATEWAYS) : undefined
   if (noGateway && open.length === 0)
     return say(
       'stopped',
@@ -65,53 +75,39 @@ function statusOf(present: Now, settings: GatewaySettings, variant: string): Sta
     )
   const callers = variant === 'gateway' ? open : clients
   const count = variant === 'gateway' && settings.loadBalancing ? settings.instances : 1
-  const route = {
-    perSecond: (admittedOf(perSecond, settings, variant) * SHARE) / count,
-    timeoutMs: variant === 'gateway' ? settings.callTimeout : timeoutMs,
-    settings,
+  const instances = SERVICES.flatMap((service) => instanceIds(service, count))
+  const dead = instances.filter((id) => callers.every((caller) => findOutage(present, [caller, id])))
+  const noun = count > 1 ? { en: 'instances', fr: 'instances' } : { en: 'services', fr: 'services' }
+  const noService = dead.length > 0 ? describeDead(present, callers, dead, instances.length, noun) : undefined
+  const served = new Set(instances.filter((id) => !dead.includes(id)).map(baseId)).size
+  if (noService && served === 0) return withoutServices(present, noService, settings, variant)
+
+  const perSecond = settings.requestRate * trafficOf(present)
+  const door = { perSecond: perSecond / gateways.length, timeoutMs: Infinity, settings }
+  const doors = clients.flatMap((from) => open.map((id): Route => ({ ...door, from, stops: [{ id }] })))
+  const admitted = (admittedOf(perSecond, settings, variant) * SHARE) / count
+  const call = { perSecond: admitted, timeoutMs: variant === 'gateway' ? settings.callTimeout : Infinity, settings }
+  const calls = callers.flatMap((from) => instances.map((id) => ({ ...call, from, stops: [serverStop(id, settings)] })))
+  const routes = [...doors, ...calls]
+  const out = noService ?? noGateway ?? routes.map((route) => findOutage(present, nodesOn(route))).find(Boolean)
+  const hindrance = findHindrance(present, routes, out)
+  const isOpen = openBreakers(present).length > 0
+  if (hindrance) {
+    const ofCustomers = routes.filter(({ from }) => from !== 'bot')
+    if (!out && !findHindrance(present, ofCustomers)) return explain(hindrance, ONLY_BOT)
+    if (isOpen && count === 1) return explain(hindrance, FAILS_FAST)
+    const isRetried = variant === 'gateway' && settings.retry && hindrance.isLossy && !findHindrance(present, doors)
+    return explain(hindrance, isRetried ? RETRY : undefined)
   }
-  const instances = SERVICES.flatMap((service) => instanceIds(service, count)).map((id) => {
-    const troubles = callers.map((from) => findTrouble(present, { ...route, from, stops: [serverStop(id, settings)] }))
-    return { id, isDead: troubles.every(isFatal), trouble: troubles.find(isFatal) ?? worstOf(troubles) }
-  })
-  const dead = instances.filter(({ isDead }) => isDead)
-  const [first] = dead
-  if (first) {
-    const noun = count > 1 ? { en: 'instances', fr: 'instances' } : { en: 'services', fr: 'services' }
-    const cause = describeDead(
-      present,
-      callers,
-      dead.map(({ id }) => id),
-      instances.length,
-      noun,
-    )
-    const served = SERVICES.filter((service) => instances.some(({ id, isDead }) => !isDead && baseId(id) === service))
-    if (served.length < SERVICES.length || !noGateway)
-      return explainRoutes(present, cause, served, first.id, settings, variant)
-  }
+  if (noService && (served < SERVICES.length || !noGateway)) return explainRoutes(noService, served, isOpen)
   if (noGateway)
     return say(
       'degraded',
       `${noGateway.en}, but clients still use all ${gateways.length} in turn, so some requests time out.`,
       `${noGateway.fr}, mais les clients utilisent toujours les ${gateways.length} à tour de rôle, donc des requêtes expirent.`,
     )
-  const troubles = [...doors, ...instances].map(({ trouble }) => trouble)
-  const blocked = troubles.find(isFatal)
-  if (blocked)
-    return explain({
-      level: 'partly-down',
-      cause: blocked.cause,
-      effect: { en: 'some requests fail', fr: 'certaines requêtes échouent' },
-    })
-  const trouble = worstOf(troubles)
-  // The other routes still work.
-  if (trouble)
-    return explain(
-      instances.some((other) => !other.trouble) && !doors.some((door) => door.trouble)
-        ? { ...trouble, level: 'degraded' }
-        : trouble,
-    )
-  return withHealthyServices(present, settings, variant)
+  const effect = { en: 'requests that go that way fail', fr: 'les requêtes qui passent par là échouent' }
+  return out && explain({ level: 'partly-down', cause: out, effect })
 }
 
 /** The requests per second that get past the rate limit. */
@@ -128,24 +124,18 @@ function admittedOf(
 const openBreakers = (present: Now) =>
   membersOf(present, 'gateway').flatMap((id) => gatewayFields.of(present.nodes[id]).broken ?? [])
 
-function explainRoutes(
-  present: Now,
-  cause: LocalizedText,
-  served: readonly string[],
-  instance: string,
-  settings: GatewaySettings,
-  variant: string,
-): Status {
-  if (served.length === 0) {
-    const isCached =
-      variant === 'gateway' && settings.cache && present.t - present.folded < settings.cacheTime * US_PER_MS
-    const effect = isCached
-      ? { en: 'only cached pages are served', fr: 'seules les pages en cache sont servies' }
-      : { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
-    return explain({ level: isCached ? null : 'stopped', cause, effect })
-  }
-  const isOpen = openBreakers(present).includes(instance)
-  if (served.length === SERVICES.length)
+function withoutServices(present: Now, cause: LocalizedText, settings: GatewaySettings, variant: string): Ruling {
+  const isCached =
+    variant === 'gateway' && settings.cache && present.t - present.folded < settings.cacheTime * US_PER_MS
+  const effect = isCached
+    ? { en: 'only cached pages are served', fr: 'seules les pages en cache sont servies' }
+    : { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
+  return explain({ level: isCached ? null : 'stopped', cause, effect })
+}
+
+/** `served` counts the services that still have an instance, and `isOpen` is about a breaker. */
+function explainRoutes(cause: LocalizedText, served: number, isOpen: boolean): Ruling {
+  if (served === SERVICES.length)
     return explainWith(
       { level: 'degraded', cause },
       isOpen
@@ -159,17 +149,13 @@ function explainRoutes(
           },
     )
   const effect =
-    served.length > 1
+    served > 1
       ? { en: 'only two services still answer', fr: 'seuls deux services répondent encore' }
       : { en: 'only one service still answers', fr: 'un seul service répond encore' }
-  const failsFast = {
-    en: 'An open breaker returns 503 at once.',
-    fr: 'Un disjoncteur ouvert renvoie aussitôt une 503.',
-  }
-  return explain({ level: 'partly-down', cause, effect }, isOpen ? failsFast : undefined)
+  return explain({ level: 'partly-down', cause, effect }, isOpen ? FAILS_FAST : undefined)
 }
 
-function withHealthyServices(present: Now, settings: GatewaySettings, variant: string): Status {
+function withHealthyServices(present: Now, settings: GatewaySettings, variant: string): Ruling {
   const hasGateway = variant === 'gateway'
   if (hasGateway && !settings.transformation)
     return say(
@@ -194,14 +180,14 @@ function withHealthyServices(present: Now, settings: GatewaySettings, variant: s
     )
   }
   const isSurge = settings.rateLimit && trafficOf(present) > 1
-  const status = isSurge ? 'degraded' : 'working'
+  const level = isSurge ? 'degraded' : 'working'
   const usual = hasGateway
     ? ['Every route works.', 'Toutes les routes fonctionnent.']
     : ['Clients call the services directly.', 'Les clients appellent directement les services.']
   const [en, fr] = isSurge ? ['Traffic is above normal.', 'Le trafic est plus élevé que d’habitude.'] : usual
   if (!settings.authentication)
     return say(
-      status,
+      level,
       `${en} Without authentication, forged tokens get through.`,
       `${fr} Sans authentification, les jetons falsifiés passent.`,
     )
@@ -215,7 +201,7 @@ function withHealthyServices(present: Now, settings: GatewaySettings, variant: s
   const limit = counted(settings.rate, ['# request', '# requests'], ['# requête', '# requêtes'])
   const isShared = hasGateway && settings.gateways === 1
   return say(
-    status,
+    level,
     `${en} ${isShared ? '@gateway' : `Each ${each}`} limits every user to ${limit.en} a second.`,
     `${fr} ${isShared ? '@gateway' : `Chaque ${chaque}`} limite chaque utilisateur à ${limit.fr} par seconde.`,
   )
