@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['same-answers'],
   exceptions: [
     {
       why: 'The cached page expires before the next visitor asks for it.',

@@ -1,9 +1,14 @@
 // The status: which lookups the filter can answer alone, and what becomes of those that need the store.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { WRITES } from '../../../pattern-parts/status/requestKinds.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble } from '../../../pattern-parts/status/trouble.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type Lookups, lookupsFold, ratesOf } from '../claims/lookups.ts'
 import type { BloomSettings } from '../parameters.ts'
@@ -13,15 +18,29 @@ import type { BloomTrace } from '../protocol/trace.ts'
 
 type Now = Present<Lookups, BloomTrace>
 
+const LOOKUPS = { en: 'lookups', fr: 'recherches' }
+const OWN_BITS = {
+  en: '@filter answers lookups from its own bits',
+  fr: '@filter répond aux recherches avec ses seuls bits',
+}
+const NO_WRITES = { en: 'lookups write nothing to it', fr: 'les recherches n’y écrivent rien' }
+const PASSING = {
+  en: 'Keys that @filter rules out are unaffected.',
+  fr: 'Les clés que @filter écarte n’en pâtissent pas.',
+}
+
 export function statusRules(settings: BloomSettings, variant: string): StatusRules<Lookups, BloomTrace> {
   return {
     fold: lookupsFold(settings),
     examines: ROUTE_FAULTS,
+    absorbs: absorbedByCalls(['client'], [], { ...offRoute(OWN_BITS), diskFull: NO_WRITES, diskSlow: NO_WRITES }),
+    findLoss: (present) => findFalseNegatives(present, settings),
+    kindOf: ({ operation }) => (operation.type === 'get' ? LOOKUPS : WRITES),
     status: (present) => statusOf(present, settings, variant === 'spamList'),
   }
 }
 
-function statusOf(present: Now, settings: BloomSettings, isBlocklist: boolean): Status {
+function statusOf(present: Now, settings: BloomSettings, isBlocklist: boolean): Ruling {
   const { isLoading } = present.folded
   const perSecond = settings.requestRate * trafficOf(present)
   const route: Route = {
@@ -36,31 +55,29 @@ function statusOf(present: Now, settings: BloomSettings, isBlocklist: boolean): 
   // Half of the lookups are for stored keys.
   const passing = isBlocklist ? 0 : (1 + ratesOf(present.folded, settings).expected / 100) / 2
   const store = { ...serverStop('store', settings), perSecond: perSecond * (isLoading ? 1 : passing) }
-  const atStore = findTrouble(present, { ...route, stops: [...route.stops, store] })
-  if (atStore && isFatal(atStore)) return withoutStore(present, atStore, isBlocklist)
-  if (atFilter) return explain(atFilter)
+  const noStore = findOutage(present, ['filter', 'store'])
+  const outage = noStore && withoutStore(present, noStore, isBlocklist)
+  if (outage?.level === 'stopped') return outage
+  const routes = isBlocklist && !isLoading ? [route] : [route, { ...route, stops: [...route.stops, store] }]
+  const hindrance = findHindrance(present, routes, noStore)
+  if (hindrance) return explain(hindrance, atFilter || isLoading ? undefined : PASSING)
+  if (outage) return outage
   if (isLoading)
     return say(
       'degraded',
       '@filter is rebuilding its bits from the stored keys. Meanwhile, every lookup goes to @store.',
       '@filter reconstruit ses bits à partir des clés stockées. En attendant, @store reçoit toutes les recherches.',
     )
-  if (!atStore || isBlocklist) return withBits(present, settings, isBlocklist)
-  return explainWith(atStore, {
-    en: 'Only the lookups that @filter lets through are affected.',
-    fr: 'Seules les recherches que @filter laisse passer en pâtissent.',
-  })
+  return withBits(present, settings, isBlocklist)
 }
 
 const countsOf = ({ nodes }: Now): Counts =>
   [...(filterFields.of(nodes.filter).bits ?? '')].map((digit) => Number.parseInt(digit, 16))
 
-function withoutStore(present: Now, { symptom, cause }: Trouble, isBlocklist: boolean): Status {
-  const { en, fr } = cause
-  // A list of keys that comes late still rebuilds the filter.
+function withoutStore(present: Now, { en, fr }: LocalizedText, isBlocklist: boolean): Ruling {
   if (present.folded.isLoading)
     return say(
-      symptom === 'broken' || symptom === 'failing' ? 'stopped' : null,
+      'stopped',
       `${en}. @filter needs the stored keys to rebuild its bits, so lookups fail.`,
       `${fr}. @filter a besoin des clés stockées pour reconstruire ses bits, donc les recherches échouent.`,
     )
@@ -83,19 +100,21 @@ function withoutStore(present: Now, { symptom, cause }: Trouble, isBlocklist: bo
   )
 }
 
-function withBits(present: Now, settings: BloomSettings, isBlocklist: boolean): Status {
-  const { names, removing } = present.folded
+function findFalseNegatives(present: Now, { safeRemoval, hashes }: BloomSettings): LocalizedText | undefined {
+  const { names, removing, isLoading } = present.folded
+  if (safeRemoval || isLoading || !present.isRunning('filter')) return undefined
   const counts = countsOf(present)
-  const isLost = (key: string) => !mightContain(counts, key, settings.hashes) && !Object.values(removing).includes(key)
-  const lost = settings.safeRemoval ? 0 : names.filter(isLost).length
-  if (lost > 0) {
-    const { en, fr } = counted(lost, ['# stored key', '# stored keys'], ['# clé stockée', '# clés stockées'])
-    return say(
-      'partly-down',
-      `A removal has cleared shared bits, so @filter wrongly rules out ${en}.`,
-      `Une suppression a effacé des bits partagés, donc @filter écarte à tort ${fr}.`,
-    )
+  const lost = names.filter((key) => !mightContain(counts, key, hashes) && !Object.values(removing).includes(key))
+  if (lost.length === 0) return undefined
+  const { en, fr } = counted(lost.length, ['# stored key', '# stored keys'], ['# clé stockée', '# clés stockées'])
+  return {
+    en: `since a removal, @filter wrongly rules out ${en}`,
+    fr: `depuis une suppression, @filter écarte à tort ${fr}`,
   }
+}
+
+function withBits(present: Now, settings: BloomSettings, isBlocklist: boolean): Ruling {
+  const { names } = present.folded
   const keys = counted(names.length, ['# key', '# keys'], ['# clé', '# clés'])
   const percent = Math.round(ratesOf(present.folded, settings).expected)
   const rate =

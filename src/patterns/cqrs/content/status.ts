@@ -1,19 +1,23 @@
 // The status: whether orders and queries are served, and how far the projections are behind the store.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findFullDisk, findImpairment } from '../../../pattern-parts/status/hindrance.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
 import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-
+import { STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted } from '../../../text/sentences.ts'
-import type { CqrsSettings } from '../parameters.ts'
+import { counted, toSentence } from '../../../text/sentences.ts'
+import { EMPTY_DISK, nextStoreDisk, type StoreDisk } from '../claims/storeDisk.ts'
+import { type CqrsSettings, SERVICES } from '../parameters.ts'
 import { modelsOf } from '../picture/stores.ts'
-import { countedTwice, reachOf } from '../protocol/readModel.ts'
+import { countedTwice, type EventRange, reachOf } from '../protocol/readModel.ts'
 import { storeFields } from '../protocol/store.ts'
 
 /** The `feeder` carries the store's changes to the projections. */
@@ -21,11 +25,37 @@ type Setup = CqrsSettings & { readonly feeder: 'broker' | 'projector' }
 
 const WRITE_PATH = ['client', 'commands', 'store']
 
-export function statusRules(settings: CqrsSettings, variant: string): StatusRules {
+const WRITERS = ['store', 'projector', 'broker', 'queries', ...SERVICES]
+const APPLIED_ONCE = {
+  en: 'a change that arrives twice is applied only once',
+  fr: 'une modification reçue deux fois n’est appliquée qu’une fois',
+}
+
+/** `lostUpdates` counts the changes that were decided on an outdated version. */
+type Appends = { readonly disk: StoreDisk; readonly lostUpdates: number }
+
+const appendsFold: TraceFold<Appends> = {
+  start: { disk: EMPTY_DISK, lostUpdates: 0 },
+  next(before, event, id) {
+    const disk = nextStoreDisk(before.disk, event, id)
+    if (disk === before.disk) return before
+    const isLost = disk.latest !== before.disk.latest && disk.latest.seen !== before.disk.latest.version
+    return { disk, lostUpdates: before.lostUpdates + Number(isLost) }
+  },
+}
+
+export function statusRules(settings: CqrsSettings, variant: string): StatusRules<Appends> {
   const setup: Setup = { ...settings, feeder: variant === 'eventSourcing' ? 'broker' : 'projector' }
+  const duplicate = settings.expectedVersion && settings.placeWithCount ? APPLIED_ONCE : undefined
   return {
-    examines: [...STRAINS, 'duplicate', 'skew'],
-    status: (present) => findOutage(present, setup) ?? findLag(present, setup) ?? following(present, setup),
+    fold: appendsFold,
+    examines: [...STRAINS, 'fail'],
+    // Orders that overlap conflict and start again, so more traffic can make them slow.
+    absorbs: absorbedByCalls(['client', 'commands', setup.feeder], WRITERS, { duplicate, traffic: undefined }),
+    findLoss: (present) => findWrongProjection(present) ?? describeLostUpdates(present.folded.lostUpdates),
+    kindOf: readOrWrite,
+    status: (present) =>
+      findOutage(present, setup) ?? findFullDisk(present, WRITERS) ?? findLag(present, setup) ?? following(setup),
   }
 }
 
@@ -44,7 +74,18 @@ function describeLag(present: Present, id: string): LocalizedText {
   )
 }
 
-function findOutage(present: Present, { feeder, readShare }: Setup): Status | undefined {
+const furthestBehind = (present: Present, ids: readonly string[]) =>
+  ids.toSorted((a, b) => lagOf(present, b) - lagOf(present, a))[0] ?? ''
+
+/** What impairs the way from the store to a projection, and a sentence on the lag that results. */
+function findSlowFeed(present: Present, feeder: string) {
+  const impairmentOf = (id: string) => findImpairment(present, [['store', feeder, id]])
+  const id = furthestBehind(present, projectionsOf(present).filter(impairmentOf))
+  const cause = id ? impairmentOf(id)?.cause : undefined
+  return cause && { cause, lag: toSentence(describeLag(present, id)) }
+}
+
+function findOutage(present: Present, { feeder, readShare }: Setup): Ruling | undefined {
   const ofOrders = findBreak(present, WRITE_PATH)
   const ofQueries = feeder === 'broker' ? ofOrders : findObstacle(present, 'client', 'queries')
   if (ofOrders && ofQueries) {
@@ -56,12 +97,15 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Status | un
     const cause = isIsolated ? describeOut(present, 'client') : joinClauses([first, ofQueries])
     return explain({ level: 'stopped', cause, effect })
   }
-  const strain = findStrain(present, ofOrders ? ['client', 'queries'] : WRITE_PATH)
-  const status = strain?.lossPercent || strain?.delayMs ? null : 'partly-down'
+  const lagging = projectionsOf(present).find((id) => findBreak(present, ['store', feeder, id]))
+  const ofFeed = lagging ? findBreak(present, ['store', feeder, lagging]) : undefined
+  const paths = [ofOrders ? [] : WRITE_PATH, ofQueries || feeder === 'broker' ? [] : ['client', 'queries']]
+  const impairment = findImpairment(present, paths, ofOrders ?? ofQueries ?? ofFeed)
+  if (impairment) return explain(impairment, findSlowFeed(present, feeder)?.lag)
   if (ofOrders)
     return explain(
       {
-        level: readShare === 0 ? 'stopped' : status,
+        level: readShare === 0 ? 'stopped' : 'partly-down',
         cause: ofOrders,
         effect: { en: 'orders get no response', fr: 'les achats restent sans réponse' },
       },
@@ -70,39 +114,24 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Status | un
   if (ofQueries)
     return explain(
       {
-        level: readShare === 100 ? 'stopped' : status,
+        level: readShare === 100 ? 'stopped' : 'partly-down',
         cause: ofQueries,
         effect: { en: 'queries get no response', fr: 'les lectures restent sans réponse' },
       },
       { en: 'Orders take another path, through @commands.', fr: 'Les achats passent ailleurs, par @commands.' },
     )
-  for (const id of projectionsOf(present)) {
-    const cause = findBreak(present, ['store', feeder, id])
-    const { en, fr } = describeLag(present, id)
-    if (cause)
-      return explainWith(
-        { level: 'behind', cause },
-        {
-          en: `Orders still succeed, and ${en}.`,
-          fr: `Les achats aboutissent toujours, et ${fr}.`,
-        },
-      )
-  }
-  return undefined
+  if (!lagging || !ofFeed) return undefined
+  const { en, fr } = describeLag(present, lagging)
+  const then = { en: `Orders still succeed, and ${en}.`, fr: `Les achats aboutissent toujours, et ${fr}.` }
+  return explainWith({ level: 'behind', cause: ofFeed }, then)
 }
 
-function findLag(present: Present, setup: Setup): Status | undefined {
+function findLag(present: Present, setup: Setup): Ruling | undefined {
   const { feeder, requestRate, countTime, serviceTime, catchUp } = setup
   const projections = projectionsOf(present)
-  const served = findStrain(present, feeder === 'broker' ? WRITE_PATH : [...WRITE_PATH, 'queries'])
-  // Orders that overlap conflict and start again, so a slow store can collapse.
-  if (served) return strainStatus(served, served.delayMs > 0 || served.slowdown > 10)
-  const [last = ''] = projections.toSorted((a, b) => lagOf(present, b) - lagOf(present, a))
-  const fed = findStrain(present, ['store', feeder, ...projections])
-  if (fed) {
-    const effect = { en: 'projections may lag', fr: 'les projections risquent de prendre du retard' }
-    return explain({ level: 'degraded', cause: fed.clause, effect })
-  }
+  const slow = findSlowFeed(present, feeder)
+  if (slow) return explain({ level: 'behind', cause: slow.cause }, slow.lag)
+  const last = furthestBehind(present, projections)
   const rebuilding = projections.find((id) => modelsAt(present, id).next)
   if (rebuilding)
     return say(
@@ -113,7 +142,7 @@ function findLag(present: Present, setup: Setup): Status | undefined {
   // A change may wait for one batch, and then travel in the next.
   const usualMs = 2 * (4 * maxLatencyMs(setup) + 2 * serviceTime + 2 * countTime)
   const quietMs = (present.t - (storeFields.changedAt(present.nodes.store).at ?? 0)) / US_PER_MS
-  const usualLag = quietMs > usualMs ? 0 : 3 + (requestRate * usualMs) / 1000
+  const usualLag = quietMs > usualMs ? 0 : (present.wasWorking ? 3 : 0) + (requestRate * usualMs) / 1000
   if (lagOf(present, last) <= usualLag) return undefined
   const rule = catchUp
     ? { en: `@${feeder} catches up from its checkpoint.`, fr: `@${feeder} reprend à partir de son checkpoint.` }
@@ -121,18 +150,43 @@ function findLag(present: Present, setup: Setup): Status | undefined {
   return explainWith({ level: 'behind', cause: describeLag(present, last) }, rule)
 }
 
-function following(present: Present, { feeder }: Setup): Status {
+/** Adds up the gaps between the ranges of events that a projection has applied. */
+const countSkipped = (ranges: readonly EventRange[]) =>
+  ranges.reduce((sum, [from], index) => sum + Math.max(0, from - 1 - (ranges[index - 1]?.[1] ?? 0)), 0)
+
+function findWrongProjection(present: Present): LocalizedText | undefined {
   const stored = storeFields.of(present.nodes.store)
-  const but = (en: string, fr: string) =>
-    say('working', `Orders and queries succeed, but ${en}.`, `Achats et lectures aboutissent, mais ${fr}.`)
+  const events = (count: number) => counted(count, ['# event', '# events'], ['# événement', '# événements'])
   for (const id of projectionsOf(present)) {
     const { at, pieces, counted: ranges } = modelsAt(present, id).live
-    if (countedTwice(ranges))
-      return but(`@${id} has counted some events twice`, `@${id} a compté des événements deux fois`)
-    if (reachOf(ranges) < at) return but(`@${id} has skipped some events`, `@${id} a sauté des événements`)
+    const twice = countedTwice(ranges)
+    if (twice) {
+      const { en, fr } = events(twice[1] - twice[0] + 1)
+      return { en: `@${id} has counted ${en} twice`, fr: `@${id} a compté deux fois ${fr}` }
+    }
+    if (reachOf(ranges) < at) {
+      const { en, fr } = events(countSkipped(ranges))
+      return { en: `@${id} has skipped ${en}`, fr: `@${id} a sauté ${fr}` }
+    }
     if (at === stored.at && pieces !== stored.pieces)
-      return but(`@${id} disagrees with @store on the total`, `@${id} n’a pas le même total que @store`)
+      return { en: `@${id} disagrees with @store on the total`, fr: `@${id} n’a pas le même total que @store` }
   }
+  return undefined
+}
+
+function describeLostUpdates(count: number): LocalizedText | undefined {
+  if (count === 0) return undefined
+  return counted(
+    count,
+    ['# change was stored without seeing the one before', '# changes were stored without seeing the one before'],
+    [
+      '# modification a été enregistrée sans tenir compte de la précédente',
+      '# modifications ont été enregistrées sans tenir compte de la précédente',
+    ],
+  )
+}
+
+function following({ feeder }: Setup): Ruling {
   return feeder === 'broker'
     ? say(
         'working',

@@ -1,8 +1,11 @@
 // The status: why the client retries, and whether a retry can make a deposit twice.
+
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
-import { bottleneckOf, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith } from '../../../pattern-parts/status/say.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
+import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, explainWith } from '../../../pattern-parts/status/say.ts'
+import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -12,35 +15,27 @@ import type { IdempotenceTrace } from '../protocol/trace.ts'
 
 type Now = Present<Attempts, IdempotenceTrace>
 
-const TIMEOUTS = { en: 'attempts time out', fr: 'les tentatives expirent' }
-
 export function statusRules(settings: IdempotenceSettings, variant: string): StatusRules<Attempts, IdempotenceTrace> {
   // The service's role adds these settings.
   const service = serverStop('service', settings as IdempotenceSettings & Parameters<typeof serverStop>[1])
+  const rule = describeRetries(settings, variant)
   return {
     fold: attemptsFold,
-    examines: [...ROUTE_FAULTS, 'duplicate'],
+    examines: ROUTE_FAULTS,
+    absorbs: absorbedByCalls(['client'], ['service']),
+    findLoss: (present) => findDamage(present, variant),
     status(present) {
       const perSecond = settings.requestRate * trafficOf(present)
       const route = { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
       const trouble = findTrouble(present, route)
-      const damage = describeDamage(present, variant)
-      const rule = damage ?? describeRetries(settings, variant)
-      const { arriving, capacity } = bottleneckOf(present, route)
-      const mayStorm = arriving * settings.maxAttempts > 2 * capacity
-      if (!trouble) {
-        const status = mayStorm && present.faults.duplicates.length > 0 ? null : 'working'
-        return explainWith({ level: status, cause: describeClient(present, settings) }, rule)
-      }
-      if (trouble.symptom === 'broken')
-        return explain({ ...trouble, effect: describeGivingUp(settings) }, damage ?? describeDoubt(present))
-      if (trouble.symptom === 'failing') return explain(trouble, damage)
-      // A retry can get the stored response of an attempt that timed out.
-      if (trouble.symptom === 'tooSlow') return explain({ ...trouble, level: null, effect: TIMEOUTS }, rule)
-      const status = mayStorm || isFatal(trouble) ? null : trouble.level
-      return trouble.symptom === 'slow'
-        ? explain({ ...trouble, level: status }, rule)
-        : explainWith({ ...trouble, level: status }, rule)
+      if (trouble?.symptom === 'broken')
+        return explain({ ...trouble, effect: describeGivingUp(settings) }, describeDoubt(present))
+      if (trouble?.symptom === 'failing') return explain(trouble)
+      // However slow the service is, a retry can get the stored response of an attempt that timed out.
+      if (trouble) return counting(trouble.cause, rule)
+      const [duplicates] = present.faults.duplicates
+      if (duplicates) return counting(describeDuplicates(duplicates), describeCopies(settings, variant))
+      return explainWith({ level: 'working', cause: describeClient(present, settings) }, rule)
     },
   }
 }
@@ -54,7 +49,7 @@ const describeGivingUp = ({ maxAttempts }: IdempotenceSettings) =>
 
 const describeDoubt = ({ canSend }: Now): LocalizedText =>
   canSend('client', 'service')
-    ? { en: 'It still takes effect.', fr: 'Elle prend pourtant effet.' }
+    ? { en: 'It can still take effect.', fr: 'Elle peut pourtant prendre effet.' }
     : { en: 'Its outcome stays unknown.', fr: 'Son résultat reste inconnu.' }
 
 function describeClient(present: Now, { callTimeout }: IdempotenceSettings): LocalizedText {
@@ -67,21 +62,26 @@ function describeClient(present: Now, { callTimeout }: IdempotenceSettings): Loc
   )
 }
 
-function describeDamage({ folded: { ledger, attempts } }: Now, variant: string): LocalizedText | undefined {
+function findDamage({ folded: { ledger, attempts } }: Now, variant: string): LocalizedText | undefined {
   if (ledger.addedAgain > 0)
     return counted(
       ledger.addedAgain,
-      ['The balance includes # duplicate deposit.', 'The balance includes # duplicate deposits.'],
-      ['Le solde compte # dépôt en trop.', 'Le solde compte # dépôts en trop.'],
+      ['the balance includes # duplicate deposit', 'the balance includes # duplicate deposits'],
+      ['le solde compte # dépôt en trop', 'le solde compte # dépôts en trop'],
     )
   const isKeyStuck =
     variant === 'keyFirst' && attempts.some(({ key, isInterrupted }) => key === 'reserved' && isInterrupted)
   if (!isKeyStuck) return undefined
   return {
-    en: 'A key stuck “in progress” blocks its deposit.',
-    fr: 'Une clé restée «\u00a0en cours\u00a0» bloque son dépôt.',
+    en: 'a key stuck “in progress” blocks its deposit',
+    fr: 'une clé restée «\u00a0en cours\u00a0» bloque son dépôt',
   }
 }
+
+const describeCopies = ({ key }: IdempotenceSettings, variant: string): LocalizedText =>
+  key && variant !== 'keyLast'
+    ? { en: 'A duplicated deposit is recognized by its key.', fr: 'Un dépôt dupliqué est reconnu à sa clé.' }
+    : { en: 'A duplicated deposit can count twice.', fr: 'Un dépôt dupliqué peut compter deux fois.' }
 
 function describeRetries({ key, oneKey, maxAttempts }: IdempotenceSettings, variant: string): LocalizedText {
   if (maxAttempts === 1)

@@ -35,8 +35,12 @@ function journeysOf(present: Present, settings: ShopSettings, variant: string): 
   return journeys.filter(({ share }) => share > 0)
 }
 
-/** For each kind of request, one route to each server that it needs. */
-export function routesOf(present: Present, settings: ShopSettings, variant: string): Route[][] {
+/** A kind of request, with one route to each server that it needs. */
+export interface Routed extends Pick<Journey, 'share'> {
+  readonly routes: readonly Route[]
+}
+
+export function routesOf(present: Present, settings: ShopSettings, variant: string): Routed[] {
   const journeys = journeysOf(present, settings, variant)
   const callees = Object.entries(calleesOf(settings, variant))
   const perSecond = settings.requestRate * trafficOf(present)
@@ -52,5 +56,5 @@ export function routesOf(present: Present, settings: ShopSettings, variant: stri
     const relays = relaysBefore(id).map((relay) => ({ id: relay, events: relay === 'gateway' ? 3 : 2 }))
     return { from: 'client', stops: [...relays, server], perSecond, timeoutMs: timeoutMs(settings), settings }
   }
-  return journeys.map(({ work }) => Object.keys(work).map(routeTo))
+  return journeys.map(({ share, work }) => ({ share, routes: Object.keys(work).map(routeTo) }))
 }

@@ -1,29 +1,47 @@
 // The status: how far a fault reaches. It can be every page, one replica's share, or only what the cache does not hold.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { bottleneckOf, nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
+import {
+  findFullDisk,
+  findHindrance,
+  findImpairment,
+  findOutage,
+  type Hindrance,
+} from '../../../pattern-parts/status/hindrance.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
+import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
 import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
+import { selectsLink } from '../../../sim/interventions/activeFaults.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_S } from '../../../sim/time.ts'
-import { joinPhrases } from '../../../text/sentences.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted } from '../../../text/sentences.ts'
+import { type Consistency, consistency } from '../claims/consistency.ts'
 import type { ShopSettings } from '../parameters.ts'
 import { calleesOf, hasCache, hasReplicas } from '../protocol/architectures.ts'
 import { facadeFields } from '../protocol/facade.ts'
 import type { ShopTrace } from '../protocol/trace.ts'
-import { VISITOR } from '../protocol/workload.ts'
-import { routesOf } from './journeys.ts'
+import { userOf, VISITOR } from '../protocol/workload.ts'
+import { type Routed, routesOf } from './journeys.ts'
 
 /** The public pages that the cache is fetching, and when it last stored one (µs). */
 type Cached = { readonly misses: SortedMap<true>; readonly storedAt: number | null }
-type Now = Present<Cached, ShopTrace>
+type Shop = { readonly cached: Cached; readonly pages: Consistency }
+type Now = Present<Shop, ShopTrace>
 
-/** A page takes up to twelve messages, so beyond this loss hardly any gets through. */
-const LOSS_LIMIT_PERCENT = 30
+const WRITERS = ['shop', 'users']
+const REPLICAS = { en: 'replicas', fr: 'réplicas' }
+const ORDERS = { en: 'orders', fr: 'commandes' }
+const PAGES = { en: 'pages', fr: 'pages' }
+const PUBLIC_PAGES = { en: 'public pages', fr: 'pages publiques' }
+const PERSONAL_PAGES = { en: 'personal pages', fr: 'pages personnelles' }
 
 const COLD: Cached = { misses: SortedMap.EMPTY, storedAt: null }
 const cachedFold: TraceFold<Cached, ShopTrace> = {
@@ -42,54 +60,88 @@ const cachedFold: TraceFold<Cached, ShopTrace> = {
   },
 }
 
-export function statusRules(settings: ShopSettings, variant: string): StatusRules<Cached, ShopTrace> {
+export function statusRules(settings: ShopSettings, variant: string): StatusRules<Shop, ShopTrace> {
   return {
-    fold: cachedFold,
-    examines: [...ROUTE_FAULTS, 'duplicate'],
-    status(present) {
-      const troubles = routesOf(present, settings, variant).map((routes) =>
-        routes.map((route) => troubleOn(present, route)),
-      )
-      const fatal = troubles.flat().filter((trouble): trouble is Trouble => isFatal(trouble))
-      const failing = troubles.filter((ofRequest) => ofRequest.some(isFatal)).length
-      if (failing === troubles.length)
-        return withoutServers(present, settings, variant, causeOf(present, settings, fatal))
-      if (failing > 0) return withSomeServers(present, settings, variant, causeOf(present, settings, fatal), failing)
-      const trouble = worstOf(troubles.flat())
-      return trouble ? explain(trouble) : describeService(present, settings, variant)
+    fold: {
+      start: { cached: cachedFold.start, pages: consistency.start },
+      next: ({ cached, pages }, event, id) => ({
+        cached: cachedFold.next(cached, event, id),
+        pages: variant === 'migration' ? consistency.next(pages, event, id) : pages,
+      }),
     },
+    examines: ROUTE_FAULTS,
+    absorbs: absorbedByCalls(Object.keys(calleesOf(settings, variant)), WRITERS, offRoute()),
+    findLoss: ({ folded: { pages } }) =>
+      pages.wrongPages === 0
+        ? undefined
+        : counted(
+            pages.wrongPages,
+            ['# page has left out an order', '# pages have left out an order'],
+            ['# page a omis une commande', '# pages ont omis une commande'],
+          ),
+    kindOf({ operation }) {
+      if (operation.type === 'order') return ORDERS
+      if (!hasCache(variant)) return PAGES
+      return userOf(operation) === VISITOR ? PUBLIC_PAGES : PERSONAL_PAGES
+    },
+    status: (present) =>
+      findFault(present, settings, variant) ??
+      (variant === 'migration' ? (findFullDisk(present, WRITERS) ?? findRepeatedOrders(present)) : undefined) ??
+      describeService(present, settings, variant),
   }
 }
 
-function troubleOn(present: Now, route: Route): Trouble | undefined {
-  const trouble = findTrouble(present, route)
-  const lossPercent = findStrain(present, nodesOn(route))?.lossPercent ?? 0
-  if (trouble?.level === 'degraded' && lossPercent > LOSS_LIMIT_PERCENT) return { ...trouble, level: null }
-  if (trouble?.symptom !== 'overload' || !isFatal(trouble)) return trouble
-  // This leaves room to say how far the outage reaches.
-  const { id } = bottleneckOf(present, route).stop
-  return { ...trouble, cause: { en: `@${id} is overloaded`, fr: `@${id} est en surcharge` } }
+function findFault(present: Now, settings: ShopSettings, variant: string): Ruling | undefined {
+  const journeys = routesOf(present, settings, variant)
+  const open = journeys.filter(({ routes }) => !routes.some((route) => findOutage(present, nodesOn(route))))
+  const routesIn = (some: readonly Routed[]) => some.flatMap(({ routes }) => routes)
+  const obstacles = open.length < journeys.length ? listObstacles(present, routesIn(journeys), settings) : []
+  const out = obstacles.length > 0 ? joinClauses(obstacles.slice(0, 2)) : undefined
+  if (out && open.length === 0) return withoutServers(present, settings, variant, obstacles)
+  const hindrance = findHindrance(present, routesIn(open), out)
+  if (hindrance) return explain(hindrance, out ? undefined : describeReach(present, open, hindrance))
+  if (out && obstacles.length > 1) return explain({ level: 'partly-down', cause: out })
+  return out && withSomeServers(present, settings, variant, out, journeys.length - open.length)
 }
 
-/** Counts the replicas that are out, and otherwise names up to two obstacles. */
-function causeOf(present: Now, { copies }: ShopSettings, fatal: readonly Trouble[]): Trouble['cause'] {
-  const out = ids('p', copies).filter((id) => present.isRunning('balancer') && !present.canTalk('balancer', id))
-  const causes = fatal.map(({ cause }) => cause)
-  const own = causes.filter(({ en }) => !out.some((id) => en.includes(`@${id}`)))
-  const replicas =
-    own.length < causes.length && describeMissing(present, out, copies, { en: 'replicas', fr: 'réplicas' })
-  const [first] = own.toSorted((a, b) => b.en.length - a.en.length)
-  const second = own.find(({ en }) => !first?.en.includes(en))
-  const isShort = (first?.en.split(' ').length ?? 0) <= 3
-  return joinPhrases([first, isShort && (replicas || second)])
+/** Names the first node that each route cannot get past, and counts those that are replicas. */
+function listObstacles(present: Now, routes: readonly Route[], { copies }: ShopSettings): LocalizedText[] {
+  const byNode = new Map<string, LocalizedText>()
+  for (const path of routes.map(nodesOn))
+    for (const [index, node] of path.slice(1).entries()) {
+      const outage = findOutage(present, [path[index] as string, node])
+      if (!outage) continue
+      byNode.set(node, outage)
+      break
+    }
+  const replicas = ids('p', copies).filter((id) => byNode.delete(id))
+  const others = [...byNode.values()]
+  return replicas.length > 0 ? [...others, describeDead(present, ['balancer'], replicas, copies, REPLICAS)] : others
 }
 
-function withoutServers(present: Now, settings: ShopSettings, variant: string, cause: Trouble['cause']): Status {
-  const { storedAt } = present.folded
+function describeReach(present: Now, journeys: readonly Routed[], { isLossy }: Hindrance): LocalizedText | undefined {
+  const affected = journeys.filter(({ routes }) => findImpairment(present, routes.map(nodesOn)))
+  if (affected.length === 0 || affected.length === journeys.length) return undefined
+  const percent = Math.round(100 * affected.reduce((sum, { share }) => sum + share, 0))
+  const share = frenchPercent(percent)
+  return isLossy
+    ? { en: `About ${percent}% of requests go that way.`, fr: `Environ ${share} des requêtes passent par là.` }
+    : { en: `This delays about ${percent}% of requests.`, fr: `Cela retarde environ ${share} des requêtes.` }
+}
+
+/** A proxy ignores the copy of a request that it is handling, but a server does not. */
+function findRepeatedOrders({ faults }: Now): Ruling | undefined {
+  const fault = faults.duplicates.find(({ link }) => WRITERS.some((id) => selectsLink(link, 'gateway', id)))
+  const effect = { en: 'a duplicated order is stored twice', fr: 'une commande dupliquée est enregistrée deux fois' }
+  return fault && explain({ level: 'degraded', cause: describeDuplicates(fault), effect })
+}
+
+function withoutServers(present: Now, settings: ShopSettings, variant: string, obstacles: LocalizedText[]): Ruling {
+  const { storedAt } = present.folded.cached
   const isFresh = storedAt !== null && present.t < storedAt + settings.maxAge * US_PER_S
   if (isFresh && present.canTalk('client', 'cache'))
     return explainWith(
-      { level: 'partly-down', cause },
+      { level: 'partly-down', cause: obstacles[0] as LocalizedText },
       {
         en: '@cache serves only the public page, until it expires.',
         fr: '@cache ne sert plus que la page publique, jusqu’à son expiration.',
@@ -97,7 +149,7 @@ function withoutServers(present: Now, settings: ShopSettings, variant: string, c
     )
   const outage = {
     level: 'stopped' as const,
-    cause,
+    cause: joinClauses(obstacles.slice(0, 2)),
     effect: { en: 'no page is served', fr: 'aucune page n’est servie' },
   }
   if (variant === 'monolith')
@@ -113,9 +165,9 @@ function withSomeServers(
   present: Now,
   settings: ShopSettings,
   variant: string,
-  cause: Trouble['cause'],
+  cause: LocalizedText,
   failing: number,
-): Status {
+): Ruling {
   const because = (en: string, fr: string) => explainWith({ level: 'partly-down', cause }, { en, fr })
   if (hasReplicas(variant))
     return because(
@@ -133,7 +185,7 @@ function withSomeServers(
   )
 }
 
-function describeService(present: Now, settings: ShopSettings, variant: string): Status {
+function describeService(present: Now, settings: ShopSettings, variant: string): Ruling {
   if (hasCache(variant))
     return say(
       'working',
