@@ -1,11 +1,14 @@
 // The status: whether the nodes' successors form one true ring, and what that means for lookups.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing, SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
+import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findCutPair, findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import { counting, formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinSentences, toSentence } from '../../../text/sentences.ts'
 import { HARMLESS } from '../claims/monitors.ts'
@@ -14,43 +17,73 @@ import type { ChordSettings } from '../parameters.ts'
 import { nodeFields } from '../protocol/calls.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
 
-type Now = Present<RingView, ChordTrace>
+/** `verdicts` says, for each of the latest lookups, whether it returned the wrong node. */
+type Ring = RingView & { readonly verdicts: readonly boolean[] }
+type Now = Present<Ring, ChordTrace>
 
 const NODES = { en: 'nodes', fr: 'nœuds' }
+const LOOKUPS = { en: 'lookups', fr: 'recherches' }
+const COUNTED = 20
 
-export function statusRules(settings: ChordSettings): StatusRules<RingView, ChordTrace> {
-  return { fold: ringFold, examines: [...STRAINS, ...HARMLESS, 'duplicate'], status: (now) => statusOf(now, settings) }
+const fold: TraceFold<Ring, ChordTrace> = {
+  start: { ...ringFold.start, verdicts: [] },
+  next(before, event, id) {
+    const ring = ringFold.next(before, event, id)
+    if (ring === before) return before
+    const isOver = ring.ended !== before.ended
+    const verdicts = isOver ? [...before.verdicts, ring.ended?.status === 'wrong'].slice(-COUNTED) : before.verdicts
+    return { ...ring, verdicts }
+  },
+}
+
+export function statusRules(settings: ChordSettings): StatusRules<Ring, ChordTrace> {
+  return {
+    fold,
+    examines: [...STRAINS, ...HARMLESS],
+    absorbs: absorbing({
+      drift: { en: 'that only lengthens its timeouts', fr: 'cela ne fait qu’allonger ses timeouts' },
+      duplicate: SECOND_RESPONSE,
+      traffic: {
+        en: 'a node handles any number of lookups at once',
+        fr: 'un nœud traite autant de recherches qu’il en reçoit',
+      },
+      skew: { en: 'no node reads the time of day', fr: 'aucun nœud ne lit l’heure' },
+    }),
+    kindOf: () => LOOKUPS,
+    status: (present) => statusOf(present, settings),
+  }
 }
 
 const runningIn = ({ folded, nodes, isRunning }: Now, state: string) =>
   folded.live.filter((node) => isRunning(node) && nodes[node]?.state === state)
 
-function statusOf(present: Now, settings: ChordSettings): Status {
+function statusOf(present: Now, settings: ChordSettings): Ruling {
   const members = membersOf(present, 'node')
   const obstacle = findPeerObstacle(present, members, NODES)
   const strain = findStrain(present, members)
-  const cause = obstacle ?? strain?.clause
-  const tell = (status: Outlook, then: LocalizedText) => {
+  const hindrance = strain ? describeStrain(strain, obstacle) : findDrift(present, obstacle)
+  const cause = obstacle ?? hindrance
+  const tell = (level: Outlook, then: LocalizedText) => {
     const { en, fr } = joinSentences([cause && toSentence(cause), toSentence(then)])
-    return say(status, en, fr)
+    return say(level, en, fr)
   }
   if (runningIn(present, 'member.linked').length === 0)
     return tell('stopped', {
       en: 'no running node has a successor, so every lookup fails',
       fr: 'aucun nœud en marche n’a de successeur, donc toutes les recherches échouent',
     })
-  const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.timeout
   const broken = findBrokenRing(present)
-  if (broken) return tell(isNearTimeout ? null : 'partly-down', broken)
-  const repair = findRepair(present, settings)
-  const impaired = obstacle ? 'partly-down' : 'behind'
-  if (repair) return tell(isNearTimeout ? null : impaired, repair)
   const timeout = formatMs(settings.timeout)
-  if (isNearTimeout || strain?.lossPercent)
-    return tell(isNearTimeout ? null : impaired, {
-      en: `a node that does not reply within ${timeout.en} is presumed dead, so lookups may go wrong`,
-      fr: `un nœud muet pendant ${timeout.fr} passe pour mort, ce qui peut fausser les recherches`,
-    })
+  if (hindrance) {
+    const rule = {
+      en: `after ${timeout.en} of silence, a node is presumed dead`,
+      fr: `un nœud muet pendant ${timeout.fr} passe pour mort`,
+    }
+    return counting(hindrance, toSentence(describeWrongLookups(present) ?? broken ?? rule))
+  }
+  if (broken) return tell('partly-down', broken)
+  const repair = findRepair(present, settings)
+  if (repair) return tell(obstacle ? 'partly-down' : 'behind', repair)
   if (findCutPair(present, members) || !present.folded.live.every(present.isRunning))
     return tell('partly-down', {
       en: `a lookup waits ${timeout.en} for a silent node, and then looks for a way around it`,
@@ -61,7 +94,24 @@ function statusOf(present: Now, settings: ChordSettings): Status {
       en: 'the ring has closed around the gap, but no lookup can start on a node that is down',
       fr: 'l’anneau s’est refermé, mais aucune recherche ne peut partir d’un nœud en panne',
     })
-  return strain ? strainStatus(strain, false) : withTrueRing(present)
+  return withTrueRing(present)
+}
+
+/** A fast clock shortens its node's timeouts. */
+function findDrift({ faults, isRunning }: Now, obstacle: LocalizedText | undefined): LocalizedText | undefined {
+  const [node, rate = 1] = Object.entries(faults.drift).find(([id, rate]) => rate > 1 && isRunning(id)) ?? []
+  return node ? joinClauses([obstacle, describeFault({ kind: 'drift', node, rate, from: 0 })]) : undefined
+}
+
+/** The marks count these as successes. */
+function describeWrongLookups({ folded: { verdicts } }: Now): LocalizedText | undefined {
+  const count = verdicts.filter(Boolean).length
+  if (count === 0) return undefined
+  return counted(
+    count,
+    ['# recent lookup found the wrong node', '# recent lookups found the wrong node'],
+    ['# recherche récente a trouvé le mauvais nœud', '# recherches récentes ont trouvé le mauvais nœud'],
+  )
 }
 
 /** The damage that stabilization does not repair. */
@@ -108,7 +158,7 @@ function findRepair(present: Now, { stabilize }: ChordSettings): LocalizedText |
       }
 }
 
-function withTrueRing({ nodes, folded: { live } }: Now): Status {
+function withTrueRing({ nodes, folded: { live } }: Now): Ruling {
   const fingers = live.flatMap((node) => nodeFields.of(nodes[node]).fingers ?? [])
   const stale = fingers.filter((finger) => finger !== null && !live.includes(finger)).length
   if (stale === 0)

@@ -1,9 +1,13 @@
 // The status: whether reads and writes get through, and whether the cache holds stale prices.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { type Stop, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS, type Trouble } from '../../../pattern-parts/status/trouble.ts'
+import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
+import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -17,56 +21,54 @@ import type { CacheTrace } from '../protocol/trace.ts'
 interface Shop extends Present<Copies, CacheTrace> {
   readonly settings: CacheSettings
   readonly variant: string
-  /** What keeps the reads from the cache. */
+  /** What keeps the reads from their app, from the cache and from the database, and the writes from the database. */
+  readonly noApp: LocalizedText | undefined
   readonly noCache: LocalizedText | undefined
-  /** What is wrong with the reads up to their app, with those that go on to the database, and with the writes. */
-  readonly reads: Trouble | undefined
-  readonly misses: Trouble | undefined
-  readonly writes: Trouble | undefined
+  readonly noDb: LocalizedText | undefined
+  readonly noWrites: LocalizedText | undefined
 }
 
+const HITS_SPARED = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache n’en pâtissent pas.' }
+
 export function statusRules(settings: CacheSettings, variant: string): StatusRules<Copies, CacheTrace> {
+  const absorbs = absorbedByCalls(['client', ...APPS], ['db'], offRoute())
+  const onCacheClock =
+    variant === 'eventFed'
+      ? { en: 'only the pace of its polls depends on it', fr: 'seul le rythme de son polling en dépend' }
+      : { en: 'it only changes when entries expire', fr: 'cela ne change que le moment où les entrées expirent' }
   return {
     fold: { start: NO_COPIES, next: nextCopies },
     examines: ROUTE_FAULTS,
+    absorbs: (kind, node, present) =>
+      kind === 'drift' && node === 'cache' ? onCacheClock : absorbs(kind, node, present),
+    kindOf: readOrWrite,
     status(present) {
-      const shop = inspect(present, settings, variant)
-      return findOutage(shop) ?? findNoCache(shop) ?? findStaleness(shop) ?? findSlowness(shop) ?? healthy(shop)
+      const noApp = findOutage(present, ['client', 'app1'])
+      const noCache = findObstacle(present, 'app1', 'cache')
+      const noDb = findOutage(present, ['client', 'app1', 'db'])
+      const noWrites = findObstacle(present, 'client', 'app2') ?? findOutage(present, ['app2', 'db'])
+      const shop = { ...present, settings, variant, noApp, noCache, noDb, noWrites }
+      const unserved = findUnserved(shop)
+      if (unserved?.level === 'stopped') return unserved
+      const fault = findSlowness(shop) ?? unserved ?? findNoCache(shop) ?? findFullDisk(present, ['db'])
+      return fault ?? findStaleness(shop) ?? healthy(shop)
     },
   }
 }
-
-function inspect(present: Present<Copies, CacheTrace>, settings: CacheSettings, variant: string): Shop {
-  const rate = settings.requestRate * trafficOf(present)
-  const writeRate = (rate * settings.writeShare) / 100
-  const noCache = findObstacle(present, 'app1', 'cache')
-  const along = (perSecond: number, ...stops: Stop[]) =>
-    findTrouble(present, { from: 'client', stops, perSecond, timeoutMs: clientTimeoutMs(settings), settings })
-  const db = { ...serverStop('db', settings), perSecond: noCache ? rate : writeRate }
-  const reads = along(rate, { id: 'app1' })
-  const misses = along(rate, { id: 'app1' }, db)
-  return { ...present, settings, variant, noCache, reads, misses, writes: along(writeRate, { id: 'app2' }, db) }
-}
-
-/** A late reply can still fill the cache, so slowness does not count. */
-const findBlock = (trouble: Trouble | undefined) =>
-  trouble?.symptom === 'broken' || trouble?.symptom === 'failing' ? trouble.cause : undefined
 
 const andAlso = (first: LocalizedText, second: LocalizedText): LocalizedText => ({
   en: `${first.en}, and ${second.en}`,
   fr: `${first.fr} et ${second.fr}`,
 })
 
-function findOutage(shop: Shop): Status | undefined {
-  const { settings, variant, folded, noCache } = shop
-  const [noApp, noDb] = [shop.reads, shop.misses].map(findBlock)
-  const noWrites = findObstacle(shop, 'client', 'app2') ?? findBlock(shop.writes)
+function findUnserved(shop: Shop): Ruling | undefined {
+  const { settings, variant, folded, noApp, noCache, noDb, noWrites } = shop
   const cached = Object.keys(folded.cache).length
   const mayHit = cached > 0 || settings.oldCopies || (variant === 'eventFed' && shop.canTalk('cache', 'db'))
   const isEmpty = { en: '@cache is empty', fr: '@cache est vide' }
   const noHits = noCache ?? (mayHit ? undefined : isEmpty)
   const noReads = noApp ?? (noDb && noHits && andAlso(noDb, noHits))
-  const hasErrors = [shop.reads, shop.misses, shop.writes].some((trouble) => trouble?.symptom === 'failing')
+  const hasErrors = shop.faults.fail.db === 100
   const fate = hasErrors
     ? { en: 'do not succeed', fr: 'n’aboutissent pas' }
     : { en: 'get no response', fr: 'restent sans réponse' }
@@ -102,42 +104,45 @@ function findOutage(shop: Shop): Status | undefined {
       }
     : { en: 'Reads take another route, through @app1.', fr: 'Les lectures, elles, passent par @app1.' }
   const effect = { en: `writes ${fate.en}`, fr: `les écritures ${fate.fr}` }
-  return explain({ level: isUncertain(shop.reads) ? null : 'partly-down', cause: noWrites, effect }, then)
+  return explain({ level: 'partly-down', cause: noWrites, effect }, then)
 }
 
-const isUncertain = (trouble: Trouble | undefined) => isFatal(trouble) || trouble?.level === null
-
-function findNoCache({ noCache, misses }: Shop): Status | undefined {
+function findNoCache({ noCache }: Shop): Ruling | undefined {
   if (!noCache) return undefined
   const { en, fr } = formatMs(CACHE_TIMEOUT_MS)
   const effect = {
     en: `each read waits ${en} for it, and then queries @db`,
     fr: `chaque lecture l’attend ${fr}, puis interroge @db`,
   }
-  return explain({ level: isUncertain(misses) ? null : 'degraded', cause: noCache, effect })
+  return explain({ level: 'degraded', cause: noCache, effect })
 }
 
-function findStaleness(shop: Shop): Status | undefined {
-  const { t, settings, variant, folded } = shop
-  // A price is stale in any case while the write travels from the database to the cache.
+/** A price is stale in any case while the write travels from the database to the cache. */
+function describeStale({ t, settings, folded }: Shop): LocalizedText | undefined {
   const usualUs = (2 * maxLatencyMs(settings) + CACHE_TIMEOUT_MS) * US_PER_MS
   const count = Object.values(folded.stale).filter((since) => t - since.t > usualUs).length
-  const stale = counted(count, ['# stale price', '# stale prices'], ['# prix périmé', '# prix périmés'])
-  const writer = variant === 'eventFed' ? 'db' : 'app2'
-  const status = isUncertain(shop.reads) ? null : 'behind'
+  if (count === 0) return undefined
+  return counted(count, ['# stale price', '# stale prices'], ['# prix périmé', '# prix périmés'])
+}
+
+const writerOf = (variant: string) => (variant === 'eventFed' ? 'db' : 'app2')
+
+function findStaleness(shop: Shop): Ruling | undefined {
+  const stale = describeStale(shop)
+  const writer = writerOf(shop.variant)
   if (!shop.canSend(writer, 'cache')) {
-    const { en, fr } = count > 0 ? stale : { en: 'no stale price yet', fr: 'des prix encore à jour' }
+    const { en, fr } = stale ?? { en: 'no stale price yet', fr: 'des prix encore à jour' }
     return say(
-      status,
+      'behind',
       `@${writer} cannot reach @cache, so writes do not refresh it. It holds ${en}.`,
       `@${writer} ne peut pas joindre @cache, que les écritures n’actualisent donc plus. Il contient ${fr}.`,
     )
   }
-  if (count === 0) return undefined
+  if (!stale) return undefined
   const { en, fr } = describeRefresh(shop)
   // Deleting first leaves stale prices even without a fault.
-  const isUsual = variant === 'deleteFirst' && !findSlowness(shop)
-  return say(isUsual ? 'working' : status, `@cache serves ${stale.en}, ${en}.`, `@cache sert ${stale.fr}, ${fr}.`)
+  const level = shop.variant === 'deleteFirst' ? 'working' : 'behind'
+  return say(level, `@cache serves ${stale.en}, ${en}.`, `@cache sert ${stale.fr}, ${fr}.`)
 }
 
 function describeRefresh({ settings, variant }: Shop): LocalizedText {
@@ -155,26 +160,32 @@ function describeRefresh({ settings, variant }: Shop): LocalizedText {
   }
 }
 
-function findSlowness(shop: Shop): Status | undefined {
-  const { settings, reads, misses, writes } = shop
-  if (reads) return explain(isFatal(reads) ? { ...reads, level: null } : reads)
-  const route = { from: 'app1', stops: [{ id: 'cache', events: 1 }], timeoutMs: CACHE_TIMEOUT_MS, settings }
-  const hits = findTrouble(shop, { ...route, perSecond: settings.requestRate * trafficOf(shop) })
-  if (hits) {
-    const { en, fr } = formatMs(CACHE_TIMEOUT_MS)
-    const then = {
-      en: `Each read waits up to ${en} for @cache before trying @db.`,
-      fr: `Chaque lecture attend @cache jusqu’à ${fr} avant d’essayer @db.`,
-    }
-    return explainWith({ level: 'degraded', cause: hits.cause }, then)
-  }
-  const trouble = misses ?? writes
-  if (!trouble) return undefined
-  const then = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache n’en pâtissent pas.' }
-  return explainWith({ level: isUncertain(misses) ? null : 'degraded', cause: trouble.cause }, then)
+function findSlowness(shop: Shop): Ruling | undefined {
+  const { settings, variant, noApp, noCache, noDb, noWrites } = shop
+  const rate = settings.requestRate * trafficOf(shop)
+  const writeRate = (rate * settings.writeShare) / 100
+  const toApp = { from: 'client', perSecond: rate, timeoutMs: clientTimeoutMs(settings), settings }
+  const db = { ...serverStop('db', settings), perSecond: noCache ? rate : writeRate }
+  const reads = { ...toApp, stops: [{ id: 'app1' }] }
+  const hits = { ...toApp, from: 'app1', stops: [{ id: 'cache', events: 1 }], timeoutMs: CACHE_TIMEOUT_MS }
+  const misses = { ...toApp, stops: [{ id: 'app1' }, db] }
+  const writes = { ...toApp, stops: [{ id: 'app2' }, db], perSecond: writeRate }
+  const refreshes = { ...writes, from: writerOf(variant), stops: [{ id: 'cache' }] }
+  const out = noApp ?? noDb ?? noWrites ?? noCache
+  const hindrance = findHindrance(shop, [reads, hits, misses, writes, refreshes], out)
+  if (!hindrance) return undefined
+  const stale = describeStale(shop)
+  if (stale) return explain(hindrance, { en: `@cache holds ${stale.en}.`, fr: `@cache contient ${stale.fr}.` })
+  if (out || findHindrance(shop, [reads])) return explain(hindrance)
+  if (!findHindrance(shop, [hits])) return explain(hindrance, HITS_SPARED)
+  const { en, fr } = formatMs(CACHE_TIMEOUT_MS)
+  return explain(hindrance, {
+    en: `After ${en}, reads try @db.`,
+    fr: `Au bout de ${fr}, une lecture se rabat sur @db.`,
+  })
 }
 
-function healthy({ variant }: Shop): Status {
+function healthy({ variant }: Shop): Ruling {
   if (variant === 'eventFed')
     return say(
       'working',

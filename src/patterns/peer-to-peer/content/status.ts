@@ -1,9 +1,11 @@
 // The status: how many nodes have the latest update, and whether it can still reach the others.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { findFullDisk } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -22,13 +24,26 @@ interface Network extends Present<Knowledge, GossipTrace> {
 }
 
 const NODES = { en: 'nodes', fr: 'nœuds' }
+const NO_CLOCK = {
+  en: 'version numbers order the updates',
+  fr: 'les mises à jour sont ordonnées par numéro de version',
+}
+const ONLY_ROUNDS = { en: 'only the pace of its rounds depends on it', fr: 'seul le rythme de ses tours en dépend' }
 /** A slow node takes at most about this long to store an update and to forward it. */
 const FORWARDING_MS = 200
 
 export function statusRules(settings: GossipSettings, variant: string): StatusRules<Knowledge, GossipTrace> {
   return {
     fold: { start: NO_KNOWLEDGE, next: nextKnowledge },
-    examines: [...STRAINS, 'duplicate', 'skew', 'drift'],
+    examines: STRAINS,
+    absorbs: absorbing({
+      duplicate: {
+        en: 'a node stores each update only once',
+        fr: 'un nœud n’enregistre chaque mise à jour qu’une fois',
+      },
+      drift: variant === 'flooding' ? NO_CLOCK : ONLY_ROUNDS,
+      skew: NO_CLOCK,
+    }),
     status(present) {
       const { latest, known } = present.folded
       const peers = present.topology.nodes.map(({ id }) => id)
@@ -51,21 +66,21 @@ export function statusRules(settings: GossipSettings, variant: string): StatusRu
         running,
         informed: running.filter((id) => isInformed(latest, known[id])),
       }
-      return running.length > 0 && network.informed.length === running.length
-        ? describeEnd(network)
-        : describeSpread(network)
+      const isOver = running.length > 0 && network.informed.length === running.length
+      const status = isOver ? describeEnd(network) : describeSpread(network)
+      return (status.level === 'working' && findFullDisk(present, running)) || status
     },
   }
 }
 
 /** Ends a status with the picture's count. */
-function withCount({ folded, peers: { length } }: Network, status: Outlook, en: string, fr: string): Status {
+function withCount({ folded, peers: { length } }: Network, level: Outlook, en: string, fr: string): Ruling {
   const count = counted(
     folded.informed,
     [`# of ${length} nodes has it`, `# of ${length} nodes have it`],
     [`# nœud sur ${length} l’a`, `# nœuds sur ${length} l’ont`],
   )
-  return say(status, `${en} ${count.en}.`, `${fr} ${count.fr}.`)
+  return say(level, `${en} ${count.en}.`, `${fr} ${count.fr}.`)
 }
 
 /** The nodes that an update can reach from `sources`, hop by hop. A pull needs both directions of a link. */
@@ -90,7 +105,14 @@ function findAbsent(network: Network) {
   return absent.length > 0 ? describeMissing(network, absent, network.peers.length, NODES) : undefined
 }
 
-function describeEnd(network: Network): Status {
+function findCutLink({ faults, topology, canSend, canTalk }: Network) {
+  const link = isFullyConnected(faults) ? undefined : topology.links.find(({ a, b }) => !canTalk(a, b))
+  if (!link) return undefined
+  const [from, to] = canSend(link.a, link.b) ? [link.b, link.a] : [link.a, link.b]
+  return { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
+}
+
+function describeEnd(network: Network): Ruling {
   const { running, peers } = network
   if (reachOf(network, running.slice(0, 1)).size < running.length)
     return say(
@@ -98,13 +120,12 @@ function describeEnd(network: Network): Status {
       'Every running node has the update, but the network is split, so the next one cannot reach them all.',
       'Tous les nœuds en marche ont la mise à jour, mais le réseau est coupé\u00a0: la prochaine ne pourra pas tous les atteindre.',
     )
-  const fault = findAbsent(network) ?? findStrain(network, peers)?.clause
+  const fault = findAbsent(network) ?? findCutLink(network) ?? findStrain(network, peers)?.clause
   return fault
-    ? say(
-        'working',
-        `${fault.en}, but every running node has the update.`,
-        `${fault.fr}, mais tous les nœuds en marche ont la mise à jour.`,
-      )
+    ? tolerating(fault, {
+        en: 'every running node has the update',
+        fr: 'tous les nœuds en marche ont la mise à jour',
+      })
     : say('working', `All ${peers.length} nodes have the update.`, `Les ${peers.length} nœuds ont la mise à jour.`)
 }
 
@@ -116,9 +137,9 @@ function isOnItsWay({ flights, folded, informed, nodes, settings, t }: Network):
   return isCarried || informed.some((id) => (peerFields.changedAt(nodes[id]).news ?? 0) > since)
 }
 
-function describeSpread(network: Network): Status {
+function describeSpread(network: Network): Ruling {
   const { variant, settings, running, informed, nodes, peers } = network
-  const say = (status: Outlook, en: string, fr: string) => withCount(network, status, en, fr)
+  const say = (level: Outlook, en: string, fr: string) => withCount(network, level, en, fr)
   const isMoving = isOnItsWay(network)
   const stuck = isMoving ? null : 'stopped'
   if (informed.length === 0)
@@ -145,7 +166,7 @@ function describeSpread(network: Network): Status {
     )
   }
   const strain = findStrain(network, peers)
-  const absent = findAbsent(network)
+  const out = findAbsent(network) ?? findCutLink(network)
   if (variant === 'flooding' && !isMoving)
     return say(
       'stopped',
@@ -164,20 +185,18 @@ function describeSpread(network: Network): Status {
           'Nodes stop after too many redundant calls, so the update may miss some.',
           'Les nœuds s’arrêtent après trop d’appels inutiles, donc la mise à jour risque d’en oublier.',
         )
-  const fault = absent ?? strain?.clause
+  const fault = strain ? describeStrain(strain, out) : out
   if (!fault) return say('working', 'The update is spreading.', 'La mise à jour se propage.')
   const { en, fr } = fault
-  if (!strain?.lossPercent && !strain?.delayMs)
-    return say('working', `${en}, but the update still spreads.`, `${fr}, mais la mise à jour se propage quand même.`)
+  if (!strain?.lossPercent)
+    return network.faults.delays.some(({ link }) => link.a === '*' && link.b === '*')
+      ? say('behind', `${en}, so the update spreads more slowly.`, `${fr}, donc la mise à jour se propage moins vite.`)
+      : say('working', `${en}, but the update still spreads.`, `${fr}, mais la mise à jour se propage quand même.`)
   return variant === 'flooding'
     ? say(
         null,
-        `${en}, and each node forwards the update only once.`,
-        `${fr}, et chaque nœud ne relaie la mise à jour qu’une fois.`,
+        `${en}, and flooding never resends the update.`,
+        `${fr}, et l’inondation ne renvoie jamais la mise à jour.`,
       )
-    : say(
-        isHeavyLoss(strain) ? null : 'behind',
-        `${en}, but gossip offers the update again in every round.`,
-        `${fr}, mais le gossip repropose la mise à jour à chaque tour.`,
-      )
+    : say('behind', `${en}, but each round resends the update.`, `${fr}, mais chaque tour renvoie la mise à jour.`)
 }

@@ -1,11 +1,14 @@
 // The status: which keys the router can reach, how loaded their shards are, and how far a rebalancing has got.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { unsureIf } from '../../../pattern-parts/status/formulas.ts'
-import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explain, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { ShardingSettings } from '../parameters.ts'
 import { type Activity, activityFold } from '../picture/activity.ts'
@@ -23,6 +26,14 @@ interface Cluster {
 type Now = Present<Cluster, ShardingTrace>
 
 const SHARDS = { en: 'shards', fr: 'shards' }
+const STRAIGHT = {
+  en: 'requests go straight from @router to the shards',
+  fr: 'les requêtes vont directement de @router aux shards',
+}
+const APPLIED_ONCE = {
+  en: 'a shard applies each write only once',
+  fr: 'un shard n’applique chaque écriture qu’une fois',
+}
 
 function clusterFold(settings: ShardingSettings, variant: string): TraceFold<Cluster, ShardingTrace> {
   const fold = activityFold(settings, variant)
@@ -41,28 +52,47 @@ function clusterFold(settings: ShardingSettings, variant: string): TraceFold<Clu
 
 export function statusRules(settings: ShardingSettings, variant: string): StatusRules<Cluster, ShardingTrace> {
   const [hotKey = ''] = initialKeys(settings)
+  const reasons = { ...offRoute(STRAIGHT), duplicate: APPLIED_ONCE }
   return {
     fold: clusterFold(settings, variant),
     examines: ROUTE_FAULTS,
+    absorbs: (kind, node, present) =>
+      absorbedByCalls(['client', 'router'], membersOf(present, 'shard'), reasons)(kind, node, present),
     // As in the picture, a read that does not find its key has failed.
     markOf: ({ completed }) => (completed.outcome === 'ok' && completed.value === null ? 'failed' : undefined),
     status: (present) => statusOf(present, settings, hotKey),
   }
 }
 
-function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Status {
+function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Ruling {
   const perSecond = settings.requestRate * trafficOf(present)
   // The client's timeout, as in roles.ts.
   const timeoutMs = 4 * settings.callTimeout
-  const trouble = findTrouble(present, { from: 'client', stops: [{ id: 'router' }], perSecond, timeoutMs, settings })
-  const atRouter = trouble && explain(trouble)
-  if (atRouter?.level === 'stopped') return atRouter
-  const outage = findNoPlacement(present, settings) ?? findLostKeys(present)
+  const front = { from: 'client', stops: [{ id: 'router' }], perSecond, timeoutMs, settings }
+  const atFront = findTrouble(present, front)
+  if (atFront && isFatal(atFront)) return explain(atFront)
+  const shards = shardsInUse(present)
+  const dead = shards.filter((shard) => findOutage(present, ['router', shard]))
+  const out = dead.length > 0 ? describeDead(present, ['router'], dead, shards.length, SHARDS) : undefined
+  const outage = findNoPlacement(present, settings) ?? (out && describeLostKeys(present, out, dead))
   if (outage?.level === 'stopped') return outage
-  const atShards = findShardTrouble(present, settings, hotKey)
-  const nearLimit = [atRouter, atShards].find((status) => status?.level === null)
-  if (nearLimit) return unsureIf(true, outage ?? nearLimit)
-  return outage ?? atRouter ?? atShards ?? findRebalancing(present, settings) ?? settled(present)
+  const total = countKeys(present, shards)
+  const routeTo = (shard: string): Route => {
+    const [keys, hot] = [keysOn(present, shard), settings.hotKey / 100]
+    const share = (keys.includes(hotKey) ? hot : 0) + ((1 - hot) * keys.length) / total
+    const stops = [serverStop(shard, settings)]
+    return { from: 'router', stops, perSecond: share * perSecond, timeoutMs: settings.callTimeout, settings }
+  }
+  const hindrance = findHindrance(present, [front, ...shards.map(routeTo)], out)
+  if (!hindrance)
+    return outage ?? findFullDisk(present, shards) ?? findRebalancing(present, settings) ?? settled(present)
+  const [shard, ...others] = out || atFront ? [] : shards.filter((id) => findHindrance(present, [routeTo(id)]))
+  if (!shard || others.length > 0) return explain(hindrance)
+  const { length } = keysOn(present, shard)
+  return explain(hindrance, {
+    en: `This affects ${length} of ${total} keys.`,
+    fr: `Cela touche ${length} ${length > 1 ? 'clés' : 'clé'} sur ${total}.`,
+  })
 }
 
 const keysOn = ({ folded }: Now, shard: string) => folded.activity.places[shard]?.filter((key) => key !== null) ?? []
@@ -75,7 +105,7 @@ const shardsInUse = (present: Now) =>
     (shard) => present.folded.activity.target.shards.includes(shard) || keysOn(present, shard).length > 0,
   )
 
-function findNoPlacement(present: Now, { redirects }: ShardingSettings): Status | undefined {
+function findNoPlacement(present: Now, { redirects }: ShardingSettings): Ruling | undefined {
   const obstacle = findObstacle(present, 'router', COORDINATOR)
   if (redirects || !present.folded.isRouterNew || !obstacle) return undefined
   return say(
@@ -85,12 +115,9 @@ function findNoPlacement(present: Now, { redirects }: ShardingSettings): Status 
   )
 }
 
-function findLostKeys(present: Now): Status | undefined {
+function describeLostKeys(present: Now, { en, fr }: LocalizedText, dead: readonly string[]): Ruling {
   const shards = shardsInUse(present)
-  const reachable = shards.filter((shard) => present.canTalk('router', shard))
-  const missing = shards.filter((shard) => !reachable.includes(shard))
-  if (missing.length === 0) return undefined
-  const { en, fr } = describeMissing(present, missing, shards.length, SHARDS)
+  const reachable = shards.filter((shard) => !dead.includes(shard))
   if (reachable.length === 0)
     return say('stopped', `${en}, so no key can be read or written.`, `${fr}, donc aucune clé n’est accessible.`)
   const total = countKeys(present, shards)
@@ -113,37 +140,7 @@ function findLostKeys(present: Now): Status | undefined {
   )
 }
 
-function findShardTrouble(present: Now, settings: ShardingSettings, hotKey: string): Status | undefined {
-  const shards = shardsInUse(present)
-  const [total, hot] = [countKeys(present, shards), settings.hotKey / 100]
-  const reachable = shards.filter((shard) => present.canTalk('router', shard))
-  const troubles = reachable.flatMap((shard) => {
-    const keys = keysOn(present, shard)
-    const share = (keys.includes(hotKey) ? hot : 0) + ((1 - hot) * keys.length) / total
-    const perSecond = share * settings.requestRate * trafficOf(present)
-    const stops = [serverStop(shard, settings)]
-    const trouble = findTrouble(present, {
-      from: 'router',
-      stops,
-      perSecond,
-      timeoutMs: settings.callTimeout,
-      settings,
-    })
-    return trouble ? { ...trouble, shard, count: keys.length, share } : []
-  })
-  const [worst] = troubles.sort((a, b) => Number(isFatal(b)) - Number(isFatal(a)))
-  if (!worst) return undefined
-  // The router still relays a late reply, so a slow shard is never sure to stop it.
-  if (troubles.length > 1 || reachable.length === 1 || worst.share === 1)
-    return explain(isFatal(worst) ? { ...worst, level: null } : worst)
-  const then = {
-    en: `This affects only the keys of @${worst.shard}: ${worst.count} of ${total}.`,
-    fr: `Seules les clés de @${worst.shard} en pâtissent, soit ${worst.count} sur ${total}.`,
-  }
-  return explainWith({ level: isFatal(worst) ? 'partly-down' : 'degraded', cause: worst.cause }, then)
-}
-
-function findRebalancing(present: Now, { redirects }: ShardingSettings): Status | undefined {
+function findRebalancing(present: Now, { redirects }: ShardingSettings): Ruling | undefined {
   const { initial, target } = present.folded.activity
   if (target.view === initial.view) return undefined
   const moves = shardsInUse(present).flatMap((from) =>
@@ -166,10 +163,12 @@ function findRebalancing(present: Now, { redirects }: ShardingSettings): Status 
       `${obstacle.fr}, donc le rééquilibrage ne peut pas s’achever\u00a0: ${keys.fr}.`,
     )
   if (!redirects)
-    return say(
-      'degraded',
-      `${keys.en}. Without redirects, @router already asks the new shard, so reads may find nothing.`,
-      `${keys.fr}. Sans redirections, @router s’adresse déjà au nouveau shard, où une lecture peut ne rien trouver.`,
+    return explain(
+      { level: 'degraded', cause: keys },
+      {
+        en: 'Without redirects, @router already asks the new shard.',
+        fr: 'Sans redirections, @router s’adresse déjà au nouveau shard.',
+      },
     )
   return say(
     'degraded',
@@ -178,16 +177,15 @@ function findRebalancing(present: Now, { redirects }: ShardingSettings): Status 
   )
 }
 
-function settled(present: Now): Status {
+function settled(present: Now): Ruling {
   const shards = shardsInUse(present)
   const gone = routerFields.of(present.nodes.router).shards?.find((shard) => !present.canTalk('router', shard))
   if (gone) {
     const { en, fr } = describeOut(present, gone)
-    return say(
-      'degraded',
-      `${en}, but is still in the placement that @router uses, so some requests may time out.`,
-      `${fr}, mais @router lui attribue encore des clés\u00a0: des requêtes risquent d’expirer.`,
-    )
+    return counting({
+      en: `${en}, but @router still assigns keys to it`,
+      fr: `${fr}, mais @router lui attribue encore des clés`,
+    })
   }
   const obstacle = shards.map((shard) => findObstacle(present, shard, COORDINATOR)).find(Boolean)
   if (obstacle)
@@ -196,6 +194,8 @@ function settled(present: Now): Status {
       `${obstacle.en}, so no rebalancing can finish, but requests go straight from @router to the shards.`,
       `${obstacle.fr}, donc aucun rééquilibrage ne peut aboutir, mais les requêtes vont droit aux shards.`,
     )
+  const cut = findObstacle(present, 'router', COORDINATOR)
+  if (cut) return tolerating(cut, STRAIGHT)
   const total = countKeys(present, shards)
   return say(
     'working',
