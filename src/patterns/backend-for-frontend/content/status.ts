@@ -3,6 +3,7 @@
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
@@ -57,6 +58,9 @@ function findFault(present: Now, settings: BffSettings, variant: string): Ruling
     const rule = { en: 'The price is a required field.', fr: 'Le prix est un champ obligatoire.' }
     return explain({ level: 'stopped', cause: noPrice, effect: fails }, rule)
   }
+  const served = reached.filter((device) => minScreenMs(present, device, settings, variant) <= settings.patience)
+  if (served.length === 0)
+    return explain({ level: 'stopped', cause: joinClauses([noBackend, TOO_SLOW]), effect: fails })
   const screens = reached.map(screenPath)
   const prices = asking.filter((device) => !unpriced.includes(device)).map(pricePath)
   const impairment = findImpairment(present, [...screens, ...prices], noBackend ?? noPrice)
@@ -65,10 +69,8 @@ function findFault(present: Now, settings: BffSettings, variant: string): Ruling
     const rule = { en: `A price must arrive within ${en}.`, fr: `Un prix doit arriver en moins de ${fr}.` }
     return explain(impairment, findImpairment(present, screens) ? undefined : rule)
   }
-  const served = reached.filter((device) => minScreenMs(present, device, settings, variant) <= settings.patience)
   if (served.length < DEVICES.length) {
     const cause = noBackend ?? TOO_SLOW
-    if (served.length === 0) return counting(cause)
     const { en, fr } = mentionAll(served)
     const works = served.length > 1 ? 'work' : 'works'
     const [butEn, butFr] = noPrice ? [', but prices are missing', ', mais il manque des prix'] : ['', '']
