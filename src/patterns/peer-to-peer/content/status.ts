@@ -198,5 +198,5 @@ function describeSpread(network: Network): Ruling {
         `${en}, and flooding never resends the update.`,
         `${fr}, et l’inondation ne renvoie jamais la mise à jour.`,
       )
-    : say('behind', `${en}, but each round resends the update.`, `${fr}, mais chaque tour renvoie la mise à jour.`)
+    : say('behind', `${en}, but gossip retries every round.`, `${fr}, mais le gossip réessaie à chaque tour.`)
 }
