@@ -1,11 +1,13 @@
 // What the systems that store messages for their readers have in common.
-import type { Status } from '../../pattern-api/status.ts'
+import type { Present, Ruling } from '../../pattern-api/status.ts'
+import type { InterventionKind } from '../../sim/intervention.ts'
+import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { counted } from '../../text/sentences.ts'
-import { isHeavyLoss, strainStatus, unsureIf } from './formulas.ts'
-import { joinClauses } from './joinClauses.ts'
-import { say } from './say.ts'
-import type { Strain } from './strain.ts'
+import { counted, toSentence } from '../../text/sentences.ts'
+import { describeDuplicates } from './faultClauses.ts'
+import { findObstacle } from './obstacles.ts'
+import { explain } from './say.ts'
+import { describeStrain, findStrainOn, type Hop, type Strain } from './strain.ts'
 
 export function describeWaiting(count: number): LocalizedText {
   if (count === 0) return { en: 'no message is waiting yet', fr: 'aucun message n’attend pour l’instant' }
@@ -16,18 +18,48 @@ export function describeWaiting(count: number): LocalizedText {
   )
 }
 
-/** Like `strainStatus`, but a slow reader delays its messages, and no client's request. */
-export function strainedDelivery(strain: Strain, tolerated?: LocalizedText): Status {
-  if (strain.lossPercent > 0) return strainStatus(strain, false, tolerated)
-  const { en, fr } = joinClauses([tolerated, strain.clause])
-  return say(
-    'degraded',
-    `${en}, so deliveries can take longer.`,
-    `${fr}, donc les livraisons peuvent prendre plus de temps.`,
-  )
+/** A backlog begins above its `usual` size, and ends only at half of it. */
+export const isBacklog = ({ wasWorking }: Present, size: number, usual: number): boolean =>
+  size > (wasWorking ? usual : usual / 2)
+
+/** "Cause. Detail.", from two clauses. After a cause, the detail gives way to lost work if both do not fit. */
+export function fallingBehind(cause: LocalizedText | undefined, detail: LocalizedText): Ruling {
+  const says = toSentence(cause ?? detail)
+  return { level: 'degraded', kind: 'behind', says, ...(cause && { mechanism: toSentence(detail) }) }
 }
 
-/** Under heavy loss or a delay, every exchange may time out, so `degraded` is not certain. */
-export function allowingFor(strain: Strain | undefined, status: Status): Status {
-  return unsureIf(isHeavyLoss(strain) || (strain?.delayMs ?? 0) > 0, status)
+/** Names the strain, after a crash or a cut anywhere in the system. */
+export function describeHindrance(present: Present, strain: Strain): LocalizedText {
+  const isMember = (node: string) => present.nodes[node]?.status !== 'away'
+  const broken = present.topology.links.find(({ a, b }) => isMember(a) && isMember(b) && !present.canTalk(a, b))
+  return describeStrain(strain, broken && findObstacle(present, broken.a, broken.b))
+}
+
+export const bothWays = (a: string, b: string): Hop[] => [
+  [a, b],
+  [b, a],
+]
+
+/** The time of a request and its response, with the delays that are in force. */
+export function roundTripMs(present: Present, latencyMs: number, from: string, to: string): number {
+  return bothWays(from, to).reduce((sum, hop) => sum + latencyMs + (findStrainOn(present, [hop])?.delayMs ?? 0), 0)
+}
+
+/** Gives the `effect` of duplicates, if there are any on these hops. */
+export function findDuplicates({ faults }: Present, hops: readonly Hop[], effect: LocalizedText): Ruling | undefined {
+  const fault = faults.duplicates.find(({ link }) => hops.some((hop) => selectsLink(link, ...hop)))
+  return fault && explain({ level: 'degraded', cause: describeDuplicates(fault), effect })
+}
+
+const NOTHING_TO_WRITE = { en: 'it has nothing to write for now', fr: 'ce nœud n’a rien à écrire pour l’instant' }
+
+/** Like `absorbing`. A full disk crashes a node at its next write, so only the `idle` nodes, which write nothing, stay up. */
+export function absorbingWithDisks(
+  reasons: Partial<Record<InterventionKind, LocalizedText>>,
+  idle: readonly string[] = [],
+) {
+  return (kind: InterventionKind, node: string | undefined, { isRunning }: Present): LocalizedText | undefined => {
+    if (kind !== 'diskFull') return reasons[kind]
+    return node && (idle.includes(node) || !isRunning(node)) ? NOTHING_TO_WRITE : undefined
+  }
 }

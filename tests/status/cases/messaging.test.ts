@@ -18,7 +18,7 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
   ],
   [
     { pattern: 'publish-subscribe', variant: 'mqtt', interventions: ['crash sub3 at 1s'] },
-    /^degraded: Subscriber 3 is down\. With a clean session, the broker keeps no copy, so Subscriber 3 lacks \d+/,
+    /^degraded: Subscriber 3 is down\. With a clean session, the broker keeps no copy\. Subscriber 3 has lost \d+/,
   ],
   [
     {
@@ -31,7 +31,7 @@ const CASES: readonly (readonly [RunDescription, RegExp])[] = [
   ],
   [
     { pattern: 'message-versioning', variant: 'forward', interventions: ['do c1 upgrade at 1s'] },
-    /^degraded: Consumer 1 \(v2\) rejects v1 messages, which have no currency: \d+ so far/,
+    /^degraded: Consumer 1 \(v2\) rejects v1 messages, which have no currency\. Consumer 1 has skipped \d+/,
   ],
   [
     {

@@ -1,15 +1,10 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['sequential-equivalence'],
   playOnMs: 60_000,
   // Tasks can complete in a job that is doomed, so only the end of the job counts.
   countProgress: ({ events }) => events.filter((event) => event.type === 'node.state' && event.state === 'done').length,
   findBrokenPromises: ({ end }) =>
     ['done', 'idle'].includes(end.nodes.coordinator?.state ?? '') ? [] : ['the job does not finish'],
-  exceptions: [
-    {
-      why: 'The job was lost or gave a wrong output, and nobody submits another.',
-      applies: (_, { says }) => /submitted again|output is wrong/.test(says.en),
-    },
-  ],
 }

@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['not-lost'],
   countProgress: ({ events }) =>
     events.filter(
       (event) => event.type === 'node.context' && event.node !== 'producer' && Number(event.changes.done) > 0,

@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['no-message-refused'],
   countProgress: ({ events }) =>
     events.filter((event) => event.type === 'node.context' && Number(event.changes.read) > 0).length,
   findBrokenPromises: ({ events }) =>

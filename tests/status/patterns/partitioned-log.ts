@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['acked-not-lost'],
   /** The records that consumers send to the database. */
   countProgress: ({ events }) =>
     events.reduce((count, event) => {

@@ -2,6 +2,7 @@ import type { StreamEvent } from '../../../src/patterns/stream-windows/protocol/
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['completeness'],
   playOnMs: 20_000,
   /** The new events that are counted in a result that reaches the sink. */
   countProgress({ events, end }) {

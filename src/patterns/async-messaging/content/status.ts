@@ -1,16 +1,19 @@
 // The status: whether orders are confirmed, and who waits for the database, the customer or the queue.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
+import { absorbingWithDisks, isBacklog } from '../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain } from '../../../pattern-parts/status/strain.ts'
+import { counting, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
+import { counted } from '../../../text/sentences.ts'
 import { type Orders, ordersFold } from '../claims/orders.ts'
 import type { MessagingSettings } from '../parameters.ts'
 import type { MessagingTrace } from '../protocol/trace.ts'
@@ -20,34 +23,41 @@ type Now = Present<Orders, MessagingTrace>
 /** An order can wait for this many others by chance. */
 const USUAL_TURNS = 8
 
+const ABSORBED = {
+  traffic: { en: '@db has enough capacity', fr: 'la capacité de @db reste suffisante' },
+  duplicate: {
+    en: '@db recognizes each order by its number, and stores it once',
+    fr: '@db reconnaît chaque commande à son numéro, et ne l’enregistre qu’une fois',
+  },
+}
+/** Only the nightly batch reads the time of day. */
+const CLOCKS = {
+  drift: ONLY_TIMEOUTS,
+  skew: { en: 'nothing depends on the time of day', fr: 'rien ne dépend de l’heure' },
+}
+
 export function statusRules(settings: MessagingSettings, variant: string): StatusRules<Orders, MessagingTrace> {
   const statusOf = variant === 'synchronous' ? withoutQueue : withQueue
   return {
     fold: ordersFold(variant),
     examines: ROUTE_FAULTS.filter((kind) => kind !== 'skew' || variant !== 'batch'),
+    absorbs: absorbingWithDisks({ ...ABSORBED, ...(variant !== 'batch' && CLOCKS) }),
+    findLoss: ({ folded: { lost } }) =>
+      lost > 0
+        ? counted(lost, ['# order is lost', '# orders are lost'], ['# commande est perdue', '# commandes sont perdues'])
+        : undefined,
     status: (present) => statusOf(present, settings, variant === 'batch'),
   }
 }
 
-/** Ends a status with the picture's counts. */
-function withCounts({ folded: { waiting, lost } }: Now, status: Outlook, en: string, fr: string): Status {
-  if (waiting.size + lost === 0) return say(status, en, fr)
-  const isAlone = waiting.size === 0
-  const counts = toSentence(
-    joinPhrases([
-      !isAlone &&
-        counted(
-          waiting.size,
-          ['# order is waiting', '# orders are waiting'],
-          ['# commande attend', '# commandes attendent'],
-        ),
-      lost > 0 &&
-        isAlone &&
-        counted(lost, ['# order is lost', '# orders are lost'], ['# commande est perdue', '# commandes sont perdues']),
-      lost > 0 && !isAlone && counted(lost, ['# is lost', '# are lost'], ['# est perdue', '# sont perdues']),
-    ]),
+/** Counts the orders wherever they are, whereas the picture's “waiting” counts those in the queue. */
+function withBacklog({ folded: { waiting } }: Now, level: Outlook, en: string, fr: string): Ruling {
+  const mechanism = counted(
+    waiting.size,
+    ['# order is not stored yet.', '# orders are not stored yet.'],
+    ['# commande reste à enregistrer.', '# commandes restent à enregistrer.'],
   )
-  return say(status, `${en} ${counts.en}`, `${fr} ${counts.fr}`)
+  return { ...say(level, en, fr), ...(waiting.size > 0 && { mechanism }) }
 }
 
 /** Why the database does not store orders as fast as they come. */
@@ -68,34 +78,29 @@ function findShortfall(present: Now, settings: MessagingSettings, limit: number)
     : { en: '@db is close to its capacity', fr: '@db frôle sa capacité maximale' }
 }
 
-function isOverdue({ t, folded }: Now, { serviceTime, workers, latency }: MessagingSettings, extraMs = 0): boolean {
-  const usualMs = extraMs + 4 * latency + serviceTime * (1 + USUAL_TURNS / workers)
-  return t - (folded.waiting.first()?.value.placedAt ?? t) > usualMs * US_PER_MS
+function isOverdue(present: Now, { serviceTime, workers, latency }: MessagingSettings, extraMs = 0): boolean {
+  const { t, folded } = present
+  const waitMs = (t - (folded.waiting.first()?.value.placedAt ?? t)) / US_PER_MS
+  return isBacklog(present, waitMs - (extraMs + 4 * latency + serviceTime), (serviceTime * USUAL_TURNS) / workers)
 }
 
-function withoutQueue(present: Now, settings: MessagingSettings): Status {
+function withoutQueue(present: Now, settings: MessagingSettings): Ruling {
   const errors = present.faults.fail.db === 100 && findShortfall(present, settings, 1)
   const obstacle = findObstacle(present, 'shop', 'db') ?? errors
   if (obstacle)
-    return withCounts(
+    return withBacklog(
       present,
       'stopped',
       `${obstacle.en}, and without a queue, no order is confirmed.`,
       `${obstacle.fr}, et sans file, aucune commande n’est confirmée.`,
     )
   const shortfall = findShortfall(present, settings, NEAR_CAPACITY)
-  if (shortfall)
-    return withCounts(
-      present,
-      null,
-      `${shortfall.en}, and no queue shields the customers.`,
-      `${shortfall.fr}, et aucune file ne protège les clients.`,
-    )
   const strain = findStrain(present, ['shop', 'db'])
-  const tripMs = 2 * (settings.latency + (strain?.delayMs ?? 0)) + settings.serviceTime * (present.faults.slow.db ?? 1)
-  if (strain) return strainStatus(strain, !settings.retry && tripMs > settings.callTimeout)
+  const exposed = { en: 'No queue shields the customers.', fr: 'Aucune file ne protège les clients.' }
+  if (shortfall) return counting(joinClauses([strain?.brief, shortfall]), exposed)
+  if (strain) return counting(strain.clause)
   if (isOverdue(present, settings))
-    return withCounts(
+    return withBacklog(
       present,
       settings.retry ? 'degraded' : null,
       '@db is working through a backlog, and customers wait their turn.',
@@ -108,46 +113,43 @@ function withoutQueue(present: Now, settings: MessagingSettings): Status {
   )
 }
 
-function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean): Status {
-  const say = (status: Outlook, en: string, fr: string) => withCounts(present, status, en, fr)
+function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean): Ruling {
   const obstacle = !present.canTalk('shop', 'queue') && findBreak(present, ['shop', 'queue', 'db'])
   if (obstacle)
-    return say(
+    return withBacklog(
+      present,
       'stopped',
       `${obstacle.en}, so no order is confirmed.`,
       `${obstacle.fr}, donc aucune commande n’est confirmée.`,
     )
-  const holdUp = findObstacle(present, 'queue', 'db') ?? findShortfall(present, settings, 1)
+  const outage = findObstacle(present, 'queue', 'db')
   const front = findStrain(present, ['shop', 'queue'])
-  if (front) return strainStatus(front, 2 * (settings.latency + front.delayMs) > settings.callTimeout, holdUp)
+  if (front) return counting(describeStrain(front, outage))
+  const holdUp = outage ?? findShortfall(present, settings, 1) ?? findStrain(present, ['queue', 'db'])?.clause
   if (holdUp)
-    return say(
+    return withBacklog(
+      present,
       'behind',
       `${holdUp.en}, but customers still get a confirmation.`,
       `${holdUp.fr}, mais les clients reçoivent toujours une confirmation.`,
     )
-  const back = findStrain(present, ['queue', 'db'])
-  if (back)
-    return say(
-      'behind',
-      `${back.clause.en}, but customers only wait for @queue.`,
-      `${back.clause.fr}, mais les clients n’attendent que @queue.`,
-    )
   if (isOverdue(present, settings, isBatch ? 1000 * settings.day : 0))
-    return say(
+    return withBacklog(
+      present,
       'behind',
       '@queue confirms orders, but they reach @db late.',
       '@queue confirme les commandes, mais elles arrivent en retard dans @db.',
     )
   if (isBatch)
-    return say(
+    return withBacklog(
+      present,
       'working',
       '@queue confirms orders, and sends them to @db each night.',
       '@queue confirme les commandes et les envoie chaque nuit à @db.',
     )
-  const [en, fr] = [
+  return say(
+    'working',
     '@queue confirms each order at once, and @db keeps up.',
     '@queue confirme aussitôt chaque commande, et @db suit la cadence.',
-  ]
-  return present.folded.lost > 0 ? say('working', en, fr) : say('working', en, fr)
+  )
 }

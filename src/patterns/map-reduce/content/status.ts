@@ -1,26 +1,38 @@
 // The status: whether the latest job can finish, and what it is waiting for.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases } from '../../../text/sentences.ts'
+import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { findWrongWord, isFinished, type Progress, progressFold } from '../claims/progress.ts'
 import type { MapReduceSettings } from '../parameters.ts'
-import { keptAttempt, mapsOf, REDUCES } from '../protocol/attempts.ts'
+import { isLost, keptAttempt, mapsOf, REDUCES } from '../protocol/attempts.ts'
 import { isMap, type MapReduceTrace, WORKERS } from '../protocol/trace.ts'
 import { workerFields } from '../protocol/worker.ts'
 
 type Now = Present<Progress, MapReduceTrace>
 
 const NOUN = { en: 'workers', fr: 'workers' }
-/** A reduce task needs about ten messages in a row, so beyond this loss it may fail again and again. */
-const LOSS_LIMIT_PERCENT = 20
 
 export function statusRules(settings: MapReduceSettings): StatusRules<Progress, MapReduceTrace> {
   return {
     fold: progressFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    examines: [...STRAINS, 'skew'],
+    absorbs: absorbing({
+      duplicate: {
+        en: 'only the first copy of each line or completion counts',
+        fr: 'seule la première copie d’une ligne ou d’un compte rendu est retenue',
+      },
+      drift: {
+        en: 'it only paces heartbeats and timeouts, and the output is unaffected',
+        fr: 'elle ne règle que les heartbeats et les timeouts, sans effet sur la sortie',
+      },
+    }),
+    findLoss,
     status: (present) =>
       findStop(present) ?? findEnd(present) ?? findMissingOutput(present, settings) ?? describeJob(present, settings),
   }
@@ -33,7 +45,20 @@ function findMissingWorkers(present: Now): LocalizedText | undefined {
   return missing.length > 0 ? describeMissing(present, missing, WORKERS.length, NOUN) : undefined
 }
 
-function findStop(present: Now): Status | undefined {
+function findLoss({ nodes, folded }: Now): LocalizedText | undefined {
+  if (folded.end?.isAborted && nodes.coordinator?.status !== 'crashed')
+    return {
+      en: '@coordinator has restarted without the job, which has to be submitted again',
+      fr: '@coordinator a redémarré sans le job, qu’il faut donc soumettre à nouveau',
+    }
+  if (!isFinished(folded) || !findWrongWord(folded)) return undefined
+  return {
+    en: 'the output is wrong: a word does not have exactly one correct line',
+    fr: 'la sortie est fausse\u00a0: un mot n’a pas exactement une ligne correcte',
+  }
+}
+
+function findStop(present: Now): Ruling | undefined {
   const { nodes, folded, flights, isRunning } = present
   if (nodes.coordinator?.status === 'crashed' && folded.end?.isAborted)
     return say(
@@ -65,49 +90,39 @@ function findStop(present: Now): Status | undefined {
   return withCount(present, 'stopped', `${en}, so the job cannot finish.`, `${fr}, donc le job ne peut pas aboutir.`)
 }
 
-function withCount({ folded: { job, attempts } }: Now, status: Outlook, en: string, fr: string): Status {
+function withCount({ folded: { job, attempts } }: Now, level: Outlook, en: string, fr: string): Ruling {
   const tasks = [...mapsOf(job), ...REDUCES]
-  const count = tasks.filter((task) => keptAttempt(attempts, task)).length
-  const done = counted(
-    count,
-    [`# of ${tasks.length} tasks is done`, `# of ${tasks.length} tasks are done`],
-    [`# tâche sur ${tasks.length} est terminée`, `# tâches sur ${tasks.length} sont terminées`],
-  )
-  return count === 0 ? say(status, en, fr) : say(status, `${en} ${done.en}.`, `${fr} ${done.fr}.`)
+  const [done, lost] = [tasks.filter((task) => keptAttempt(attempts, task)).length, attempts.filter(isLost).length]
+  const counts = joinClauses([
+    done > 0 &&
+      counted(
+        done,
+        [`# of ${tasks.length} tasks is done`, `# of ${tasks.length} tasks are done`],
+        [`# tâche sur ${tasks.length} est terminée`, `# tâches sur ${tasks.length} sont terminées`],
+      ),
+    lost > 0 &&
+      counted(lost, ['# attempt failed', '# attempts failed'], ['# tentative a échoué', '# tentatives ont échoué']),
+  ])
+  return { ...say(level, en, fr), ...(done + lost > 0 && { mechanism: toSentence(counts) }) }
 }
 
-function findEnd(present: Now): Status | undefined {
+function findEnd(present: Now): Ruling | undefined {
   const { folded } = present
   if (!folded.end) return undefined
-  if (!isFinished(folded))
-    return say(
-      'degraded',
-      '@coordinator has restarted without the job, which has to be submitted again.',
-      '@coordinator a redémarré sans le job, qu’il faut donc soumettre à nouveau.',
-    )
-  if (findWrongWord(folded))
-    return say(
-      'degraded',
-      'The job has finished, but its output is wrong: a word does not have exactly one correct line.',
-      'Le job est terminé, mais sa sortie est fausse\u00a0: un mot n’a pas exactement une ligne correcte.',
-    )
-  const fault =
-    findMissingWorkers(present) ?? findBadLink(present) ?? findStrain(present, Object.keys(present.nodes))?.clause
-  return fault
-    ? say(
-        'working',
-        `${fault.en}, but the job has finished, and its output is in @store.`,
-        `${fault.fr}, mais le job est terminé, et sa sortie est dans @store.`,
-      )
-    : say(
-        'working',
-        'The job has finished, and its output is in @store.',
-        'Le job est terminé, et sa sortie est dans @store.',
-      )
+  if (!isFinished(folded)) return say('working', 'No task is running.', 'Aucune tâche n’est en cours.')
+  const finished = {
+    en: 'the job has finished, and its output is in @store',
+    fr: 'le job est terminé, et sa sortie est dans @store',
+  }
+  const fault = findMissingWorkers(present) ?? findBadLink(present)
+  if (fault) return tolerating(fault, finished)
+  const strain = findStrain(present, Object.keys(present.nodes))
+  if (strain) return tolerating(strain.clause, { en: 'the job has finished', fr: 'le job est terminé' })
+  return say('working', `${finished.en}.`, `${finished.fr}.`)
 }
 
 /** Without reruns, a reduce task that lacks a bin can get it only from the worker that mapped it. */
-function findMissingOutput(present: Now, { rerunLostMaps }: MapReduceSettings): Status | undefined {
+function findMissingOutput(present: Now, { rerunLostMaps }: MapReduceSettings): Ruling | undefined {
   if (rerunLostMaps) return undefined
   const {
     folded: { attempts },
@@ -146,67 +161,52 @@ function findBadLink(present: Now): LocalizedText | undefined {
   return obstacles.find(Boolean)
 }
 
-function describeJob(present: Now, settings: MapReduceSettings): Status {
-  const {
-    folded: { attempts },
-    canSend,
-    faults,
-  } = present
-  const say = (status: Outlook, en: string, fr: string) => withCount(present, status, en, fr)
+function describeJob(present: Now, settings: MapReduceSettings): Ruling {
+  const { folded, canSend } = present
   const link = findBadLink(present)
   if (link)
-    return say(
+    return withCount(
+      present,
       null,
-      `${link.en}, so tasks may keep failing.`,
-      `${link.fr}, donc des tâches risquent d’échouer sans cesse.`,
+      `${link.en}, so the tasks that need this link fail.`,
+      `${link.fr}, donc les tâches qui passent par ce lien échouent.`,
     )
   const out = findMissingWorkers(present)
   const strain = findStrain(present, Object.keys(present.nodes))
-  const mayTimeOut =
-    strain &&
-    (strain.lossPercent > LOSS_LIMIT_PERCENT || 2 * (settings.latency + strain.delayMs) >= settings.failureTimeout)
-  const status = mayTimeOut ? null : 'behind'
-  const held = attempts.filter(
+  const late = (en: string, fr: string) => withCount(present, 'behind', en, fr)
+  if (strain) {
+    const [cause, effect] = [describeStrain(strain, out), describeHoldUp(present, strain, settings)]
+    return late(`${cause.en}, ${effect.en}.`, `${cause.fr}, ${effect.fr}.`)
+  }
+  const held = folded.attempts.filter(
     (one) => one.status === 'running' || (one.status === 'kept' && isMap(one.task) && settings.rerunLostMaps),
   )
   const timeout = formatMs(settings.failureTimeout)
   if (out && held.some(({ worker }) => !canSend(worker, 'coordinator')))
-    return say(
-      status,
+    return late(
       `${out.en}. @coordinator reassigns a worker’s tasks only after ${timeout.en} without a heartbeat.`,
       `${out.fr}. @coordinator ne réattribue les tâches d’un worker qu’après ${timeout.fr} sans heartbeat.`,
     )
-  if (out)
-    return say(status, `${out.en}, so the job runs on the others.`, `${out.fr}, donc le job continue sur les autres.`)
+  if (out) return late(`${out.en}, so the job runs on the others.`, `${out.fr}, donc le job continue sur les autres.`)
   const wiped = held.find(({ wipedAt }) => wipedAt !== undefined)
   if (wiped)
-    return say(
-      status,
+    return late(
       `@${wiped.worker} lost ${wiped.task} when it crashed, and @coordinator has not noticed yet.`,
       `@${wiped.worker} a perdu ${wiped.task} dans son crash, et @coordinator ne le sait pas encore.`,
     )
-  if (!strain)
-    return say(
-      'working',
-      'All workers are running, and the job is under way.',
-      'Tous les workers sont en marche, et le job avance.',
-    )
-  const { en, fr } = strain.clause
-  if (strain.lossPercent > 0 || !WORKERS.some((id) => faults.slow[id]))
-    return say(
-      status,
-      `${en}, so tasks may be late or run again.`,
-      `${fr}, donc des tâches risquent de tarder ou d’être relancées.`,
-    )
-  return settings.backupTasks
-    ? say(
-        status,
-        `${en}, but a free worker duplicates any late task.`,
-        `${fr}, mais un worker libre double toute tâche en retard.`,
-      )
-    : say(
-        status,
-        `${en}, and without backup tasks, the job waits for it.`,
-        `${fr}, et sans tâche de secours, le job l’attend.`,
-      )
+  return say(
+    'working',
+    'All workers are running, and the job is under way.',
+    'Tous les workers sont en marche, et le job avance.',
+  )
+}
+
+/** What the strain does to the job, with its conjunction. */
+function describeHoldUp({ faults }: Now, strain: Strain, { backupTasks }: MapReduceSettings): LocalizedText {
+  if (strain.lossPercent > 0)
+    return { en: 'which forces timeouts and retries', fr: 'ce qui impose des timeouts et des relances' }
+  if (!WORKERS.some((id) => faults.slow[id])) return { en: 'which delays the tasks', fr: 'ce qui retarde les tâches' }
+  return backupTasks
+    ? { en: 'but a free worker duplicates any late task', fr: 'mais un worker libre double toute tâche en retard' }
+    : { en: 'and without backup tasks, the job waits for it', fr: 'et sans tâche de secours, le job l’attend' }
 }

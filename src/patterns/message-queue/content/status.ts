@@ -1,13 +1,24 @@
 // The status: whether the queue accepts messages, and whether the workers keep up with them.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import {
+  absorbingWithDisks,
+  bothWays,
+  describeWaiting,
+  fallingBehind,
+  findDuplicates,
+  isBacklog,
+  roundTripMs,
+} from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import type { QueueSettings } from '../parameters.ts'
 import { type Activity, activityFold, latestReceipt } from '../picture/activity.ts'
@@ -15,11 +26,14 @@ import { pollTimeoutMs } from '../protocol/consumer.ts'
 import type { QueueTrace } from '../protocol/trace.ts'
 
 const WORKERS = { en: 'workers', fr: 'workers' }
+const KEEPS_UP = { en: 'the workers have enough capacity to keep up', fr: 'la capacité des workers reste suffisante' }
 
 function survey(present: Present<Activity, QueueTrace>, settings: QueueSettings) {
   const all = membersOf(present, 'consumer')
   const active = all.filter((worker) => present.canTalk(worker, 'queue'))
   const missing = all.filter((worker) => !active.includes(worker))
+  const out = missing.length > 0 ? describeMissing(present, missing, all.length, WORKERS) : undefined
+  const strain = findStrain(present, ['queue', ...all])
   return {
     ...present,
     settings,
@@ -27,8 +41,9 @@ function survey(present: Present<Activity, QueueTrace>, settings: QueueSettings)
     missing,
     /** A worker whose polls still arrive takes messages, although it never receives them. */
     deaf: missing.find((worker) => present.canSend(worker, 'queue')),
-    out: missing.length > 0 ? describeMissing(present, missing, all.length, WORKERS) : undefined,
-    strain: findStrain(present, ['producer', 'queue', ...all]),
+    out,
+    strain,
+    cause: strain ? describeStrain(strain, out) : out,
     waiting: describeWaiting(present.folded.queue.waiting.length),
   }
 }
@@ -39,15 +54,51 @@ export function statusRules(settings: QueueSettings): StatusRules<Activity, Queu
   return {
     fold: activityFold,
     examines: [...STRAINS, 'fail', 'traffic', 'duplicate', 'skew'],
+    absorbs: absorbingWithDisks({
+      slow: KEEPS_UP,
+      delay: KEEPS_UP,
+      traffic: KEEPS_UP,
+      drift: ONLY_TIMEOUTS,
+      duplicate: {
+        en: 'a message that is already stored or delivered is ignored',
+        fr: 'un message déjà stocké ou déjà livré est ignoré',
+      },
+    }),
+    findLoss: ({ folded }) => findLoss(folded, settings),
     status(present) {
       const now = survey(present, settings)
-      const status = findStop(now) ?? findRedelivery(now) ?? findOverload(now) ?? findDelay(now) ?? keepingUp(now)
-      return allowingFor(now.strain, status)
+      return (
+        findStop(now) ??
+        findHinderedSends(now) ??
+        findMissingAck(now) ??
+        findRedelivery(now) ??
+        findOverload(now) ??
+        findBacklog(now) ??
+        keepingUp(now)
+      )
     },
   }
 }
 
-function findStop(now: Now): Status | undefined {
+function findLoss(
+  { undone, queue: { setAside } }: Activity,
+  { acknowledge }: QueueSettings,
+): LocalizedText | undefined {
+  if (!acknowledge && undone.size > 0)
+    return counted(
+      undone.size,
+      ['without acknowledgements, # message was lost', 'without acknowledgements, # messages were lost'],
+      ['faute d’acquittement, # message a été perdu', 'faute d’acquittement, # messages ont été perdus'],
+    )
+  if (setAside.length === 0) return undefined
+  return counted(
+    setAside.length,
+    ['# message is in the dead-letter queue', '# messages are in the dead-letter queue'],
+    ['# message est dans la dead-letter queue', '# messages sont dans la dead-letter queue'],
+  )
+}
+
+function findStop(now: Now): Ruling | undefined {
   const { settings, folded, active, deaf, out, waiting } = now
   const obstacle = findObstacle(now, 'producer', 'queue')
   if (obstacle) {
@@ -71,26 +122,37 @@ function findStop(now: Now): Status | undefined {
   return explain({ level: 'behind', cause: out, effect }, toSentence(waiting))
 }
 
-function findOverload(now: Now): Status | undefined {
-  const { settings, faults, active, out, waiting } = now
-  const pollMs = settings.prefetch > 1 ? 0 : 2 * settings.latency
-  const jobMs = (worker: string) => meanWorkMs(settings.serviceTime, settings) * (faults.slow[worker] ?? 1) + pollMs
+function findHinderedSends(now: Now): Ruling | undefined {
+  const strain = findStrain(now, ['producer', 'queue'])
+  if (!strain) return undefined
+  const noRetry = { en: '@producer never retries a send.', fr: '@producer ne retente jamais un envoi.' }
+  return counting(describeStrain(strain, now.out), strain.lossPercent > 0 ? noRetry : undefined)
+}
+
+const workMsOf = ({ settings, faults }: Now, worker: string) => settings.serviceTime * (faults.slow[worker] ?? 1)
+const pollMsOf = (now: Now, worker: string) => roundTripMs(now, now.settings.latency, worker, 'queue')
+
+function findOverload(now: Now): Ruling | undefined {
+  const { settings, active, cause, waiting } = now
+  const jobMs = (worker: string) => {
+    const [workMs, pollMs] = [meanWorkMs(workMsOf(now, worker), settings), pollMsOf(now, worker)]
+    return settings.prefetch > 1 ? Math.max(workMs, pollMs) : workMs + pollMs
+  }
   const capacity = Math.floor(active.reduce((perMinute, worker) => perMinute + 60_000 / jobMs(worker), 0))
   const arriving = Math.round(60 * settings.requestRate * trafficOf(now))
   if (arriving <= NEAR_CAPACITY * capacity) return undefined
-  // No link joins two workers, so this can only name a slow one.
-  const cause = out ?? findStrain(now, active)?.clause
-  const [en, fr] = cause ? [`${cause.en}, so `, `${cause.fr}, donc `] : ['', '']
-  const nearCapacity = cause ? 'degraded' : null
-  return say(
-    arriving > capacity ? 'behind' : nearCapacity,
-    `${en}capacity is ${capacity} messages a minute, while ${arriving} arrive. ${toSentence(waiting).en}`,
-    `${fr}la capacité est de ${capacity} messages par minute, pour ${arriving} qui arrivent. ${toSentence(waiting).fr}`,
-  )
+  const effect = {
+    en: `capacity is ${capacity} messages a minute, while ${arriving} arrive`,
+    fr: `la capacité est de ${capacity} messages par minute, pour ${arriving} qui arrivent`,
+  }
+  const isOver = arriving > capacity
+  return cause
+    ? explain({ level: isOver ? 'behind' : 'degraded', cause, effect }, toSentence(waiting))
+    : explain({ level: isOver ? 'behind' : null, cause: effect }, toSentence(waiting))
 }
 
 /** The reasons why a delivery is not acknowledged in time. */
-function findRedelivery(now: Now): Status | undefined {
+function findMissingAck(now: Now): Ruling | undefined {
   const { settings, faults, folded, active, missing, deaf, out } = now
   const lease = formatMs(settings.visibilityTimeout)
   if (deaf)
@@ -120,20 +182,51 @@ function findRedelivery(now: Now): Status | undefined {
       `@${failing} échoue sur ${frenchPercent(percent)} de ses messages, qui ${fr}.`,
     )
   }
-  const workMs = settings.serviceTime * Math.max(...active.map((worker) => faults.slow[worker] ?? 1))
-  if (settings.acknowledge && !settings.extendLease && workMs + 2 * settings.latency > settings.visibilityTimeout)
+  if (!settings.acknowledge) {
+    const effect = { en: 'some are processed twice', fr: 'certains sont traités deux fois' }
+    return findDuplicates(
+      now,
+      ['producer', ...active].flatMap((id) => bothWays(id, 'queue')),
+      effect,
+    )
+  }
+  const late = active.find((id) => workMsOf(now, id) + pollMsOf(now, id) > settings.visibilityTimeout)
+  if (!late || settings.extendLease) return undefined
+  const { en, fr } = formatMs(workMsOf(now, late))
+  const cause = findStrain(now, ['queue', late])?.clause ?? {
+    en: `processing takes about ${en}`,
+    fr: `un traitement dure environ ${fr}`,
+  }
+  const effect = {
+    en: `the ${lease.en} visibility timeout expires first`,
+    fr: `le délai de visibilité de ${lease.fr} expire avant l’acquittement`,
+  }
+  const again = { en: '@queue then delivers the message again.', fr: '@queue livre alors le message de nouveau.' }
+  return explain({ level: 'degraded', cause, effect }, again)
+}
+
+function findRedelivery({ settings, folded, strain, cause, waiting }: Now): Ruling | undefined {
+  const deliveriesOf = (id: string) => latestReceipt(folded, Number(id))
+  const [message = ''] = Object.keys(folded.queue.handedOut).sort((a, b) => deliveriesOf(b) - deliveriesOf(a))
+  const deliveries = deliveriesOf(message)
+  if (deliveries > settings.maxReceiveCount)
     return say(
       'degraded',
-      `Processing a message can take ${formatMs(workMs).en}, so the ${lease.en} visibility timeout may expire first, and @queue delivers it again.`,
-      `Un traitement peut durer ${formatMs(workMs).fr}\u00a0: le délai de visibilité de ${lease.fr} risque d’expirer avant, et le message d’être livré de nouveau.`,
+      `One message has been delivered ${deliveries} times. Without a dead-letter queue, nothing sets it aside.`,
+      `Un même message a été livré ${deliveries} fois. Sans dead-letter queue, rien ne le met à l’écart.`,
     )
-  const deliveries = Math.max(...Object.keys(folded.queue.handedOut).map((id) => latestReceipt(folded, Number(id))))
-  if (deliveries <= settings.maxReceiveCount) return undefined
-  return say(
-    'degraded',
-    `One message has been delivered ${deliveries} times. Without a dead-letter queue, nothing sets it aside.`,
-    `Un même message a été livré ${deliveries} fois. Sans dead-letter queue, rien ne le met à l’écart.`,
-  )
+  if (deliveries > 1)
+    return fallingBehind(cause, {
+      en: `message ${message} was not acknowledged, so @queue has delivered it again`,
+      fr: `le message ${message} n’a pas été acquitté, donc @queue l’a livré de nouveau`,
+    })
+  if (!strain?.lossPercent) return undefined
+  if (folded.queue.waiting.length > 0 || !settings.acknowledge) return fallingBehind(cause, waiting)
+  const { en, fr } = formatMs(settings.visibilityTimeout)
+  return fallingBehind(cause, {
+    en: `@queue redelivers any message that is not acknowledged within ${en}`,
+    fr: `@queue livre de nouveau tout message non acquitté au bout de ${fr}`,
+  })
 }
 
 /** An idle worker would have been given a waiting message, unless its poll or the response to it was lost. */
@@ -143,9 +236,8 @@ function hasLostPoll({ nodes, flights, folded, active }: Now): boolean {
   return folded.queue.waiting.length > 0 && active.some((id) => nodes[id]?.state === 'idle' && !isExchanging(id))
 }
 
-function findDelay(now: Now): Status | undefined {
-  const { settings, folded, out, strain, waiting } = now
-  if (strain) return strainedDelivery(strain, out)
+function findBacklog(now: Now): Ruling | undefined {
+  const { settings, folded, cause, waiting } = now
   if (hasLostPoll(now)) {
     const timeout = formatMs(Math.round(pollTimeoutMs(settings) / 1000) * 1000)
     return say(
@@ -154,26 +246,18 @@ function findDelay(now: Now): Status | undefined {
       `${waiting.fr}. Un worker libre dont la demande est restée sans réponse ne la renouvelle qu’après environ ${timeout.fr}.`,
     )
   }
-  if (folded.queue.waiting.length <= settings.consumers) return undefined
-  return say(
-    'behind',
-    `${waiting.en}, and the workers are catching up.`,
-    `${waiting.fr}, et les workers rattrapent leur retard.`,
-  )
+  if (!isBacklog(now, folded.queue.waiting.length, settings.consumers)) return undefined
+  return fallingBehind(cause, {
+    en: `${waiting.en}, and the workers are catching up`,
+    fr: `${waiting.fr}, et les workers rattrapent leur retard`,
+  })
 }
 
-function keepingUp({ settings, folded, missing, out }: Now): Status {
-  const [en, fr] = out
-    ? [`${out.en}, but processing keeps up.`, `${out.fr}, mais le traitement tient le rythme.`]
-    : ['Messages are processed as fast as they arrive.', 'Les messages sont traités au rythme où ils arrivent.']
-  if (!settings.acknowledge && missing.some((worker) => folded.workers[worker]?.interrupted !== undefined))
-    return say(
-      'working',
-      `${en} Without acknowledgements, the crash lost a message.`,
-      `${fr} Faute d’acquittement, le crash a fait perdre un message.`,
-    )
-  const { length } = folded.queue.setAside
-  if (length === 0) return say('working', en, fr)
-  const dead = counted(length, ['# message is', '# messages are'], ['# message est', '# messages sont'])
-  return say('working', `${en} ${dead.en} in the dead-letter queue.`, `${fr} ${dead.fr} dans la dead-letter queue.`)
+function keepingUp({ out }: Now): Ruling {
+  if (out) return tolerating(out, { en: 'processing keeps up', fr: 'le traitement tient le rythme' })
+  return say(
+    'working',
+    'Messages are processed as fast as they arrive.',
+    'Les messages sont traités au rythme où ils arrivent.',
+  )
 }

@@ -3,6 +3,7 @@
 import type { FieldsOf } from '../../../pattern-parts/node/shownFields.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import { consumerFields } from '../protocol/consumer.ts'
 import { queueFields } from '../protocol/queue.ts'
@@ -40,6 +41,8 @@ export interface Activity {
   readonly processed: number
   readonly duplicates: number
   readonly latestCharges: readonly Charge[]
+  /** The unprocessed messages of which a delivery came to nothing. Without acknowledgements, they are lost. */
+  readonly undone: SortedMap<true>
 }
 
 export const timesProcessed = (activity: Activity, message: number) =>
@@ -65,6 +68,7 @@ export const activityFold: TraceFold<Activity, QueueTrace> = {
     processed: 0,
     duplicates: 0,
     latestCharges: [],
+    undone: SortedMap.EMPTY,
   },
   next,
 }
@@ -72,11 +76,13 @@ export const activityFold: TraceFold<Activity, QueueTrace> = {
 function next(activity: Activity, event: TraceEvent<QueueTrace>): Activity {
   switch (event.type) {
     case 'node.crashed': {
-      const crashed = { messages: [], interrupted: activity.workers[event.node]?.messages[0] }
-      return event.node === 'queue'
-        ? activity
-        : { ...activity, workers: { ...activity.workers, [event.node]: crashed } }
+      if (event.node === 'queue') return activity
+      const held = activity.workers[event.node]?.messages ?? []
+      const workers = { ...activity.workers, [event.node]: { messages: [], interrupted: held[0] } }
+      return held.reduce(markUndone, { ...activity, workers })
     }
+    case 'message.dropped':
+      return event.message.type === 'message' ? markUndone(activity, event.message.message) : activity
     case 'message.sent': {
       if (event.message.type !== 'message') return activity
       const { message, receipt } = event.message
@@ -99,6 +105,11 @@ function next(activity: Activity, event: TraceEvent<QueueTrace>): Activity {
   }
 }
 
+function markUndone(activity: Activity, message: number | undefined): Activity {
+  if (message === undefined || timesProcessed(activity, message) > 0) return activity
+  return { ...activity, undone: activity.undone.set(message, true) }
+}
+
 function updateWorker(activity: Activity, id: string, change: Partial<Worker>): Activity {
   return { ...activity, workers: { ...activity.workers, [id]: { messages: [], ...activity.workers[id], ...change } } }
 }
@@ -116,12 +127,13 @@ function recordWork(before: Activity, event: NodeContext): Activity {
       redelivered: heldReceipt(before, node, message) > 1 ? message : undefined,
     }),
   })
-  if (message === undefined) return activity
+  if (message === undefined) return failed > 0 ? markUndone(activity, before.workers[node]?.messages[0]) : activity
   const times = timesProcessed(activity, message)
   const charge = { message, receipt: heldReceipt(activity, node, message), isDuplicate: times > 0 }
   return {
     ...activity,
     timesProcessed: put(activity.timesProcessed, String(message), times + 1),
+    undone: activity.undone.delete(message),
     latestCharges: [...activity.latestCharges, charge].slice(-MAX_CHARGES),
     ...(times === 0 ? { processed: activity.processed + 1 } : { duplicates: activity.duplicates + 1 }),
   }

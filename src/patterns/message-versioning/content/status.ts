@@ -1,11 +1,22 @@
 // The status: whether orders reach the topic, and whether each consumer gets them and can read their schema.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import {
+  absorbingWithDisks,
+  describeHindrance,
+  describeWaiting,
+  fallingBehind,
+  findDuplicates,
+  isBacklog,
+  roundTripMs,
+} from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
-
+import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import { outcomeOf } from '../claims/readings.ts'
@@ -15,6 +26,8 @@ import { topicFields } from '../protocol/topic.ts'
 import { type Reading, readMessage, recordOf, schemaOf, versionFields } from '../protocol/versions.ts'
 import { OPTIONAL_FIELDS } from './fieldNames.ts'
 
+/** By consumer, the offsets of the messages that it has rejected, and has not accepted in a replay. */
+type Skipped = Readonly<Record<string, SortedMap<true>>>
 type Now = Present & { readonly settings: VersioningSettings; readonly variant: string }
 
 const PRODUCERS = ['p1', 'p2']
@@ -22,16 +35,65 @@ const CONSUMERS = ['c1', 'c2']
 /** A consumer falls this far behind when orders arrive in bursts. Otherwise, only the latest is on its way. */
 const BURST_LAG = 4
 
-export function statusRules(settings: VersioningSettings, variant: string): StatusRules {
+const NO_RETRY = { en: 'Producers never resend an order.', fr: 'Les producteurs ne renvoient jamais une commande.' }
+const KEEPS_UP = {
+  en: 'each consumer still fetches orders as fast as they arrive',
+  fr: 'chaque consommateur lit encore les commandes au rythme où elles arrivent',
+}
+const ABSORBED = {
+  slow: KEEPS_UP,
+  delay: KEEPS_UP,
+  traffic: KEEPS_UP,
+  drift: ONLY_TIMEOUTS,
+  duplicate: {
+    en: 'a consumer only accepts the offset that it expects',
+    fr: 'un consommateur n’accepte que l’offset qu’il attend',
+  },
+}
+
+const skippedFold: TraceFold<Skipped> = {
+  start: {},
+  next(skipped, event) {
+    const { last } = consumerFields.changedBy(event)
+    if (!last || event.type !== 'node.context') return skipped
+    const offsets = skipped[event.node] ?? SortedMap.EMPTY
+    return { ...skipped, [event.node]: last.taken ? offsets.delete(last.place) : offsets.set(last.place, true) }
+  },
+}
+
+export function statusRules(settings: VersioningSettings, variant: string): StatusRules<Skipped> {
   return {
-    examines: [...STRAINS, 'traffic', 'duplicate', 'skew'],
+    fold: skippedFold,
+    examines: [...STRAINS, 'skew'],
+    // A producer writes to its disk only when it is upgraded.
+    absorbs: absorbingWithDisks(ABSORBED, PRODUCERS),
+    findLoss: ({ folded }) => findSkipped(folded),
+    kindOf: ({ client }) => ({ en: `orders from @${client}`, fr: `commandes de @${client}` }),
     status(present) {
       const now = { ...present, settings, variant }
-      const strain = findStrain(now, Object.keys(now.nodes))
-      const status = findStop(now) ?? findMismatch(now) ?? findAbsence(now) ?? findDelay(now, strain) ?? readingAll(now)
-      return allowingFor(strain, status)
+      const twice = { en: '@topic stores some orders twice', fr: '@topic stocke certaines commandes deux fois' }
+      return (
+        findStop(now) ??
+        findMismatch(now) ??
+        findHinderedProducer(now) ??
+        findAbsence(now) ??
+        findDuplicates(
+          now,
+          PRODUCERS.map((id): Hop => [id, 'topic']),
+          twice,
+        ) ??
+        findLag(now) ??
+        readingAll(now)
+      )
     },
   }
+}
+
+function findSkipped(skipped: Skipped): LocalizedText | undefined {
+  const [id, offsets] = Object.entries(skipped).sort(([, a], [, b]) => b.size - a.size)[0] ?? []
+  if (!offsets?.size) return undefined
+  const { en, fr } = counted(offsets.size, ['# message', '# messages'], ['# message', '# messages'])
+  return { en: `@${id} has skipped ${en} so far`, fr: `@${id} a sauté ${fr} jusqu’ici` }
 }
 
 const versionOf = ({ nodes }: Now, id: string) => versionFields.of(nodes[id]).version ?? 1
@@ -39,12 +101,19 @@ const lagOf = ({ nodes }: Now, consumer: string) =>
   Math.max(0, (topicFields.of(nodes.topic).count ?? 0) - readOffset(nodes[consumer]?.disk[OFFSET_KEY]?.value))
 const missingOf = ({ canTalk }: Now, ids: readonly string[]) => ids.filter((id) => !canTalk(id, 'topic'))
 
-function findStop(now: Now): Status | undefined {
+function findStop(now: Now): Ruling | undefined {
   if (missingOf(now, PRODUCERS).length < PRODUCERS.length) return undefined
   const effect = { en: 'no order is acknowledged', fr: 'aucune commande n’est acquittée' }
-  const rule = { en: 'Producers never resend an order.', fr: 'Les producteurs ne renvoient jamais une commande.' }
   const cutOff = { en: 'neither producer is in touch with @topic', fr: 'aucun producteur ne communique avec @topic' }
-  return explain({ level: 'stopped', cause: now.isRunning('topic') ? cutOff : describeOut(now, 'topic'), effect }, rule)
+  return explain(
+    { level: 'stopped', cause: now.isRunning('topic') ? cutOff : describeOut(now, 'topic'), effect },
+    NO_RETRY,
+  )
+}
+
+function findHinderedProducer(now: Now): Ruling | undefined {
+  const strain = findStrain(now, [...PRODUCERS, 'topic'])
+  return strain && counting(describeHindrance(now, strain), strain.lossPercent > 0 ? NO_RETRY : undefined)
 }
 
 /** What a consumer makes of the backlog that it is reading, and of the next order of each producer. */
@@ -58,7 +127,7 @@ function readingsOf(now: Now, consumer: string): Reading[] {
   return last && lagOf(now, consumer) > 1 ? [...next, last] : next
 }
 
-function findMismatch(now: Now): Status | undefined {
+function findMismatch(now: Now): Ruling | undefined {
   for (const consumer of CONSUMERS.filter((id) => now.canTalk(id, 'topic'))) {
     const reading = readingsOf(now, consumer).find((one) => outcomeOf(one, now.settings) !== 'read')
     if (!reading) continue
@@ -70,7 +139,7 @@ function findMismatch(now: Now): Status | undefined {
   return undefined
 }
 
-function describeMismatch({ settings, variant, nodes }: Now, consumer: string, reading: Reading): LocalizedText {
+function describeMismatch({ settings, variant }: Now, consumer: string, reading: Reading): LocalizedText {
   const { by, written, record, as } = reading
   if (outcomeOf(reading, settings) === 'wrong')
     return {
@@ -84,15 +153,13 @@ function describeMismatch({ settings, variant, nodes }: Now, consumer: string, r
       en: `Without validation, @${consumer} (v${as}) accepts v${written} messages, although they have ${none.en}.`,
       fr: `Faute de validation, @${consumer} (v${as}) accepte les messages v${written}, qui n’ont pourtant ${none.fr}.`,
     }
-  const { refused = 0 } = consumerFields.of(nodes[consumer])
-  const [en, fr] = refused > 0 ? [`: ${refused} so far`, `\u00a0: ${refused} jusqu’ici`] : ['', '']
   return {
-    en: `@${consumer} (v${as}) rejects v${written} messages, which have ${none.en}${en}.`,
-    fr: `@${consumer} (v${as}) rejette les messages v${written}, qui n’ont ${none.fr}${fr}.`,
+    en: `@${consumer} (v${as}) rejects v${written} messages, which have ${none.en}.`,
+    fr: `@${consumer} (v${as}) rejette les messages v${written}, qui n’ont ${none.fr}.`,
   }
 }
 
-function findAbsence(now: Now): Status | undefined {
+function findAbsence(now: Now): Ruling | undefined {
   const [producer] = missingOf(now, PRODUCERS)
   const consumers = missingOf(now, CONSUMERS)
   const noun = { en: 'consumers', fr: 'consommateurs' }
@@ -114,20 +181,24 @@ function findAbsence(now: Now): Status | undefined {
   )
 }
 
-function findDelay(now: Now, strain: Strain | undefined): Status | undefined {
+function findLag(now: Now): Ruling | undefined {
   const { requestRate, latency, arrivals } = now.settings
-  const [slowest = ''] = CONSUMERS.toSorted((a, b) => lagOf(now, b) - lagOf(now, a))
+  const strainOn = (id: string) => findStrain(now, [id, 'topic'])
+  const isHeldBack = (id: string) =>
+    strainOn(id)?.lossPercent || requestRate * trafficOf(now) * roundTripMs(now, latency, id, 'topic') > 1000
+  const isLagging = (id: string) => isBacklog(now, lagOf(now, id), arrivals === 'regular' ? 1 : BURST_LAG)
+  const slowest = CONSUMERS.toSorted((a, b) => lagOf(now, b) - lagOf(now, a)).find(
+    (id) => isHeldBack(id) || isLagging(id),
+  )
+  if (!slowest) return undefined
   const lag = lagOf(now, slowest)
-  const isOutpaced = requestRate * trafficOf(now) * 2 * latency > 1000
-  if (lag <= (arrivals === 'regular' ? 1 : BURST_LAG) && !isOutpaced) return strain && strainedDelivery(strain)
-  const pace = {
-    en: `@${slowest} fetches one message at a time, and has a lag of ${lag}.`,
-    fr: `@${slowest} ne lit qu’un message à la fois, et a un lag de ${lag}.`,
-  }
-  return strain ? explainWith({ level: 'behind', cause: strain.clause }, pace) : say('behind', pace.en, pace.fr)
+  return fallingBehind(strainOn(slowest)?.clause, {
+    en: `@${slowest} fetches one message at a time, and has a lag of ${lag}`,
+    fr: `@${slowest} ne lit qu’un message à la fois, et a un lag de ${lag}`,
+  })
 }
 
-function readingAll(now: Now): Status {
+function readingAll(now: Now): Ruling {
   const { nodes } = now
   const all = [...PRODUCERS, ...CONSUMERS]
   const barred = all.map((id) => versionFields.of(nodes[id]).barred).find(Boolean)
@@ -135,20 +206,6 @@ function readingAll(now: Now): Status {
     'Both consumers can read every new order',
     'Les deux consommateurs savent lire chaque nouvelle commande',
   ]
-  for (const consumer of CONSUMERS) {
-    const { refused = 0 } = consumerFields.of(nodes[consumer])
-    if (refused === 0) continue
-    const earlier = counted(
-      refused,
-      ['# earlier message', '# earlier messages'],
-      ['# ancien message', '# anciens messages'],
-    )
-    return say(
-      'working',
-      `${en}, but @${consumer} has rejected ${earlier.en}.`,
-      `${fr}, mais @${consumer} a rejeté ${earlier.fr}.`,
-    )
-  }
   if (barred)
     return say(
       'working',

@@ -3,7 +3,7 @@
 
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
-import { brokerFields, logsIn } from '../protocol/broker/fields.ts'
+import { brokerFields, type LeaderLog, logsIn } from '../protocol/broker/fields.ts'
 import type { NewRecord } from '../protocol/messages.ts'
 import type { LogTrace } from '../protocol/trace.ts'
 
@@ -90,6 +90,10 @@ function recordReceived(state: Copies, copy: string, records: readonly NewRecord
   return { ...state, received: { ...state.received, [copy]: ids } }
 }
 
+/** A new leader's high watermark starts low, so this keeps the highest one seen. */
+export const nextWatermark = (before: number | undefined, { end, hw }: LeaderLog): number =>
+  Math.min(end, Math.max(before ?? 0, hw))
+
 function applyLogChanges(state: Copies, event: NodeContext): Copies {
   const { node } = event
   let { copies, committed, leaders } = state
@@ -98,8 +102,7 @@ function applyLogChanges(state: Copies, event: NodeContext): Copies {
     const copy = copies[name] ?? { end: 0, records: [] }
     const { end } = log
     if ('hw' in log) {
-      // A new leader's high watermark starts low, so keep the highest one seen.
-      const hw = Math.min(end, Math.max(committed[partition] ?? 0, log.hw))
+      const hw = nextWatermark(committed[partition], log)
       if (hw !== committed[partition]) committed = { ...committed, [partition]: hw }
       if (node !== leaders[partition]) leaders = { ...leaders, [partition]: node }
     }

@@ -2,21 +2,15 @@
 import { US_PER_MS, US_PER_S } from '../../../sim/time.ts'
 import type { NodeContext, TraceEvent } from '../../../sim/trace.ts'
 import type { LogSettings } from '../parameters.ts'
-import { brokerFields, type Leadership, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
-import { epochAt } from '../protocol/broker/log.ts'
+import { brokerFields, leaderLogsIn, leadershipsIn } from '../protocol/broker/fields.ts'
 import { CONTROLLER, DATABASE, groupsOf } from '../protocol/config.ts'
 import { databaseFields } from '../protocol/consumer/database.ts'
 import { groupFields, stableGenerationIn } from '../protocol/controller/fields.ts'
-import type { ProduceAck, Write } from '../protocol/messages.ts'
+import type { Write } from '../protocol/messages.ts'
 import type { LogTrace } from '../protocol/trace.ts'
 import { lagOf, NO_LAGS, nextLags } from './lags.ts'
+import { lostRecordsFold } from './lostRecords.ts'
 import { addWrite, type WrittenRecords } from './writtenRecords.ts'
-
-/** The offset and leader epoch of an acknowledged record. */
-interface AckedRecord {
-  readonly offset: number
-  readonly epoch: number
-}
 
 class Tally {
   sent = 0
@@ -25,18 +19,15 @@ class Tally {
   ackMs = 0
   written = 0
   again = 0
-  lost = 0
   leaderChanges = 0
   maxLag = 0
   maxLagMs = 0
   lags = NO_LAGS
   readonly sentAt = new Map<number, number>()
-  readonly acknowledged = new Map<string, AckedRecord[]>()
-  /** By partition, the leader's state at the start of its epoch. */
-  readonly leaders = new Map<string, Leadership>()
+  /** By partition, the latest leader epoch. */
+  readonly epochs = new Map<string, number>()
   readonly ends = new Map<string, number>()
-  /** The batches that were acknowledged or written, and the generations that began. Each counts once, however often it is repeated. */
-  readonly acks = new Set<string>()
+  /** The batches that were written, and the generations that began. Each counts once, however often it is repeated. */
   readonly writes = new Set<string>()
   readonly generations = new Set<string>()
   writtenRecords: WrittenRecords = {}
@@ -55,7 +46,12 @@ class Tally {
 export function metrics(trace: Iterable<TraceEvent<LogTrace>>, untilUs: number, settings: LogSettings) {
   const tally = new Tally()
   const groups = groupsOf(settings)
-  for (const event of trace) count(tally, event, groups)
+  const lostRecords = lostRecordsFold(settings)
+  let [lost, id] = [lostRecords.start, 0]
+  for (const event of trace) {
+    count(tally, event, groups)
+    lost = lostRecords.next(lost, event, id++)
+  }
   const ends = [...tally.ends.values()]
   const total = ends.reduce((sum, end) => sum + end, 0)
   const rowsAtKnownOffsets = [...tally.rows.values()].reduce((sum, again) => sum + again, 0)
@@ -64,7 +60,7 @@ export function metrics(trace: Iterable<TraceEvent<LogTrace>>, untilUs: number, 
     recordsSent: tally.sent,
     recordsAcknowledged: tally.acked,
     recordsGivenUp: tally.failed,
-    recordsLost: settings.acks === '0' ? null : tally.lost,
+    recordsLost: settings.acks === '0' ? null : lost.count,
     recordsProcessed: tally.written,
     recordsReprocessed: tally.again,
     duplicateRows: Math.max(0, rowsAtKnownOffsets - tally.reused),
@@ -97,28 +93,10 @@ function count(tally: Tally, event: TraceEvent<LogTrace>, groups: readonly strin
     }
     case 'message.delivered':
       if (event.message.type === 'WRITE') countWrite(tally, event.from, event.message)
-      if (event.message.type === 'PRODUCE_ACK') countAck(tally, event.message)
       return
     case 'node.context':
       countContext(tally, event, groups)
   }
-}
-
-function countAck(tally: Tally, message: ProduceAck): void {
-  const { offset, count: amount, epoch } = message
-  if (message.error || offset < 0) return
-  const partition = String(message.partition)
-  const batch = `${partition} ${offset} ${epoch}`
-  if (tally.acks.has(batch)) return
-  tally.acks.add(batch)
-  const ackedRecords = tally.acknowledged.get(partition) ?? []
-  const leader = tally.leaders.get(partition)
-  for (let at = 0; at < amount; at++) {
-    const record = { offset: offset + at, epoch }
-    if (leader && leader.epoch > record.epoch && !isKept(record, leader)) tally.lost += 1
-    else ackedRecords.push(record)
-  }
-  tally.acknowledged.set(partition, ackedRecords)
 }
 
 // A retried write does not count as processing the batch again.
@@ -134,13 +112,9 @@ function countWrite(tally: Tally, from: string, write: Write): void {
 
 function countContext(tally: Tally, event: NodeContext, groups: readonly string[]): void {
   for (const [partition, leader] of leadershipsIn(brokerFields.changedBy(event))) {
-    if (leader.epoch <= (tally.leaders.get(partition)?.epoch ?? 0)) continue
-    tally.leaders.set(partition, leader)
+    if (leader.epoch <= (tally.epochs.get(partition) ?? 0)) continue
+    tally.epochs.set(partition, leader.epoch)
     tally.leaderChanges += 1
-    const ackedRecords = tally.acknowledged.get(partition) ?? []
-    const kept = ackedRecords.filter((record) => isKept(record, leader))
-    tally.lost += ackedRecords.length - kept.length
-    tally.acknowledged.set(partition, kept)
   }
   for (const [partition, { end }] of leaderLogsIn(brokerFields.changedBy(event))) tally.ends.set(partition, end)
   for (const group of groups) {
@@ -157,8 +131,4 @@ function countContext(tally: Tally, event: NodeContext, groups: readonly string[
     tally.maxLag = Math.max(tally.maxLag, total)
     if (since !== null) tally.maxLagMs = Math.max(tally.maxLagMs, (event.t - since) / US_PER_MS)
   }
-}
-
-function isKept({ offset, epoch }: AckedRecord, { from, epochs }: Leadership): boolean {
-  return offset < from && (offset < (epochs[0]?.[1] ?? 0) || epochAt(epochs, offset) === epoch)
 }

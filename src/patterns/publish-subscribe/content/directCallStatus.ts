@@ -1,7 +1,9 @@
 // The status without a bus: a sign-up needs a response from every handler in turn.
-import type { Present, Status } from '../../../pattern-api/status.ts'
-import { type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+
+import type { Present, Ruling } from '../../../pattern-api/status.ts'
+import { findDuplicates } from '../../../pattern-parts/status/messaging.ts'
+import { type Route, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { PubSubSettings } from '../parameters.ts'
@@ -12,7 +14,7 @@ const IN_TURN = {
   fr: 'Chaque inscription attend tous les services, l’un après l’autre.',
 }
 
-export function directCallStatus(present: Present, settings: PubSubSettings): Status {
+export function directCallStatus(present: Present, settings: PubSubSettings): Ruling {
   const routes = HANDLERS.map(
     (id): Route => ({
       from: 'users',
@@ -34,13 +36,18 @@ export function directCallStatus(present: Present, settings: PubSubSettings): St
         : { en: 'every sign-up fails at its last step', fr: 'chaque inscription échoue à sa dernière étape' }
     return explain({ ...fatal, effect })
   }
-  if (routes.some((route) => timesOf(present, route).meanMs >= settings.callTimeout)) {
-    const { en, fr } = formatMs(settings.callTimeout)
-    const cause = { en: `calls use up their ${en} timeout`, fr: `les appels épuisent leur timeout de ${fr}` }
-    return explainWith({ level: null, cause }, IN_TURN)
-  }
   const trouble = worstOf(troubles)
   if (trouble) return explain(trouble, IN_TURN)
+  const twice = {
+    en: 'a handler processes some sign-ups twice',
+    fr: 'un service traite certaines inscriptions deux fois',
+  }
+  const duplicates = findDuplicates(
+    present,
+    HANDLERS.map((id) => ['users', id]),
+    twice,
+  )
+  if (duplicates) return duplicates
   return say(
     'working',
     `@users calls its ${HANDLERS.length} handlers in turn, and they all respond.`,

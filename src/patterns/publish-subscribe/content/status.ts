@@ -1,14 +1,22 @@
 // The status: whether messages reach the broker, and whether each subscriber's session and QoS keep its copy.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { allowingFor, describeWaiting, strainedDelivery } from '../../../pattern-parts/status/messaging.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import {
+  absorbingWithDisks,
+  describeHindrance,
+  describeWaiting,
+  fallingBehind,
+  isBacklog,
+} from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
+import { counted, toSentence } from '../../../text/sentences.ts'
 import { receiverOf } from '../claims/deliveries.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { fatesOf, type History, historyFold, hubOf } from '../picture/fates.ts'
@@ -23,10 +31,25 @@ function survey(present: Present<History, PubSubTrace>, settings: PubSubSettings
     (id) => present.nodes[id]?.status !== 'away' || receiverOf(present.folded.deliveries, id).isSubscribed,
   )
   const strain = findStrain(present, [publisher, broker, ...subscribers])
-  return { ...present, settings, variant, publisher, broker, subscribers, strain }
+  return { ...present, settings, publisher, broker, subscribers, strain }
 }
 
 type Now = ReturnType<typeof survey>
+
+const NO_WAIT = {
+  en: 'messages are sent without waiting for earlier acknowledgements',
+  fr: 'les messages partent sans attendre les acquittements précédents',
+}
+const ABSORBED = {
+  slow: NO_WAIT,
+  delay: NO_WAIT,
+  drift: ONLY_TIMEOUTS,
+  traffic: { en: 'every subscriber keeps up', fr: 'tous les abonnés tiennent le rythme' },
+  duplicate: {
+    en: 'each connection numbers its packets, like TCP, and discards the copies',
+    fr: 'chaque connexion numérote ses paquets, comme TCP, et écarte les copies',
+  },
+}
 
 export function statusRules(settings: PubSubSettings, variant: string): StatusRules<History, PubSubTrace> {
   if (variant === 'inTurn')
@@ -34,16 +57,27 @@ export function statusRules(settings: PubSubSettings, variant: string): StatusRu
   return {
     fold: historyFold(variant),
     examines: [...STRAINS, 'fail', 'traffic', 'duplicate', 'skew'],
+    // Below QoS 2, a subscriber stores only its subscription.
+    absorbs: absorbingWithDisks(
+      ABSORBED,
+      settings.qos === '2' && settings.subscribedQos === '2' ? [] : receiversOf(variant),
+    ),
+    findLoss: (present) => findLoss(present, settings, variant),
     status(present) {
       const now = survey(present, settings, variant)
-      const status =
+      return (
         findStop(now) ??
+        findHinderedPublisher(now) ??
         findAbsence(now) ??
         findReconnection(now) ??
         findForgotten(now) ??
         findDelay(now) ??
-        copyingAll(now)
-      return allowingFor(now.strain, status)
+        say(
+          'working',
+          `@${now.broker} copies each message to its ${now.subscribers.length} subscribers.`,
+          `@${now.broker} transmet chaque message à ses ${now.subscribers.length} abonnés.`,
+        )
+      )
     },
   }
 }
@@ -52,7 +86,17 @@ const messages = (count: number) => counted(count, ['# message', '# messages'], 
 const backlogOf = ({ folded }: Now, id: string) => receiverOf(folded.deliveries, id).backlog
 const isConnected = ({ nodes }: Now, id: string) => nodes[id]?.state === 'connected'
 
-function findStop(now: Now): Status | undefined {
+function findLoss(present: Present<History, PubSubTrace>, settings: PubSubSettings, variant: string) {
+  const losses = receiversOf(variant)
+    .filter((id) => findLeak({ settings }, id) || !settings.persistence)
+    .map((id) => ({ id, count: fatesOf({ snapshot: present, variant, folded: present.folded }, id).lost.length }))
+  const [worst] = losses.sort((a, b) => b.count - a.count)
+  if (!worst?.count) return undefined
+  const { en, fr } = messages(worst.count)
+  return { en: `@${worst.id} has lost ${en}`, fr: `@${worst.id} a perdu ${fr}` }
+}
+
+function findStop(now: Now): Ruling | undefined {
   const { settings, nodes, publisher, broker } = now
   const cause = findObstacle(now, publisher, broker)
   if (!cause) return undefined
@@ -61,9 +105,9 @@ function findStop(now: Now): Status | undefined {
     : { en: 'no new message reaches any subscriber', fr: 'aucun nouveau message ne parvient aux abonnés' }
   if (settings.qos === '0') {
     // Until it notices, the publisher counts each message as published.
-    const status = isConnected(now, publisher) ? null : 'stopped'
+    const level = isConnected(now, publisher) ? null : 'stopped'
     return explain(
-      { level: status, cause, effect },
+      { level, cause, effect },
       { en: 'With QoS 0, nothing is resent.', fr: 'En QoS 0, rien n’est renvoyé.' },
     )
   }
@@ -80,6 +124,15 @@ function findStop(now: Now): Status | undefined {
   return explain({ level: 'stopped', cause, effect }, waiting > 0 ? kept : undefined)
 }
 
+const BREAKS = { en: 'any lost packet forces a reconnection', fr: 'tout paquet perdu oblige à se reconnecter' }
+
+function findHinderedPublisher(now: Now): Ruling | undefined {
+  const strain = findStrain(now, [now.publisher, now.broker])
+  // With QoS 0, the publisher waits for nothing.
+  if (!strain || (now.settings.qos === '0' && strain.lossPercent === 0)) return undefined
+  return counting(describeHindrance(now, strain), strain.lossPercent > 0 ? toSentence(BREAKS) : undefined)
+}
+
 /** Why the broker keeps nothing for this subscriber, if it does not. */
 function findLeak({ settings }: Pick<Now, 'settings'>, id: string): LocalizedText | undefined {
   if (isClean(id, settings)) return { en: 'With a clean session', fr: 'Avec une session temporaire' }
@@ -87,20 +140,15 @@ function findLeak({ settings }: Pick<Now, 'settings'>, id: string): LocalizedTex
 }
 
 /** The status when `cause` keeps these subscribers from getting their messages. */
-function explainCopies(now: Now, ids: readonly string[], cause: LocalizedText): Status {
-  const { broker, folded } = now
-  for (const id of ids) {
-    const leak = findLeak(now, id)
-    if (!leak) continue
-    const { size } = receiverOf(folded.deliveries, id).owed
-    const { en, fr } = messages(size)
-    const [lacks, manque] = size > 0 ? [`, so @${id} lacks ${en}`, `, donc il manque ${fr} à @${id}`] : ['', '']
+function explainCopies(now: Now, ids: readonly string[], cause: LocalizedText): Ruling {
+  const { broker } = now
+  const leak = ids.map((id) => findLeak(now, id)).find(Boolean)
+  if (leak)
     return say(
       'partly-down',
-      `${cause.en}. ${leak.en}, @${broker} keeps no copy${lacks}.`,
-      `${cause.fr}. ${leak.fr}, @${broker} ne garde aucune copie${manque}.`,
+      `${cause.en}. ${leak.en}, @${broker} keeps no copy.`,
+      `${cause.fr}. ${leak.fr}, @${broker} ne garde aucune copie.`,
     )
-  }
   const waiting = toSentence(describeWaiting(ids.reduce((sum, id) => sum + backlogOf(now, id), 0)))
   return say(
     'behind',
@@ -109,7 +157,7 @@ function explainCopies(now: Now, ids: readonly string[], cause: LocalizedText): 
   )
 }
 
-function findAbsence(now: Now): Status | undefined {
+function findAbsence(now: Now): Ruling | undefined {
   const { subscribers, broker, faults } = now
   const absent = subscribers.filter((id) => !now.canTalk(id, broker))
   const noun = { en: 'subscribers', fr: 'abonnés' }
@@ -123,16 +171,14 @@ function findAbsence(now: Now): Status | undefined {
   })
 }
 
-function findReconnection(now: Now): Status | undefined {
+function findReconnection(now: Now): Ruling | undefined {
   const { publisher, broker, subscribers, strain } = now
-  if (strain?.lossPercent) {
-    const effect = {
-      en: 'connections break, and clients must reconnect',
-      fr: 'des connexions se rompent, et les clients doivent se reconnecter',
-    }
-    return explain({ level: 'degraded', cause: strain.clause, effect })
-  }
   const client = [publisher, ...subscribers].find((id) => !isConnected(now, id))
+  if (strain && client)
+    return fallingBehind(strain.clause, {
+      en: `@${client} has no connection, and is trying to reconnect`,
+      fr: `@${client} n’a plus de connexion, et tente de se reconnecter`,
+    })
   if (!client) return undefined
   return say(
     'degraded',
@@ -142,7 +188,7 @@ function findReconnection(now: Now): Status | undefined {
 }
 
 /** A subscriber that never heard of the loss of its session does not subscribe again. */
-function findForgotten({ settings, broker, subscribers, nodes, folded }: Now): Status | undefined {
+function findForgotten({ settings, broker, subscribers, nodes, folded }: Now): Ruling | undefined {
   const forgotten = subscribers.find((id) => {
     const { owed, backlog, newest } = receiverOf(folded.deliveries, id)
     const latest = owed.get(folded.handedOver - 1)
@@ -156,33 +202,21 @@ function findForgotten({ settings, broker, subscribers, nodes, folded }: Now): S
   )
 }
 
-function findDelay(now: Now): Status | undefined {
-  const { settings, subscribers, strain } = now
+function findDelay(now: Now): Ruling | undefined {
+  const { settings, publisher, broker, subscribers, strain } = now
   const [slowest = ''] = subscribers.toSorted((a, b) => backlogOf(now, b) - backlogOf(now, a))
   const perMs = (settings.requestRate * trafficOf(now)) / 1000
   // A message counts in the backlog until it is acknowledged, which takes two round trips with QoS 2.
-  const usual = 3 + 4 * settings.latency * perMs
-  if (backlogOf(now, slowest) <= usual) return strain && strainedDelivery(strain)
-  const waiting = describeWaiting(backlogOf(now, slowest))
-  const cause = joinPhrases([
-    strain?.clause,
-    { en: `${waiting.en} for @${slowest}`, fr: `${waiting.fr} pour @${slowest}` },
-  ])
-  return explainWith(
-    { level: 'behind', cause },
-    { en: 'Each subscriber has its own queue.', fr: 'Chaque abonné a sa propre file.' },
-  )
-}
-
-function copyingAll(now: Now): Status {
-  const { variant, broker, subscribers, folded } = now
-  const en = `@${broker} copies each message to its ${subscribers.length} subscribers.`
-  const fr = `@${broker} transmet chaque message à ses ${subscribers.length} abonnés.`
-  for (const id of subscribers) {
-    const { lost } = fatesOf({ snapshot: now, variant, folded }, id)
-    if (lost.length === 0) continue
-    const count = messages(lost.length)
-    return say('working', `${en} @${id} has lost ${count.en}.`, `${fr} @${id} a perdu ${count.fr}.`)
+  if (isBacklog(now, backlogOf(now, slowest), 3 + 4 * settings.latency * perMs)) {
+    const { en, fr } = describeWaiting(backlogOf(now, slowest))
+    return fallingBehind(strain?.clause, {
+      en: `${en} for @${slowest}, which has its own queue`,
+      fr: `${fr} pour @${slowest}, qui a sa propre file`,
+    })
   }
-  return say('working', en, fr)
+  if (strain?.lossPercent) return fallingBehind(strain.clause, BREAKS)
+  const onTheWay = findStrainOn(now, [[publisher, broker], ...subscribers.map((id): Hop => [broker, id])])
+  if (!onTheWay?.delayMs) return undefined
+  const effect = { en: 'messages arrive late', fr: 'des messages arrivent en retard' }
+  return explain({ level: 'behind', cause: onTheWay.clause, effect })
 }

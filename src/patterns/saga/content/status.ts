@@ -1,16 +1,19 @@
 // The status: whether a saga can get through every step, and how many are left unfinished.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
+import { absorbingWithDisks, findDuplicates } from '../../../pattern-parts/status/messaging.ts'
+import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
+import { READS } from '../../../pattern-parts/status/requestKinds.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { rowOf, stuckSagas } from '../picture/progress.ts'
@@ -35,15 +38,57 @@ const unfinishedFold: TraceFold<Unfinished, SagaTrace> = {
   },
 }
 
+const SAGAS = { en: 'sagas', fr: 'sagas' }
+const absorbs = absorbingWithDisks({
+  drift: ONLY_TIMEOUTS,
+  traffic: { en: 'the services run the sagas concurrently', fr: 'les services mènent les sagas en parallèle' },
+  duplicate: {
+    en: 'each service runs a saga’s step only once',
+    fr: 'chaque service n’exécute qu’une fois l’étape d’une saga',
+  },
+})
+
 export function statusRules(settings: SagaSettings, variant: string): StatusRules<Unfinished, SagaTrace> {
   const hub = variant === 'choreography' ? 'bus' : 'orchestrator'
   const setup = { ...settings, variant, hub, entry: hub === 'bus' ? settings.example : hub }
   return {
     fold: unfinishedFold,
-    examines: [...STRAINS, 'fail', 'duplicate', 'skew', 'traffic'],
+    examines: [...STRAINS, 'fail', 'duplicate', 'skew', 'drift'],
+    // The picture draws the reader only in a run that has reads.
+    absorbs: (kind, node, present) =>
+      node === 'reader' || (kind === 'duplicate' && !setup.deduplication) ? undefined : absorbs(kind, node, present),
+    findLoss: (present) => describeAbandoned(listAbandoned(present, setup).length, setup),
+    kindOf: ({ client }) => (client === 'reader' ? READS : SAGAS),
     status: (present) =>
-      findOutage(present, setup) ?? findSetback(present, setup) ?? findLeftover(present, setup) ?? completing(setup),
+      findOutage(present, setup) ??
+      findSetback(present, setup) ??
+      findLeftover(present, setup) ??
+      completing(present, setup),
   }
+}
+
+/** The oldest unfinished sagas, as long as no node will ever finish them. */
+function listAbandoned({ nodes, flights, folded }: Now, setup: Setup): number[] {
+  const abandoned: number[] = []
+  if (setup.hub === 'bus' ? setup.outbox : setup.progressLog) return abandoned
+  for (const [saga] of folded) {
+    const { state } = rowOf({ nodes, flights, operations: [] }, setup, setup.variant, saga)
+    if (state !== 'abandoned') break
+    abandoned.push(saga)
+  }
+  return abandoned
+}
+
+function describeAbandoned(count: number, { hub }: Setup): LocalizedText | undefined {
+  if (count === 0) return undefined
+  const { en, fr } = counted(
+    count,
+    ['# saga was abandoned half done', '# sagas were abandoned half done'],
+    ['# saga a été abandonnée en cours de route', '# sagas ont été abandonnées en cours de route'],
+  )
+  return hub === 'bus'
+    ? { en: `without an outbox, ${en}`, fr: `faute d’outbox, ${fr}` }
+    : { en: `without a progress log, ${en}`, fr: `faute de journal, ${fr}` }
 }
 
 const describeUnfinished = ({ folded }: Now) =>
@@ -53,12 +98,12 @@ const describeUnfinished = ({ folded }: Now) =>
     ['# saga reste inachevée', '# sagas restent inachevées'],
   )
 
-function findOutage(present: Now, setup: Setup): Status | undefined {
+function findOutage(present: Now, setup: Setup): Ruling | undefined {
   const { hub, entry, readShare, requestRate } = setup
   const services = servicesOf(setup)
   const hasReads = requestRate > 0 && readShare > 0
   const [unread] = services.flatMap((service) => findObstacle(present, 'reader', service) ?? [])
-  const status = hasReads && !unread ? 'partly-down' : 'stopped'
+  const level = hasReads && !unread ? 'partly-down' : 'stopped'
   const unfinished = present.folded.size > 0 ? toSentence(describeUnfinished(present)) : undefined
   const missing = services.filter((id) => !(present.isRunning(hub) ? present.canTalk(hub, id) : present.isRunning(id)))
   const out =
@@ -66,13 +111,10 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
   const none = { en: 'no saga can complete', fr: 'aucune saga ne peut aboutir' }
   if (!present.isRunning(hub)) {
     const both = out ? undefined : findOutAndCut(present, hub, services)
-    return explain(
-      { level: status, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none },
-      unfinished,
-    )
+    return explain({ level, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none }, unfinished)
   }
   const obstacle = missing.includes(entry) ? undefined : findObstacle(present, 'client', entry)
-  if (out && obstacle) return explain({ level: status, cause: joinClauses([obstacle, out]), effect: none })
+  if (out && obstacle) return explain({ level, cause: joinClauses([obstacle, out]), effect: none })
   if (out) {
     const effect =
       hub === 'bus'
@@ -81,7 +123,7 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
             en: 'sagas can neither complete nor finish compensating',
             fr: 'les sagas ne peuvent ni aboutir ni achever leur compensation',
           }
-    return explain({ level: status, cause: out, effect }, unfinished)
+    return explain({ level, cause: out, effect }, unfinished)
   }
   if (obstacle) {
     const effect = present.canSend('client', entry)
@@ -90,12 +132,12 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
           fr: 'les sagas s’exécutent sans que @client apprenne leur issue',
         }
       : { en: 'no new saga starts', fr: 'aucune nouvelle saga ne démarre' }
-    return explain({ level: status, cause: obstacle, effect })
+    return explain({ level, cause: obstacle, effect })
   }
   const rejecting = services.find((service) => present.faults.fail[service] === 100)
   if (rejecting) {
     const cause = { en: `@${rejecting} rejects every step`, fr: `@${rejecting} refuse toutes ses étapes` }
-    return explain({ level: status, cause, effect: none }, unfinished)
+    return explain({ level, cause, effect: none }, unfinished)
   }
   if (!hasReads || !unread) return undefined
   const effect = { en: 'no read succeeds', fr: 'aucune lecture n’aboutit' }
@@ -103,54 +145,48 @@ function findOutage(present: Now, setup: Setup): Status | undefined {
   return explain({ level: readShare === 100 ? 'stopped' : 'partly-down', cause: unread, effect }, rule)
 }
 
-function findSetback(present: Now, setup: Setup): Status | undefined {
-  const { hub, retryDelay, attempts, serviceTime, latency } = setup
+function findSetback(present: Now, setup: Setup): Ruling | undefined {
+  const { hub, readShare, retryDelay, deduplication } = setup
   const services = servicesOf(setup)
+  const strain = findStrain(present, ['client', hub, ...services, ...(readShare > 0 ? ['reader'] : [])])
   const rejecting = services.find((service) => present.faults.fail[service])
   if (rejecting) {
     const percent = present.faults.fail[rejecting] ?? 0
-    return say(
-      'degraded',
-      `@${rejecting} rejects ${percent}% of its steps, and those sagas must undo their earlier steps.`,
-      `@${rejecting} refuse ${frenchPercent(percent)} de ses étapes, et ces sagas doivent compenser les précédentes.`,
-    )
+    const errors = {
+      en: `@${rejecting} rejects ${percent}% of its steps`,
+      fr: `@${rejecting} refuse ${frenchPercent(percent)} de ses étapes`,
+    }
+    const undo = {
+      en: 'A rejected saga undoes its earlier steps.',
+      fr: 'Une saga refusée compense ses étapes précédentes.',
+    }
+    return counting(joinClauses([errors, strain?.brief]), undo)
   }
-  const strain = findStrain(present, ['client', hub, ...services, ...(setup.readShare > 0 ? ['reader'] : [])])
-  if (!strain) return undefined
-  const mayGiveUp =
-    hub !== 'bus' && serviceTime + 2 * (latency + strain.delayMs) + 20 * strain.slowdown > attempts * retryDelay
-  const status = mayGiveUp || isHeavyLoss(strain) || strain.delayMs > 500 ? null : 'degraded'
-  const retry = formatMs(retryDelay)
-  return explainWith(
-    { level: status, cause: strain.clause },
-    {
-      en: `Each step waits for the one before, and unanswered messages are resent after ${retry.en}.`,
-      fr: `Chaque étape attend la précédente, et un message sans réponse est renvoyé après ${retry.fr}.`,
-    },
+  const { en, fr } = formatMs(retryDelay)
+  const retry = {
+    en: `Unanswered messages are resent after ${en}.`,
+    fr: `Un message sans réponse est renvoyé après ${fr}.`,
+  }
+  if (strain) return counting(strain.clause, strain.lossPercent > 0 ? retry : undefined)
+  if (deduplication) return undefined
+  const twice = { en: 'some steps run twice', fr: 'certaines étapes s’exécutent deux fois' }
+  return findDuplicates(
+    present,
+    services.map((id): Hop => [hub, id]),
+    twice,
   )
 }
 
-function findLeftover(present: Now, setup: Setup): Status | undefined {
-  const { t, nodes, flights, folded } = present
+function findLeftover(present: Now, setup: Setup): Ruling | undefined {
+  const { t, nodes, folded } = present
   const stuck = stuckSagas(present).length
   if (stuck > 0) {
     const { en, fr } = counted(stuck, ['# saga waits', '# sagas wait'], ['# saga attend', '# sagas attendent'])
     return say('behind', `${en} for an operator, after too many errors.`, `${fr} un opérateur, après trop d’erreurs.`)
   }
-  const oldest = folded.first()?.value
+  const [oldest] = folded.valuesAbove(listAbandoned(present, setup).at(-1) ?? -1, 1)
   if (!oldest) return undefined
   const unfinished = describeUnfinished(present)
-  const isLogged = setup.hub === 'bus' ? setup.outbox : setup.progressLog
-  if (!isLogged && rowOf({ nodes, flights, operations: [] }, setup, setup.variant, oldest.saga).state === 'abandoned') {
-    const [en, fr] =
-      setup.hub === 'bus'
-        ? [
-            'Without an outbox, a crash lost the event of a saga',
-            'Faute d’outbox, un crash a fait perdre l’événement d’une saga',
-          ]
-        : ['Without a progress log, @orchestrator forgot a saga', 'Faute de journal, @orchestrator a oublié une saga']
-    return say('behind', `${en}, which stays half done.`, `${fr}, qui reste à moitié faite.`)
-  }
   const { rollingBack = [] } = orchestratorFields.of(nodes.orchestrator)
   if (rollingBack.length > 0) {
     const { en, fr } = counted(rollingBack.length, ['# saga', '# sagas'], ['# saga', '# sagas'])
@@ -170,7 +206,20 @@ function findLeftover(present: Now, setup: Setup): Status | undefined {
   )
 }
 
-function completing({ hub, deduplication }: Setup): Status {
+function isReaderAffected(present: Now, services: readonly string[]): boolean {
+  const { drops, delays, duplicates, drift } = present.faults
+  const links = [...drops, ...delays, ...duplicates].flatMap(({ link }) => [link.a, link.b])
+  return links.includes('reader') || 'reader' in drift || !services.every((id) => present.canTalk('reader', id))
+}
+
+function completing(present: Now, setup: Setup): Ruling {
+  const { hub, deduplication } = setup
+  if (isReaderAffected(present, servicesOf(setup)))
+    return say(
+      'working',
+      'A fault affects only reads, so sagas run as usual.',
+      'Une panne ne touche que les lectures, donc les sagas se déroulent normalement.',
+    )
   if (!deduplication)
     return say(
       'working',

@@ -1,39 +1,82 @@
 // The status: whether windows fire, and whether they count the right events.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
 import { formatTime } from '../claims/wording.ts'
 import { EVENT_TIME, type WindowSettings } from '../parameters.ts'
+import { type Losses, lossesFold } from '../picture/losses.ts'
 import { operatorFields } from '../protocol/operator.ts'
-import { sinkFields } from '../protocol/sink.ts'
 import { OPERATOR, SINK, SOURCES, type WindowTrace } from '../protocol/trace.ts'
 import { holderOf } from '../protocol/windows.ts'
 
-type Now = Present<unknown, WindowTrace>
+type Now = Present<Losses, WindowTrace>
 
 /** The watermark can lag by this much more than usual through rounding and jitter. */
 const MARGIN_MS = 500
 
-export function statusRules(settings: WindowSettings, variant: string): StatusRules<unknown, WindowTrace> {
+const INPUTS = SOURCES.map((id): Hop => [id, OPERATOR])
+const UNHINDERED = { en: 'no event or result is held up', fr: 'cela ne retient aucun événement ni aucun résultat' }
+const CLOCK_UNUSED = {
+  eventTime: {
+    en: 'windows depend only on the sources’ timestamps',
+    fr: 'les fenêtres ne dépendent que des horodatages des sources',
+  },
+  processingTime: {
+    en: 'windows depend only on the clock of @op',
+    fr: 'les fenêtres ne dépendent que de l’horloge de @op',
+  },
+}
+
+export function statusRules(settings: WindowSettings, variant: string): StatusRules<Losses, WindowTrace> {
   const isEventTime = variant === EVENT_TIME
   return {
-    examines: [...STRAINS, 'skew', 'duplicate'],
+    fold: lossesFold,
+    examines: STRAINS,
+    absorbs: absorbing({
+      slow: UNHINDERED,
+      delay: UNHINDERED,
+      skew: isEventTime ? CLOCK_UNUSED.eventTime : CLOCK_UNUSED.processingTime,
+      duplicate: {
+        en: '@op and @sink ignore what they have already received',
+        fr: '@op et @sink ignorent ce qu’ils ont déjà reçu',
+      },
+    }),
+    findLoss: ({ folded }) => findLoss(folded),
     status: (present) =>
       findStop(present) ??
       findSilentSource(present, settings, isEventTime) ??
       findWrongTime(present, settings, isEventTime) ??
-      findLateEvents(present, settings, isEventTime) ??
+      findLateEvents(present, isEventTime) ??
       describeWindows(present, settings, isEventTime),
   }
 }
 
-function findStop(present: Now): Status | undefined {
+function findLoss({ events, results, discarded }: Losses): LocalizedText | undefined {
+  if (events + results + discarded === 0) return undefined
+  return joinPhrases([
+    events > 0 &&
+      counted(events, ['# event is lost', '# events are lost'], ['# événement est perdu', '# événements sont perdus']),
+    results > 0 &&
+      counted(results, ['# result is lost', '# results are lost'], ['# résultat est perdu', '# résultats sont perdus']),
+    discarded > 0 &&
+      counted(
+        discarded,
+        ['# late event was discarded', '# late events were discarded'],
+        ['# événement trop tardif a été mis au rebut', '# événements trop tardifs ont été mis au rebut'],
+      ),
+  ])
+}
+
+function findStop(present: Now): Ruling | undefined {
   const { nodes, canSend, isRunning } = present
   const both = ![OPERATOR, SINK].some(isRunning) && findBreak(present, [OPERATOR, SINK])
   if (both)
@@ -71,30 +114,29 @@ function findStop(present: Now): Status | undefined {
       )
 }
 
-function findSilentSource(present: Now, settings: WindowSettings, isEventTime: boolean): Status | undefined {
+function findSilentSource(present: Now, settings: WindowSettings, isEventTime: boolean): Ruling | undefined {
   const source = SOURCES.find((id) => !present.canSend(id, OPERATOR))
   if (!source) return undefined
   const { en, fr } = describeOut(present, source)
   const { inputs = {} } = operatorFields.of(present.nodes[OPERATOR])
   const { watermark = 0, isIdle = false } = inputs[source] ?? {}
-  const status =
-    findStrain(present, [...SOURCES, OPERATOR, SINK])?.delayMs || findSkewed(present, SOURCES) ? null : 'partly-down'
+  const level = findSkewed(present, SOURCES) ? null : 'partly-down'
   if (!isEventTime)
     return say(
-      status,
+      level,
       `${en}, so windows fire without its events.`,
       `${fr}, donc les fenêtres se déclenchent sans ses événements.`,
     )
   if (isIdle)
     return say(
-      status,
+      level,
       `${en} and counts as idle, so windows fire without its events.`,
       `${fr} et passe pour inactive, donc les fenêtres se déclenchent sans ses événements.`,
     )
   const [limit, timeout] = [formatTime(watermark), formatMs(settings.idleTimeout)]
   return settings.skipIdle
     ? say(
-        status,
+        level,
         `${en}, and holds back the watermark until its ${timeout.en} idle timeout expires.`,
         `${fr}, et retient le watermark jusqu’à la fin des ${timeout.fr} du timeout d’inactivité.`,
       )
@@ -107,7 +149,7 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
 
 const findSkewed = ({ faults }: Now, nodes: readonly string[]) => nodes.find((id) => faults.skewUs[id])
 
-function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime: boolean): Status | undefined {
+function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime: boolean): Ruling | undefined {
   const skewed = findSkewed(present, isEventTime ? SOURCES : [OPERATOR])
   if (skewed) {
     const skewMs = Math.abs(present.faults.skewUs[skewed] ?? 0) / US_PER_MS
@@ -127,43 +169,28 @@ function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime
   )
 }
 
-function findLateEvents(present: Now, settings: WindowSettings, isEventTime: boolean): Status | undefined {
-  const strain = findStrain(present, [...SOURCES, OPERATOR, SINK])
-  if (!strain) return undefined
-  const { en, fr } = strain.clause
+function findLateEvents(present: Now, isEventTime: boolean): Ruling | undefined {
+  const strain = findStrainOn(present, [...INPUTS, [OPERATOR, SINK]])
+  if (!strain || strain.lossPercent + strain.delayMs === 0) return undefined
+  const cause = strain.clause
   if (strain.lossPercent > 0)
-    return say(
-      isHeavyLoss(strain) ? null : 'degraded',
-      `${en}, and nothing is resent, so counts may be too low or missing.`,
-      `${fr}, et rien n’est renvoyé\u00a0: des décomptes risquent d’être trop bas ou de manquer.`,
-    )
-  const late = strain.delayMs > settings.idleTimeout ? null : 'behind'
-  if (strain.delayMs > 0)
-    return isEventTime
-      ? say(
-          late,
-          `${en}, so results may be late. Events that miss the watermark may be discarded.`,
-          `${fr}, donc les résultats peuvent tarder, et les événements trop tardifs finir au rebut.`,
-        )
-      : say(
-          late,
-          `${en}. A late event counts in the window in which it arrives.`,
-          `${fr}. Un événement en retard compte dans la fenêtre de son arrivée.`,
-        )
-  return isEventTime
-    ? say(
-        'working',
-        `${en}, but an event’s window depends only on its timestamp.`,
-        `${fr}, mais la fenêtre d’un événement ne dépend que de son horodatage.`,
-      )
-    : say(
-        'working',
-        `${en}, but windows still fire by the clock of @op.`,
-        `${fr}, mais les fenêtres se déclenchent toujours, d’après l’horloge de @op.`,
-      )
+    return say('degraded', `${cause.en}, and nothing is resent.`, `${cause.fr}, et rien n’est renvoyé.`)
+  const isInputLate = Boolean(findStrainOn(present, INPUTS)?.delayMs)
+  if (isInputLate && !isEventTime)
+    return fallingBehind(cause, {
+      en: 'a late event counts in the window in which it arrives',
+      fr: 'un événement en retard compte dans la fenêtre de son arrivée',
+    })
+  const effect = isInputLate
+    ? {
+        en: 'the watermark lags and windows fire late',
+        fr: 'le watermark traîne et les fenêtres se déclenchent en retard',
+      }
+    : { en: 'results reach @sink late', fr: 'les résultats parviennent en retard à @sink' }
+  return explain({ level: 'behind', cause, effect })
 }
 
-function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTime: boolean): Status {
+function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTime: boolean): Ruling {
   if (!isEventTime)
     return say(
       'working',
@@ -180,16 +207,9 @@ function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTim
       `The watermark is still waiting for @${holder}, so windows fire late.`,
       `Le watermark attend encore @${holder}, donc les fenêtres se déclenchent en retard.`,
     )
-  const { discarded = 0 } = sinkFields.of(nodes[SINK])
-  const [en, fr] = [
+  return say(
+    'working',
     'Each window fires when the watermark passes its end.',
     'Chaque fenêtre se déclenche quand le watermark en dépasse la fin.',
-  ]
-  if (discarded === 0) return say('working', en, fr)
-  const tray = counted(
-    discarded,
-    ['# late event is', '# late events are'],
-    ['# événement trop tardif est', '# événements trop tardifs sont'],
   )
-  return say('working', `${en} ${tray.en} in the discard tray.`, `${fr} ${tray.fr} au rebut.`)
 }

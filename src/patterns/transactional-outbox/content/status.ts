@@ -1,18 +1,26 @@
 // The status: whether orders commit, and where their events wait or are lost on the way to the warehouse.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
+import {
+  absorbingWithDisks,
+  describeHindrance,
+  fallingBehind,
+  findDuplicates,
+  isBacklog,
+} from '../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
+import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
-import type { OutboxSettings } from '../parameters.ts'
+import { cursorOf, type OutboxSettings } from '../parameters.ts'
 import { type Folded, pictureFold } from '../picture/serviceMemory.ts'
 import { statusOf } from '../picture/statuses.ts'
 import { deliveredRecord } from '../protocol/records.ts'
@@ -22,17 +30,38 @@ type Now = Present<Folded, OutboxTrace>
 type Setup = OutboxSettings & { readonly variant: string }
 
 const ORDER_PATH = ['client', 'service', 'db']
-/** Fewer events than this queue up in the broker by chance. */
-const BACKLOG = 4
+/** This many events can queue up in the broker by chance. */
+const BACKLOG = 3
+
+const ABSORBED = {
+  slow: { en: 'no order or event waits for it', fr: 'aucune commande ni aucun événement n’en dépend' },
+  traffic: { en: 'no backlog of events has built up yet', fr: 'les événements ne s’accumulent pas encore' },
+  drift: ONLY_TIMEOUTS,
+}
+const KNOWN_ID = {
+  en: '@db and @consumer ignore an order id that they already know',
+  fr: '@db et @consumer ignorent un identifiant de commande déjà connu',
+}
 
 export function statusRules(settings: OutboxSettings, variant: string): StatusRules<Folded, OutboxTrace> {
   const setup = { ...settings, variant }
   return {
     fold: pictureFold,
     examines: [...STRAINS, 'fail', 'duplicate', 'skew'],
+    // Only a relay that follows a cursor stores its offset.
+    absorbs: absorbingWithDisks(
+      { ...ABSORBED, ...(settings.deduplicate && { duplicate: KNOWN_ID }) },
+      variant !== 'dualWrite' && cursorOf(settings, variant) ? [] : ['relay'],
+    ),
+    findLoss: (present) => describeLost(countEvents(present, setup)),
     status(present) {
       const events = countEvents(present, setup)
-      return findOutage(present, setup, events) ?? findDelay(present, setup, events) ?? flowing(present, setup, events)
+      return (
+        findHinderedOrders(present) ??
+        findOutage(present, setup, events) ??
+        findDelay(present, setup, events) ??
+        flowing(present, setup)
+      )
     },
   }
 }
@@ -63,36 +92,36 @@ function countEvents(present: Now, settings: Setup): Events {
   return { lost, unpublished: 0, inBroker, waitMs: 0 }
 }
 
-const describeLost = (lost: number) =>
-  counted(
+function describeLost({ lost }: Events): LocalizedText | undefined {
+  if (lost === 0) return undefined
+  return counted(
     lost,
     ['# saved order has lost its event', '# saved orders have lost their events'],
     ['# commande enregistrée a perdu son événement', '# commandes enregistrées ont perdu leur événement'],
   )
-
-/** The worst of what has happened to the events, as a sentence. */
-function describeEvents({ lost, unpublished, inBroker }: Events): LocalizedText | undefined {
-  if (lost > 0) return toSentence(describeLost(lost))
-  if (unpublished + inBroker <= 0) return undefined
-  return counted(
-    unpublished + inBroker,
-    ['# event is waiting.', '# events are waiting.'],
-    ['# événement attend.', '# événements attendent.'],
-  )
 }
 
-function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events): Status | undefined {
+function findHinderedOrders(present: Now): Ruling | undefined {
   const obstacle = findBreak(present, ORDER_PATH)
-  if (obstacle) {
-    const effect = { en: 'no order is confirmed', fr: 'aucune commande n’est confirmée' }
-    return explain({ level: 'stopped', cause: obstacle, effect }, events.lost > 0 ? describeEvents(events) : undefined)
-  }
-  if (present.faults.fail.db === 100)
+  const effect = { en: 'no order is confirmed', fr: 'aucune commande n’est confirmée' }
+  if (obstacle) return explain({ level: 'stopped', cause: obstacle, effect })
+  const percent = present.faults.fail.db
+  if (percent === 100)
     return say(
       'stopped',
       '@db rolls back every transaction, so no order is saved.',
       '@db annule chaque transaction\u00a0: aucune commande n’est enregistrée.',
     )
+  const strain = findStrain(present, ORDER_PATH)
+  if (!percent) return strain && counting(describeHindrance(present, strain))
+  const errors = {
+    en: `@db rolls back ${percent}% of the orders`,
+    fr: `@db annule ${frenchPercent(percent)} des commandes`,
+  }
+  return counting(joinClauses([errors, strain?.brief]))
+}
+
+function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events): Ruling | undefined {
   const publisher = variant === 'dualWrite' ? 'service' : 'relay'
   const toRelay = publisher === 'relay' ? findObstacle(present, 'relay', 'db') : undefined
   const isPublishing = awaitAck ? present.canTalk(publisher, 'broker') : present.canSend(publisher, 'broker')
@@ -106,59 +135,50 @@ function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events):
   if (toBroker && !toRelay && !awaitAck) place = { en: 'are never resent', fr: 'ne sont jamais renvoyés' }
   const waiting = events.unpublished + events.inBroker
   const [en, fr] = waiting > 0 ? [` (${waiting} so far)`, ` (${waiting} pour l’instant)`] : ['', '']
-  const harm =
-    events.lost > 0
-      ? describeLost(events.lost)
-      : { en: `their events ${place.en}${en}`, fr: `leurs événements ${place.fr}${fr}` }
-  return say(
-    'behind',
-    `${cause.en}. Orders still commit, but ${harm.en}.`,
-    `${cause.fr}. Les commandes passent encore, mais ${harm.fr}.`,
-  )
+  return fallingBehind(cause, {
+    en: `orders still commit, but their events ${place.en}${en}`,
+    fr: `les commandes passent encore, mais leurs événements ${place.fr}${fr}`,
+  })
 }
 
-function findDelay(present: Now, setup: Setup, events: Events): Status | undefined {
-  const percent = present.faults.fail.db
-  if (percent)
-    return say(
-      'degraded',
-      `@db rolls back ${percent}% of the orders.`,
-      `@db annule ${frenchPercent(percent)} des commandes.`,
-    )
-  const relay = setup.variant === 'dualWrite' ? [] : ['relay']
-  const strain = findStrain(present, [...ORDER_PATH, ...relay, 'broker', 'consumer'])
-  const ofOrders = findStrain(present, ORDER_PATH)
-  const lost = events.lost > 0 ? describeEvents(events) : undefined
-  if (ofOrders) {
-    const effect = ofOrders.lossPercent
-      ? { en: 'orders may time out', fr: 'des commandes risquent d’expirer' }
-      : { en: 'orders take longer', fr: 'les commandes prennent plus de temps' }
-    const status = isHeavyLoss(ofOrders) || ofOrders.delayMs > 0 ? null : 'degraded'
-    return explain({ level: status, cause: ofOrders.clause, effect }, describeEvents(events))
-  }
-  if (strain) {
-    const effect = { en: 'events may be late', fr: 'des événements risquent de tarder' }
-    return explain({ level: 'degraded', cause: strain.clause, effect }, describeEvents(events))
-  }
+function findDelay(present: Now, setup: Setup, events: Events): Ruling | undefined {
+  const publishers = setup.variant === 'dualWrite' ? ['service'] : ['db', 'relay']
+  const strain = findStrain(present, [...publishers, 'broker', 'consumer'])
   const usualMs = setup.pollInterval + 10 * maxLatencyMs(setup) + 300
-  if (events.waitMs <= usualMs && events.inBroker < BACKLOG) return undefined
-  const cause = counted(
-    events.unpublished + events.inBroker,
+  const isLate = isBacklog(present, events.waitMs, usualMs) || isBacklog(present, events.inBroker, BACKLOG)
+  if (!strain && !isLate) return undefined
+  const waiting = events.unpublished + events.inBroker
+  const backlog = counted(
+    waiting,
     ['# event has yet to reach @consumer', '# events have yet to reach @consumer'],
     ['@consumer attend encore # événement', '@consumer attend encore # événements'],
   )
-  return explainWith(
-    { level: 'behind', cause },
-    lost ?? { en: 'Events are sent one at a time, in order.', fr: 'Les événements partent un par un, dans l’ordre.' },
-  )
+  if (!strain)
+    return fallingBehind(backlog, {
+      en: 'events are sent one at a time, in order',
+      fr: 'les événements partent un par un, dans l’ordre',
+    })
+  const effect = { en: 'delivering events takes longer', fr: 'la livraison des événements prend plus de temps' }
+  return explain({ level: 'behind', cause: strain.clause, effect }, waiting > 0 ? toSentence(backlog) : undefined)
 }
 
-function flowing(present: Now, settings: Setup, { lost }: Events): Status {
+function flowing(present: Now, settings: Setup): Ruling {
   const { folded } = present
-  const { variant } = settings
+  const { variant, deduplicate } = settings
+  const twice = { en: 'some orders ship twice', fr: 'certaines commandes sont expédiées deux fois' }
+  const duplicates =
+    !deduplicate &&
+    findDuplicates(
+      present,
+      [
+        [variant === 'dualWrite' ? 'service' : 'relay', 'broker'],
+        ['broker', 'consumer'],
+      ],
+      twice,
+    )
+  if (duplicates) return duplicates
   const but = ({ en, fr }: LocalizedText) =>
     say('working', `New events reach @consumer, but ${en}.`, `@consumer reçoit les nouveaux événements, mais ${fr}.`)
-  if (lost > 0) return but(describeLost(lost))
   const odd = lookUp(folded.orders.byId, folded.orders.lastAnomaly ?? '')
   if (odd && odd.applications.length > 1)
     return but({ en: 'an order was shipped twice', fr: 'une commande a été expédiée deux fois' })

@@ -1,14 +1,18 @@
 // Whether each consumer group reads all the partitions, and keeps up with them.
-import type { Status } from '../../../../pattern-api/status.ts'
+
+import type { Ruling } from '../../../../pattern-api/status.ts'
+import { describeErrors } from '../../../../pattern-parts/status/faultClauses.ts'
+import { joinClauses } from '../../../../pattern-parts/status/joinClauses.ts'
+import { bothWays, describeHindrance, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
 import { describeOut, findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../../pattern-parts/status/routes.ts'
 import { explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
-
+import { findStrainOn, type Hop, type Strain } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
-import { joinPhrases, toSentence } from '../../../../text/sentences.ts'
-import { lagOf } from '../../picture/lags.ts'
+import { toSentence } from '../../../../text/sentences.ts'
 import { CONTROLLER, DATABASE, groupOf, groupsOf } from '../../protocol/config.ts'
 import { consumerFields } from '../../protocol/consumer/consumer.ts'
+import { committedOffsetIn, groupFields } from '../../protocol/controller/fields.ts'
 import { groupLetter } from '../names.ts'
 import { findDeposed, type Now } from './survey.ts'
 
@@ -16,30 +20,44 @@ import { findDeposed, type Now } from './survey.ts'
 const USUAL_LAG = { records: 6, seconds: 1.5 }
 
 const assignedTo = ({ nodes }: Now, consumer: string) => consumerFields.of(nodes[consumer]).assigned ?? []
-const totalLagOf = ({ folded }: Now, group: string) => lagOf(folded.lags, group).total
 const membersIn = ({ consumers, settings }: Now, group: string) =>
   consumers.filter((id) => groupOf(id, settings) === group)
+
+function totalLagOf({ nodes, folded }: Now, group: string): number {
+  const offsets = groupFields.of(nodes[CONTROLLER])
+  return Object.entries(folded.watermarks).reduce(
+    (sum, [partition, end]) => sum + Math.max(0, end - committedOffsetIn(offsets, group, Number(partition))),
+    0,
+  )
+}
+
+const slowestGroup = (now: Now) =>
+  groupsOf(now.settings).sort((a, b) => totalLagOf(now, b) - totalLagOf(now, a))[0] ?? ''
 
 function describeLag(now: Now, group: string): LocalizedText {
   const [letter, lag] = [groupLetter(group), totalLagOf(now, group)]
   return { en: `Group ${letter} has a lag of ${lag}`, fr: `le groupe ${letter} a un lag de ${lag}` }
 }
 
-function explainLag(now: Now, group: string, cause: LocalizedText, effect: LocalizedText): Status {
-  return explain({ level: 'behind', cause, effect }, toSentence(describeLag(now, group)))
+function explainLag(now: Now, group: string, cause: LocalizedText, effect: LocalizedText): Ruling {
+  // The offsets are on the controller, so the lag is unknown while it is down.
+  const isKnown = now.nodes[CONTROLLER]?.status !== 'crashed'
+  return explain({ level: 'behind', cause, effect }, isKnown ? toSentence(describeLag(now, group)) : undefined)
 }
 
-export function findUnread(now: Now): Status | undefined {
+export function findUnread(now: Now): Ruling | undefined {
   const groups = groupsOf(now.settings)
   return (
     groups.map((group) => findStall(now, group)).find(Boolean) ??
+    (now.strain && findHinderedReads(now, now.strain)) ??
+    findFailingWrites(now) ??
     groups.map((group) => findRebalance(now, group)).find(Boolean) ??
     now.consumers.map((consumer) => findOldLeader(now, consumer)).find(Boolean)
   )
 }
 
 /** What keeps records in the log until something is repaired. */
-function findStall(now: Now, group: string): Status | undefined {
+function findStall(now: Now, group: string): Ruling | undefined {
   const { nodes, partitions, config } = now
   const members = membersIn(now, group).filter((id) => now.isRunning(id) && nodes[id]?.state !== 'away')
   const waits = { en: 'records wait in the log', fr: 'les messages attendent dans le journal' }
@@ -67,7 +85,35 @@ function findStall(now: Now, group: string): Status | undefined {
   return undefined
 }
 
-function findRebalance(now: Now, group: string): Status | undefined {
+function findHinderedReads(now: Now, anywhere: Strain): Ruling | undefined {
+  const { partitions, producers, consumers, config } = now
+  const hops = partitions.flatMap(({ index, acting: [leader] }): Hop[] => {
+    if (!leader) return []
+    const readers = consumers.filter((id) => assignedTo(now, id).includes(index))
+    return [
+      ...[...producers, ...leader.isr, ...readers].flatMap((id) => bothWays(id, leader.id)),
+      ...readers.flatMap((id) => [...bothWays(id, DATABASE), ...(config.commitBefore ? bothWays(id, CONTROLLER) : [])]),
+    ]
+  })
+  const strain = findStrainOn(now, hops)
+  const effect = { en: 'reading takes longer', fr: 'la lecture prend plus de temps' }
+  if (strain && strain.lossPercent + strain.delayMs > 0)
+    return explainLag(now, slowestGroup(now), describeHindrance(now, strain), effect)
+  if (anywhere.lossPercent === 0) return undefined
+  const { en, fr } = formatMs(config.sessionMs)
+  return fallingBehind(describeHindrance(now, anywhere), {
+    en: `a node loses its partitions after ${en} without heartbeats`,
+    fr: `un nœud perd ses partitions après ${fr} sans heartbeat`,
+  })
+}
+
+function findFailingWrites(now: Now): Ruling | undefined {
+  const percent = now.faults.fail[DATABASE]
+  const effect = { en: 'consumers must retry their writes', fr: 'les consommateurs doivent retenter leurs écritures' }
+  return percent ? explainLag(now, slowestGroup(now), describeErrors(DATABASE, percent), effect) : undefined
+}
+
+function findRebalance(now: Now, group: string): Ruling | undefined {
   const { nodes, partitions, config } = now
   const members = membersIn(now, group)
   const running = members.filter(now.isRunning)
@@ -104,7 +150,7 @@ function findRebalance(now: Now, group: string): Status | undefined {
   )
 }
 
-function findOldLeader(now: Now, consumer: string): Status | undefined {
+function findOldLeader(now: Now, consumer: string): Ruling | undefined {
   for (const partition of now.partitions.filter(({ index }) => assignedTo(now, consumer).includes(index))) {
     const deposed = findDeposed(now, partition, consumer)
     if (deposed)
@@ -117,26 +163,24 @@ function findOldLeader(now: Now, consumer: string): Status | undefined {
   return undefined
 }
 
-export function findLag(now: Now, strain: LocalizedText | undefined): Status | undefined {
-  const { settings } = now
+export function findLag(now: Now): Ruling | undefined {
+  const { settings, strain } = now
   // Nothing is committed, so the lag says nothing about the consumers.
   if (!now.hasController) return undefined
   const arriving = Math.round(settings.requestRate * trafficOf(now))
-  const [group = ''] = groupsOf(settings).sort((a, b) => totalLagOf(now, b) - totalLagOf(now, a))
+  const group = slowestGroup(now)
   const readers = membersIn(now, group).filter((id) => now.isRunning(id) && assignedTo(now, id).length > 0)
   const rateOf = (id: string) => 1000 / (settings.processingTime * (now.faults.slow[id] ?? 1))
   const capacity = Math.floor(readers.reduce((sum, id) => sum + rateOf(id), 0))
-  const { en, fr } = joinPhrases([strain, describeLag(now, group)])
+  const cause = joinClauses([strain?.brief, describeLag(now, group)])
   if (arriving > capacity)
-    return say(
-      'behind',
-      `${en}. It can process only ${capacity} of ${arriving} records a second.`,
-      `${fr}. Sa capacité est de ${capacity} par seconde, pour ${arriving} messages qui arrivent.`,
-    )
-  if (totalLagOf(now, group) <= USUAL_LAG.records + USUAL_LAG.seconds * arriving) return undefined
-  return say(
-    'behind',
-    `${en}. Its consumers read the log at their own pace.`,
-    `${fr}. Ses consommateurs lisent le journal à leur rythme.`,
-  )
+    return fallingBehind(cause, {
+      en: `it can process only ${capacity} of ${arriving} records a second`,
+      fr: `sa capacité est de ${capacity} par seconde, pour ${arriving} messages qui arrivent`,
+    })
+  if (!isBacklog(now, totalLagOf(now, group), USUAL_LAG.records + USUAL_LAG.seconds * arriving)) return undefined
+  return fallingBehind(cause, {
+    en: 'its consumers read the log at their own pace',
+    fr: 'ses consommateurs lisent le journal à leur rythme',
+  })
 }

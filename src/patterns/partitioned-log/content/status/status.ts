@@ -1,38 +1,116 @@
 // The status: whether each partition takes writes, and then whether each group reads them.
-import type { Status, StatusRules } from '../../../../pattern-api/status.ts'
-import { allowingFor, strainedDelivery } from '../../../../pattern-parts/status/messaging.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../../pattern-parts/status/absorbed.ts'
+import { absorbingWithDisks, findDuplicates } from '../../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../../pattern-parts/status/obstacles.ts'
+import { WRITES } from '../../../../pattern-parts/status/requestKinds.ts'
 import { say } from '../../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../../pattern-parts/status/strain.ts'
-import { counted } from '../../../../text/sentences.ts'
+import { type Hop, STRAINS } from '../../../../pattern-parts/status/strain.ts'
+import type { LocalizedText } from '../../../../text/localizedText.ts'
+import { counted, joinPhrases } from '../../../../text/sentences.ts'
 import type { LogSettings } from '../../parameters.ts'
-import { CONTROLLER } from '../../protocol/config.ts'
+import { countSkipped } from '../../picture/skippedRecords.ts'
+import { CONTROLLER, configOf, DATABASE, groupsOf } from '../../protocol/config.ts'
 import type { LogTrace } from '../../protocol/trace.ts'
+import { groupLetter } from '../names.ts'
 import { findLag, findUnread } from './reading.ts'
 import { type Decided, decidedFold, describeCluster, type Now, survey } from './survey.ts'
-import { findBlockedWrites, findRecovery } from './writing.ts'
+import { findBlockedWrites, findHinderedWrites } from './writing.ts'
+
+const UNHINDERED = {
+  en: 'writes do not wait for it, and the consumers keep up',
+  fr: 'les écritures n’en dépendent pas, et les consommateurs tiennent le rythme',
+}
+const absorbs = absorbingWithDisks({
+  slow: UNHINDERED,
+  delay: { en: 'records do not travel that way', fr: 'les messages du topic ne passent pas par là' },
+  drift: ONLY_TIMEOUTS,
+  skew: { en: 'only timestamps and retention depend on it', fr: 'seuls les horodatages et la rétention en dépendent' },
+  traffic: {
+    en: 'the log absorbs it, and the consumers keep up',
+    fr: 'le journal l’absorbe, et les consommateurs tiennent le rythme',
+  },
+  duplicate: {
+    en: 'request numbers and offsets let each node ignore the copies',
+    fr: 'chaque nœud écarte les copies grâce aux numéros de requête et aux offsets',
+  },
+})
 
 export function statusRules(settings: LogSettings): StatusRules<Decided, LogTrace> {
   return {
-    fold: decidedFold,
-    examines: [...STRAINS, 'traffic', 'duplicate', 'skew'],
+    fold: decidedFold(settings),
+    examines: [...STRAINS, 'fail'],
+    absorbs: (kind, node = '', present) =>
+      kind === 'diskLose' || kind === 'diskCorrupt'
+        ? describeDisk(present, node, settings)
+        : absorbs(kind, node, present),
+    findLoss: ({ folded }) => findLoss(folded, settings),
+    kindOf: ({ client }) =>
+      settings.producers > 1 ? { en: `writes from @${client}`, fr: `écritures de @${client}` } : WRITES,
     status(present) {
       const now = survey(present, settings)
-      const strain = findStrain(present, Object.keys(present.nodes))
-      const status =
+      return (
         findBlockedWrites(now) ??
-        findRecovery(now) ??
+        findHinderedWrites(now) ??
         findUnread(now) ??
         findSilentProducer(now) ??
-        findLag(now, strain?.clause) ??
-        (strain && strainedDelivery(strain, describeCluster(now))) ??
+        findLag(now) ??
+        findDuplicateRecords(now) ??
         flowing(now)
-      return allowingFor(strain, status)
+      )
     },
   }
 }
 
-function findSilentProducer(now: Now): Status | undefined {
+function findLoss({ lost, skipped }: Decided, settings: LogSettings): LocalizedText | undefined {
+  const group = groupsOf(settings).find((id) => countSkipped(skipped, id) > 0)
+  if (lost.count === 0 && !group) return undefined
+  const [en, fr] = settings.acks === '0' ? ['sent', 'envoyé'] : ['acknowledged', 'acquitté']
+  const letter = groupLetter(group ?? '')
+  return joinPhrases([
+    lost.count > 0 &&
+      counted(
+        lost.count,
+        [`# ${en} record is lost`, `# ${en} records are lost`],
+        [`# message ${fr} est perdu`, `# messages ${fr}s sont perdus`],
+      ),
+    group !== undefined &&
+      counted(
+        countSkipped(skipped, group),
+        [`Group ${letter} has skipped # record`, `Group ${letter} has skipped # records`],
+        [`le groupe ${letter} a sauté # message`, `le groupe ${letter} a sauté # messages`],
+      ),
+  ])
+}
+
+/** The rules know what a broker does without its disk, but not the other nodes. */
+function describeDisk({ folded, topology }: Present<Decided, LogTrace>, node: string, settings: LogSettings) {
+  if (!topology.nodes.some(({ id, role }) => id === node && role === 'broker')) return undefined
+  if (!folded.restarts[node])
+    return { en: 'it still has its logs in memory', fr: 'il a toujours ses journaux en mémoire' }
+  return folded.lost.count > 0 || configOf(settings).replicationFactor === 1
+    ? { en: 'every partition takes writes again', fr: 'toutes les partitions acceptent de nouveau les écritures' }
+    : {
+        en: 'it has copied its records back from the other replicas',
+        fr: 'il a recopié ses messages depuis les autres réplicas',
+      }
+}
+
+function findDuplicateRecords(now: Now): Ruling | undefined {
+  const { faults, config, producers, brokers, consumers } = now
+  if (faults.duplicates.length === 0) return undefined
+  const hops = [
+    ...(config.idempotence ? [] : producers.flatMap((id) => brokers.map((broker): Hop => [id, broker]))),
+    ...(config.idempotentConsumer ? [] : consumers.map((id): Hop => [id, DATABASE])),
+  ]
+  return findDuplicates(now, hops, {
+    en: 'without idempotence, some records are stored twice',
+    fr: 'faute d’idempotence, certains messages sont stockés deux fois',
+  })
+}
+
+function findSilentProducer(now: Now): Ruling | undefined {
   const silent = now.producers.filter((id) => !now.isRunning(id))
   if (silent.length === 0) return undefined
   const { en, fr } = describeMissing(now, silent, now.producers.length, { en: 'producers', fr: 'producteurs' })
@@ -43,7 +121,7 @@ function findSilentProducer(now: Now): Status | undefined {
   )
 }
 
-function flowing(now: Now): Status {
+function flowing(now: Now): Ruling {
   if (!now.hasController) {
     const { en, fr } = describeOut(now, CONTROLLER)
     return say(

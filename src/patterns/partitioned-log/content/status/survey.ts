@@ -1,13 +1,18 @@
 // What the status reads: the controller's decisions, and the broker that acts as each partition's leader.
+
 import type { Present } from '../../../../pattern-api/status.ts'
+import { withoutKey } from '../../../../pattern-parts/node/records.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../../pattern-parts/status/quorum.ts'
+import { findStrain } from '../../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../../sim/replay/traceFold.ts'
-import type { MessageSent, TraceEvent } from '../../../../sim/trace.ts'
+import type { MessageSent, NodeContext, TraceEvent } from '../../../../sim/trace.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import type { LogSettings } from '../../parameters.ts'
-import { type Lags, NO_LAGS, nextLags } from '../../picture/lags.ts'
-import { brokerFields, leadershipIn } from '../../protocol/broker/fields.ts'
+import { nextWatermark } from '../../picture/copies.ts'
+import { type LostRecords, lostRecordsFold } from '../../picture/lostRecords.ts'
+import { type SkippedRecords, skippedRecordsFold } from '../../picture/skippedRecords.ts'
+import { brokerFields, leaderLogsIn, leadershipIn } from '../../protocol/broker/fields.ts'
 import { CONTROLLER, configOf, replicasOf } from '../../protocol/config.ts'
 import { CLUSTER_KEY } from '../../protocol/controller/context.ts'
 import { clusterFields } from '../../protocol/controller/fields.ts'
@@ -16,34 +21,56 @@ import type { LogTrace } from '../../protocol/trace.ts'
 /** The controller shows nothing while it is down, but its decisions still hold. */
 export interface Decided {
   readonly cluster: ReturnType<typeof clusterFields.changedBy>
-  readonly lags: Lags
-  /** The controller has `forgotten` its decisions once it has restarted with a `damaged` record of them. */
-  readonly record: 'intact' | 'damaged' | 'forgotten'
+  /** By partition, the high watermark that the picture draws. */
+  readonly watermarks: Readonly<Record<string, number>>
+  readonly lost: LostRecords
+  readonly skipped: SkippedRecords
+  /** By node whose disk was damaged, the number of its restarts since. It forgets its data at the first. */
+  readonly restarts: Readonly<Record<string, number>>
   /** By client, then by partition, the broker to which it last sent a write or a fetch. */
   readonly contacts: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
-export const decidedFold: TraceFold<Decided, LogTrace> = {
-  start: { cluster: {}, lags: NO_LAGS, record: 'intact', contacts: {} },
-  next(before, event) {
-    if (event.type === 'message.sent') return withContact(before, event)
-    if (event.type !== 'node.context') {
-      const record = nextRecord(before.record, event)
-      return record === before.record ? before : { ...before, record }
-    }
-    const cluster =
-      event.node === CONTROLLER ? { ...before.cluster, ...clusterFields.changedBy(event) } : before.cluster
-    // Without the times of the records, the lags stay small however far behind a group is.
-    return { ...before, cluster, lags: { ...nextLags(before.lags, event, []), marks: {} } }
-  },
+export function decidedFold(settings: LogSettings): TraceFold<Decided, LogTrace> {
+  const [lostRecords, skippedRecords] = [lostRecordsFold(settings), skippedRecordsFold(settings)]
+  return {
+    start: {
+      cluster: {},
+      watermarks: {},
+      lost: lostRecords.start,
+      skipped: skippedRecords.start,
+      restarts: {},
+      contacts: {},
+    },
+    next(before, event, id) {
+      if (event.type === 'message.sent') return withContact(before, event)
+      const lost = lostRecords.next(before.lost, event, id)
+      const skipped = skippedRecords.next(before.skipped, event, id)
+      const restarts = nextRestarts(before.restarts, event)
+      const isSame = lost === before.lost && skipped === before.skipped && restarts === before.restarts
+      const state = isSame ? before : { ...before, lost, skipped, restarts }
+      return event.type === 'node.context' ? withFields(state, event) : state
+    },
+  }
 }
 
-function nextRecord(record: Decided['record'], event: TraceEvent<LogTrace>): Decided['record'] {
-  if (record === 'forgotten' || !('node' in event) || event.node !== CONTROLLER) return record
-  if (event.type === 'node.restarted') return record === 'damaged' ? 'forgotten' : record
-  if (event.type === 'disk.synced') return event.keys.includes(CLUSTER_KEY) ? 'intact' : record
-  const isDamage = event.type === 'disk.lost' || event.type === 'disk.corrupted'
-  return isDamage && event.keys.includes(CLUSTER_KEY) ? 'damaged' : record
+function withFields(before: Decided, event: NodeContext): Decided {
+  if (event.node === CONTROLLER) return { ...before, cluster: { ...before.cluster, ...clusterFields.changedBy(event) } }
+  let { watermarks } = before
+  for (const [partition, log] of leaderLogsIn(brokerFields.changedBy(event)))
+    watermarks = { ...watermarks, [partition]: nextWatermark(watermarks[partition], log) }
+  return watermarks === before.watermarks ? before : { ...before, watermarks }
+}
+
+/** Of the controller's disk, only the record of its decisions matters. */
+function nextRestarts(restarts: Decided['restarts'], event: TraceEvent<LogTrace>): Decided['restarts'] {
+  if (!('node' in event) || event.node === undefined) return restarts
+  const count = restarts[event.node]
+  if (event.type === 'node.restarted' && count !== undefined) return { ...restarts, [event.node]: count + 1 }
+  if (event.type === 'disk.synced' && count === 0 && event.keys.includes(CLUSTER_KEY))
+    return withoutKey(restarts, CONTROLLER)
+  if (event.type !== 'disk.lost' && event.type !== 'disk.corrupted') return restarts
+  return event.node !== CONTROLLER || event.keys.includes(CLUSTER_KEY) ? { ...restarts, [event.node]: 0 } : restarts
 }
 
 function withContact(before: Decided, { from, to, message }: MessageSent<LogTrace>): Decided {
@@ -85,7 +112,8 @@ export function survey(present: Present<Decided, LogTrace>, settings: LogSetting
   })
   const [producers, consumers] = [membersOf(present, 'producer'), membersOf(present, 'consumer')]
   const hasController = [...brokers, ...consumers].some((id) => present.canTalk(id, CONTROLLER))
-  return { ...present, hasController, settings, config, brokers, producers, consumers, partitions }
+  const strain = findStrain(present, Object.keys(present.nodes))
+  return { ...present, hasController, strain, settings, config, brokers, producers, consumers, partitions }
 }
 
 export type Now = ReturnType<typeof survey>

@@ -1,10 +1,13 @@
 // Whether each partition takes writes, and which of Kafka's rules decides it.
-import type { Status } from '../../../../pattern-api/status.ts'
-import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
 
+import type { Ruling } from '../../../../pattern-api/status.ts'
+import { bothWays, describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
+import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
+import { counting, explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
+import { findStrainOn } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'
+import { brokerFields } from '../../protocol/broker/fields.ts'
 import { CONTROLLER } from '../../protocol/config.ts'
 import { producerFields } from '../../protocol/producer/producer.ts'
 import { describeCluster, findDeposed, type Now, type Partition } from './survey.ts'
@@ -25,6 +28,10 @@ const RULES = {
   frozenIsr: {
     en: 'Without @controller, the set of in-sync replicas cannot change.',
     fr: 'Sans @controller, la liste des réplicas synchronisés est figée.',
+  },
+  allReplicas: {
+    en: 'Writes wait for every in-sync replica.',
+    fr: 'Une écriture attend tous les réplicas synchronisés.',
   },
   noAcks: {
     en: 'With acks=0, records can be lost unnoticed.',
@@ -81,7 +88,7 @@ function findBlock(now: Now, partition: Partition, producer: string): Block | un
 
 const NO_LEADER = { en: 'a leader is missing', fr: 'il manque un leader' }
 
-export function findBlockedWrites(now: Now): Status | undefined {
+export function findBlockedWrites(now: Now): Ruling | undefined {
   const { partitions, config } = now
   const producers = now.producers.filter(now.isRunning)
   const blocks = partitions.flatMap((partition) => producers.flatMap((id) => findBlock(now, partition, id) ?? []))
@@ -114,12 +121,44 @@ export function findBlockedWrites(now: Now): Status | undefined {
   return explain({ level: 'partly-down', cause, effect }, block.rule)
 }
 
-/** The mechanisms that are under way, in partitions that are not blocked. */
-export function findRecovery(now: Now): Status | undefined {
-  return findElection(now) ?? findIsrChange(now) ?? findRetries(now)
+/** The strain that writes wait for, or else the mechanisms that are under way, in partitions that are not blocked. */
+export function findHinderedWrites(now: Now): Ruling | undefined {
+  const { config, producers, partitions, strain } = now
+  const recovery = findElection(now) ?? findCopying(now) ?? findIsrChange(now) ?? findRetries(now)
+  if (!strain) return recovery
+  const strainBetween = (peersOf: (isr: readonly string[]) => readonly string[]) =>
+    findStrainOn(
+      now,
+      partitions.flatMap(({ acting: [leader] }) =>
+        leader ? peersOf(leader.isr).flatMap((id) => bothWays(id, leader.id)) : [],
+      ),
+    )
+  const ofProducers = config.acks !== '0' ? strainBetween(() => producers) : undefined
+  const ofReplicas = config.acks === 'all' ? strainBetween((isr) => isr) : undefined
+  if (!recovery && !ofProducers && !ofReplicas) return undefined
+  return counting(describeHindrance(now, strain), recovery?.says ?? (ofReplicas && RULES.allReplicas))
 }
 
-function findElection(now: Now): Status | undefined {
+/** A broker that has lost its disk copies each log again before it rejoins the in-sync replicas. */
+function findCopying({ brokers, partitions, nodes, folded, canTalk }: Now): Ruling | undefined {
+  for (const broker of brokers.filter((id) => folded.restarts[id] === 1)) {
+    const stored = partitions.filter(({ replicas }) => replicas.includes(broker))
+    const isOutOfSync = ({ isr }: Partition) => !isr.includes(broker) || nodes[broker]?.state === 'registering'
+    if (!stored.some((one) => isOutOfSync(one) && canTalk(broker, one.acting[0]?.id ?? ''))) continue
+    const endOf = (id: string, index: number) => brokerFields.of(nodes[id])[`log${index}`]?.end ?? 0
+    const copied = stored.reduce((sum, { index }) => sum + endOf(broker, index), 0)
+    const total = stored.reduce((sum, { index, acting }) => sum + endOf(acting[0]?.id ?? broker, index), 0)
+    if (copied < total)
+      return say(
+        'behind',
+        `@${broker} lost records on its disk, and is copying them from the leaders. It has ${copied} of ${total}.`,
+        `@${broker} a perdu des messages sur son disque, et les recopie depuis les leaders. Il en a ${copied} sur ${total}.`,
+      )
+  }
+  return undefined
+}
+
+function findElection(now: Now): Ruling | undefined {
   const { partitions, config, producers, folded } = now
   for (const partition of partitions) {
     const { index } = partition
@@ -139,7 +178,7 @@ function findElection(now: Now): Status | undefined {
   }
   const vacant = partitions.filter((partition) => !isLed(partition))
   if (vacant.length === 0) return undefined
-  if (folded.record === 'forgotten')
+  if (folded.restarts[CONTROLLER])
     return say(
       null,
       '@controller has forgotten its past decisions, and the brokers ignore any new one that looks older than theirs.',
@@ -150,6 +189,14 @@ function findElection(now: Now): Status | undefined {
     ['# partition needs a new leader', '# partitions need a new leader'],
     ['# partition attend un nouveau leader', '# partitions attendent un nouveau leader'],
   )
+  const restarted = vacant.find(({ chosen }) => now.nodes[chosen ?? '']?.state === 'registering')?.chosen
+  if (restarted) {
+    const cause = {
+      en: `@${restarted} has restarted and no longer leads`,
+      fr: `@${restarted} a redémarré et n’est plus leader`,
+    }
+    return explain({ level: 'degraded', cause, effect })
+  }
   const cause = describeCluster(now)
   if (!cause || vacant.every(({ chosen }) => chosen === null || now.canSend(chosen, CONTROLLER)))
     return say(
@@ -165,7 +212,7 @@ function findElection(now: Now): Status | undefined {
   return explain({ level: 'degraded', cause, effect }, rule)
 }
 
-function findIsrChange(now: Now): Status | undefined {
+function findIsrChange(now: Now): Ruling | undefined {
   const { partitions, config, canTalk } = now
   const { acks, minIsr } = config
   const cause = describeCluster(now)
@@ -198,7 +245,7 @@ function findIsrChange(now: Now): Status | undefined {
       )
 }
 
-function findRetries({ producers, nodes }: Now): Status | undefined {
+function findRetries({ producers, nodes }: Now): Ruling | undefined {
   const held = producers.reduce((sum, id) => sum + (producerFields.of(nodes[id]).held ?? 0), 0)
   if (held === 0) return undefined
   const { en, fr } = counted(held, ['# record is', '# records are'], ['# message attend', '# messages attendent'])
