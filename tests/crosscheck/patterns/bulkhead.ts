@@ -1,28 +1,15 @@
 // Naive checks of the bulkhead's claims: fault isolation and the concurrency limit.
-import type { Intervention } from '../../../src/sim/intervention.ts'
 import { pick } from '../../../src/sim/random.ts'
 import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
 import { type CrossCheck, clientCalls, eventsOf, faultPeriods, type NaiveCheck, verdictOver } from '../naiveCheck.ts'
-
-function isOnCheckout(fault: Intervention): boolean {
-  if ('link' in fault) return [fault.link.a, fault.link.b].includes('a')
-  if (fault.kind !== 'partition') return 'node' in fault && fault.node === 'a' && fault.kind !== 'skew'
-  const sides = ['a', 'app'].map((node) => fault.groups.findIndex((group) => group.includes(node)))
-  return !sides.includes(-1) && sides[0] !== sides[1]
-}
 
 const faultIsolation: NaiveCheck = (finished) => {
   const timeoutUs = 2 * Number(finished.settings.callTimeout) * US_PER_MS
   const requests = clientCalls(finished.trace)
     .filter(({ operation }) => operation.to === undefined || operation.to === 'a')
     .filter(({ start, end }) => Math.min(end, start + timeoutUs) <= finished.run.until)
-  const ownFaults = faultPeriods(finished).filter(({ fault }) => isOnCheckout(fault))
-  const isExcused = (end: number) => ownFaults.some(({ from, to }) => from <= end && end <= to + timeoutUs)
-  const verdict = verdictOver(
-    requests,
-    ({ outcome, start, end }) => end - start > timeoutUs || (outcome !== 'ok' && !isExcused(end)),
-  )
+  const verdict = verdictOver(requests, ({ outcome, start, end }) => outcome !== 'ok' || end - start > timeoutUs)
   return verdict === 'held' && faultPeriods(finished).length === 0 ? 'untested' : verdict
 }
 

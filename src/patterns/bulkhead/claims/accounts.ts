@@ -3,6 +3,7 @@
 import { barOf, thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
 import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
+import { isPausedAt } from '../../../pattern-parts/accounts/pauses.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
 import type { Account, AccountStep, EventOf, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
@@ -46,11 +47,15 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
           fr: `Au bout de ${fr}, @client n’a toujours aucun résultat.`,
         }
   const lost = violation.all('message.dropped').find(({ message }) => message.call === id)
+  const outage =
+    violation.nodes().a?.status === 'crashed'
+      ? { en: ', while that service was down', fr: ', alors que ce service était en panne' }
+      : { en: '', fr: '' }
   const stuck = reply && isRejected && !lost ? findStuckCall(violation, reply) : []
   return {
     what: {
-      en: `A request for @a ${ending.en}.`,
-      fr: `Une requête pour @a ${ending.fr}.`,
+      en: `A request for @a ${ending.en}${outage.en}.`,
+      fr: `Une requête pour @a ${ending.fr}${outage.fr}.`,
     },
     marks: [{ node: 'client', label, isWrong: true }],
     steps: [
@@ -79,7 +84,7 @@ function describeLimit(violation: BulkheadViolation, holdUp: AccountStep['event'
 
 function describeCause({ nodes }: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
   const lost = holdUp?.type === 'message.dropped' ? holdUp : undefined
-  const stopped = lost?.reason === 'crashed' ? lost.to : nodes().app?.status !== 'up' && 'app'
+  const stopped = lost?.reason === 'crashed' ? lost.to : ['a', 'app'].find((node) => nodes()[node]?.status !== 'up')
   if (stopped) {
     const isDown = lost?.reason === 'crashed' || nodes()[stopped]?.status === 'crashed'
     const state = isDown ? { en: 'down', fr: 'en panne' } : { en: 'paused', fr: 'en pause' }
@@ -96,7 +101,7 @@ function describeCause({ nodes }: BulkheadViolation, holdUp: AccountStep['event'
   }
 }
 
-/** The oldest call to Checkout that still held its place at the rejection, if it was lost. */
+/** The oldest call to Checkout that still held its place at the rejection, if it was lost or met a paused service. */
 function findStuckCall(violation: BulkheadViolation, rejection: MessageSent<BulkheadTrace>): AccountStep[] {
   const { all } = violation
   const startedAt = all('node.restarted').findLast(({ node }) => node === 'app')?.t ?? 0
@@ -109,10 +114,16 @@ function findStuckCall(violation: BulkheadViolation, rejection: MessageSent<Bulk
     fr: 'Un tel appel garde sa place dans le pool jusqu’à sa réponse ou son timeout.',
   }
   const lost = all('message.dropped').find(isOpen)
-  if (!lost) return []
-  const name =
-    lost.to === 'a' ? { en: 'A call', fr: 'Un appel' } : { en: 'The response to a call', fr: 'La réponse à un appel' }
-  return [{ event: lost, says: joinSentences([lostMessageStep(lost, name).says, holds]) }]
+  if (lost) {
+    const name =
+      lost.to === 'a' ? { en: 'A call', fr: 'Un appel' } : { en: 'The response to a call', fr: 'La réponse à un appel' }
+    return [{ event: lost, says: joinSentences([lostMessageStep(lost, name).says, holds]) }]
+  }
+  const event = all('message.delivered').find(
+    (call) => isOpen(call) && call.to === 'a' && isPausedAt(violation, 'a', call),
+  )
+  const waits = { en: 'A call reaches @a, which is paused.', fr: 'Un appel parvient à @a, qui est en pause.' }
+  return event ? [{ event, says: joinSentences([waits, holds]) }] : []
 }
 
 const countCalls = (count: number) => ({

@@ -23,21 +23,6 @@ describe('a-unharmed', () => {
     expect(claimOf(spec, 'a-unharmed')?.verdict).toBe('violated')
   })
 
-  test.each(['crash a at 1s', 'drop 30% on a--* from 1s', 'fail 60% at a from 1s', 'cut app--a from 1s'])(
-    'is not tested by a fault of a itself: %s',
-    (line) => {
-      const { claims, operations } = report({ interventions: [line], untilMs: 8000 })
-      expect(operations.fail).toBeGreaterThan(0)
-      expect(claims[0]).toMatchObject({ id: 'a-unharmed', verdict: 'held', untested: 'notExercised' })
-    },
-  )
-
-  test('is violated by a fault of b, once a has recovered from its own', () => {
-    const interventions = ['crash a at 1s', 'restart a at 2s', 'pause b from 5s']
-    const spec = { variant: 'shared', parameters: { callTimeout: 1000 }, interventions, untilMs: 8000 }
-    expect(claimOf(spec, 'a-unharmed')?.verdict).toBe('violated')
-  })
-
   test('is not promised when a has less capacity than its bulkhead', () => {
     const parameters = { workers: 1, maxConcurrentCalls: 3, requestRate: 2, shareOfA: 100 }
     const isPromised = (queue: number) =>

@@ -12,8 +12,7 @@ import {
   safetyMonitor,
   violatedBy,
 } from '../../../sim/claim.ts'
-import { type Intervention, startTime } from '../../../sim/intervention.ts'
-import { endTime, faultsAt, findBarrier } from '../../../sim/interventions/activeFaults.ts'
+import type { Intervention } from '../../../sim/intervention.ts'
 import {
   createDisturbanceTracker,
   type Disturbance,
@@ -55,29 +54,7 @@ interface IsolationState {
   readonly evidence: readonly number[] | null
 }
 
-function strikesA(line: Intervention): boolean {
-  if (line.kind === 'partition') return findBarrier(faultsAt([line], line.at), 'app', 'a') !== null
-  return 'link' in line ? line.link.a === 'a' || line.link.b === 'a' : 'node' in line && line.node === 'a'
-}
-
-/** When the fault ends (µs), as far as these lines tell. */
-function endOf(fault: Intervention, lines: readonly Intervention[]): number {
-  if ('from' in fault) return endTime(fault, lines)
-  const ends = (line: Intervention) =>
-    fault.kind === 'partition' ? line.kind === 'heal' : line.kind === 'restart' && line.node === 'a'
-  if (!['partition', 'crash', 'kill'].includes(fault.kind)) return startTime(fault)
-  return Math.min(
-    ...lines
-      .filter(ends)
-      .map(startTime)
-      .filter((at) => at >= startTime(fault)),
-  )
-}
-
-/**
- * Checks that every request for `a` succeeds in time. Tested once one does so during a fault in `b` or its link. A failure
- * does not count during a fault of `a` itself, nor until the requests that met that fault have timed out.
- */
+/** Checks that every request for `a` succeeds in time. Tested once one does so during a fault in `b` or its link. */
 function faultIsolationMonitor(settings: BulkheadSettings): Monitor<IsolationState, BulkheadTrace> {
   const trackDisturbance = createDisturbanceTracker({ harmless: ['do', 'skew'], observers: ['client', 'a'] })
   return {
@@ -91,12 +68,7 @@ function faultIsolationMonitor(settings: BulkheadSettings): Monitor<IsolationSta
       }
       const request = event.type === 'operation.completed' && state.open.get(event.id)
       if (!request) return state
-      if (event.outcome !== 'ok') {
-        const { interventions } = disturbance
-        const sentAfter = event.t - clientTimeoutMs(settings) * US_PER_MS
-        const isOwnFault = interventions.some((line) => strikesA(line) && endOf(line, interventions) >= sentAfter)
-        return isOwnFault ? { ...state, open: state.open.delete(event.id) } : { ...state, evidence: [id] }
-      }
+      if (event.outcome !== 'ok') return { ...state, evidence: [id] }
       return { ...state, open: state.open.delete(event.id), isExercised: state.isExercised || request.isDuringFault }
     },
     judge: ({ open, isExercised, evidence }) => {
