@@ -1,17 +1,17 @@
 // The status of a Raft cluster: whether a majority is left, who leads it, and whether the clients can reach that leader.
-import type { Present, Status, StatusRules } from '../../pattern-api/status.ts'
-import { handlingUs } from '../../sim/interventions/slowdown.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../pattern-api/status.ts'
+import type { InterventionKind } from '../../sim/intervention.ts'
 import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
-import type { TraceFold } from '../../sim/replay/traceFold.ts'
-import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { counted } from '../../text/sentences.ts'
-import { strainStatus } from '../status/formulas.ts'
-import { findMisledClient } from '../status/leaderClient.ts'
+import { counted, toSentence } from '../../text/sentences.ts'
+import { describeIntactMemory, diskDamageFold } from '../status/diskDamage.ts'
+import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../status/leaderClient.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
-import { describeTooFew, largestGroup, majorityOf } from '../status/quorum.ts'
-import { say } from '../status/say.ts'
-import { findStrain, STRAINS, type Strain } from '../status/strain.ts'
+import { describeTooFew, largestGroup, majorityOf, promptPeers, roundTrip } from '../status/quorum.ts'
+import { counting, say, tolerating } from '../status/say.ts'
+import { combineFolds, violationFold } from '../status/statusFolds.ts'
+import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS, type Strain } from '../status/strain.ts'
+import { successionFold, wipedLogsFold } from './succession.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
 interface RaftOptions {
@@ -22,10 +22,8 @@ interface RaftOptions {
     readonly preVote: boolean
     readonly checkQuorum: boolean
     readonly heartbeatInterval: number
-    readonly electionTimeoutMin: number
-    readonly requestTimeout: number
     readonly requestRate: number
-    readonly latency: number
+    readonly sessions?: boolean
   }
   readonly randomizedTimeouts: boolean
   /** True if clients send reads that a leader answers without asking the others. */
@@ -34,24 +32,30 @@ interface RaftOptions {
   lastIndexOf(node: NodeSnapshot | undefined): number
 }
 
-/** The latest leader, the one before it, and its configuration, which outlives its crash. */
-interface Succession {
-  readonly leader?: string
-  readonly previous?: string | undefined
-  readonly members?: readonly string[]
-}
+const fold = combineFolds({
+  succession: successionFold,
+  wiped: wipedLogsFold,
+  damage: diskDamageFold,
+  hasLostEntry: violationFold('leader-completeness'),
+})
 
-const successionFold: TraceFold<Succession> = {
-  start: {},
-  next(succession, event) {
-    if (event.type === 'node.state' && event.state === 'leader' && event.node !== succession.leader)
-      return { ...succession, leader: event.node, previous: succession.leader }
-    const { members } = membershipFields.changedBy(event)
-    return members && 'node' in event && event.node === succession.leader ? { ...succession, members } : succession
+type Folded = typeof fold.start
+
+const LOST_ENTRY = { en: 'at least one committed entry was lost', fr: 'au moins une entrée validée a été perdue' }
+const ONLY_TIMERS = {
+  en: 'Raft only uses clocks for its timers, never to order entries',
+  fr: 'Raft n’utilise les horloges que pour ses temporisateurs, jamais pour ordonner les entrées',
+}
+const REASONS: Partial<Record<InterventionKind, LocalizedText>> = {
+  skew: ONLY_TIMERS,
+  drift: ONLY_TIMERS,
+  traffic: {
+    en: 'the leader sends each entry without waiting for the previous commit',
+    fr: 'le leader envoie chaque entrée sans attendre le commit précédent',
   },
 }
 
-interface Cluster extends Present<Succession>, RaftOptions {
+interface Cluster extends Present<Folded>, RaftOptions {
   readonly servers: readonly string[]
   /** Those that are running. */
   readonly clients: readonly string[]
@@ -60,10 +64,12 @@ interface Cluster extends Present<Succession>, RaftOptions {
   readonly strain: Strain | undefined
 }
 
-export function raftStatus(options: RaftOptions): StatusRules<Succession> {
+export function raftStatus(options: RaftOptions): StatusRules<Folded> {
   return {
-    fold: successionFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold,
+    examines: [...STRAINS, 'duplicate'],
+    absorbs: (kind, node = '', { folded }) => REASONS[kind] ?? findDiskReason(kind, node, folded),
+    findLoss: ({ folded }) => (folded.hasLostEntry ? LOST_ENTRY : undefined),
     status(present) {
       const servers = membersOf(present, options.role)
       const clients = membersOf(present, 'client').filter(present.isRunning)
@@ -81,9 +87,21 @@ export function raftStatus(options: RaftOptions): StatusRules<Succession> {
   }
 }
 
+/** A server's first record, which corruption hits, is its term. */
+function findDiskReason(kind: InterventionKind, node: string, { damage }: Folded): LocalizedText | undefined {
+  if (kind !== 'diskLose' && kind !== 'diskCorrupt') return undefined
+  if (!damage[node]?.hasRestarted) return describeIntactMemory(node)
+  return kind === 'diskLose'
+    ? { en: `@${node} has copied the log back from the leader`, fr: `@${node} a recopié le journal du leader` }
+    : {
+        en: `@${node} only forgot its term, which every heartbeat carries`,
+        fr: `@${node} n’a oublié que son mandat, que chaque heartbeat rappelle`,
+      }
+}
+
 /** The configuration in the server's own log. */
 function membersFor({ nodes, folded, servers }: Cluster, server: string): readonly string[] {
-  return membershipFields.of(nodes[server]).members ?? folded.members ?? servers
+  return membershipFields.of(nodes[server]).members ?? folded.succession.members ?? servers
 }
 
 function groupOf(cluster: Cluster, server: string): string[] {
@@ -95,11 +113,12 @@ function hasMajority(cluster: Cluster, server: string, voters = groupOf(cluster,
 }
 
 function withoutLeader(cluster: Cluster): Status {
-  const { servers, clients, leaders, canTalk, noun, settings } = cluster
+  const { servers, clients, leaders, canTalk, noun, settings, strain } = cluster
   const electable = servers.filter((server) => hasMajority(cluster, server))
   const members = membersFor(cluster, leaders[0] ?? electable[0] ?? servers.find(cluster.isRunning) ?? '')
   const needed = majorityOf(members.length)
-  const voters = largestGroup(cluster, members).length
+  const group = largestGroup(cluster, members)
+  const voters = group.length
   const reader = leaders.find((leader) => cluster.hasLocalReads && clients.some((client) => canTalk(client, leader)))
   if (reader)
     return say(
@@ -126,10 +145,24 @@ function withoutLeader(cluster: Cluster): Status {
   const stuck = leaders.find((leader) => blocksElections(cluster, leader))
   if (stuck)
     return say(
-      cluster.strain ? null : 'stopped',
+      strain ? null : 'stopped',
       `The leader, @${stuck}, gets too few replies to commit. Without CheckQuorum it stays, and its heartbeats prevent an election.`,
       `Le leader, @${stuck}, reçoit trop peu de réponses pour un commit. Sans CheckQuorum il reste en place, et ses heartbeats empêchent toute élection.`,
     )
+  const electing = strain || isPartlyConnected(cluster) ? null : 'degraded'
+  const { leader = '', rival } = cluster.folded.succession
+  if (rival && !settings.preVote && canTalk(rival, leader) && !findStrainOn(cluster, [[leader, rival]]))
+    return say(
+      cluster.randomizedTimeouts ? electing : null,
+      `@${rival} is back with a higher term, so @${leader} steps down. Without Pre-Vote, even a failed election raises the term.`,
+      `@${rival} revient avec un mandat plus élevé, donc @${leader} perd sa place de leader. Sans Pre-Vote, même une candidature ratée augmente le mandat.`,
+    )
+  if (strain) {
+    const missing = members.filter((server) => !group.includes(server))
+    const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
+    const { en, fr } = toSentence(describeStrain(strain, out))
+    return say(null, `${en} There is no working leader.`, `${fr} Aucun leader n’est en fonction.`)
+  }
   const candidates = servers.filter((server) => cluster.nodes[server]?.state === 'candidate')
   if (settings.heartbeatInterval === 0 && candidates.length === 0)
     return say(
@@ -151,7 +184,7 @@ function withoutLeader(cluster: Cluster): Status {
         ]
       : [`It takes ${needed} votes`, `Il faut ${needed} voix`]
   return say(
-    isNearTimeout(cluster) || isPartlyConnected(cluster) ? null : 'degraded',
+    electing,
     `There is no working leader. ${en} to elect one.`,
     `Aucun leader n’est en fonction. ${fr} pour en élire un.`,
   )
@@ -186,17 +219,7 @@ function isPartlyConnected({ faults, servers, clients, canTalk }: Cluster): bool
   return faults.cuts.length > 0 && clients.every(isPartlyReached)
 }
 
-/** A slow leader handles a message from each follower at each heartbeat, and a request takes two round trips. */
-function isNearTimeout({ strain, settings, servers }: Cluster): boolean {
-  if (!strain) return false
-  const { latency, heartbeatInterval, electionTimeoutMin, requestTimeout, requestRate } = settings
-  const handlingMs = handlingUs(strain.slowdown) / US_PER_MS
-  const eventsPerMs = servers.length * (1 / heartbeatInterval + requestRate / 1000)
-  const roundTripMs = 2 * (latency + strain.delayMs + handlingMs)
-  return handlingMs * eventsPerMs > 1 || roundTripMs > electionTimeoutMin || 2 * roundTripMs > requestTimeout
-}
-
-function withLeader(cluster: Cluster, leader: string): Status {
+function withLeader(cluster: Cluster, leader: string): Ruling {
   const { clients, canTalk, noun, strain, settings } = cluster
   const disruptor = findDisruptor(cluster, leader)
   if (disruptor)
@@ -208,20 +231,68 @@ function withLeader(cluster: Cluster, leader: string): Status {
   const [stranded, ...alsoStranded] = clients.filter((client) => !canTalk(client, leader))
   if (stranded) return withStrandedClients(cluster, leader, stranded, alsoStranded.length + 1)
   const misled = findMisledClient(cluster, clients, leader, settings.requestRate)
-  if (misled) return say(isNearTimeout(cluster) ? null : 'degraded', misled.en, misled.fr)
+  if (misled) return say(strain ? null : 'degraded', misled.en, misled.fr)
   const members = membersFor(cluster, leader)
   const missing = members.filter((server) => !canTalk(leader, server))
-  if (strain) {
-    const tolerated = missing.length > 0 ? describeMissing(cluster, missing, members.length, noun) : undefined
-    return strainStatus(strain, isNearTimeout(cluster), tolerated)
+  const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
+  const hops = [...members, ...clients].flatMap((node) => roundTrip(leader, node))
+  const strained = strain && withStrain(cluster, leader, describeStrain(findStrainOn(cluster, hops) ?? strain, out))
+  if (strained && strained.level !== 'working') return strained
+  const unusual = findWipedFollower(cluster, leader) ?? strained
+  if (unusual) return unusual
+  if (out) return withMissingServers(cluster, leader, missing, members.length)
+  const reason = {
+    en: 'a follower ignores an entry that it already has',
+    fr: 'un follower ignore une entrée qu’il a déjà',
   }
-  return missing.length > 0
-    ? withMissingServers(cluster, leader, missing, members.length)
-    : say(
-        'working',
-        `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
-        `@${leader} est le leader, et les ${members.length} ${noun.fr} sont en marche.`,
-      )
+  return (
+    findDuplicates(cluster, clients, leader, { reason, recognizesRequests: settings.sessions === true }) ??
+    say(
+      'working',
+      `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
+      `@${leader} est le leader, et les ${members.length} ${noun.fr} sont en marche.`,
+    )
+  )
+}
+
+function withStrain(cluster: Cluster, leader: string, cause: LocalizedText): Ruling {
+  const members = membersFor(cluster, leader)
+  const needed = majorityOf(members.length)
+  const followers = counted(needed - 1, ['# follower', '# followers'], ['# follower', '# followers'])
+  const requestHops = cluster.clients.flatMap((client) => roundTrip(client, leader))
+  const onRequests = findStrainOn(cluster, requestHops)
+  if (!hasMajority(cluster, leader, promptPeers(cluster, leader, members)))
+    return counting(cause, {
+      en: `Commits need the leader, @${leader}, and ${followers.en}.`,
+      fr: `Un commit exige le leader, @${leader}, et ${followers.fr}.`,
+    })
+  if (onRequests) return counting(cause, onRequests.lossPercent > 0 ? CLIENT_RETRIES : undefined)
+  const heartbeatHops = members.map((server): Hop => [leader, server])
+  if (!cluster.settings.preVote && findStrainOn(cluster, heartbeatHops))
+    return counting(cause, {
+      en: 'Without Pre-Vote, a follower that times out deposes the leader.',
+      fr: 'Sans Pre-Vote, un follower dont le timeout expire destitue le leader.',
+    })
+  return tolerating(cause, {
+    en: `the leader, @${leader}, commits with the fastest ${needed} of ${members.length}`,
+    fr: `le leader, @${leader}, valide avec les ${needed} plus rapides sur ${members.length}`,
+  })
+}
+
+function findWipedFollower(cluster: Cluster, leader: string): Status | undefined {
+  const { nodes, folded, lastIndexOf } = cluster
+  const total = lastIndexOf(nodes[leader])
+  for (const server of groupOf(cluster, leader)) {
+    const copied = lastIndexOf(nodes[server])
+    if (!folded.damage[server]?.hasRestarted || copied >= Math.min(total, folded.wiped.byServer[server] ?? 0)) continue
+    const entries = counted(total, ['# entry', '# entries'], ['# entrée', '# entrées'])
+    return say(
+      'behind',
+      `@${server} lost its log, and has copied ${copied} of ${entries.en} from the leader, @${leader}.`,
+      `@${server} a perdu son journal. Le leader, @${leader}, a ${entries.fr}, et @${server} en a recopié ${copied}.`,
+    )
+  }
+  return undefined
 }
 
 function withStrandedClients(cluster: Cluster, leader: string, client: string, count: number): Status {
@@ -242,7 +313,7 @@ function withStrandedClients(cluster: Cluster, leader: string, client: string, c
 function withMissingServers(cluster: Cluster, leader: string, missing: readonly string[], total: number): Status {
   const { nodes, noun, folded, leaders, lastIndexOf } = cluster
   const count = total - missing.length
-  const isNew = folded.previous !== undefined && missing.includes(folded.previous)
+  const isNew = missing.includes(folded.succession.previous ?? '')
   const lead = {
     en: `@${leader} is the ${isNew ? 'new ' : ''}leader, with ${count} of ${total} ${noun.en}.`,
     fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader, avec ${count} ${noun.fr} sur ${total}.`,

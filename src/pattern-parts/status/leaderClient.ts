@@ -1,8 +1,13 @@
-// A client that has not found the leader yet.
-import type { Present } from '../../pattern-api/status.ts'
+// The clients of a leader: one that has not found it yet, and requests that reach it twice.
+
+import type { Present, Status } from '../../pattern-api/status.ts'
+import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { leaderClientFields } from '../roles/leaderClient.ts'
+import { SECOND_RESPONSE } from './absorbed.ts'
+import { describeDuplicates } from './faultClauses.ts'
 import { predicateOf } from './obstacles.ts'
+import { explain, tolerating } from './say.ts'
 
 /** Returns a whole sentence if one of the `clients` sends its requests to a node that cannot lead it to the leader. */
 export function findMisledClient(
@@ -22,4 +27,41 @@ export function findMisledClient(
     }
   }
   return undefined
+}
+
+export const CLIENT_RETRIES: LocalizedText = {
+  en: 'After a timeout, a client tries another node.',
+  fr: 'Après un timeout, un client essaie un autre nœud.',
+}
+
+interface Copies {
+  /** Why a copy of a message between two servers does no harm. */
+  readonly reason: LocalizedText
+  readonly recognizesRequests: boolean
+}
+
+/** Says what duplicates do to a cluster that is otherwise healthy, if there are any. */
+export function findDuplicates(
+  { faults }: Present,
+  clients: readonly string[],
+  leader: string,
+  copies: Copies,
+): Status | undefined {
+  const onRequests = faults.duplicates.find(({ link }) => clients.some((client) => selectsLink(link, client, leader)))
+  const fault = onRequests ?? faults.duplicates[0]
+  if (!fault) return undefined
+  const cause = describeDuplicates(fault)
+  if (onRequests && !copies.recognizesRequests) {
+    const effect = {
+      en: `the leader, @${leader}, accepts some writes twice`,
+      fr: `le leader, @${leader}, accepte certaines écritures deux fois`,
+    }
+    return explain({ level: 'working', cause, effect })
+  }
+  if (!clients.includes(fault.link.a) && !clients.includes(fault.link.b)) return tolerating(cause, copies.reason)
+  const known = {
+    en: 'the leader recognizes a request that it already has',
+    fr: 'le leader reconnaît une requête déjà reçue',
+  }
+  return tolerating(cause, onRequests ? known : SECOND_RESPONSE)
 }

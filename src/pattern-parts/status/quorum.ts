@@ -1,6 +1,8 @@
 // Whether enough nodes remain for a majority, or any other quorum.
+
 import type { Present } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { findStrainOn, type Hop } from './strain.ts'
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1
 
@@ -9,6 +11,16 @@ export function largestGroup({ canTalk }: Pick<Present, 'canTalk'>, nodes: reado
   const groups = nodes.map((node) => nodes.filter((other) => canTalk(node, other)))
   return groups.sort((a, b) => b.length - a.length)[0] ?? []
 }
+
+/** The `peers` that the node can talk to without any loss or delay. */
+export function promptPeers(present: Present, node: string, peers: readonly string[]): string[] {
+  return peers.filter((peer) => present.canTalk(node, peer) && !findStrainOn(present, roundTrip(node, peer)))
+}
+
+export const roundTrip = (a: string, b: string): Hop[] => [
+  [a, b],
+  [b, a],
+]
 
 /** "only 2 of 5 servers are running", where `count` of the `nodes` remain. The French `noun` is a masculine plural. */
 export function describeTooFew(

@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['serializable'],
   // New transfers can wait for long behind those that are queued.
   countProgress: ({ events }) =>
     events.filter((event) => event.type === 'operation.completed' && event.outcome === 'ok').length,

@@ -2,9 +2,10 @@
 import type { Present } from '../../../pattern-api/status.ts'
 import { type ByzantineSettings, quorumOf } from '../parameters.ts'
 import { orderToldTo } from '../protocol/general.ts'
-import { COMMANDER, type Order, type Treason } from '../protocol/trace.ts'
+import { type ByzantineTrace, COMMANDER, type Order, type Treason } from '../protocol/trace.ts'
+import type { Orders } from './recentOrders.ts'
 
-export interface Army extends Present {
+export interface Army extends Present<Orders, ByzantineTrace> {
   readonly settings: ByzantineSettings
   readonly generals: readonly string[]
   treasonOf(general: string): Treason | null

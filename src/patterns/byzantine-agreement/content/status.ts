@@ -1,22 +1,33 @@
 // The status: what the loyal generals decide, given the traitors and the messages that cannot arrive.
-import type { Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
-import { handlingUs } from '../../../sim/interventions/slowdown.ts'
+import { explain, formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
-import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
-import { type ByzantineSettings, generalsOf, isTimely, quorumOf } from '../parameters.ts'
+import { type ByzantineSettings, generalsOf, quorumOf, ROUND_MS } from '../parameters.ts'
 import { generalFields } from '../protocol/general.ts'
-import { COMMANDER, TREASON_KEY, treasonRecord } from '../protocol/trace.ts'
+import { type ByzantineTrace, COMMANDER, TREASON_KEY, treasonRecord } from '../protocol/trace.ts'
 import { type Army, forecastOral, forecastPbft } from './forecast.ts'
+import { countFollowers, type Orders, ordersFold } from './recentOrders.ts'
 
 const GENERALS = { en: 'generals', fr: 'généraux' }
-/** A decision takes so many messages that from this loss on, none may be right for long. */
-const HEAVY_LOSS_PERCENT = 20
+const NO_DEADLINE = {
+  en: 'a decision waits for votes, and not for a deadline',
+  fr: 'une décision attend des votes, et non une échéance',
+}
+const ENOUGH_VOTES = { en: 'enough votes still arrive in time', fr: 'assez de votes arrivent encore à temps' }
+const LUCKY = {
+  en: 'So far, enough votes have arrived for every order.',
+  fr: 'Jusqu’ici, assez de votes sont arrivés pour chaque ordre.',
+}
+const IN_MEMORY = { en: 'a general keeps its votes in memory', fr: 'un général garde ses votes en mémoire' }
 const DECIDE = {
   attack: { en: 'attack', fr: 'attaquent' },
   retreat: { en: 'retreat', fr: 'battent en retraite' },
@@ -26,16 +37,24 @@ const DECIDE = {
 const treasonIn = (node: NodeSnapshot | undefined) =>
   treasonRecord.read(TREASON_KEY, node?.disk[TREASON_KEY]?.value)?.treason ?? generalFields.of(node).treason ?? null
 
-export function statusRules(settings: ByzantineSettings, variant: string): StatusRules {
+export function statusRules(settings: ByzantineSettings, variant: string): StatusRules<Orders, ByzantineTrace> {
   const generals = generalsOf(settings, variant)
   return {
-    examines: [...STRAINS, 'duplicate'],
+    fold: ordersFold,
+    examines: [...STRAINS, 'skew', 'drift'],
+    absorbs: absorbing({
+      duplicate: {
+        en: 'only a general’s first vote on an order counts',
+        fr: 'seul le premier vote d’un général sur un ordre compte',
+      },
+      ...(variant === 'pbft' ? { skew: NO_DEADLINE } : { diskFull: IN_MEMORY }),
+    }),
     status: (present) =>
       statusOf({ ...present, settings, generals, treasonOf: (id) => treasonIn(present.nodes[id]) }, variant),
   }
 }
 
-function statusOf(army: Army, variant: string): Status {
+function statusOf(army: Army, variant: string): Ruling {
   const { generals, settings, isRunning, treasonOf } = army
   const isPbft = variant === 'pbft'
   if (!isRunning(COMMANDER)) {
@@ -56,15 +75,16 @@ function statusOf(army: Army, variant: string): Status {
   const causes = [describeTraitors(army), describeSilence(army)]
   const strain = findStrain(army, generals)
   /** Continues the sentence that starts with the cause. */
-  const saying = (status: Outlook, en: string, fr: string, cause = joinPhrases(causes)) =>
-    say(status, `${cause.en}${en}`, `${cause.fr}${fr}`)
+  const saying = (level: Outlook, en: string, fr: string, cause = joinPhrases(causes)) =>
+    say(level, `${cause.en}${en}`, `${cause.fr}${fr}`)
   if (loyal.length === 0)
     return saying(
       'stopped',
       ', so no loyal general is left to decide.',
       '\u00a0: il ne reste aucun général loyal pour décider.',
     )
-  const decisions = loyal.map((id) => (isPbft ? forecastPbft : forecastOral)(army, id))
+  const forecast = isPbft ? forecastPbft : forecastOral
+  const decisions = loyal.map((id) => forecast(army, id))
   const decided = decisions.filter((order) => order !== null)
   const quorum = quorumOf(settings)
   const [first] = decided
@@ -77,21 +97,17 @@ function statusOf(army: Army, variant: string): Status {
 
   const wrong = treasonOf(COMMANDER) ? 0 : decided.filter((order) => order !== settings.order).length
   const isSplit = decided.some((order) => order !== first)
-  const isLate = !isTimelyUnder(army, variant, strain)
-  if (isLate || strain?.lossPercent) {
-    const late = { en: 'the latency is high', fr: 'la latence est élevée' }
-    const cause = joinPhrases([causes[1] ?? causes[0], strain?.clause ?? late])
-    const status =
-      isLate || causes.some(Boolean) || (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT ? null : 'degraded'
-    return isPbft
-      ? saying(status, '. Orders may go undecided.', '. Des ordres risquent de rester sans décision.', cause)
-      : saying(
-          status,
-          '. A missing vote counts as “retreat”.',
-          '. Un vote manquant compte pour «\u00a0retraite\u00a0».',
-          cause,
-        )
-  }
+  const canSend = (from: string, to: string) =>
+    army.canSend(from, to) &&
+    !findStrainOn(army, [
+      [from, from],
+      [from, to],
+    ])
+  const isAtStake = strain && loyal.some((id, index) => forecast({ ...army, canSend }, id) !== decisions[index])
+  const out = causes[1] ?? causes[0]
+  const clock = findWrongClock(army, isPbft)
+  if (isAtStake) return countFailedOrders(army, loyal, isPbft, describeStrain(strain, out))
+  if (clock) return countFailedOrders(army, loyal, isPbft, joinClauses([out, clock]))
   if (wrong > 0) {
     const who = counted(
       wrong,
@@ -126,14 +142,21 @@ function statusOf(army: Army, variant: string): Status {
       `, donc ${who.fr} pas les ${quorum} votes requis pour décider.`,
     )
   }
+  if (countFollowers(army.folded, loyal).filter((count) => count < loyal.length).length > 1)
+    return countFailedOrders(army, loyal, isPbft, { en: 'votes arrive too late', fr: 'les votes arrivent trop tard' })
+  if (strain)
+    return saying(
+      'working',
+      ', but the loyal generals agree without those votes.',
+      ', mais les généraux loyaux s’accordent sans ces votes.',
+      describeStrain(strain, out),
+    )
   const { en, fr } = DECIDE[first]
-  const cause = joinPhrases(causes.some(Boolean) ? causes : [strain?.clause])
-  if (cause.en)
+  if (out)
     return saying(
       'working',
       `, but the loyal generals still agree, and ${en}.`,
       `, mais les généraux loyaux restent d’accord, et ${fr}.`,
-      cause,
     )
   return say(
     'working',
@@ -142,10 +165,41 @@ function statusOf(army: Army, variant: string): Status {
   )
 }
 
-/** A slow general has a vote from each of the others to handle. */
-function isTimelyUnder({ settings, generals }: Army, variant: string, strain: Strain | undefined): boolean {
-  const extraMs = strain ? strain.delayMs + (generals.length * handlingUs(strain.slowdown)) / US_PER_MS : 0
-  return isTimely({ ...settings, latency: settings.latency + extraMs }, variant)
+/** In PBFT, a clock only sets the pace of the orders. */
+function findWrongClock({ faults, generals, isRunning }: Army, isPbft: boolean): LocalizedText | undefined {
+  for (const node of generals.filter(isRunning)) {
+    const [byUs = 0, rate = 1] = [faults.skewUs[node], faults.drift[node]]
+    if (rate !== 1 && (!isPbft || node === COMMANDER)) return describeFault({ kind: 'drift', node, rate, from: 0 })
+    if (byUs !== 0 && !isPbft) return describeFault({ kind: 'skew', node, byUs, at: 0 })
+  }
+  return undefined
+}
+
+function countFailedOrders(army: Army, loyal: readonly string[], isPbft: boolean, cause: LocalizedText): Ruling {
+  const followers = countFollowers(army.folded, loyal)
+  const [failed, total] = [followers.filter((count) => count < loyal.length).length, followers.length]
+  const isRandom = army.faults.drops.length > 0
+  if (failed === 0 && total > 2 && !isRandom && !isPbft) return tolerating(cause, ENOUGH_VOTES)
+  if (failed === 0) {
+    const [round, quorum] = [formatMs(ROUND_MS), quorumOf(army.settings)]
+    const rule = isPbft
+      ? { en: `A decision waits for ${quorum} matching votes.`, fr: `Une décision attend ${quorum} votes concordants.` }
+      : {
+          en: `A vote that misses its ${round.en} round counts as “retreat”.`,
+          fr: `Un vote qui manque son tour de ${round.fr} compte pour «\u00a0retraite\u00a0».`,
+        }
+    return explain({ level: total > 2 ? 'degraded' : null, cause }, total > 2 && isRandom ? LUCKY : rule)
+  }
+  const orders =
+    failed === total
+      ? counted(total, ['the last order', 'the last # orders'], ['le dernier ordre', 'les # derniers ordres'])
+      : { en: `${failed} of the last ${total} orders`, fr: `${failed} des ${total} derniers ordres` }
+  const [who, qui] = followers.some((count) => count > 0 && count < loyal.length) ? ['A', 'Un'] : ['Every', 'Chaque']
+  const [en, fr] = isPbft ? ['failed to decide', 'est resté indécis'] : ['decided wrongly on', 'a mal décidé']
+  const effect = { en: `${who} loyal general ${en} ${orders.en}.`, fr: `${qui} général loyal ${fr} pour ${orders.fr}.` }
+  // Only faults that strike at random let a later order through.
+  const withoutFollowers = total > 2 && !isRandom ? 'stopped' : null
+  return explain({ level: followers.slice(-3).some(Boolean) ? 'degraded' : withoutFollowers, cause }, effect)
 }
 
 function describeTraitors({ generals, treasonOf, isRunning }: Army): LocalizedText | undefined {

@@ -1,12 +1,14 @@
 // The status: the shards that reads and writes need, and what a wrong clock does to commit wait and to the timestamps.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
+import { READS, WRITES } from '../../../pattern-parts/status/requestKinds.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
+import type { InterventionKind } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { TimestampSettings } from '../parameters.ts'
 import { clockOf } from '../protocol/clock.ts'
 import { shardFields } from '../protocol/shard.ts'
@@ -15,25 +17,49 @@ import { READER, SHARDS, WRITERS } from '../protocol/trace.ts'
 type Setup = TimestampSettings & { readonly variant: string }
 
 const CLIENTS = [READER, ...WRITERS]
+/** A shorter queue happens by chance. */
+const LONG_QUEUE = 4
+const ON_PATH = {
+  en: 'Each request on that path waits longer.',
+  fr: 'Chaque requête sur ce trajet attend plus longtemps.',
+}
+const NO_RETRY = { en: 'Clients never retry.', fr: 'Les clients ne réessaient jamais.' }
 
 export function statusRules(settings: TimestampSettings, variant: string): StatusRules {
   const setup = { ...settings, variant }
   return {
-    examines: [...STRAINS, 'skew', 'duplicate'],
+    examines: [...STRAINS, 'skew'],
+    absorbs: (kind, node) => findReason(kind, node, variant),
+    kindOf: ({ operation }) => (operation.type === 'read' ? READS : WRITES),
     status(present) {
       const strain = findStrain(present, [...CLIENTS, ...SHARDS])
-      const isNearTimeout = 4 * (strain?.delayMs ?? 0) > settings.callTimeout
       return (
-        findOutage(present, isNearTimeout || isHeavyLoss(strain)) ??
+        findOutage(present, strain) ??
+        (strain && counting(strain.clause, strain.lossPercent > 0 ? NO_RETRY : ON_PATH)) ??
         findLongWait(present, setup) ??
-        (strain ? strainStatus(strain, isNearTimeout) : describeOrder(present, setup))
+        describeOrder(present, setup)
       )
     },
   }
 }
 
-function findOutage(present: Present, isNearLimit: boolean): Status | undefined {
-  const { canTalk } = present
+function findReason(kind: InterventionKind, node: string | undefined, variant: string): LocalizedText | undefined {
+  if (kind === 'duplicate')
+    return { en: 'a shard ignores a write that it already has', fr: 'un shard ignore une écriture déjà reçue' }
+  if ((kind !== 'skew' && kind !== 'drift') || !WRITERS.some((writer) => writer === node)) return undefined
+  return variant === 'hybrid'
+    ? {
+        en: 'a hybrid clock moves past every timestamp that it receives',
+        fr: 'une horloge hybride dépasse toute estampille reçue',
+      }
+    : {
+        en: 'a write gets its timestamp from the shard’s clock',
+        fr: 'c’est l’horloge du shard qui estampille une écriture',
+      }
+}
+
+function findOutage(present: Present, strain: Strain | undefined): Ruling | undefined {
+  const { canSend, canTalk } = present
   const missing = SHARDS.filter((shard) => !CLIENTS.some((client) => canTalk(client, shard)))
   const isAbsent = (client: string) => !SHARDS.some((shard) => canTalk(client, shard))
   const absent = missing.length < SHARDS.length ? CLIENTS.filter(isAbsent) : []
@@ -47,31 +73,42 @@ function findOutage(present: Present, isNearLimit: boolean): Status | undefined 
   ]
   if (!first) return undefined
   const cause = joinClauses([first, second])
-  const status = isNearLimit ? null : 'partly-down'
   const canRead = SHARDS.every((shard) => canTalk(READER, shard))
   const writes = WRITERS.flatMap((writer) => SHARDS.map((shard) => canTalk(writer, shard)))
   if (!canRead && !writes.includes(true)) {
     const effect = { en: 'no read or write succeeds', fr: 'aucune lecture ni écriture n’aboutit' }
     return explain({ level: 'stopped', cause, effect })
   }
+  if (strain) return counting(describeStrain(strain, first))
+  const [unheard] = WRITERS.flatMap((writer) =>
+    SHARDS.filter((shard) => canSend(writer, shard) && !canSend(shard, writer)).map((shard) => ({ writer, shard })),
+  )
+  if (unheard && !second) {
+    const { writer, shard } = unheard
+    return say(
+      'partly-down',
+      `@${shard} still commits the writes of @${writer}, but its replies are lost, so @${writer} never learns it.${canRead ? '' : ' Reads fail.'}`,
+      `@${shard} valide encore les écritures de @${writer}, mais ses réponses se perdent\u00a0: @${writer} n’en sait rien.${canRead ? '' : ' Les lectures échouent.'}`,
+    )
+  }
   if (canRead) {
     const effect = writes.includes(true)
-      ? { en: 'only some writes get through', fr: 'seule une partie des écritures aboutit' }
+      ? { en: 'only some writes succeed', fr: 'seule une partie des écritures aboutit' }
       : { en: 'only reads get through', fr: 'seules les lectures aboutissent' }
-    return explain({ level: status, cause, effect })
+    return explain({ level: 'partly-down', cause, effect })
   }
   const effect = writes.includes(false)
     ? { en: 'all reads and some writes fail', fr: 'toutes les lectures et certaines écritures échouent' }
     : { en: 'only writes get through', fr: 'seules les écritures aboutissent' }
   const rule = { en: 'A read needs both shards.', fr: 'Une lecture exige les deux shards.' }
-  return explain({ level: status, cause, effect }, missing.length > 0 && !second ? rule : undefined)
+  return explain({ level: 'partly-down', cause, effect }, missing.length > 0 && !second ? rule : undefined)
 }
 
 const errorMsOf = ({ faults }: Present, id: string, settings: Setup) =>
   clockOf({ id, settings, variant: settings.variant }).errorMs + (faults.skewUs[id] ?? 0) / US_PER_MS
 
 function findLongWait(present: Present, setup: Setup): Status | undefined {
-  const { variant, commitWait, safeTime, uncertainty, callTimeout, requestRate } = setup
+  const { variant, commitWait, safeTime, uncertainty, requestRate } = setup
   if (variant !== 'trueTime' || !commitWait) return undefined
   for (const shard of SHARDS) {
     const { highest, queuedWrites = 0 } = shardFields.of(present.nodes[shard])
@@ -84,18 +121,15 @@ function findLongWait(present: Present, setup: Setup): Status | undefined {
     )
     const waitMs = 2 * uncertainty + leadMs
     const wait = formatMs(Math.round(waitMs / 10) * 10)
-    // Half of the requests write to both shards in turn.
-    const isSaturated = waitMs > callTimeout || (requestRate / 2) * waitMs > 1000 * NEAR_CAPACITY
-    const status = isSaturated ? null : 'degraded'
     if (leadMs > uncertainty / 2)
       return say(
-        status,
+        null,
         `The timestamps of @${shard} are ahead of its clock, so its commit wait has grown to ${wait.en}.`,
         `@${shard} a des estampilles en avance sur son horloge\u00a0: son commit wait s’allonge à ${wait.fr}.`,
       )
-    if (queuedWrites > 1 && queuedWrites * waitMs > 0.75 * callTimeout)
+    if (queuedWrites >= (present.wasWorking ? LONG_QUEUE : 2))
       return say(
-        status,
+        null,
         `${queuedWrites} writes are queued at @${shard}, because each locks it for a commit wait of ${wait.en}.`,
         `${queuedWrites} écritures attendent sur @${shard}, car chacune le verrouille pendant un commit wait de ${wait.fr}.`,
       )

@@ -1,12 +1,14 @@
 // The status: whether the service can be reached, and whether a znode that its client cannot delete blocks the queue.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases } from '../../../text/sentences.ts'
-import { type LockSettings, roundTripMs } from '../parameters.ts'
+import { counted } from '../../../text/sentences.ts'
+import type { LockSettings } from '../parameters.ts'
 import { clientFields, isHolding, isSessionOf } from '../protocol/client.ts'
 import { serviceFields, type Znode } from '../protocol/service.ts'
 import { CLIENTS, type LockTrace, SERVICE } from '../protocol/trace.ts'
@@ -14,8 +16,6 @@ import { CLIENTS, type LockTrace, SERVICE } from '../protocol/trace.ts'
 type Now = Present<readonly string[], LockTrace>
 
 const NOUN = { en: 'clients', fr: 'clients' }
-/** One lost message silences a connection, so from this loss on, the queue may not move for long. */
-const HEAVY_LOSS_PERCENT = 20
 
 /** The clients whose connection has gone silent. They only notice when it times out. */
 const silencedFold: TraceFold<readonly string[], LockTrace> = {
@@ -33,7 +33,15 @@ const silencedFold: TraceFold<readonly string[], LockTrace> = {
 export function statusRules(settings: LockSettings): StatusRules<readonly string[], LockTrace> {
   return {
     fold: silencedFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    examines: STRAINS,
+    absorbs: absorbing({
+      duplicate: {
+        en: 'a connection numbers its messages, and ignores a copy',
+        fr: 'une connexion numérote ses messages, et ignore les copies',
+      },
+      skew: ONLY_TIMEOUTS,
+      drift: ONLY_TIMEOUTS,
+    }),
     // The service never turns a request down. Only its own client does, if it is busy or is told to release the lock.
     markOf: ({ completed }) => (completed.outcome === 'fail' ? 'refused' : undefined),
     status: (present) => findStop(present, settings) ?? findDelay(present, settings) ?? withMovingQueue(present),
@@ -95,16 +103,14 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
   )
 }
 
-function findDelay(present: Now, settings: LockSettings): Status | undefined {
+function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
   const { nodes, folded, canTalk, isRunning } = present
   const strain = findStrain(present, [SERVICE, ...CLIENTS])
-  const isNearTimeout = 3 * (roundTripMs(settings) + 2 * (strain?.delayMs ?? 0)) >= settings.sessionTimeout
-  const isUnsure = isNearTimeout || (strain?.lossPercent ?? 0) >= HEAVY_LOSS_PERCENT
-  const delayed = isUnsure ? null : 'degraded'
+  const level = strain ? null : 'degraded'
   const holders = CLIENTS.filter((client) => isHolding(nodes[client]?.state))
   if (holders.length > 1)
     return say(
-      delayed,
+      level,
       `${holders.length} clients believe that they hold the lock, because an expired session has gone unnoticed.`,
       `${holders.length} clients croient détenir le verrou, car l’expiration d’une session est passée inaperçue.`,
     )
@@ -112,34 +118,30 @@ function findDelay(present: Now, settings: LockSettings): Status | undefined {
   const timeout = formatMs(settings.sessionTimeout)
   if (absence)
     return say(
-      delayed,
+      level,
       `${absence.en}. Its znode holds up those behind it until its session expires, after ${timeout.en} of silence.`,
       `${absence.fr}. Son znode retient les suivants jusqu’à l’expiration de sa session, après ${timeout.fr} de silence.`,
     )
   const missing = CLIENTS.filter((client) => !canTalk(client, SERVICE))
   const out = missing.length > 0 && describeMissing(present, missing, CLIENTS.length, NOUN)
+  if (strain) {
+    const rule =
+      strain.lossPercent > 0
+        ? {
+            en: 'One loss stalls a client until it reconnects.',
+            fr: 'Une seule perte bloque un client jusqu’à sa reconnexion.',
+          }
+        : { en: 'Each handover waits for several messages.', fr: 'Chaque passage du verrou attend plusieurs messages.' }
+    return counting(describeStrain(strain, out), rule)
+  }
   // A client whose requests still arrive may create a znode that it never hears of.
   const mayBlock = missing.some((client) => present.canSend(client, SERVICE))
   if (missing.some((client) => nodes[client]?.status !== 'crashed') && out)
     return say(
-      isUnsure || mayBlock ? null : 'partly-down',
+      mayBlock ? null : 'partly-down',
       `${out.en}, so only the others can take the lock.`,
       `${out.fr}, donc seuls les autres peuvent prendre le verrou.`,
     )
-  if (strain || isNearTimeout) {
-    const { en, fr } = joinPhrases([out, strain?.clause ?? { en: 'the latency is high', fr: 'la latence est élevée' }])
-    return isNearTimeout || strain?.lossPercent
-      ? say(
-          delayed,
-          `${en}, so connections may time out, which holds up the queue.`,
-          `${fr}, donc des connexions risquent d’expirer, ce qui retarde la file.`,
-        )
-      : say(
-          delayed,
-          `${en}, so the lock can take longer to change hands.`,
-          `${fr}, donc le verrou peut mettre plus de temps à changer de mains.`,
-        )
-  }
   const offline = CLIENTS.filter((id) => isRunning(id) && (folded.includes(id) || nodes[id]?.state === 'connecting'))
   if (offline.length === 0) return undefined
   const { en, fr } = counted(offline.length, ['# client has', '# clients have'], ['# client doit', '# clients doivent'])

@@ -1,12 +1,17 @@
 // The status: whether a snapshot can finish, and what the faults have cost for good. A transfer succeeds as soon as it
 // leaves its bank, so the requests say little.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatAmount } from '../../../text/numbers.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { SnapshotSettings } from '../parameters.ts'
@@ -23,6 +28,9 @@ interface Losses {
 
 type Now = Present<Losses, SnapshotTrace>
 
+const SNAPSHOTS = { en: 'snapshots', fr: 'demandes de snapshot' }
+const NO_CLOCK = { en: 'a snapshot does not use any clock', fr: 'un snapshot n’utilise aucune horloge' }
+
 const lossesFold: TraceFold<Losses, SnapshotTrace> = {
   start: { money: 0, copied: SortedMap.EMPTY, latest: -1 },
   next(losses, event) {
@@ -37,82 +45,86 @@ const lossesFold: TraceFold<Losses, SnapshotTrace> = {
 }
 
 export function statusRules(settings: SnapshotSettings, variant: string): StatusRules<Losses, SnapshotTrace> {
+  const usesMarkers = variant === 'chandyLamport'
   return {
     fold: lossesFold,
-    examines: [...STRAINS, 'traffic', 'skew', 'drift', 'reorder', 'duplicate'],
-    status(present) {
-      const usesMarkers = variant === 'chandyLamport'
-      const status =
-        findFault(present, usesMarkers) ?? findStuck(present, settings) ?? describeMethod(settings, usesMarkers)
-      if (present.folded.money === 0) return status
-      const { en, fr } = formatAmount(present.folded.money)
-      return { ...status, says: { en: `${status.says.en} ${en} is lost.`, fr: `${status.says.fr} ${fr} sont perdus.` } }
-    },
+    examines: [...STRAINS, 'traffic', 'reorder', 'duplicate'],
+    absorbs: absorbing({ skew: NO_CLOCK, drift: NO_CLOCK }),
+    // A transfer only fails for lack of money.
+    kindOf: ({ operation }) => (operation.type === 'snapshot' ? SNAPSHOTS : null),
+    findLoss,
+    status: (present) =>
+      findFault(present, usesMarkers) ?? findLastSnapshot(present, settings) ?? describeMethod(settings, usesMarkers),
   }
 }
 
-function findFault(present: Now, usesMarkers: boolean): Status | undefined {
+function findFault(present: Now, usesMarkers: boolean): Ruling | undefined {
   const banks = membersOf(present, 'bank')
   const obstacle = findPeerObstacle(present, banks, { en: 'banks', fr: 'banques' })
+  const rule = usesMarkers
+    ? { en: 'A snapshot needs a marker on every channel.', fr: 'Un snapshot exige un marqueur sur chaque canal.' }
+    : { en: 'A snapshot needs every bank’s balance.', fr: 'Un snapshot exige le solde de chaque banque.' }
   if (obstacle) {
-    const status = banks.some(present.isRunning) ? 'partly-down' : 'stopped'
-    return usesMarkers
-      ? say(
-          status,
-          `${obstacle.en}, so no new snapshot can finish: it needs a marker on every channel.`,
-          `${obstacle.fr}, donc aucun nouveau snapshot n’aboutit\u00a0: il faut un marqueur sur chaque canal.`,
-        )
-      : say(
-          status,
-          `${obstacle.en}, and a snapshot needs the balance of every bank.`,
-          `${obstacle.fr}, et un snapshot a besoin du solde de chaque banque.`,
-        )
+    const level = banks.some(present.isRunning) ? 'partly-down' : 'stopped'
+    const effect = usesMarkers
+      ? { en: 'no new snapshot can finish', fr: 'aucun nouveau snapshot n’aboutit' }
+      : undefined
+    return explain({ level, cause: obstacle, effect }, rule)
   }
   const strain = findStrain(present, banks)
-  if (strain?.lossPercent)
+  const oneLoss = {
+    en: 'One lost message blocks a snapshot forever.',
+    fr: 'Un seul message perdu bloque un snapshot pour toujours.',
+  }
+  if (strain) return explain({ level: 'degraded', cause: strain.clause }, strain.lossPercent > 0 ? oneLoss : rule)
+  const [duplicates] = present.faults.duplicates
+  if (duplicates) {
+    const { en, fr } = describeDuplicates(duplicates)
     return say(
       'degraded',
-      `${strain.clause.en}, and one lost message blocks a snapshot forever.`,
-      `${strain.clause.fr}, et un seul message perdu bloque un snapshot pour toujours.`,
+      `${en}, and a duplicated transfer creates money.`,
+      `${fr}, et un virement dupliqué crée de l’argent.`,
     )
-  if (present.faults.duplicates.length > 0)
-    return say(
-      'degraded',
-      'Messages may arrive twice, and a duplicated transfer creates money.',
-      'Des messages peuvent arriver deux fois, et un virement dupliqué crée de l’argent.',
-    )
+  }
   if (present.faults.reorders.length > 0)
     return say(
       'degraded',
       'Messages may overtake each other, so a snapshot may miss a transfer or count it twice.',
       'Des messages peuvent se doubler, donc un snapshot risque d’oublier un virement ou de le compter deux fois.',
     )
-  return (
-    strain &&
-    say(
-      'degraded',
-      `${strain.clause.en}, so snapshots can take longer.`,
-      `${strain.clause.fr}, donc les snapshots peuvent prendre plus de temps.`,
-    )
+  return undefined
+}
+
+/** The messages of a paused bank wait in its inbox, so nothing is known to be stuck while there is one. */
+function findStuck({ folded, faults, flights, openRequests }: Now): LocalizedText | undefined {
+  if (folded.latest < 0 || faults.paused.length > 0) return undefined
+  const moving = new Set([...flights.values()].map(({ message }) => snapshotOf(message)))
+  const { length } = openRequests().filter(
+    ({ id, operation, invoked }) => operation.type === 'snapshot' && invoked <= folded.latest && !moving.has(id),
+  )
+  if (length === 0) return undefined
+  return counted(
+    length,
+    ['# snapshot is stuck', '# snapshots are stuck'],
+    ['# snapshot est bloqué', '# snapshots sont bloqués'],
   )
 }
 
-function findStuck({ folded, flights, openRequests }: Now, { requestRate }: SnapshotSettings): Status | undefined {
-  const moving = new Set([...flights.values()].map(({ message }) => snapshotOf(message)))
-  const stuck = openRequests().filter(
-    ({ id, operation, invoked }) => operation.type === 'snapshot' && invoked <= folded.latest && !moving.has(id),
-  )
-  if (stuck.length === 0) return undefined
-  const { en, fr } = counted(
-    stuck.length,
-    ['# snapshot is', '# snapshots are'],
-    ['# snapshot est bloqué', '# snapshots sont bloqués'],
-  )
-  // Without traffic, no snapshot follows the ones that are stuck, so a repair brings nothing back.
+function findLoss(present: Now): LocalizedText | undefined {
+  const { money } = present.folded
+  const stuck = findStuck(present)
+  if (money === 0) return stuck
+  const { en, fr } = formatAmount(money)
+  return joinClauses([stuck, { en: `${en} was lost in transit`, fr: `${fr} ont été perdus en route` }])
+}
+
+/** Without traffic, no snapshot follows the ones that are stuck, so a repair brings nothing back. */
+function findLastSnapshot(present: Now, { requestRate }: SnapshotSettings): Status | undefined {
+  if (requestRate > 0 || !findStuck(present)) return undefined
   return say(
-    requestRate > 0 ? 'working' : 'partly-down',
-    `${en} stuck for good, since nothing is resent. A new one can finish.`,
-    `${fr} pour de bon, car rien n’est renvoyé. Un nouveau peut aboutir.`,
+    'partly-down',
+    'Nothing is resent, so only a new snapshot can finish.',
+    'Rien n’est renvoyé, donc seul un nouveau snapshot peut aboutir.',
   )
 }
 

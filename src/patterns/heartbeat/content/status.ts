@@ -1,32 +1,52 @@
 // The status compares what the monitor believes with the truth. A crash that it has detected is `working`.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
-import { handlingUs } from '../../../sim/interventions/slowdown.ts'
-import { US_PER_MS } from '../../../sim/time.ts'
+import { explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import {
+  describeStrain,
+  findStrain,
+  findStrainOn,
+  type Hop,
+  STRAINS,
+  type Strain,
+} from '../../../pattern-parts/status/strain.ts'
+import { US_PER_S } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { joinPhrases } from '../../../text/sentences.ts'
+import { counted } from '../../../text/sentences.ts'
 import { shownFor } from '../claims/fields.ts'
+import { type Observations, observationsFold } from '../claims/observations.ts'
 import type { HeartbeatSettings } from '../parameters.ts'
-import { CHECK_INTERVAL_MS, detectorFields } from '../protocol/detector.ts'
+import { detectorFields } from '../protocol/detector.ts'
 import { MONITOR } from '../protocol/messages.ts'
+import type { HeartbeatTrace } from '../protocol/trace.ts'
 
 const SERVERS = { en: 'servers', fr: 'serveurs' }
+/** This many false positives for one server are a habit, until none has happened for a while. */
+const HABIT = { count: 3, forgottenAfterUs: 10 * US_PER_S }
 
-interface Watch extends Present {
+interface Watch extends Present<Observations, HeartbeatTrace> {
   readonly settings: HeartbeatSettings
   readonly isSwim: boolean
   readonly servers: readonly string[]
   /** Those that the monitor has declared dead, and those that have really crashed or hung. */
   readonly dead: readonly string[]
   readonly failed: readonly string[]
+  /** On the messages that the monitor depends on. */
+  readonly strain: Strain | undefined
 }
 
-export function statusRules(settings: HeartbeatSettings, variant: string): StatusRules {
+export function statusRules(settings: HeartbeatSettings, variant: string): StatusRules<Observations, HeartbeatTrace> {
+  const isSwim = variant === 'swim'
   return {
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold: observationsFold(settings, variant),
+    examines: STRAINS,
+    absorbs: absorbing({
+      duplicate: { en: 'a copy is just one more sign of life', fr: 'une copie n’est qu’un signe de vie de plus' },
+      skew: { en: 'silence is timed on a monotonic clock', fr: 'le silence se mesure sur une horloge monotone' },
+      drift: { en: 'the timeout leaves room for that', fr: 'le timeout laisse assez de marge' },
+    }),
     status(present) {
       if (!present.isRunning(MONITOR)) {
         const { en, fr } = describeOut(present, MONITOR)
@@ -39,8 +59,13 @@ export function statusRules(settings: HeartbeatSettings, variant: string): Statu
       const servers = membersOf(present, 'node')
       const { dead = [] } = detectorFields.of(present.nodes[MONITOR])
       const failed = servers.filter((id) => ['crashed', 'stuck'].includes(present.nodes[id]?.state ?? ''))
-      const watch = { ...present, settings, isSwim: variant === 'swim', servers, dead, failed }
-      return findWrongBelief(watch) ?? withRightBeliefs(watch, variant)
+      const hops = servers.flatMap((server): Hop[] => [
+        [server, server],
+        [server, MONITOR],
+      ])
+      const strain = isSwim ? findStrain(present, [MONITOR, ...servers]) : findStrainOn(present, hops)
+      const watch = { ...present, settings, isSwim, servers, dead, failed, strain }
+      return findWrongBelief(watch) ?? findFalsePositives(watch) ?? withRightBeliefs(watch)
     },
   }
 }
@@ -107,6 +132,14 @@ function findWrongBelief(watch: Watch): Status | undefined {
   }
   const alive = dead.find((id) => !failed.includes(id))
   if (!alive) return undefined
+  if (watch.strain) {
+    const { en, fr } = watch.strain.clause
+    return say(
+      'degraded',
+      `${en}, and @${MONITOR} wrongly considers @${alive} dead.`,
+      `${fr}, et @${MONITOR} croit à tort que @${alive} est mort.`,
+    )
+  }
   const news = isSwim ? 'ack' : 'heartbeat'
   return say(
     'degraded',
@@ -115,37 +148,46 @@ function findWrongBelief(watch: Watch): Status | undefined {
   )
 }
 
-function withRightBeliefs(watch: Watch, variant: string): Status {
-  const { servers, failed, settings, isSwim } = watch
+function findFalsePositives(watch: Watch): Ruling | undefined {
+  const { t, failed, strain, isSwim, folded } = watch
+  const [server = '', accusedAt = -Infinity] =
+    Object.entries(folded.wronglyAccusedAt).sort((a, b) => b[1] - a[1])[0] ?? []
+  const count = folded.falsePositivesByServer[server] ?? 0
+  const isHabit = count >= HABIT.count && t - accusedAt < HABIT.forgottenAfterUs
+  const isSteady = !strain || (!isSwim && strain.lossPercent === 0 && !watch.faults.slow[MONITOR])
+  if (isSteady && !isHabit) return undefined
+  const cause = strain
+    ? describeStrain(strain, failed.length > 0 && describeServers(watch, failed))
+    : { en: 'some silences outlast the timeout', fr: 'certains silences dépassent le timeout' }
+  const times = counted(count, ['once', '# times'], ['une fois', '# fois'])
+  const effect =
+    count > 0
+      ? {
+          en: `@${server} has been wrongly declared dead ${times.en}.`,
+          fr: `@${server} a été déclaré mort à tort ${times.fr}.`,
+        }
+      : {
+          en: 'No silence has lasted long enough for a false positive yet.',
+          fr: 'Aucun silence n’a encore duré assez pour causer un faux positif.',
+        }
+  return explain({ level: isHabit || strain?.lossPercent ? 'degraded' : null, cause }, effect)
+}
+
+function withRightBeliefs(watch: Watch): Status {
+  const { servers, failed, strain } = watch
   const out = failed.length > 0 && describeServers(watch, failed)
-  const strain = findStrain(watch, [MONITOR, ...servers])
-  const busyMs = (settings.nodes * handlingUs(strain?.slowdown ?? 1)) / US_PER_MS
-  if (strain && (strain.lossPercent > 0 || strain.delayMs > 0 || busyMs > CHECK_INTERVAL_MS)) {
-    const { en, fr } = joinPhrases([out, strain.clause])
-    return say(
-      'degraded',
-      `${en}, so a live server may be declared dead.`,
-      `${fr}, donc un serveur vivant risque d’être déclaré mort.`,
-    )
-  }
-  const isTight = isSwim
-    ? 2 * maxLatencyMs(settings) >= settings.interval + settings.suspicion
-    : variant === 'fixed' && settings.timeout <= settings.interval + 2 * settings.jitter
-  if (isTight)
-    return say(
-      null,
-      'The timeout leaves no margin, so a live server may be declared dead.',
-      'Le timeout ne laisse aucune marge, donc un serveur vivant risque d’être déclaré mort.',
-    )
   const relayed = servers.find((id) => !failed.includes(id) && !isHeardDirectly(watch, id))
-  if (relayed) {
-    const hasTime = settings.answerTimeout + 4 * maxLatencyMs(settings) < settings.interval
+  if (relayed)
     return say(
-      hasTime ? 'working' : null,
+      'working',
       `@${MONITOR} gets no direct ack from @${relayed}, but other servers can probe it and relay its acks.`,
       `@${MONITOR} ne reçoit aucun ack direct de @${relayed}, mais d’autres serveurs peuvent le sonder et relayer ses acks.`,
     )
-  }
+  if (strain)
+    return tolerating(describeStrain(strain, out), {
+      en: 'a steady delay only lengthens one gap between heartbeats',
+      fr: 'un retard constant n’allonge qu’un seul intervalle entre deux heartbeats',
+    })
   if (out) {
     const { them, les, morts } = pronounsOf(failed)
     return say(
@@ -154,12 +196,12 @@ function withRightBeliefs(watch: Watch, variant: string): Status {
       `${out.fr}, et @${MONITOR} ${les} tient à juste titre pour ${morts}.`,
     )
   }
-  if (strain)
-    return say(
-      'working',
-      `${strain.clause.en}, but no silence lasts long enough to be taken for a crash.`,
-      `${strain.clause.fr}, mais aucun silence ne dure assez pour passer pour un crash.`,
-    )
+  const unused = findStrain(watch, [MONITOR, ...servers])
+  if (unused)
+    return tolerating(unused.clause, {
+      en: `only the heartbeats that @${MONITOR} receives matter`,
+      fr: `seuls comptent les heartbeats que reçoit @${MONITOR}`,
+    })
   return say(
     'working',
     `Every server is running, and @${MONITOR} considers them all alive.`,

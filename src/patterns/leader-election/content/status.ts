@@ -1,23 +1,30 @@
 // The status. Raft has shared rules. The bully and ring algorithms need no majority, and choose their leader by rank.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { raftStatus } from '../../../pattern-parts/raft/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
-import { findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
+import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
 import { describeMissing, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
-import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
-import { joinSentences, toSentence } from '../../../text/sentences.ts'
+import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
+import { counting, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import {
+  describeStrain,
+  findStrain,
+  findStrainOn,
+  type Hop,
+  STRAINS,
+  type Strain,
+} from '../../../pattern-parts/status/strain.ts'
 import type { ElectionSettings } from '../parameters.ts'
 import { raftFields } from '../protocol/raft.ts'
 import { rankedFields } from '../protocol/rankedNode.ts'
-import { areTimeoutsReliable } from '../protocol/timing.ts'
+import { ELECTION_MESSAGES } from '../protocol/trace.ts'
 
 const NODES = { en: 'nodes', fr: 'nœuds' }
-const SHORT_TIMEOUTS = {
-  en: 'The timeouts are too short for this latency, so a running node can seem to have crashed.',
-  fr: 'Les timeouts sont trop courts pour cette latence\u00a0: un nœud en marche peut sembler en panne.',
+const ALONE = {
+  en: 'the leader accepts writes on its own',
+  fr: 'le leader accepte seul les écritures',
 }
 
 interface Cluster extends Present {
@@ -38,42 +45,40 @@ export function statusRules(settings: ElectionSettings, variant: string): Status
       lastIndexOf: (node) => raftFields.of(node).lastLogIndex ?? 0,
     })
   return {
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    examines: [...STRAINS, 'duplicate'],
+    absorbs: absorbing({ skew: ONLY_TIMEOUTS, drift: ONLY_TIMEOUTS, traffic: ALONE }),
     status(present) {
       const members = membersOf(present, `${variant}Node`)
       const strain = findStrain(present, [...members, 'client'])
-      return rankedStatus(
-        { ...present, settings, members, running: members.filter(present.isRunning), strain },
-        variant,
-      )
+      return rankedStatus({ ...present, settings, members, running: members.filter(present.isRunning), strain })
     },
   }
 }
 
-function rankedStatus(cluster: Cluster, variant: string): Status {
+function rankedStatus(cluster: Cluster): Ruling {
   const { members, running, nodes, settings, strain, canTalk, canSend } = cluster
   if (!members.some((node) => canTalk('client', node))) {
     const { en, fr } = describeMissing(cluster, members, members.length, NODES)
     return say('stopped', `${en}, so no write is accepted.`, `${fr}, donc aucune écriture n’est acceptée.`)
   }
   const leaders = running.filter((node) => nodes[node]?.state === 'leader')
-  const isReliable = areTimeoutsReliable(settings, variant)
-  const isPredictable = isReliable && !strain && hasClearSides(cluster)
+  const isPredictable = !strain && hasClearSides(cluster)
   // Each side elects its highest rank.
   const winners = running.filter((node) => !running.some((other) => rank(other) > rank(node) && canTalk(node, other)))
   const recovering = isPredictable && winners.some((node) => canTalk('client', node)) ? 'degraded' : null
+  const [lower, higher, third] = leaders
+  if (lower && higher && !third && isPredictable && canTalk(lower, higher))
+    return say(
+      recovering,
+      `@${higher} is back and outranks @${lower}, so @${lower} is about to step down. Until then, both accept writes.`,
+      `@${higher} est de retour, avec un rang supérieur\u00a0: @${lower} va lui céder la place. D’ici là, tous deux acceptent des écritures.`,
+    )
   if (leaders.length > 1)
     return say(
       recovering,
       `${leaders.length} nodes act as the leader, because this algorithm requires no majority. Each can accept writes alone.`,
       `${leaders.length} nœuds se comportent en leader, car cet algorithme n’exige aucune majorité. Chacun peut accepter des écritures.`,
     )
-  if (!isReliable) {
-    const missing = members.filter((node) => !canTalk('client', node))
-    const out = missing.length > 0 && toSentence(describeMissing(cluster, missing, members.length, NODES))
-    const { en, fr } = joinSentences([out, SHORT_TIMEOUTS])
-    return say(null, en, fr)
-  }
   const [leader] = leaders
   if (!leader) return withoutLeader(cluster, winners, recovering)
   const [orphan, ...others] = running.filter((node) => !canSend(leader, node))
@@ -95,7 +100,7 @@ function hasClearSides({ running, canSend }: Cluster): boolean {
   return running.every((node) => sideOf(node).every((other) => sideOf(other).join() === sideOf(node).join()))
 }
 
-function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[], status: Outlook): Status {
+function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[], level: Outlook): Status {
   const { running, nodes, settings } = cluster
   if (settings.heartbeatInterval === 0 && running.every((node) => nodes[node]?.state === 'follower'))
     return say(
@@ -105,18 +110,18 @@ function withoutLeader(cluster: Cluster, [winner, ...others]: readonly string[],
     )
   if (others.length > 0)
     return say(
-      status,
+      level,
       'There is no working leader. The nodes cannot all reach each other, so several may be elected.',
       'Aucun leader n’est en fonction. Les nœuds ne peuvent pas tous se joindre, donc plusieurs risquent d’être élus.',
     )
   return say(
-    status,
+    level,
     `There is no working leader. @${winner} has the highest rank among the running nodes, so it should be elected.`,
     `Aucun leader n’est en fonction. @${winner} a le plus haut rang parmi les nœuds en marche, et devrait donc être élu.`,
   )
 }
 
-function withLeader(cluster: Cluster, leader: string): Status {
+function withLeader(cluster: Cluster, leader: string): Ruling {
   const { members, running, nodes, settings, strain, canTalk } = cluster
   const isSettled = running.every((node) => rankedFields.of(nodes[node]).leader === leader)
   if (!canTalk('client', leader))
@@ -125,28 +130,41 @@ function withLeader(cluster: Cluster, leader: string): Status {
       `@client cannot reach the leader, @${leader}, and no other node accepts writes.`,
       `@client ne peut pas joindre le leader, @${leader}, et aucun autre nœud n’accepte d’écritures.`,
     )
-  const isNearTimeout = 2 * (maxLatencyMs(settings) + (strain?.delayMs ?? 0)) >= settings.requestTimeout
-  const recovering = isNearTimeout ? null : 'degraded'
   const misled = findMisledClient(cluster, ['client'], leader, settings.requestRate)
-  if (misled) return say(recovering, misled.en, misled.fr)
+  if (misled) return say(strain ? null : 'degraded', misled.en, misled.fr)
   const missing = members.filter((node) => !cluster.canSend(leader, node))
   const out = missing.length > 0 ? describeMissing(cluster, missing, members.length, NODES) : undefined
-  if (strain) return strainStatus(strain, isNearTimeout, out)
+  if (strain) {
+    const cause = describeStrain(strain, out)
+    const onWrites = findStrainOn(cluster, roundTrip('client', leader))
+    if (onWrites) return counting(cause, onWrites.lossPercent > 0 ? CLIENT_RETRIES : undefined)
+    const heartbeatHops = running.map((node): Hop => [leader, node])
+    const isElecting = [...cluster.flights.values()].some(({ message }) =>
+      ELECTION_MESSAGES.some((type) => type === message.type),
+    )
+    if (isSettled && !isElecting && !findStrainOn(cluster, heartbeatHops)) return tolerating(cause, ALONE)
+    return counting(cause, {
+      en: 'A node that misses heartbeats starts an election.',
+      fr: 'Un nœud privé de heartbeats lance une élection.',
+    })
+  }
   if (!isSettled)
     return say(
-      recovering,
+      'degraded',
       `@${leader} is the leader, but some nodes do not follow it yet.`,
       `@${leader} est le leader, mais certains nœuds ne le suivent pas encore.`,
     )
-  const status = isNearTimeout ? null : 'working'
   if (out)
     return say(
-      status,
+      'working',
       `${out.en}, but @${leader} is the leader, and accepts writes without consulting any other node.`,
       `${out.fr}, mais @${leader} est le leader et accepte les écritures sans consulter aucun autre nœud.`,
     )
+  const reason = { en: 'a second heartbeat changes nothing', fr: 'un heartbeat reçu deux fois ne change rien' }
+  const duplicates = findDuplicates(cluster, ['client'], leader, { reason, recognizesRequests: false })
+  if (duplicates) return duplicates
   return say(
-    status,
+    'working',
     `@${leader} is the leader, and all ${members.length} nodes are running.`,
     `@${leader} est le leader, et les ${members.length} nœuds sont en marche.`,
   )

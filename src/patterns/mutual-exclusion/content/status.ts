@@ -1,10 +1,13 @@
 // The status: what keeps the peers out of the critical section. Each algorithm's obstacles are in status/.
-import type { Status, StatusRules } from '../../../pattern-api/status.ts'
+
+import type { Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import { describeMissing } from '../../../pattern-parts/status/obstacles.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { counting, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
-import { joinPhrases } from '../../../text/sentences.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { longestWaitMs, type MutexSettings, peersOf } from '../parameters.ts'
 import { type MutexTrace, SERVER } from '../protocol/trace.ts'
 import { findServerObstacle } from './status/central.ts'
@@ -12,8 +15,26 @@ import { describeWaiting, type Group, PEERS } from './status/group.ts'
 import { findPermissionObstacle } from './status/permissions.ts'
 import { findRingObstacle, tokenHolderFold } from './status/tokenRing.ts'
 
-/** An entry can take a dozen messages, so from this loss on, the peers may get nowhere for long. */
-const HEAVY_LOSS_PERCENT = 20
+const NO_CLOCK = {
+  en: 'no physical clock decides whose turn it is',
+  fr: 'aucune horloge physique ne décide de l’ordre de passage',
+}
+const ONE_LOSS = { en: 'One loss can block every peer.', fr: 'Une seule perte peut bloquer tous les pairs.' }
+const EVERY_ANSWER = { en: 'A peer needs everyone’s answer.', fr: 'Un pair a besoin de la réponse de tous.' }
+/** Why a delay spreads, in the other variants. */
+const WAITS: Readonly<Record<string, LocalizedText>> = {
+  central: { en: 'Each turn waits for the previous release.', fr: 'Chaque tour attend la libération précédente.' },
+  tokenRing: { en: 'The token passes through every peer.', fr: 'Le jeton passe par tous les pairs.' },
+}
+/** Lamport's algorithm has no such rule. */
+const COPIES: Readonly<Record<string, LocalizedText>> = {
+  ricartAgrawala: { en: 'a peer counts each reply only once', fr: 'un pair ne compte chaque réponse qu’une fois' },
+  central: {
+    en: 'a peer returns a grant that it does not need',
+    fr: 'un pair rend une permission dont il n’a pas besoin',
+  },
+  tokenRing: { en: 'a peer ignores a copy of the token', fr: 'un pair ignore toute copie du jeton' },
+}
 
 const OBSTACLES: Readonly<Record<string, (group: Group) => Status | undefined>> = {
   central: findServerObstacle,
@@ -25,7 +46,8 @@ export function statusRules(settings: MutexSettings, variant: string): StatusRul
   const findObstacle = OBSTACLES[variant] ?? findPermissionObstacle
   return {
     fold: tokenHolderFold,
-    examines: [...STRAINS, 'skew'],
+    examines: [...STRAINS, 'duplicate'],
+    absorbs: absorbing({ skew: NO_CLOCK, drift: NO_CLOCK }),
     // A peer never gives up, so a request to enter only fails if the peer is already waiting or inside.
     markOf: ({ operation, completed }) =>
       operation.type === 'enter' && completed.outcome === 'fail' ? 'refused' : undefined,
@@ -36,7 +58,7 @@ export function statusRules(settings: MutexSettings, variant: string): StatusRul
   }
 }
 
-function withoutObstacle(group: Group): Status {
+function withoutObstacle(group: Group): Ruling {
   const { t, peers, nodes, settings, variant, strain } = group
   const inside = peers.filter((peer) => nodes[peer]?.state === 'held')
   if (inside.length > 1)
@@ -47,21 +69,15 @@ function withoutObstacle(group: Group): Status {
     )
   const down = peers.filter((peer) => !group.isRunning(peer))
   const out = down.length > 0 && describeMissing(group, down, peers.length, PEERS)
-  if (strain) {
-    const { en, fr } = joinPhrases([out, strain.clause])
-    if (strain.lossPercent === 0)
-      return say(
-        'degraded',
-        `${en}, so a peer can wait longer for its turn.`,
-        `${fr}, donc un pair peut attendre son tour plus longtemps.`,
-      )
-    const recovers = variant === 'tokenRing' ? settings.regenerate : settings.resend
-    return say(
-      recovers && strain.lossPercent < HEAVY_LOSS_PERCENT ? 'degraded' : null,
-      `${en}. One lost message can hold up every peer.`,
-      `${fr}. Un seul message perdu peut bloquer tous les pairs.`,
-    )
-  }
+  if (strain)
+    return counting(describeStrain(strain, out), strain.lossPercent > 0 ? ONE_LOSS : (WAITS[variant] ?? EVERY_ANSWER))
+  const [duplicates] = group.faults.duplicates
+  const reason = COPIES[variant]
+  if (duplicates && !reason)
+    return counting(describeDuplicates(duplicates), {
+      en: 'A late copy can corrupt a peer’s queue.',
+      fr: 'Une copie tardive peut fausser la file d’un pair.',
+    })
   const waiting = describeWaiting(group)
   const [oldest] = group.openRequests()
   if (oldest && t - oldest.invoked > longestWaitMs(settings) * US_PER_MS)
@@ -76,6 +92,7 @@ function withoutObstacle(group: Group): Status {
       `${out.en}, but the others only need permission from @server.`,
       `${out.fr}, mais les autres n’ont besoin que de la permission de @server.`,
     )
+  if (duplicates && reason) return tolerating(describeDuplicates(duplicates), reason)
   return say(
     'working',
     `The peers can take turns in the critical section, and ${waiting.en}.`,

@@ -27,6 +27,7 @@ export interface Request {
   readonly wanted: Value
   /** Its latest ballot, or null until the first Prepare has left. */
   readonly ballot: Ballot | null
+  readonly ballotCount: number
   /** The value that the proposer has returned, or null while it is still trying. */
   readonly result: Value | null
 }
@@ -80,7 +81,7 @@ function applyEvent(history: History, event: TraceEvent<PaxosTrace>, settings: P
     case 'operation.invoked': {
       if (requests[event.client]?.result === null) return history
       const wanted = requestedValue(event.client, event.operation)
-      const request = { id: event.id, wanted, ballot: null, result: null }
+      const request = { id: event.id, wanted, ballot: null, ballotCount: 0, result: null }
       const values = [...new Set([...history.values, String(wanted)])]
       return { ...history, values, requests: withKey(requests, event.client, request) }
     }
@@ -107,7 +108,12 @@ function afterSending(history: History, { from, message }: MessageSent<PaxosTrac
   if (message.type === 'Prepare' && startsBallot(history, from, message.ballot)) {
     const ballot = { number: message.ballot, promises: [], votes: [], value: null, isAbandoned: false }
     const lastPrepared = withKey(history.lastPrepared, from, message.ballot)
-    return { ...updateRequest(history, from, { ballot }), lastPrepared, ballotCount: history.ballotCount + 1 }
+    const ballotCount = (history.requests[from]?.ballotCount ?? 0) + 1
+    return {
+      ...updateRequest(history, from, { ballot, ballotCount }),
+      lastPrepared,
+      ballotCount: history.ballotCount + 1,
+    }
   }
   if (message.type === 'Accept') return updateBallot(history, from, { value: message.value })
   if (message.type !== 'Accepted') return history

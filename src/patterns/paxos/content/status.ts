@@ -1,14 +1,18 @@
 // The status: whether a proposer can still reach a majority of the acceptors, what is chosen, and who knows it.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { describeIntactMemory } from '../../../pattern-parts/status/diskDamage.ts'
+import { aboutLinks } from '../../../pattern-parts/status/faultClauses.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeTooFew, promptPeers } from '../../../pattern-parts/status/quorum.ts'
+import { counting, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted } from '../../../text/sentences.ts'
+import { counted, joinSentences } from '../../../text/sentences.ts'
 import { type History, historyFold } from '../claims/history.ts'
-import { type PaxosSettings, phaseMs } from '../parameters.ts'
+import type { PaxosSettings } from '../parameters.ts'
+import { STATE_KEY } from '../protocol/acceptor.ts'
 import { LEARNED_KEY } from '../protocol/learner.ts'
 import { LEARNER, majorityOf } from '../protocol/messages.ts'
 import type { PaxosTrace } from '../protocol/trace.ts'
@@ -17,56 +21,82 @@ type Now = Present<History, PaxosTrace>
 
 const ACCEPTORS = { en: 'acceptors', fr: 'accepteurs' }
 const PROPOSERS = { en: 'proposers', fr: 'proposants' }
-/** No message is resent within a ballot, so from this loss on, few ballots finish. */
-const HEAVY_LOSS_PERCENT = 30
+/** A duel rarely takes this many ballots. */
+const MANY_BALLOTS = 6
+const ONLY_RETRIES = {
+  en: 'Paxos only uses clocks to decide when to retry',
+  fr: 'Paxos n’utilise les horloges que pour décider quand réessayer',
+}
+const IN_TIME = {
+  en: 'Each phase needs a majority to reply in time.',
+  fr: 'À chaque phase, une majorité doit répondre à temps.',
+}
+const ONLY_ACCEPTORS = { en: 'only the acceptors vote', fr: 'seuls les accepteurs votent' }
+const REASONS: Partial<Record<InterventionKind, LocalizedText>> = {
+  duplicate: { en: 'each acceptor’s vote counts only once', fr: 'le vote de chaque accepteur ne compte qu’une fois' },
+  skew: ONLY_RETRIES,
+  drift: ONLY_RETRIES,
+}
 
 export function statusRules(settings: PaxosSettings): StatusRules<History, PaxosTrace> {
   return {
     fold: historyFold(settings),
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    examines: STRAINS,
+    absorbs: (kind, node = '', present) => REASONS[kind] ?? findDiskReason(kind, node, present),
+    findLoss({ folded }) {
+      const [first, second] = folded.votes.chosen.map(({ value }) => value)
+      if (second === undefined) return undefined
+      return {
+        en: `two values are chosen, ${first} and ${second}`,
+        fr: `deux valeurs sont choisies, ${first} et ${second}`,
+      }
+    },
     // A proposer never gives up, so a request only fails if the proposer is busy with another.
     markOf: ({ completed }) => (completed.outcome === 'fail' ? 'refused' : undefined),
     status: (present) =>
-      findTrouble(present, settings) ?? findUninformedLearner(present, settings) ?? withMajority(present, settings),
+      findTrouble(present, settings) ??
+      findSlowBallots(present, settings) ??
+      findForgetfulAcceptor(present) ??
+      findUninformedLearner(present, settings) ??
+      withMajority(present, settings),
   }
 }
 
 const acceptorsOf = (present: Now, proposer: string) =>
   membersOf(present, 'acceptor').filter((acceptor) => present.canTalk(proposer, acceptor))
 
-function describeChoice({ folded }: Now): LocalizedText {
-  const [first, second] = folded.votes.chosen.map(({ value }) => String(value))
-  if (first === undefined) return { en: 'No value is chosen yet.', fr: 'Aucune valeur n’est encore choisie.' }
-  if (second === undefined) return { en: `The value ${first} is chosen.`, fr: `La valeur ${first} est choisie.` }
-  return {
-    en: `Two values are chosen, ${first} and ${second}.`,
-    fr: `Deux valeurs sont choisies, ${first} et ${second}.`,
-  }
+function findDiskReason(kind: InterventionKind, node: string, { nodes, folded }: Now): LocalizedText | undefined {
+  if ((kind !== 'diskLose' && kind !== 'diskCorrupt') || folded.lastAccepted[node] === undefined) return undefined
+  if (nodes[node]?.disk[STATE_KEY]?.corrupted !== false) return describeIntactMemory(node)
+  return { en: `@${node} has since voted in another ballot`, fr: `@${node} a voté depuis dans un autre scrutin` }
 }
 
-function findTrouble(present: Now, settings: PaxosSettings): Status | undefined {
-  const { nodes, folded, isRunning } = present
+/** Says nothing if two values are chosen, since that is the loss. */
+function describeChoice({ folded }: Now): LocalizedText | undefined {
+  const [first, second] = folded.votes.chosen.map(({ value }) => String(value))
+  if (first === undefined) return { en: 'No value is chosen yet.', fr: 'Aucune valeur n’est encore choisie.' }
+  return second ? undefined : { en: `The value ${first} is chosen.`, fr: `La valeur ${first} est choisie.` }
+}
+
+/** Ends a status with the value that is chosen, if there is room. */
+function withChoice(present: Now, status: Status): Ruling {
+  const mechanism = describeChoice(present)
+  return mechanism ? { ...status, mechanism } : status
+}
+
+function findTrouble(present: Now, settings: PaxosSettings): Ruling | undefined {
+  const { nodes, isRunning } = present
   const proposers = membersOf(present, 'proposer')
   const needed = majorityOf(settings.acceptors)
-  const choice = describeChoice(present)
   const most = Math.max(...proposers.map((proposer) => acceptorsOf(present, proposer).length))
   if (most < needed) {
     const acceptors = membersOf(present, 'acceptor')
     const votes = counted(needed, ['# vote', '# votes'], ['# vote', '# votes'])
     const { en, fr } =
       acceptors.length > 1 ? describeTooFew(present, acceptors, most, ACCEPTORS) : describeOut(present, 'a1')
-    return say(
-      'stopped',
-      `${en}, and a ballot needs ${votes.en}. ${choice.en}`,
-      `${fr}, et un scrutin exige ${votes.fr}. ${choice.fr}`,
-    )
+    const status = say('stopped', `${en}, and a ballot needs ${votes.en}.`, `${fr}, et un scrutin exige ${votes.fr}.`)
+    return withChoice(present, status)
   }
-  if (settings.timeout <= phaseMs(settings))
-    return say(
-      null,
-      `The acceptors’ responses can arrive after the timeout, so ballots may keep failing. ${choice.en}`,
-      `Les réponses des accepteurs peuvent arriver après le timeout, et faire échouer tous les scrutins. ${choice.fr}`,
-    )
   const busy = proposers.filter((proposer) => isRunning(proposer) && nodes[proposer]?.state !== 'idle')
   if (!settings.randomBackoff && busy.length > 1)
     return say(
@@ -77,23 +107,51 @@ function findTrouble(present: Now, settings: PaxosSettings): Status | undefined 
   const stranded = proposers.find(
     (proposer) => nodes[proposer]?.status !== 'crashed' && acceptorsOf(present, proposer).length < needed,
   )
-  if (stranded) {
-    const [en, fr] = isRunning(stranded)
-      ? ['cannot reach a majority', 'ne peut pas joindre une majorité']
-      : ['is paused', 'est en pause']
-    return say(
-      'partly-down',
-      `@${stranded} ${en}, so its proposals wait. Another proposer can run ballots. ${choice.en}`,
-      `@${stranded} ${fr}\u00a0: ses propositions attendent, mais un autre peut mener des scrutins. ${choice.fr}`,
-    )
+  if (!stranded) return undefined
+  const [en, fr] = isRunning(stranded)
+    ? ['cannot reach a majority', 'ne peut pas joindre une majorité']
+    : ['is paused', 'est en pause']
+  const status = say(
+    findStrain(present, membersOf(present, 'proposer', 'acceptor')) ? null : 'partly-down',
+    `@${stranded} ${en}, so its proposals wait. Another proposer can run ballots.`,
+    `@${stranded} ${fr}\u00a0: ses propositions attendent, mais un autre peut mener des scrutins.`,
+  )
+  return withChoice(present, status)
+}
+
+function findSlowBallots(present: Now, settings: PaxosSettings): Ruling | undefined {
+  const [proposers, acceptors] = [membersOf(present, 'proposer'), membersOf(present, 'acceptor')]
+  const needed = majorityOf(settings.acceptors)
+  const [longest] = Object.entries(present.folded.requests)
+    .filter(([, { result }]) => result === null)
+    .sort(([, a], [, b]) => b.ballotCount - a.ballotCount)
+  const [proposer, { ballotCount }] = longest ?? ['', { ballotCount: 0 }]
+  const retries = {
+    en: `@${proposer} has tried ${ballotCount} ballots for one proposal.`,
+    fr: `@${proposer} en est à ${ballotCount} scrutins pour une même proposition.`,
   }
-  if (folded.votes.chosen.length > 1)
-    return say(
-      'degraded',
-      `${choice.en} Ballots still succeed, but the nodes may disagree on the outcome.`,
-      `${choice.fr} Les scrutins aboutissent encore, mais les nœuds peuvent être en désaccord sur le résultat.`,
-    )
-  return undefined
+  const strain = findStrain(present, [...proposers, ...acceptors])
+  const hasSuccess = Object.values(present.folded.requests).some(({ result }) => result !== null)
+  const isHeldUp = (id: string) => present.isRunning(id) && promptPeers(present, id, acceptors).length < needed
+  if (!strain || !proposers.some(isHeldUp))
+    return ballotCount >= MANY_BALLOTS && !hasSuccess ? withChoice(present, { level: null, says: retries }) : undefined
+  return counting(
+    describeStrain(strain, findToleratedFault(present, settings)?.out),
+    ballotCount > 1 ? retries : IN_TIME,
+  )
+}
+
+function findForgetfulAcceptor(present: Now): Ruling | undefined {
+  const { folded, nodes, isRunning } = present
+  const [acceptor, value] =
+    Object.entries(folded.lastAccepted).find(([id]) => isRunning(id) && nodes[id]?.state !== 'accepted') ?? []
+  if (!acceptor) return undefined
+  const status = say(
+    'behind',
+    `@${acceptor} has forgotten that it accepted ${value}, and has no value until it votes again.`,
+    `@${acceptor} a oublié qu’il avait accepté ${value}, et reste sans valeur jusqu’à son prochain vote.`,
+  )
+  return withChoice(present, status)
 }
 
 function findUninformedLearner(present: Now, { acceptors }: PaxosSettings): Status | undefined {
@@ -117,30 +175,31 @@ function findUninformedLearner(present: Now, { acceptors }: PaxosSettings): Stat
   )
 }
 
-function withMajority(present: Now, settings: PaxosSettings): Status {
-  const strain = findStrain(present, membersOf(present, 'proposer', 'acceptor'))
+function withMajority(present: Now, settings: PaxosSettings): Ruling {
+  const strain = findStrain(present, membersOf(present, 'proposer', 'acceptor', 'learner'))
   const tolerated = findToleratedFault(present, settings)
-  if (strain) {
-    const isNearTimeout = phaseMs(settings) + 2 * strain.delayMs >= settings.timeout
-    return strainStatus(strain, isNearTimeout || strain.lossPercent >= HEAVY_LOSS_PERCENT, tolerated?.out)
-  }
-  const choice = describeChoice(present)
-  if (tolerated) {
-    const { out, rule } = tolerated
-    return say('working', `${out.en}, but ${rule.en}. ${choice.en}`, `${out.fr}, mais ${rule.fr}. ${choice.fr}`)
-  }
-  if (present.folded.votes.chosen.length > 0 && !(settings.adoptValue && settings.persistAcceptor))
-    return say(
-      'working',
-      `${choice.en} With a safeguard off, a later ballot could choose another.`,
-      `${choice.fr} Comme une protection est désactivée, un autre scrutin pourrait en choisir une seconde.`,
-    )
   const needed = majorityOf(settings.acceptors)
-  return say(
-    'working',
-    `${choice.en} Every acceptor is running, and a ballot needs ${needed} of ${settings.acceptors}.`,
-    `${choice.fr} Tous les accepteurs sont en marche, et un scrutin en exige ${needed} sur ${settings.acceptors}.`,
-  )
+  if (strain) {
+    const fastest = {
+      en: `a ballot needs only the fastest ${needed} acceptors`,
+      fr: `les ${needed} accepteurs les plus rapides suffisent pour un scrutin`,
+    }
+    const reason =
+      tolerated || findStrain(present, membersOf(present, 'proposer', 'acceptor')) ? fastest : ONLY_ACCEPTORS
+    return withChoice(present, tolerating(describeStrain(strain, tolerated?.out), reason))
+  }
+  if (tolerated) return withChoice(present, tolerating(tolerated.out, tolerated.rule))
+  const rule =
+    present.folded.votes.chosen.length === 1 && !(settings.adoptValue && settings.persistAcceptor)
+      ? {
+          en: 'With a safeguard off, a later ballot could choose another.',
+          fr: 'Comme une protection est désactivée, un autre scrutin pourrait en choisir une seconde.',
+        }
+      : {
+          en: `Every acceptor is running, and a ballot needs ${needed} of ${settings.acceptors}.`,
+          fr: `Tous les accepteurs sont en marche, et un scrutin en exige ${needed} sur ${settings.acceptors}.`,
+        }
+  return { level: 'working', says: joinSentences([describeChoice(present), rule]) }
 }
 
 function findToleratedFault(present: Now, settings: PaxosSettings) {
@@ -148,20 +207,19 @@ function findToleratedFault(present: Now, settings: PaxosSettings) {
   const [proposers, acceptors] = [membersOf(present, 'proposer'), membersOf(present, 'acceptor')]
   const missing = acceptors.filter((id) => !proposers.some((proposer) => canTalk(proposer, id)))
   const needed = majorityOf(settings.acceptors)
-  if (missing.length > 0)
-    return {
-      out: describeMissing(present, missing, acceptors.length, ACCEPTORS),
-      rule: { en: `a ballot needs only ${needed} acceptors`, fr: `${needed} accepteurs suffisent pour un scrutin` },
-    }
+  const majority = {
+    en: `a ballot needs only ${needed} acceptors`,
+    fr: `${needed} accepteurs suffisent pour un scrutin`,
+  }
+  if (missing.length > 0) return { out: describeMissing(present, missing, acceptors.length, ACCEPTORS), rule: majority }
   const down = proposers.filter((id) => !isRunning(id))
   if (down.length > 0)
     return {
       out: describeMissing(present, down, proposers.length, PROPOSERS),
       rule: { en: 'any proposer can run a ballot', fr: 'n’importe quel proposant peut mener un scrutin' },
     }
-  if (acceptors.some((id) => present.canSend(id, LEARNER))) return undefined
-  return {
-    out: describeOut(present, LEARNER),
-    rule: { en: 'only the acceptors vote', fr: 'seuls les accepteurs votent' },
-  }
+  if (!acceptors.some((id) => present.canSend(id, LEARNER)))
+    return { out: describeOut(present, LEARNER), rule: ONLY_ACCEPTORS }
+  const [cut] = present.faults.cuts
+  return cut && { out: aboutLinks(cut, ['is cut', 'are cut'], ['est coupé', 'sont coupés']), rule: majority }
 }

@@ -1,17 +1,22 @@
 // The status: whether the clients can correct their clocks, and how far the worst one is from true time.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import type { TraceFold } from '../../../sim/replay/traceFold.ts'
-import { exceeds, type Reading, type Readings, readingsFold } from '../claims/readings.ts'
+import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
+import { type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
+import { findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { joinSentences, toSentence } from '../../../text/sentences.ts'
+import { exceeds, type Reading, readingsFold } from '../claims/readings.ts'
 import { describeError, formatMs } from '../claims/wording.ts'
 import { type ClockSettings, SYNCHRONIZED } from '../parameters.ts'
 import { SERVER } from '../protocol/trace.ts'
+import { jumpFold, pollsFold } from './polls.ts'
 
-/** `jumped` is a client whose clock has jumped since its last reading. */
-type Folded = { readonly readings: Readings; readonly jumped: string | null }
+const fold = combineFolds({ readings: readingsFold, jumped: jumpFold, polls: sinceLatestAction(pollsFold) })
+
+type Folded = typeof fold.start
 
 interface Clocks extends Present<Folded> {
   readonly settings: ClockSettings
@@ -21,28 +26,30 @@ interface Clocks extends Present<Folded> {
 }
 
 const CLIENTS = { en: 'clients', fr: 'clients' }
-
-const fold: TraceFold<Folded> = {
-  start: { readings: readingsFold.start, jumped: null },
-  next(before, event, id) {
-    const [kind, node = null] = event.type === 'intervention' ? event.text.split(' ') : []
-    if (kind === 'skew') return { ...before, jumped: node }
-    const readings = readingsFold.next(before.readings, event, id)
-    if (readings === before.readings) return before
-    return { readings, jumped: readings.latest?.node === before.jumped ? null : before.jumped }
-  },
+const LOST_POLL = { en: 'Clocks drift until a poll succeeds.', fr: 'Une horloge dérive jusqu’à la prochaine réponse.' }
+const UNEVEN_DELAY = {
+  en: 'Clients assume that both directions take equally long.',
+  fr: 'Les clients supposent que l’aller dure autant que le retour.',
+}
+const LONG_TRIP = {
+  en: 'A longer round trip makes a sample less certain.',
+  fr: 'Un aller-retour plus long rend une mesure moins sûre.',
+}
+const LATE_REPLIES = { en: 'replies come too late', fr: 'les réponses arrivent trop tard' }
+const COPY = {
+  en: 'a client only accepts the first reply to its latest poll',
+  fr: 'un client n’accepte que la première réponse à sa dernière requête',
 }
 
 export function statusRules(settings: ClockSettings, variant: string): StatusRules<Folded> {
   return {
     fold,
-    examines: [...STRAINS, 'skew', 'drift', 'duplicate'],
+    examines: [...STRAINS, 'skew', 'drift'],
+    absorbs: absorbing({ duplicate: COPY }),
     status(present) {
       const all = membersOf(present, 'client')
       const clients = all.filter(present.isRunning)
-      const [worst] = clients
-        .flatMap((id) => present.folded.readings.byClient[id] ?? [])
-        .sort((a, b) => Math.abs(b.error) - Math.abs(a.error))
+      const worst = findWorst(present.folded, clients)
       if (!worst) {
         const { en, fr } = describeMissing(present, all, all.length, CLIENTS)
         return clients.length > 0
@@ -51,38 +58,44 @@ export function statusRules(settings: ClockSettings, variant: string): StatusRul
       }
       const clocks = { ...present, settings, clients, worst }
       if (!SYNCHRONIZED.includes(variant)) return describeFreeClocks(clocks)
-      return findUncorrected(clocks) ?? findBadSamples(clocks, variant) ?? describeAccuracy(clocks)
+      return (
+        findUncorrected(clocks) ??
+        findBadSamples(clocks) ??
+        findStrainedPolls(clocks, variant) ??
+        describeAccuracy(clocks)
+      )
     },
   }
 }
 
-/** Ends a status with the largest error. */
-function withError({ worst, folded, clients }: Clocks, status: Outlook, en: string, fr: string): Status {
-  const { jumped } = folded
-  if (jumped && clients.includes(jumped))
-    return say(
-      status,
-      `${en} The clock of @${jumped} has just jumped.`,
-      `${fr} L’horloge de @${jumped} vient de sauter.`,
-    )
+function findWorst({ readings }: Folded, clients: readonly string[]): Reading | undefined {
+  return clients.flatMap((id) => readings.byClient[id] ?? []).sort((a, b) => Math.abs(b.error) - Math.abs(a.error))[0]
+}
+
+/** Ends a status with the largest error, if there is room. */
+function withError({ worst, folded: { jumped }, clients }: Clocks, level: Outlook, en: string, fr: string): Ruling {
   const error = describeError(worst.error)
-  return say(status, `${en} @${worst.node} is ${error.en}.`, `${fr} @${worst.node} est ${error.fr}.`)
+  const mechanism =
+    jumped && clients.includes(jumped)
+      ? { en: `The clock of @${jumped} has just jumped.`, fr: `L’horloge de @${jumped} vient de sauter.` }
+      : { en: `@${worst.node} is ${error.en}.`, fr: `@${worst.node} est ${error.fr}.` }
+  return { ...say(level, en, fr), mechanism }
 }
 
 const hasClockFault = ({ faults }: Clocks, node: string) =>
   Boolean(faults.skewUs[node]) || (faults.drift[node] ?? 1) !== 1
 
-function describeFreeClocks(clocks: Clocks): Status {
-  const status = clocks.clients.some((id) => hasClockFault(clocks, id)) ? 'behind' : 'working'
+function describeFreeClocks(clocks: Clocks): Ruling {
+  const level = clocks.clients.some((id) => hasClockFault(clocks, id)) ? 'behind' : 'working'
   return withError(
     clocks,
-    status,
+    level,
     'Nothing corrects these clocks, so each drifts on its own.',
     'Rien ne corrige ces horloges, donc chacune dérive de son côté.',
   )
 }
 
-function findUncorrected(clocks: Clocks): Status | undefined {
+function findUncorrected(clocks: Clocks): Ruling | undefined {
   const cutOff = clocks.clients.filter((id) => !clocks.canTalk(id, SERVER))
   if (cutOff.length === 0) return undefined
   if (cutOff.length === clocks.clients.length) {
@@ -103,53 +116,62 @@ function findUncorrected(clocks: Clocks): Status | undefined {
   )
 }
 
-function findBadSamples(clocks: Clocks, variant: string): Status | undefined {
-  const { settings, faults, clients } = clocks
-  const say = (status: Outlook, en: string, fr: string) => withError(clocks, status, en, fr)
-  const strain = findStrain(clocks, [...clients, SERVER])
-  const tripMs = 2 * (settings.latency + (strain?.delayMs ?? 0)) + settings.processingTime * (faults.slow[SERVER] ?? 1)
-  if (tripMs >= settings.pollInterval)
-    return say(
-      null,
-      'A reply can arrive after the next request, and is then discarded.',
-      'Une réponse peut arriver après la requête suivante, et elle est alors ignorée.',
-    )
+function findBadSamples(clocks: Clocks): Ruling | undefined {
+  const { faults, clients, folded } = clocks
+  const level = folded.polls.hasSample || !findStrain(clocks, [...clients, SERVER]) ? 'behind' : null
   if (hasClockFault(clocks, SERVER))
-    return say(
-      'behind',
+    return withError(
+      clocks,
+      level,
       'The clock of @server is wrong, and the clients copy it.',
       'L’horloge de @server est fausse, et les clients la recopient.',
     )
   const drifting = clients.find((id) => (faults.drift[id] ?? 1) !== 1)
   if (drifting)
-    return say(
-      'behind',
+    return withError(
+      clocks,
+      level,
       `The clock of @${drifting} drifts abnormally, and polls never correct its rate.`,
       `L’horloge de @${drifting} dérive anormalement, et rien ne corrige sa vitesse.`,
     )
-  if (!strain) return undefined
-  const { en, fr } = strain.clause
-  if (strain.lossPercent > 0)
-    return say(
-      isHeavyLoss(strain) ? null : 'degraded',
-      `${en}, so clocks may drift for longer.`,
-      `${fr}, donc les horloges risquent de dériver plus longtemps.`,
-    )
-  const isOnlyServer = strain.delayMs === 0 && !clients.some((id) => faults.slow[id])
-  if (variant === 'ntp' && isOnlyServer && !exceeds(clocks.worst, settings.target) && !clocks.folded.jumped)
-    return say(
-      'working',
-      `${en}, but NTP subtracts its processing time.`,
-      `${fr}, mais NTP retranche son temps de traitement.`,
-    )
-  return say(
-    'degraded',
-    `${en}, and longer round trips make corrections less certain.`,
-    `${fr}, et un aller-retour plus long rend les corrections moins sûres.`,
-  )
+  return undefined
 }
 
-function describeAccuracy(clocks: Clocks): Status {
+function findStrainedPolls(clocks: Clocks, variant: string): Ruling | undefined {
+  const { settings, faults, clients, folded } = clocks
+  const { hasSample, unanswered } = folded.polls
+  const level = hasSample ? 'degraded' : null
+  const strain = findStrain(clocks, [...clients, SERVER])
+  const strained = clients.filter((id) => findStrainOn(clocks, roundTrip(id, SERVER)))
+  // The latest poll is still under way.
+  const starved = clients.find((id) => (unanswered[id] ?? 0) > 2)
+  if (starved) {
+    const { en, fr } = findStrainOn(clocks, roundTrip(starved, SERVER))?.brief ?? LATE_REPLIES
+    const missed = `${(unanswered[starved] ?? 0) - 1} corrections`
+    const own = { ...clocks, worst: findWorst(folded, [starved]) ?? clocks.worst }
+    return withError(
+      own,
+      level,
+      `${en}, so @${starved} has missed ${missed}.`,
+      `${fr}, donc @${starved} a manqué ${missed}.`,
+    )
+  }
+  const worst = findWorst(folded, strained)
+  if (!strain || !worst) return undefined
+  const isOnlyServer = strain.delayMs === 0 && strain.lossPercent === 0 && !clients.some((id) => faults.slow[id])
+  if (variant === 'ntp' && isOnlyServer && hasSample && !exceeds(worst, settings.target) && !folded.jumped)
+    return tolerating(strain.clause, {
+      en: 'NTP subtracts its processing time',
+      fr: 'NTP retranche son temps de traitement',
+    })
+  const isUneven = faults.delays.some(({ link }) => link.way === 'one')
+  const rule = strain.lossPercent > 0 ? LOST_POLL : isUneven ? UNEVEN_DELAY : LONG_TRIP
+  // No one rule explains several faults.
+  const { en, fr } = joinSentences([toSentence(strain.clause), strain.clause !== strain.brief && rule])
+  return withError({ ...clocks, worst }, level, en, fr)
+}
+
+function describeAccuracy(clocks: Clocks): Ruling {
   const { settings, worst, clients, folded } = clocks
   const [target, poll] = [formatMs(settings.target), formatMs(settings.pollInterval)]
   if (exceeds(worst, settings.target) || clients.includes(folded.jumped ?? ''))

@@ -1,36 +1,97 @@
 // The status: a commit needs every vote, and a bank that has voted yes keeps its locks until it learns the decision.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { describeIntactMemory, diskDamageFold } from '../../../pattern-parts/status/diskDamage.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { timesOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-
+import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { combineFolds, sinceLatestAction, violationFold } from '../../../pattern-parts/status/statusFolds.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
+import type { InterventionKind } from '../../../sim/intervention.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatAmount } from '../../../text/numbers.ts'
+import { disksFold } from '../claims/disks.ts'
+import { netChange } from '../claims/safety.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
-import { OPENING_BALANCE } from '../protocol/accounts.ts'
+import { isAccount } from '../protocol/accounts.ts'
 import { participantFields } from '../protocol/participant.ts'
-import { accountsIn, heldLocks } from '../protocol/shownAccounts.ts'
+import { heldLocks } from '../protocol/shownAccounts.ts'
 
 const BANKS = { en: 'banks', fr: 'banques' }
 
-export function statusRules(settings: TwoPhaseSettings): StatusRules {
+const REASONS: Partial<Record<InterventionKind, LocalizedText>> = {
+  duplicate: {
+    en: 'each node recognizes a transfer that it has already handled',
+    fr: 'chaque nœud reconnaît un virement qu’il a déjà traité',
+  },
+  skew: ONLY_TIMEOUTS,
+  drift: ONLY_TIMEOUTS,
+}
+const EVERY_VOTE = { en: 'A commit waits for every vote.', fr: 'Un commit attend tous les votes.' }
+const COMMITTING = say(
+  'working',
+  '@coordinator reaches every bank, and commits a transfer once all its banks vote yes.',
+  '@coordinator joint toutes les banques, et valide un virement dès que chaque banque concernée vote oui.',
+)
+
+/** The timeout that ended the latest transfer to time out. */
+const timeoutFold: TraceFold<'client' | 'vote' | null> = {
+  start: null,
+  next(latest, event) {
+    if (event.type !== 'operation.completed') return latest
+    if (event.outcome === 'unknown') return 'client'
+    return event.value === 'timeout' ? 'vote' : latest
+  },
+}
+
+const fold = combineFolds({
+  disks: disksFold,
+  damage: diskDamageFold,
+  isSplit: violationFold('atomic'),
+  expired: sinceLatestAction(timeoutFold),
+})
+
+type Now = Present<typeof fold.start>
+
+export function statusRules(settings: TwoPhaseSettings): StatusRules<typeof fold.start> {
   return {
-    examines: [...STRAINS, 'fail', 'duplicate', 'skew'],
-    status: (present) => findOutage(present, settings) ?? findDelay(present, settings) ?? committing(present),
+    fold,
+    examines: [...STRAINS, 'fail', 'diskLose', 'diskCorrupt'],
+    absorbs(kind, node = '', present) {
+      if (kind !== 'diskLose' && kind !== 'diskCorrupt') return REASONS[kind]
+      if (!present.folded.damage[node]?.hasRestarted) return describeIntactMemory(node)
+      if (findLoss(present)) return undefined
+      return {
+        en: 'no transfer needed the records that it held',
+        fr: 'aucun virement n’avait besoin de son contenu perdu',
+      }
+    },
+    findLoss,
+    status: (present) => findOutage(present, settings) ?? withEnoughBanks(present, settings),
   }
 }
 
 const banksOf = (present: Present) => membersOf(present, 'participant')
 
-function hasLateVotes(present: Present, settings: TwoPhaseSettings): boolean {
-  const vote = { from: 'coordinator', perSecond: 0, timeoutMs: settings.voteTimeout, settings }
-  return banksOf(present).some((id) => timesOf(present, { ...vote, stops: [{ id }] }).meanMs > settings.voteTimeout)
+function findLoss({ folded: { disks, damage, isSplit } }: Now): LocalizedText | undefined {
+  const [bank] = Object.entries(damage).find(([, { keys, hasRestarted }]) => hasRestarted && keys.some(isAccount)) ?? []
+  const surplus = Math.abs(netChange(disks))
+  if (!bank && !surplus && !isSplit) return undefined
+  const { en, fr } = formatAmount(surplus)
+  return joinClauses([
+    bank
+      ? { en: `@${bank} lost its transfers for good`, fr: `@${bank} a perdu ses virements pour de bon` }
+      : isSplit && {
+          en: 'a transfer has had two different outcomes',
+          fr: 'un virement a connu deux issues différentes',
+        },
+    surplus > 0 && { en: `the banks’ total is off by ${en}`, fr: `le total des banques est faux de ${fr}` },
+  ])
 }
 
 /** Says which banks hold a lock whose decision cannot arrive, or is overdue. */
@@ -54,15 +115,20 @@ function describeDoubt(present: Present, settings: TwoPhaseSettings): LocalizedT
   }
 }
 
-function findOutage(present: Present, settings: TwoPhaseSettings): Status | undefined {
-  const banks = banksOf(present)
-  const doubt = describeDoubt(present, settings)
-  const both = findOutAndCut(present, 'coordinator', ['client', ...banks])
-  const obstacle = findObstacle(present, 'client', 'coordinator')
+/** While the coordinator is not running, only the banks that are not running either. */
+function findMissingBanks(present: Present): string[] {
   const isCoordinating = present.isRunning('coordinator')
-  const missing = banks.filter(
+  return banksOf(present).filter(
     (bank) => !(isCoordinating ? present.canTalk('coordinator', bank) : present.isRunning(bank)),
   )
+}
+
+function findOutage(present: Present, settings: TwoPhaseSettings): Ruling | undefined {
+  const banks = banksOf(present)
+  const doubt = () => describeDoubt(present, settings)
+  const both = findOutAndCut(present, 'coordinator', ['client', ...banks])
+  const obstacle = findObstacle(present, 'client', 'coordinator')
+  const missing = findMissingBanks(present)
   const out = missing.length > 0 ? describeMissing(present, missing, banks.length, BANKS) : undefined
   const areTooFew = banks.length - missing.length < 2
   if (obstacle && out && areTooFew) {
@@ -73,71 +139,52 @@ function findOutage(present: Present, settings: TwoPhaseSettings): Status | unde
     const effect = present.canSend('client', 'coordinator')
       ? { en: '@client learns no outcome', fr: '@client n’apprend aucun résultat' }
       : { en: 'no transfer starts', fr: 'aucun virement ne démarre' }
-    return explain({ level: 'stopped', cause: both ?? obstacle, effect }, both ? undefined : doubt)
+    return explain({ level: 'stopped', cause: both ?? obstacle, effect }, both ? undefined : doubt())
   }
-  if (!out) return undefined
-  if (areTooFew) {
-    const effect = { en: 'transfers between banks abort', fr: 'les virements entre banques sont annulés' }
-    const rule = {
-      en: 'A commit needs the vote of every bank involved.',
-      fr: 'Il faut le vote de chaque banque concernée.',
-    }
-    return explain({ level: 'stopped', cause: out, effect }, doubt ?? rule)
+  if (!out || !areTooFew) return undefined
+  const effect = { en: 'transfers between banks abort', fr: 'les virements entre banques sont annulés' }
+  const rule = {
+    en: 'A commit needs the vote of every bank involved.',
+    fr: 'Il faut le vote de chaque banque concernée.',
   }
-  const strain = findStrain(present, ['client', 'coordinator', ...banks])
-  const status = isHeavyLoss(strain) || hasLateVotes(present, settings) ? null : 'partly-down'
-  const effect = { en: 'only the others can commit', fr: 'seules les autres peuvent valider' }
-  if (doubt) return explain({ level: status, cause: out, effect }, doubt)
-  const timeout = formatMs(settings.voteTimeout)
-  return say(
-    status,
-    `${out.en}. A transfer that lacks a vote aborts after ${timeout.en}, but those between the other banks can commit.`,
-    `${out.fr}. Un virement auquel il manque un vote est annulé après ${timeout.fr}, mais ceux entre les autres banques restent possibles.`,
-  )
+  return explain({ level: 'stopped', cause: out, effect }, doubt() ?? rule)
 }
 
-function findDelay(present: Present, settings: TwoPhaseSettings): Status | undefined {
-  const banks = banksOf(present)
+function withEnoughBanks(present: Now, settings: TwoPhaseSettings): Ruling {
+  const [banks, missing] = [banksOf(present), findMissingBanks(present)]
+  const out = missing.length > 0 && describeMissing(present, missing, banks.length, BANKS)
   const doubt = describeDoubt(present, settings)
   const strain = findStrain(present, ['client', 'coordinator', ...banks])
-  const isLate = hasLateVotes(present, settings)
-  if (isLate || strain?.lossPercent) {
-    const { en, fr } = formatMs(settings.voteTimeout)
-    const cause = strain?.clause ?? { en: 'the network is slow', fr: 'le réseau est lent' }
-    const rule = {
-      en: `A transfer aborts unless all its votes arrive within ${en}.`,
-      fr: `Un virement est annulé si tous ses votes n’arrivent pas en ${fr}.`,
+  const timeout = formatMs(settings.voteTimeout)
+  const failing = banks.find((bank) => present.faults.fail[bank] && !missing.includes(bank))
+  if (failing) {
+    const percent = present.faults.fail[failing] ?? 0
+    const vetoes = {
+      en: `@${failing} votes no on ${percent}% of transfers`,
+      fr: `@${failing} vote non sur ${frenchPercent(percent)} des virements`,
     }
-    return explainWith({ level: isLate || isHeavyLoss(strain) ? null : 'degraded', cause }, doubt ?? rule)
+    const rule = { en: 'A single no aborts a transfer.', fr: 'Un seul non suffit à annuler un virement.' }
+    return counting(joinClauses([out || strain?.brief, vetoes]), rule)
   }
-  const failing = banks.filter((bank) => present.faults.fail[bank])
-  if (failing[0]) {
-    const percent = present.faults.fail[failing[0]] ?? 0
-    return say(
-      banks.length - failing.length < 2 ? null : 'degraded',
-      `@${failing[0]} votes no on ${percent}% of its transfers, and a single no aborts a transfer.`,
-      `@${failing[0]} vote non sur ${frenchPercent(percent)} de ses virements, et un seul non suffit à annuler.`,
-    )
+  if (strain) {
+    const rules = {
+      client: { en: 'A timeout leaves the outcome unknown.', fr: 'Après un timeout, l’issue reste inconnue.' },
+      vote: {
+        en: `Every vote must arrive within ${timeout.en}.`,
+        fr: `Chaque vote doit arriver en moins de ${timeout.fr}.`,
+      },
+    }
+    const { expired } = present.folded
+    const waits = findStrain(present, ['coordinator', ...banks]) && EVERY_VOTE
+    return counting(describeStrain(strain, out), expired ? rules[expired] : waits)
   }
-  if (doubt) return say('behind', doubt.en, doubt.fr)
-  return strain && strainStatus(strain, strain.slowdown > 10)
-}
-
-function committing(present: Present): Status {
-  const accounts = banksOf(present).flatMap((bank) => accountsIn(participantFields.of(present.nodes[bank])))
-  const surplus = accounts.reduce((sum, { balance }) => sum + balance - OPENING_BALANCE, 0)
-  // While a lock is held, half of a transfer may be applied.
-  if (surplus !== 0 && accounts.every(({ holder }) => holder === null)) {
-    const { en, fr } = formatAmount(Math.abs(surplus))
-    return say(
-      'working',
-      `New transfers can commit, but the banks’ total is off by ${en}.`,
-      `Les nouveaux virements peuvent aboutir, mais le total des banques est faux de ${fr}.`,
-    )
-  }
+  if (!out) return doubt ? say('behind', doubt.en, doubt.fr) : COMMITTING
+  const [its, ses] = missing.length > 1 ? ['their', 'leurs'] : ['its', 'ses']
+  const effect = { en: `${its} new transfers abort`, fr: `${ses} nouveaux virements sont annulés` }
+  if (doubt) return explain({ level: 'partly-down', cause: out, effect }, doubt)
   return say(
-    'working',
-    '@coordinator reaches every bank, and commits a transfer once all its banks vote yes.',
-    '@coordinator joint toutes les banques, et valide un virement dès que chaque banque concernée vote oui.',
+    'partly-down',
+    `${out.en}. A transfer that lacks a vote aborts after ${timeout.en}, but those between the other banks can commit.`,
+    `${out.fr}. Un virement auquel il manque un vote est annulé après ${timeout.fr}, mais ceux entre les autres banques restent possibles.`,
   )
 }

@@ -1,24 +1,28 @@
 // The status: what the transactions are waiting for, and whether anything will end that wait.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss } from '../../../pattern-parts/status/formulas.ts'
-import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
+import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { SYNC_MS } from '../../../sim/interventions/slowdown.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
 import { cycleThrough, waitsOnCycles } from '../claims/waits.ts'
 import type { LockingSettings } from '../parameters.ts'
-import { type Progress, progressFold } from '../picture/progress.ts'
+import { progressFold } from '../picture/progress.ts'
 import { isSame, nameOf, printCycle } from '../protocol/attempt.ts'
 import { clientFields } from '../protocol/client.ts'
 import { siteFields } from '../protocol/site.ts'
 import { type LockingTrace, RESEND_MS, SITES } from '../protocol/trace.ts'
+import { lostUpdatesFold } from './lostUpdates.ts'
 import { findStuckClients } from './stuckClients.ts'
 
-type Now = Present<Progress, LockingTrace>
+const fold = combineFolds({ progress: progressFold, updates: lostUpdatesFold })
+
+type Now = Present<typeof fold.start, LockingTrace>
 
 const RESEND = formatMs(RESEND_MS)
 const RULES: Readonly<Record<string, LocalizedText>> = {
@@ -40,20 +44,41 @@ const RULES: Readonly<Record<string, LocalizedText>> = {
   },
 }
 const NO_RULE = { en: 'Nothing would break a deadlock.', fr: 'Rien ne romprait un interblocage.' }
+const LOCKS_DECIDE = {
+  en: 'locks order the transfers, whatever the clocks say',
+  fr: 'ce sont les verrous qui ordonnent les virements, et non les horloges',
+}
 
-export function statusRules(settings: LockingSettings, variant: string): StatusRules<Progress, LockingTrace> {
+export function statusRules(settings: LockingSettings, variant: string): StatusRules<typeof fold.start, LockingTrace> {
   const rule = settings.handleDeadlocks ? variant : 'none'
   return {
-    fold: progressFold,
-    examines: [...STRAINS, 'duplicate'],
+    fold,
+    examines: STRAINS,
+    absorbs: absorbing({
+      duplicate: {
+        en: 'a site recognizes a request that it already has',
+        fr: 'un site reconnaît une demande déjà reçue',
+      },
+      skew: LOCKS_DECIDE,
+      drift: LOCKS_DECIDE,
+    }),
+    findLoss: ({ folded: { updates } }) =>
+      updates.lost > 0
+        ? counted(
+            updates.lost,
+            ['# committed update was overwritten', '# committed updates were overwritten'],
+            ['# mise à jour validée a été écrasée', '# mises à jour validées ont été écrasées'],
+          )
+        : undefined,
     markOf: ({ completed }) => (completed.value === 'busy' ? 'refused' : undefined),
     status: (present) =>
-      findBlockage(present, rule) ?? findDelay(present, rule, settings) ?? takingTurns(present, rule, settings),
+      findBlockage(present, rule) ?? findDelay(present, rule) ?? takingTurns(present, rule, settings),
   }
 }
 
 /** Prints a cycle of waits from which no victim has been chosen. */
-function findDeadlock({ folded: { graph, latest } }: Now): string | undefined {
+function findDeadlock({ folded }: Now): string | undefined {
+  const { graph, latest } = folded.progress
   const waits = graph.waits.filter(
     ({ waiter }) => latest[waiter.client]?.stage === 'running' && isSame(latest[waiter.client]?.attempt, waiter),
   )
@@ -65,18 +90,15 @@ function findBlockage(present: Now, rule: string): Status | undefined {
   const { isRunning, canSend, canTalk, folded } = present
   const clients = membersOf(present, 'client')
   const running = clients.filter(isRunning)
-  const stuck = findStuckClients(present, running, rule)
-  const status = stuck.length === running.length ? 'stopped' : 'partly-down'
+  const { stuck, canCommit } = findStuckClients({ ...present, folded: folded.progress }, running, rule)
+  const level = canCommit ? 'partly-down' : 'stopped'
   const missing = SITES.filter((site) => !running.some((client) => canTalk(client, site)))
   const out = missing.length > 0 && describeMissing(present, missing, SITES.length, { en: 'sites', fr: 'sites' })
   const deadlock = rule === 'none' && findDeadlock(present)
   if (deadlock) {
     const en = `the transactions ${deadlock} are deadlocked for good`
     const cause = joinPhrases([out, { en, fr: `les transactions ${deadlock} sont interbloquées pour de bon` }])
-    return explainWith(
-      { level: status, cause },
-      { en: 'Deadlock handling is off.', fr: 'Rien ne traite les interblocages.' },
-    )
+    return explainWith({ level, cause }, { en: 'Deadlock handling is off.', fr: 'Rien ne traite les interblocages.' })
   }
   const blocked = stuck.length > 0 ? describeStuck(stuck.length, clients.length) : undefined
   if (missing.length >= SITES.length - 1 && out) {
@@ -87,23 +109,23 @@ function findBlockage(present: Now, rule: string): Status | undefined {
     en: 'transfers that need that site wait, and keep their locks',
     fr: 'les virements qui ont besoin de ce site attendent en gardant leurs verrous',
   }
-  if (out) return explain({ level: status, cause: out, effect: waits }, blocked)
+  if (out) return explain({ level, cause: out, effect: waits }, blocked)
   for (const site of SITES) {
-    const holder = folded.graph.tables[site]?.holder
+    const holder = folded.progress.graph.tables[site]?.holder
     const cause = holder && !canSend(holder.client, site) && findObstacle(present, holder.client, site)
     if (!holder || !cause) continue
     const name = nameOf(holder)
     const effect = { en: `${name} keeps its lock on @${site}`, fr: `${name} garde son verrou sur @${site}` }
     const why = { en: 'Only its client can release it.', fr: 'Seul son client peut le libérer.' }
-    return explain({ level: status, cause, effect }, blocked ?? why)
+    return explain({ level, cause, effect }, blocked ?? why)
   }
   const [cut] = running.flatMap((client) => SITES.flatMap((site) => findObstacle(present, client, site) ?? []))
-  if (cut) return explain({ level: status, cause: cut, effect: waits }, blocked)
+  if (cut) return explain({ level, cause: cut, effect: waits }, blocked)
   const absent = clients.filter((client) => !isRunning(client))
   if (absent.length === 0) return undefined
   const cause = describeMissing(present, absent, clients.length, { en: 'clients', fr: 'clients' })
   return explainWith(
-    { level: status, cause },
+    { level, cause },
     {
       en: 'No other node can take over a client’s transfers.',
       fr: 'Aucun autre nœud ne peut reprendre les virements d’un client.',
@@ -123,27 +145,21 @@ function describeStuck(count: number, total: number): LocalizedText {
 /** True if its request is neither on its way, nor waiting at the site, nor being granted. */
 function hasLostRequest({ t, nodes, flights, folded }: Now, client: string): boolean {
   const { awaited } = clientFields.of(nodes[client])
-  if (!awaited || folded.graph.waits.some(({ waiter }) => waiter.client === client)) return false
+  if (!awaited || folded.progress.graph.waits.some(({ waiter }) => waiter.client === client)) return false
   const changes = [clientFields.changedAt(nodes[client]), siteFields.changedAt(nodes[awaited])].flatMap(Object.values)
   if (t - Math.max(...changes) <= 2 * SYNC_MS * US_PER_MS) return false
   return ![...flights.values()].some(({ from, to }) => from === client || to === client)
 }
 
-function findDelay(present: Now, rule: string, { arrivals }: LockingSettings): Status | undefined {
+function findDelay(present: Now, rule: string): Ruling | undefined {
   const clients = membersOf(present, 'client')
   const strain = findStrain(present, [...clients, ...SITES])
-  if (strain?.lossPercent)
-    return explainWith(
-      { level: isHeavyLoss(strain) ? null : 'degraded', cause: strain.clause },
-      {
-        en: `Each loss can keep a lock held for ${RESEND.en} more.`,
-        fr: `Chaque perte peut prolonger un verrou de ${RESEND.fr}.`,
-      },
-    )
-  if (strain) {
-    const effect = { en: 'locks are held longer', fr: 'les verrous sont gardés plus longtemps' }
-    return explain({ level: strain.delayMs > 0 ? null : 'degraded', cause: strain.clause, effect })
+  const resend = {
+    en: `Each loss costs up to ${RESEND.en}.`,
+    fr: `Chaque perte coûte jusqu’à ${RESEND.fr}.`,
   }
+  const longer = { en: 'Locks are held longer.', fr: 'Les verrous sont gardés plus longtemps.' }
+  if (strain) return counting(strain.clause, strain.lossPercent > 0 ? resend : longer)
   const isProbing = () => [...present.flights.values()].some(({ message }) => message.type === 'probe')
   const deadlock = rule === 'edgeChasing' && !isProbing() && findDeadlock(present)
   if (deadlock)
@@ -160,8 +176,8 @@ function findDelay(present: Now, rule: string, { arrivals }: LockingSettings): S
       `@${unanswered} n’a pas eu de réponse à sa demande de verrou, et la renverra d’ici ${RESEND.fr}.`,
     )
   const queued = clients.reduce((sum, client) => sum + (clientFields.of(present.nodes[client]).queued ?? 0), 0)
-  // With random arrivals, a short queue forms without any fault.
-  if (queued <= (arrivals === 'regular' ? 0 : clients.length)) return undefined
+  // A short queue forms without any fault.
+  if (queued <= (present.wasWorking ? clients.length : 0)) return undefined
   const transfers = counted(queued, ['# transfer is', '# transfers are'], ['# virement est', '# virements sont'])
   return say(
     'degraded',

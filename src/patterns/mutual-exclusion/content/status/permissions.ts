@@ -36,7 +36,8 @@ export function findPermissionObstacle(group: Group): Status | undefined {
   // Under loss, the resent request may be lost too.
   if (!lost || (group.strain?.lossPercent && settings.resend)) return undefined
   const [peer, other] = lost
-  const isForGood = variant !== 'lamport' && holdsUp(group, peer, peers)
+  const areAllWaiting = group.flights.size === 0 && peers.every((id) => nodes[id]?.state === 'wanted')
+  const isForGood = variant === 'lamport' ? areAllWaiting : holdsUp(group, peer, peers)
   const withoutResending = isForGood ? 'stopped' : null
   const { en, fr } = describeResending(group)
   return say(

@@ -1,0 +1,55 @@
+// What Raft's status remembers of the leaders, and of the logs that were wiped.
+import type { TraceFold } from '../../sim/replay/traceFold.ts'
+import { withKey } from '../node/records.ts'
+import { type Log, lastEntry } from './log.ts'
+import { membershipFields, voterFields } from './trace.ts'
+
+export interface Succession {
+  /** The latest leader, the one before it, and its configuration, which outlives its crash. */
+  readonly leader?: string
+  readonly previous?: string | undefined
+  readonly members?: readonly string[]
+  /** The nodes that have missed a message of the leader. */
+  readonly missed: readonly string[]
+  /** The first of them to campaign against it, or null if it has crashed or stepped down on its own. */
+  readonly rival?: string | null | undefined
+}
+
+export const successionFold: TraceFold<Succession> = {
+  start: { missed: [] },
+  next(succession, event) {
+    const { leader, previous, missed, rival } = succession
+    if (event.type === 'message.dropped' && event.from === leader && !missed.includes(event.to))
+      return { ...succession, missed: [...missed, event.to] }
+    if (!('node' in event)) return succession
+    const { node } = event
+    if (event.type === 'node.state' && event.state === 'leader') {
+      const elected = { leader: event.node, previous: node === leader ? previous : leader }
+      return { ...succession, ...elected, missed: [], rival: undefined }
+    }
+    if (event.type === 'node.state' && event.state === 'candidate' && rival === undefined)
+      return missed.includes(event.node) ? { ...succession, rival: node } : succession
+    if (node !== leader) return succession
+    const changes = voterFields.changedBy(event)
+    const resigns = changes.leader === null && changes.term === undefined
+    if (event.type === 'node.crashed' || resigns) return { ...succession, rival: null }
+    const { members } = membershipFields.changedBy(event)
+    return members ? { ...succession, members } : succession
+  },
+}
+
+export interface WipedLogs {
+  /** The index of the latest entry that any server has written, now and when each disk was wiped. */
+  readonly latest: number
+  readonly byServer: Readonly<Record<string, number>>
+}
+
+export const wipedLogsFold: TraceFold<WipedLogs> = {
+  start: { latest: 0, byServer: {} },
+  next(logs, event) {
+    if (event.type === 'disk.lost') return { ...logs, byServer: withKey(logs.byServer, event.node, logs.latest) }
+    if (event.type !== 'disk.written' || event.key !== 'log') return logs
+    const { lastLogIndex } = lastEntry(event.value as Log)
+    return lastLogIndex > logs.latest ? { ...logs, latest: lastLogIndex } : logs
+  },
+}
