@@ -2,6 +2,7 @@
 import type { Present, Ruling, Status, StatusRules } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
+import { US_PER_S } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { describeIntactMemory, diskDamageFold } from '../status/diskDamage.ts'
@@ -9,9 +10,9 @@ import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../status/lead
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf, promptPeers, roundTrip } from '../status/quorum.ts'
 import { counting, say, tolerating } from '../status/say.ts'
-import { combineFolds, violationFold } from '../status/statusFolds.ts'
+import { combineFolds, sinceLatestAction, violationFold } from '../status/statusFolds.ts'
 import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS, type Strain } from '../status/strain.ts'
-import { successionFold, wipedLogsFold } from './succession.ts'
+import { electionsFold, successionFold, wipedLogsFold } from './succession.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
 interface RaftOptions {
@@ -34,6 +35,7 @@ interface RaftOptions {
 
 const fold = combineFolds({
   succession: successionFold,
+  elections: sinceLatestAction(electionsFold),
   wiped: wipedLogsFold,
   damage: diskDamageFold,
   hasLostEntry: violationFold('leader-completeness'),
@@ -41,6 +43,8 @@ const fold = combineFolds({
 
 type Folded = typeof fold.start
 
+/** After this many elections with no new fault, a leader must last a while to count as stable. */
+const UNSTABLE = { elections: 3, forUs: 10 * US_PER_S }
 const LOST_ENTRY = { en: 'at least one committed entry was lost', fr: 'au moins une entrée validée a été perdue' }
 const ONLY_TIMERS = {
   en: 'Raft only uses clocks for its timers, never to order entries',
@@ -238,6 +242,13 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   const hops = [...members, ...clients].flatMap((node) => roundTrip(leader, node))
   const strained = strain && withStrain(cluster, leader, describeStrain(findStrainOn(cluster, hops) ?? strain, out))
   if (strained && strained.level !== 'working') return strained
+  const { count, at } = cluster.folded.elections
+  if (!strain && count >= UNSTABLE.elections && cluster.t - at < UNSTABLE.forUs)
+    return say(
+      null,
+      `@${leader} is the leader, but timeouts have caused ${count} elections in a row.`,
+      `@${leader} est le leader, mais des timeouts ont provoqué ${count} élections de suite.`,
+    )
   const unusual = findWipedFollower(cluster, leader) ?? strained
   if (unusual) return unusual
   if (out) return withMissingServers(cluster, leader, missing, members.length)

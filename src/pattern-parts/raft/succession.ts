@@ -38,6 +38,13 @@ export const successionFold: TraceFold<Succession> = {
   },
 }
 
+/** Counts the elections that were won, and gives the time of the last (µs). */
+export const electionsFold: TraceFold<{ readonly count: number; readonly at: number }> = {
+  start: { count: 0, at: 0 },
+  next: (elections, event) =>
+    event.type === 'node.state' && event.state === 'leader' ? { count: elections.count + 1, at: event.t } : elections,
+}
+
 export interface WipedLogs {
   /** The index of the latest entry that any server has written, now and when each disk was wiped. */
   readonly latest: number

@@ -4,16 +4,17 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted } from '../../../text/sentences.ts'
+import { counted, toSentence } from '../../../text/sentences.ts'
 import type { LockSettings } from '../parameters.ts'
 import { clientFields, isHolding, isSessionOf } from '../protocol/client.ts'
 import { serviceFields, type Znode } from '../protocol/service.ts'
 import { CLIENTS, type LockTrace, SERVICE } from '../protocol/trace.ts'
-
-type Now = Present<readonly string[], LockTrace>
+import { handoversFold } from './handovers.ts'
 
 const NOUN = { en: 'clients', fr: 'clients' }
 
@@ -30,9 +31,13 @@ const silencedFold: TraceFold<readonly string[], LockTrace> = {
   },
 }
 
-export function statusRules(settings: LockSettings): StatusRules<readonly string[], LockTrace> {
+const fold = combineFolds({ silenced: silencedFold, handovers: sinceLatestAction(handoversFold) })
+
+type Now = Present<typeof fold.start, LockTrace>
+
+export function statusRules(settings: LockSettings): StatusRules<typeof fold.start, LockTrace> {
   return {
-    fold: silencedFold,
+    fold,
     examines: STRAINS,
     absorbs: absorbing({
       duplicate: {
@@ -94,7 +99,7 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
   const isNotified = [...flights.values()].some(
     ({ to, message }) => to === first.client && message.type === 'WatchEvent',
   )
-  if (isNotified || present.folded.includes(first.client)) return undefined
+  if (isNotified || present.folded.silenced.includes(first.client)) return undefined
   // A client that reconnects lists the queue again.
   return say(
     findStrain(present, [SERVICE, first.client]) ? null : 'stopped',
@@ -124,6 +129,14 @@ function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
     )
   const missing = CLIENTS.filter((client) => !canTalk(client, SERVICE))
   const out = missing.length > 0 && describeMissing(present, missing, CLIENTS.length, NOUN)
+  if (strain?.lossPercent === 0 && folded.handovers.latestDuration > 0) {
+    const { en, fr } = formatDuration(Number(folded.handovers.latestDuration.toPrecision(2)))
+    const mechanism = {
+      en: `The lock last took ${en} to change hands.`,
+      fr: `Le dernier passage du verrou a pris ${fr}.`,
+    }
+    return { level: 'degraded', says: toSentence(describeStrain(strain, out)), mechanism }
+  }
   if (strain) {
     const rule =
       strain.lossPercent > 0
@@ -142,7 +155,9 @@ function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
       `${out.en}, so only the others can take the lock.`,
       `${out.fr}, donc seuls les autres peuvent prendre le verrou.`,
     )
-  const offline = CLIENTS.filter((id) => isRunning(id) && (folded.includes(id) || nodes[id]?.state === 'connecting'))
+  const offline = CLIENTS.filter(
+    (id) => isRunning(id) && (folded.silenced.includes(id) || nodes[id]?.state === 'connecting'),
+  )
   if (offline.length === 0) return undefined
   const { en, fr } = counted(offline.length, ['# client has', '# clients have'], ['# client doit', '# clients doivent'])
   return say(

@@ -185,8 +185,8 @@ function withRightBeliefs(watch: Watch): Status {
     )
   if (strain)
     return tolerating(describeStrain(strain, out), {
-      en: 'a steady delay only lengthens one gap between heartbeats',
-      fr: 'un retard constant n’allonge qu’un seul intervalle entre deux heartbeats',
+      en: 'a steady delay lengthens only one silence',
+      fr: 'un retard constant n’allonge qu’un seul silence',
     })
   if (out) {
     const { them, les, morts } = pronounsOf(failed)

@@ -80,7 +80,8 @@ function withoutObstacle(group: Group): Ruling {
     })
   const waiting = describeWaiting(group)
   const [oldest] = group.openRequests()
-  if (oldest && t - oldest.invoked > longestWaitMs(settings) * US_PER_MS)
+  const limitMs = longestWaitMs(settings) / (group.wasWorking ? 1 : 2)
+  if (oldest && t - oldest.invoked > limitMs * US_PER_MS)
     return say(
       'degraded',
       `The peers are catching up, one turn at a time, and ${waiting.en}.`,

@@ -184,8 +184,9 @@ function withMajority(present: Now, settings: PaxosSettings): Ruling {
       en: `a ballot needs only the fastest ${needed} acceptors`,
       fr: `les ${needed} accepteurs les plus rapides suffisent pour un scrutin`,
     }
-    const reason =
-      tolerated || findStrain(present, membersOf(present, 'proposer', 'acceptor')) ? fastest : ONLY_ACCEPTORS
+    const enough = { en: 'a majority is enough', fr: 'une majorité suffit' }
+    const alone = findStrain(present, membersOf(present, 'proposer', 'acceptor')) ? fastest : ONLY_ACCEPTORS
+    const reason = tolerated || strain.clause === strain.brief ? enough : alone
     return withChoice(present, tolerating(describeStrain(strain, tolerated?.out), reason))
   }
   if (tolerated) return withChoice(present, tolerating(tolerated.out, tolerated.rule))

@@ -35,7 +35,7 @@ const LONG_TRIP = {
   en: 'A longer round trip makes a sample less certain.',
   fr: 'Un aller-retour plus long rend une mesure moins sûre.',
 }
-const LATE_REPLIES = { en: 'replies come too late', fr: 'les réponses arrivent trop tard' }
+const NO_REPLIES = { en: 'replies do not arrive in time', fr: 'les réponses n’arrivent pas à temps' }
 const COPY = {
   en: 'a client only accepts the first reply to its latest poll',
   fr: 'un client n’accepte que la première réponse à sa dernière requête',
@@ -146,7 +146,8 @@ function findStrainedPolls(clocks: Clocks, variant: string): Ruling | undefined 
   // The latest poll is still under way.
   const starved = clients.find((id) => (unanswered[id] ?? 0) > 2)
   if (starved) {
-    const { en, fr } = findStrainOn(clocks, roundTrip(starved, SERVER))?.brief ?? LATE_REPLIES
+    const onPolls = findStrainOn(clocks, roundTrip(starved, SERVER))
+    const { en, fr } = onPolls && onPolls.clause !== onPolls.brief ? onPolls.clause : NO_REPLIES
     const missed = `${(unanswered[starved] ?? 0) - 1} corrections`
     const own = { ...clocks, worst: findWorst(folded, [starved]) ?? clocks.worst }
     return withError(
