@@ -97,17 +97,6 @@ const CASES: readonly Case[] = [
     says: ['n3 crashes'],
   },
   {
-    title: 'bulkhead blames the crash that made this violation',
-    claim: 'a-unharmed',
-    run: {
-      pattern: 'bulkhead',
-      interventions: ['crash app at 2s', 'restart app at 4s', 'crash a at 5s'],
-      variant: 'threadPool',
-    },
-    says: ['The Checkout service crashes'],
-    omits: 'The shop crashes',
-  },
-  {
     title: 'distributed-cache names the partition that emptied the cache',
     claim: 'one-loader-per-key',
     run: {
@@ -146,17 +135,6 @@ const CASES: readonly Case[] = [
       interventions: ['crash g1 at 4s', 'restart g1 at 6s', 'drop 20% on g2--* from 2s'],
     },
     says: ['First remedy: Relay the order'],
-  },
-  {
-    title: 'bulkhead says that Checkout itself is down',
-    claim: 'a-unharmed',
-    run: {
-      pattern: 'bulkhead',
-      parameters: { walls: false },
-      interventions: ['crash a at 1s', 'restart a at 6s'],
-      variant: 'semaphore',
-    },
-    says: ['the Checkout service itself is down'],
   },
   {
     title: 'circuit-breaker says that the breaker was never on',
@@ -401,17 +379,6 @@ const CASES: readonly Case[] = [
     omits: 'had not seen',
   },
   {
-    title: 'bulkhead says that the shop itself is down',
-    claim: 'a-unharmed',
-    run: {
-      pattern: 'bulkhead',
-      variant: 'shared',
-      seed: 1,
-      interventions: ['crash app at 4s', 'pause b from 7s to 9s'],
-    },
-    says: ['the shop itself is down'],
-  },
-  {
     title: 'logical-clocks guarantees causal order although messages are lost',
     claim: 'causal-order',
     run: {
@@ -554,13 +521,6 @@ const CASES: readonly Case[] = [
       interventions: ['crash backend at 1s'],
     },
     says: ['could not test it with this fault'],
-  },
-  {
-    title: 'bulkhead does not expect a service that is down to respond',
-    claim: 'a-unharmed',
-    run: { pattern: 'bulkhead', variant: 'semaphore', seed: 1, interventions: ['crash a at 2s'] },
-    says: ['while that service was down'],
-    omits: 'had to succeed',
   },
   {
     title: 'physical-clocks expects no reply when no request is sent',

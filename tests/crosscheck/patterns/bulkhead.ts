@@ -1,14 +1,36 @@
 // Naive checks of the bulkhead's claims: fault isolation and the concurrency limit.
+import type { Intervention } from '../../../src/sim/intervention.ts'
 import { pick } from '../../../src/sim/random.ts'
 import type { Settings } from '../../../src/sim/run.ts'
 import { US_PER_MS } from '../../../src/sim/time.ts'
-import { type CrossCheck, clientCalls, eventsOf, faultPeriods, type NaiveCheck, verdictOver } from '../naiveCheck.ts'
+import {
+  type CrossCheck,
+  clientCalls,
+  eventsOf,
+  faultPeriods,
+  isFaultFree,
+  type NaiveCheck,
+  verdictOver,
+} from '../naiveCheck.ts'
+
+/** True if the fault touches something other than `b` and its link. No node reads its clock's date or its disk. */
+function isElsewhere(fault: Intervention): boolean {
+  if (fault.kind === 'partition')
+    return (
+      fault.groups.some((group) => group.includes('app')) &&
+      fault.groups.some((group) => !group.includes('app') && group.some((node) => node !== 'b'))
+    )
+  if ('link' in fault) return fault.link.a !== 'b' && fault.link.b !== 'b'
+  return 'node' in fault && fault.node !== 'b' && !['skew', 'diskLose', 'diskCorrupt'].includes(fault.kind)
+}
 
 const faultIsolation: NaiveCheck = (finished) => {
   const timeoutUs = 2 * Number(finished.settings.callTimeout) * US_PER_MS
+  const excuses = faultPeriods(finished).filter(({ fault }) => isElsewhere(fault))
   const requests = clientCalls(finished.trace)
     .filter(({ operation }) => operation.to === undefined || operation.to === 'a')
     .filter(({ start, end }) => Math.min(end, start + timeoutUs) <= finished.run.until)
+    .filter(({ start, end }) => isFaultFree(excuses, start - timeoutUs, Math.min(end, start + timeoutUs)))
   const verdict = verdictOver(requests, ({ outcome, start, end }) => outcome !== 'ok' || end - start > timeoutUs)
   return verdict === 'held' && faultPeriods(finished).length === 0 ? 'untested' : verdict
 }

@@ -2,15 +2,12 @@
 
 import { barOf, thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
 import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
-import { lostMessageStep } from '../../../pattern-parts/accounts/lostMessage.ts'
-import { isPausedAt } from '../../../pattern-parts/accounts/pauses.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
-import type { Account, AccountStep, EventOf, Violation } from '../../../sim/violation.ts'
+import type { Account, AccountStep, Violation } from '../../../sim/violation.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import { withCount } from '../../../text/grammar.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
-import { joinSentences } from '../../../text/sentences.ts'
 import type { BulkheadSettings } from '../parameters.ts'
 import { appFields, hasBulkheads, poolLimits } from '../protocol/app.ts'
 import type { BulkheadTrace } from '../protocol/trace.ts'
@@ -46,84 +43,28 @@ export function explainFailedCheckout(violation: BulkheadViolation): Account {
           en: `After ${en}, @client still has no result.`,
           fr: `Au bout de ${fr}, @client n’a toujours aucun résultat.`,
         }
-  const lost = violation.all('message.dropped').find(({ message }) => message.call === id)
-  const outage =
-    violation.nodes().a?.status === 'crashed'
-      ? { en: ', while that service was down', fr: ', alors que ce service était en panne' }
-      : { en: '', fr: '' }
-  const stuck = reply && isRejected && !lost ? findStuckCall(violation, reply) : []
   return {
     what: {
-      en: `A request for @a ${ending.en}${outage.en}.`,
-      fr: `Une requête pour @a ${ending.fr}${outage.fr}.`,
+      en: `A request for @a ${ending.en}.`,
+      fr: `Une requête pour @a ${ending.fr}.`,
     },
     marks: [{ node: 'client', label, isWrong: true }],
     steps: [
-      ...stuck,
       {
         event: invoked,
         says: { en: '@client sends a request that needs @a.', fr: '@client envoie une requête destinée à @a.' },
       },
-      ...(lost ? [lostMessageStep(lost)] : []),
       ...(reply && reply.message.type !== 'response' ? [{ event: reply, says: describeReply(violation, reply) }] : []),
       { event: end, says },
     ],
     diagram: { kind: 'lanes', bars: [barOf(operation, { label, isWrong: true })] },
-    limit: describeLimit(violation, lost ?? stuck[0]?.event),
+    limit: OWN_LOAD,
   }
 }
 
-/** `holdUp` is what kept the request, or an earlier call, from being answered. */
-function describeLimit(violation: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
-  const purpose = {
-    en: 'A bulkhead only keeps one service from using up the other’s permits.',
-    fr: 'Un bulkhead empêche seulement un service d’épuiser les permis de l’autre.',
-  }
-  return joinSentences([purpose, describeCause(violation, holdUp)])
-}
-
-function describeCause({ nodes }: BulkheadViolation, holdUp: AccountStep['event'] | undefined): LocalizedText {
-  const lost = holdUp?.type === 'message.dropped' ? holdUp : undefined
-  const stopped = lost?.reason === 'crashed' ? lost.to : ['a', 'app'].find((node) => nodes()[node]?.status !== 'up')
-  if (stopped) {
-    const isDown = lost?.reason === 'crashed' || nodes()[stopped]?.status === 'crashed'
-    const state = isDown ? { en: 'down', fr: 'en panne' } : { en: 'paused', fr: 'en pause' }
-    return { en: `Here, @${stopped} itself is ${state.en}.`, fr: `Ici, c’est @${stopped} qui est ${state.fr}.` }
-  }
-  if (lost)
-    return {
-      en: `Here, messages between @${lost.from} and @${lost.to} are lost.`,
-      fr: `Ici, des messages se perdent entre @${lost.from} et @${lost.to}.`,
-    }
-  return {
-    en: 'It does not help if the requests for @a are themselves too many, too slow or failing.',
-    fr: 'Il ne sert à rien si les requêtes pour @a sont elles-mêmes trop nombreuses, trop lentes ou en échec.',
-  }
-}
-
-/** The oldest call to Checkout that still held its place at the rejection, if it was lost or met a paused service. */
-function findStuckCall(violation: BulkheadViolation, rejection: MessageSent<BulkheadTrace>): AccountStep[] {
-  const { all } = violation
-  const startedAt = all('node.restarted').findLast(({ node }) => node === 'app')?.t ?? 0
-  const replies = all('message.sent').filter(({ t, to }) => to === 'client' && t <= rejection.t)
-  const ended = new Set(replies.map(({ message }) => message.call))
-  const isOpen = ({ t, from, to, message }: EventOf<`message.${string}`, BulkheadTrace>) =>
-    t >= startedAt && t <= rejection.t && [from, to].includes('a') && !ended.has(message.call)
-  const holds = {
-    en: 'Such a call keeps its place in the pool until it is answered or times out.',
-    fr: 'Un tel appel garde sa place dans le pool jusqu’à sa réponse ou son timeout.',
-  }
-  const lost = all('message.dropped').find(isOpen)
-  if (lost) {
-    const name =
-      lost.to === 'a' ? { en: 'A call', fr: 'Un appel' } : { en: 'The response to a call', fr: 'La réponse à un appel' }
-    return [{ event: lost, says: joinSentences([lostMessageStep(lost, name).says, holds]) }]
-  }
-  const event = all('message.delivered').find(
-    (call) => isOpen(call) && call.to === 'a' && isPausedAt(violation, 'a', call),
-  )
-  const waits = { en: 'A call reaches @a, which is paused.', fr: 'Un appel parvient à @a, qui est en pause.' }
-  return event ? [{ event, says: joinSentences([waits, holds]) }] : []
+const OWN_LOAD = {
+  en: 'A bulkhead only keeps one service from using up the other’s permits. It does not help if the requests for @a are themselves too many or too slow.',
+  fr: 'Un bulkhead empêche seulement un service d’épuiser les permis de l’autre. Il ne sert à rien si les requêtes pour @a sont elles-mêmes trop nombreuses ou trop lentes.',
 }
 
 const countCalls = (count: number) => ({

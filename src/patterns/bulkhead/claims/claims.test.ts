@@ -18,8 +18,22 @@ describe('a-unharmed', () => {
     expect(metrics).toMatchObject({ endedA: 6, refusedA: 1 })
   })
 
-  test('is violated when a request outlasts the timeout of a paused client', () => {
-    const spec = { parameters: { callTimeout: 500 }, interventions: ['pause client from 1s'], untilMs: 3000 }
+  test.each([
+    ['crash a at 1s'],
+    ['crash a at 1s', 'restart a at 2s'],
+    ['fail 50% at a from 1s'],
+    ['cut app--a from 1s'],
+    ['partition a | client,app,b at 1s'],
+    ['crash app at 1s'],
+    ['pause client from 1s'],
+  ])('is not tested by a fault outside b: %s', (...interventions) => {
+    const claim = claimOf({ parameters: { callTimeout: 500 }, interventions, untilMs: 4000 }, 'a-unharmed')
+    expect(claim).toMatchObject({ verdict: 'held', untested: 'notExercised' })
+  })
+
+  test.each(['pause b from 3s', 'partition b | client,app,a at 3s'])('is violated by “%s” once a is back', (fault) => {
+    const interventions = ['crash a at 500ms', 'restart a at 1s', fault]
+    const spec = { variant: 'shared', parameters: { callTimeout: 900 }, interventions, untilMs: 6000 }
     expect(claimOf(spec, 'a-unharmed')?.verdict).toBe('violated')
   })
 

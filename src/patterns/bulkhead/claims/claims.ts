@@ -3,31 +3,14 @@
 import { largestManualBurst } from '../../../pattern-parts/claims/typedRequests.ts'
 import { LOSS } from '../../../pattern-parts/goals.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
-import {
-  type Claim,
-  exercisedBy,
-  HELD,
-  type Monitor,
-  NOT_EXERCISED,
-  safetyMonitor,
-  violatedBy,
-} from '../../../sim/claim.ts'
+import { type Claim, exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
-import {
-  createDisturbanceTracker,
-  type Disturbance,
-  type EventRef,
-  faultFreeSince,
-  isFaultFree,
-  UNDISTURBED,
-} from '../../../sim/interventions/disturbance.ts'
-import { SortedMap } from '../../../sim/sortedMap.ts'
-import { US_PER_MS } from '../../../sim/time.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
-import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
+import type { BulkheadSettings } from '../parameters.ts'
 import { hasBulkheads, poolLimits, SERVICES, serviceOf } from '../protocol/app.ts'
 import type { BulkheadTrace } from '../protocol/trace.ts'
 import { explainFailedCheckout, explainTooManyCalls } from './accounts.ts'
+import { faultIsolationMonitor } from './faultIsolation.ts'
 import { callsOfPool, type ServiceCalls, serviceCallsFold } from './serviceCalls.ts'
 
 /** Counts calls at the services, not in the app's pools. Tested once the limit is reached or the app rejects a call. */
@@ -45,40 +28,6 @@ function concurrencyLimitMonitor(settings: BulkheadSettings, variant: string): M
       return calls
     }),
   )
-}
-
-interface IsolationState {
-  readonly disturbance: Disturbance
-  readonly open: SortedMap<EventRef & { readonly isDuringFault: boolean }>
-  readonly isExercised: boolean
-  readonly evidence: readonly number[] | null
-}
-
-/** Checks that every request for `a` succeeds in time. Tested once one does so during a fault in `b` or its link. */
-function faultIsolationMonitor(settings: BulkheadSettings): Monitor<IsolationState, BulkheadTrace> {
-  const trackDisturbance = createDisturbanceTracker({ harmless: ['do', 'skew'], observers: ['client', 'a'] })
-  return {
-    start: { disturbance: UNDISTURBED, open: SortedMap.EMPTY, isExercised: false, evidence: null },
-    next: (before, event, id) => {
-      const disturbance = trackDisturbance(before.disturbance, event, id)
-      const state = disturbance === before.disturbance ? before : { ...before, disturbance }
-      if (event.type === 'operation.invoked' && serviceOf(event.operation) === 'a') {
-        const isDuringFault = !isFaultFree(disturbance) || event.t < faultFreeSince(disturbance)
-        return { ...state, open: state.open.set(event.id, { t: event.t, id, isDuringFault }) }
-      }
-      const request = event.type === 'operation.completed' && state.open.get(event.id)
-      if (!request) return state
-      if (event.outcome !== 'ok') return { ...state, evidence: [id] }
-      return { ...state, open: state.open.delete(event.id), isExercised: state.isExercised || request.isDuringFault }
-    },
-    judge: ({ open, isExercised, evidence }) => {
-      if (evidence) return violatedBy(evidence)
-      const oldest = open.first()?.value
-      if (!oldest) return isExercised ? HELD : NOT_EXERCISED
-      const deadline = { due: oldest.t + clientTimeoutMs(settings) * US_PER_MS, evidence: [oldest.id] }
-      return { verdict: 'held', deadline, ...(!isExercised && { untested: 'notExercised' }) }
-    },
-  }
 }
 
 /** The longest time that a call holds its permit, in ms, with `calls` concurrent calls and no faults. */
@@ -135,8 +84,8 @@ export const claims: readonly Claim<BulkheadSettings>[] = [
     kind: 'safety',
     title: { en: 'Fault isolation of @a', fr: 'Isolation de @a face aux pannes' },
     sentence: {
-      en: 'Whatever happens to @b, every request that needs @a succeeds before the client’s timeout.',
-      fr: 'Quoi qu’il arrive à @b, toute requête destinée à @a aboutit avant le timeout du client.',
+      en: 'Whatever happens to @b, every request that needs @a succeeds before the client’s timeout. Requests that meet a fault elsewhere do not count.',
+      fr: 'Quoi qu’il arrive à @b, toute requête destinée à @a aboutit avant le timeout du client. Les requêtes qui subissent une autre panne ne comptent pas.',
     },
     assumes: {
       en: 'Each service has its own bulkhead. @a and its bulkhead have enough capacity, even for a burst. No call blocks the caller’s thread while waiting for a permit. Faults affect only @b.',
@@ -160,7 +109,7 @@ export const claims: readonly Claim<BulkheadSettings>[] = [
     },
     assumes: {
       en: 'No call times out while the service is still processing it. Otherwise, its permit would be released while the work continues. With a thread pool, the network must not lose messages either. A lost message blocks a thread, so the calls in the queue start late and may time out.',
-      fr: 'Aucun appel n’expire pendant que le service le traite. Sinon, son permis serait rendu alors que le travail continue. Avec un pool de threads, il faut aussi qu’aucun message ne se perde. Un message perdu bloque un thread : les appels en file partent alors en retard et risquent d’expirer.',
+      fr: 'Aucun appel n’expire pendant que le service le traite. Sinon, son permis serait rendu alors que le travail continue. Avec un pool de threads, il faut aussi qu’aucun message ne se perde. Un message perdu bloque un thread : les appels en file partent alors en retard et peuvent dépasser leur timeout.',
     },
     tolerates: ['partition', 'heal', 'cut', 'drop', 'skew', 'fail'],
     counterexample: 'given-up-and-going-on',
