@@ -1,5 +1,7 @@
 // Draws a message as the values that it carries, so that a large message looks large. They travel one behind the
 // other, or side by side if their link is too short for that.
+import { pairs, range } from 'd3-array'
+import { clamp } from '../../sim/clamp.ts'
 import type { Canvas } from '../canvas/canvas.ts'
 import type { Point } from '../canvas/geometry.ts'
 import { roundedPath } from '../canvas/primitives.ts'
@@ -15,6 +17,7 @@ const MAX_ACROSS = 140
 const MAX_SMALL_SIZE = 10
 const SMALL_GAP = 2
 const MAX_ABREAST = 8
+const MAX_SLACK = 1.6
 
 interface Options {
   readonly route: Route
@@ -75,10 +78,13 @@ function drawTrain(canvas: Canvas, tokens: readonly Token[], options: Options): 
   const abreast = isSmall ? Math.min(MAX_ABREAST, Math.ceil((tokens.length * fullPitch) / room)) : 1
   const gaps = Math.max(0, Math.ceil(tokens.length / abreast) - 1)
   const pitch = Math.min(fullPitch, Math.max(0, room - size) / Math.max(1, gaps))
-  const length = gaps * pitch + size
-  const front = length - size / 2 + fraction * Math.max(0, route.length - length)
-  const pointOf = (place: number, file = 0) =>
-    route.pointAt((front - place * pitch) / route.length, (size + SPACE.text) / 2 + file * fullPitch)
+  const trainWith = (step: number) => {
+    const length = gaps * step + size
+    const front = length - size / 2 + fraction * Math.max(0, route.length - length)
+    return (place: number, file = 0) =>
+      route.pointAt((front - place * step) / route.length, (size + SPACE.text) / 2 + file * fullPitch)
+  }
+  const pointOf = trainWith(isSmall || gaps === 0 ? pitch : pitch * slackOf(trainWith(pitch), gaps, pitch))
   const start = route.pointAt(0, 0)
   const end = route.pointAt(1, 0)
   const isLastLeading = end.x - start.x + (end.y - start.y) > 0
@@ -87,4 +93,13 @@ function drawTrain(canvas: Canvas, tokens: readonly Token[], options: Options): 
     drawToken(canvas, pointOf(isLastLeading ? gaps - rank : rank, index % abreast), token, { size, track })
   }
   return pointOf(0)
+}
+
+/** Squares that follow a slope or the inside of a bend would overlap. Returns how many times further apart they must be. */
+function slackOf(pointOf: (place: number) => Point, gaps: number, pitch: number): number {
+  const distances = pairs(
+    range(gaps + 1).map((place) => pointOf(place)),
+    (a, b) => Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)),
+  )
+  return clamp(pitch / Math.max(1, Math.min(...distances)), 1, MAX_SLACK)
 }

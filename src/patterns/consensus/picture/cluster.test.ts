@@ -13,7 +13,12 @@ const withRivalIn = (term: number): Cluster => ({
   ],
 })
 
-test('the votes shown are the winner’s, until a rival starts a later election', () => {
-  expect(describeElection(withRivalIn(2))?.en).toBe('3 of 5 votes')
-  expect(describeElection(withRivalIn(3))?.en).toBe('1 of 5 votes')
+test.each([2, 3])('the votes shown are the leader’s, and not those of a rival in term %i', (term) => {
+  expect(describeElection(withRivalIn(term))?.en).toBe('s5 has 3 of 5 votes')
+})
+
+test('once the leader has gone, the votes shown are those of a later candidate', () => {
+  const withoutLeader = (cluster: Cluster) => describeElection({ ...cluster, ballots: cluster.ballots.slice(1) })
+  expect(withoutLeader(withRivalIn(2))).toBeNull()
+  expect(withoutLeader(withRivalIn(3))).toEqual({ en: 's4 has 1 of 5 votes', fr: 's4 a 1 voix sur 5' })
 })

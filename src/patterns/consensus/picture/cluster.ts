@@ -142,11 +142,13 @@ export function tallyOf({ configurations }: Cluster, { candidate, voters }: Ball
 /** Returns the votes of the latest election, until its winner has appended an entry. */
 export function describeElection(cluster: Cluster): LocalizedText | null {
   const { ballots, leader } = cluster
-  // A rival of the winner goes on counting until it hears that it has lost.
-  const ballot = ballots.findLast(({ candidate, term }) => !leader || candidate === leader.id || term > leader.term)
+  // A rival goes on counting until it hears of the leader, but its votes are no news while that leader is in office.
+  const ballot =
+    ballots.find(({ candidate, term }) => candidate === leader?.id && term === leader.term) ??
+    ballots.findLast(({ term }) => !leader || term > leader.term)
   if (!ballot || termOf(cluster.logs[ballot.candidate]?.log.at(-1)) === ballot.term) return null
+  const { candidate, type } = ballot
   const { count, of } = tallyOf(cluster, ballot)
-  return ballot.type === 'PreVote'
-    ? { en: `${count} of ${of} pre-votes`, fr: `${count} pré-vote${count > 1 ? 's' : ''} sur ${of}` }
-    : { en: `${count} of ${of} votes`, fr: `${count} voix sur ${of}` }
+  const [en, fr] = type === 'PreVote' ? ['pre-votes', `pré-vote${count > 1 ? 's' : ''}`] : ['votes', 'voix']
+  return { en: `${candidate} has ${count} of ${of} ${en}`, fr: `${candidate} a ${count} ${fr} sur ${of}` }
 }

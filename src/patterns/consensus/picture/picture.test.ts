@@ -33,12 +33,12 @@ test('an entry travels to each follower under the key that it will have in that 
 })
 
 test.each([
-  ['candidate', 'summary', '1 of 5 votes'],
+  ['candidate', 'summary', 's1 has 1 of 5 votes'],
   ['append-entries', 's1-entry-1', 'x=7'],
   ['commit', 'summary', 'x=7 committed: 3 of 5 copies'],
   ['apply', 'client', 'x=7 OK'],
   ['followers-apply', 's5-state', 'x=7'],
-  ['election-restriction', 'summary', '2 of 5 votes'],
+  ['election-restriction', 'summary', 's5 has 2 of 5 votes'],
 ])('after the step %s, the part %s shows “%s” on every stage', { tags: 'long' }, (step, part, text) => {
   for (const drawing of drawingsAfter(step)) expect(textsOf(drawing, part)).toContain(text)
 })

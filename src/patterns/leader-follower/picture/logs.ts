@@ -59,10 +59,9 @@ function cellOrHoleAt(props: Props, server: string, holes: readonly Hole[], colu
   const passed = holes.filter((hole) => hole.column <= column)
   const hole = passed.at(-1)
   if (hole?.column !== column) return cellAt(props, server, column - passed.length)
-  const write = writeIn(hole.write.entry)
-  const text = write.slice(write.indexOf('=') + 1)
-  const detail = `${write}, ${TEXTS.lost[props.lang]}`
-  return { key: `lost ${server} ${hole.write.call}`, id: 'loss', isMissing: true, text, detail }
+  // With its value, a hole would look like a copy from afar.
+  const detail = `${writeIn(hole.write.entry)}, ${TEXTS.lost[props.lang]}`
+  return { key: `lost ${server} ${hole.write.call}`, id: 'loss', isMissing: true, detail }
 }
 
 /** Returns a function that gives a server's log. All show the same columns, which include the end of the shortest. */

@@ -14,16 +14,16 @@ const drawAt = (situation: string, untilMs: number) =>
 const cellsOf = ({ shapes }: Drawing, row: string) =>
   shapes.filter(({ key, parts, track }) => key.endsWith('/token') && parts.includes(row) && track === undefined)
 
-/** Writes a row's values, with brackets around a hollow cell and `_` before a hole. */
+/** Writes a row's values, with brackets around a hollow cell and `_` for a hole. */
 function rowOf(drawing: Drawing, row: string): string {
   const format = ({ key, dashes, stroke }: Shape) => {
     const text = drawing.shapes.find((shape) => shape.key === key.replace(/token$/, 'line 0'))?.text?.content
-    return dashes ? `_${text}` : stroke ? `(${text})` : text
+    return dashes ? `_${text ?? ''}` : stroke ? `(${text})` : text
   }
   return cellsOf(drawing, row).map(format).join(' ')
 }
 
-const LOST = '5 6 _7 _8 _9'
+const LOST = '5 6 _ _ _'
 
 test.each([
   ['followers that lag have shorter rows', 'saved-and-gone', 1185, ['5 6 7 8 9', '5 6', '5 6']],
@@ -31,7 +31,7 @@ test.each([
   ['the old leader deletes the lost writes', 'saved-and-gone', 6000, [LOST, LOST, LOST]],
   ['an old leader that is not truncated keeps them', 'never-rewound', 7000, ['5 6 7 8 9', LOST, LOST]],
   ['a restart leaves applied writes solid', 'saved-and-gone', 5001, ['5 6 7 8 9', LOST, LOST]],
-  ['a new write follows the holes', 'left-behind', 3100, ['1 2 3 4', '1 2 _3 _4 5', '1 2 _3 _4 5']],
+  ['a new write follows the holes', 'left-behind', 3100, ['1 2 3 4', '1 2 _ _ 5', '1 2 _ _ 5']],
   ['a write that waits for a follower is hollow', 'waited-long-enough', 3000, ['6 (7)', '6', '6']],
 ])('%s', { tags: 'long' }, (_, situation, untilMs, rows) => {
   for (const drawing of drawAt(situation, untilMs))

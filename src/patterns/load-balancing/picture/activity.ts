@@ -105,7 +105,7 @@ function afterMessage(
 }
 
 /** The percentage of the last 100 requests that went to this server, or that were rejected if `server` is null. */
-export function shareOf({ requests }: Activity, server: string | null): number {
+export function shareOf({ requests }: Pick<Activity, 'requests'>, server: string | null): number {
   const count = requests.filter((request) => request.server === server).length
   return Math.round((100 * count) / Math.max(1, requests.length))
 }

@@ -75,6 +75,14 @@ function removedServers({ snapshot, folded }: Props): readonly string[] {
   return active?.state === 'panicking' ? [] : (balancerFields.of(active).down ?? [])
 }
 
+/** A removed server has no share, and the requests that it used to get no longer count. */
+function currentShare(props: Props, id: string): number {
+  const { activity } = props.folded
+  const removed = removedServers(props)
+  const requests = activity.requests.filter(({ server }) => server === null || !removed.includes(server))
+  return shareOf({ requests }, id)
+}
+
 const waitingAt = ({ folded }: Props, id: string) =>
   (folded.servers[id]?.jobs ?? []).filter(({ worker }) => worker === null)
 
@@ -88,7 +96,8 @@ const tokenOf = (props: Props, { key, isCheck, query }: Job): Token => ({
 })
 
 /** A server's share of the requests, above its latest health checks. Those of the last server say what they are. */
-function shareAndChecks({ folded, settings, lang }: Props, id: string, isLast: boolean): Part {
+function shareAndChecks(props: Props, id: string, isLast: boolean): Part {
+  const { folded, settings, lang } = props
   const { results = [], round = 0, sentAt = null } = folded.activity.checks[id] ?? {}
   const firstRound = round - results.length + (sentAt === null ? 1 : 0)
   const tokens = results.map((result, index) => {
@@ -101,7 +110,7 @@ function shareAndChecks({ folded, settings, lang }: Props, id: string, isLast: b
       anchor: 0,
       gap: 'text',
     })
-  const percent = TEXTS.percent(shareOf(folded.activity, id))[lang]
+  const percent = TEXTS.percent(currentShare(props, id))[lang]
   const share = withName(
     (settings.servers <= ROOMY_SERVERS ? label : note)(percent, { longest: '100%', detail: TEXTS.shares[lang] }),
     TEXTS.share,
@@ -178,7 +187,7 @@ function links(props: Props): Link[] {
     if (!serversOf(settings).includes(b)) return { a, b }
     if (a !== folded.activity.balancer) return { a, b, look: 'onDemand' }
     if (snapshot.nodes[a]?.status === 'crashed') return { a, b }
-    return removed.includes(b) ? { a, b, look: 'unused' } : { a, b, share: shareOf(folded.activity, b) / 100 }
+    return removed.includes(b) ? { a, b, look: 'unused' } : { a, b, share: currentShare(props, b) / 100 }
   })
 }
 
@@ -213,7 +222,7 @@ function describe(props: Props): string {
   const { folded, settings, lang, nameOf } = props
   const servers = serversOf(settings).map((id) => {
     const state = removedServers(props).includes(id) ? TEXTS.removed : TEXTS.waiting(waitingAt(props, id).length)
-    return `${nameOf(id)} ${TEXTS.percent(shareOf(folded.activity, id))[lang]} (${state[lang]})`
+    return `${nameOf(id)} ${TEXTS.percent(currentShare(props, id))[lang]} (${state[lang]})`
   })
   return `${TEXTS.shares[lang]}. ${servers.join(', ')}. ${folded.activity.failures} ${TEXTS.failed[lang]}.`
 }

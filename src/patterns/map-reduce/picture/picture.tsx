@@ -35,9 +35,21 @@ function wordsLook(props: Props & Form, flight: Flight<MapReduceTrace>, colour: 
   const position = loaded.findIndex((other) => other.id === id)
   const cargo = (position === 0 ? loaded : [flight]).flatMap((each) => cargoOf(props, each, size))
   if (position > 0 || cargo.length === 0) return null
-  // The two colours cross in the shuffle, so one sets off slowly and the other quickly.
-  const pace = message.type === 'bin' ? (message.partition === 0 ? share : 2 - share) : 1
-  return { colour, cargo, isLarge: true, largeSize: size, progress: pace * share }
+  const progress = message.type === 'bin' ? shuffleProgress(share, message.partition, from) : share
+  return progress === null
+    ? { colour, isMinor: true, progress: 0 }
+    : { colour, cargo, isLarge: true, largeSize: size, progress }
+}
+
+/**
+ * The links of the shuffle cross, so the first colour hurries ahead. The bins of the second wait, which gives null, and
+ * then leave one after another, starting with the last worker's.
+ */
+function shuffleProgress(share: number, partition: number, mapper: string): number | null {
+  if (partition === 0) return share * (2 - share)
+  const start = 0.7 - 0.1 * WORKERS.indexOf(mapper)
+  const moved = (share - start) / (1 - start)
+  return moved < 0 ? null : moved * moved
 }
 
 function messageLook(props: Props & Form, flight: Flight<MapReduceTrace>): MessageLook | null {

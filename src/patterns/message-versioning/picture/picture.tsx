@@ -136,8 +136,8 @@ function topic(props: Props & Form): Part {
       },
     })),
     first: 0,
-    // The newest message may take the column that a log keeps free.
-    last: (topicFields.of(snapshot.nodes.topic).count ?? 0) - 2,
+    // The newest message may take the column that a log keeps free. A crashed topic has no count, but has its disk.
+    last: (topicFields.of(snapshot.nodes.topic).count ?? Object.keys(disk).length) - 2,
     // The message that the slowest consumer has just read stays in view.
     keeps: Math.min(...offsets) - 1,
     columns: { min: 5, max: 7 },
