@@ -5,6 +5,7 @@ import type { ParameterValue } from '../../../sim/run.ts'
 import { stripBackticks } from '../../../text/markup.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
+import { Select } from '../../ui/components/Select.tsx'
 import { TextWithCode } from '../../ui/components/TextWithCode.tsx'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { NumberField } from './NumberField.tsx'
@@ -149,19 +150,6 @@ interface ChoiceSelectProps {
 }
 
 function ChoiceSelect({ parameter, value, id, text, onChange }: ChoiceSelectProps) {
-  return (
-    <select
-      id={id}
-      className={controls.select}
-      aria-describedby={`${id}-help`}
-      value={value}
-      onChange={(event) => onChange(event.target.value)}
-    >
-      {parameter.choices.map((choice) => (
-        <option key={choice.value} value={choice.value}>
-          {text(choice.title)}
-        </option>
-      ))}
-    </select>
-  )
+  const choices = parameter.choices.map((choice) => ({ value: choice.value, title: text(choice.title) }))
+  return <Select id={id} describedBy={`${id}-help`} value={value} choices={choices} onChange={onChange} />
 }

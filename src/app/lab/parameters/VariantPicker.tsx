@@ -2,7 +2,7 @@
 import { useId } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
-import controls from '../../ui/components/controls.module.css'
+import { Select } from '../../ui/components/Select.tsx'
 import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import css from './RunSettings.module.css'
@@ -16,18 +16,12 @@ export function VariantPicker({ pattern, variant }: { readonly pattern: Pattern;
       <label className={css.heading} htmlFor={id}>
         {m.parameters.variant}
       </label>
-      <select
+      <Select
         id={id}
-        className={controls.select}
         value={variant}
-        onChange={({ target }) => reportProblems(useSession.getState().setVariant(target.value))}
-      >
-        {pattern.variants.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {text(title)}
-          </option>
-        ))}
-      </select>
+        choices={pattern.variants.map(({ id: value, title }) => ({ value, title: text(title) }))}
+        onChange={(value) => reportProblems(useSession.getState().setVariant(value))}
+      />
     </div>
   )
 }
