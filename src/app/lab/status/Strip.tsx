@@ -18,6 +18,7 @@ import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useCardStep } from '../../display/status/useCardStep.ts'
+import { useRefit } from '../../ui/browser/useRefit.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -68,7 +69,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
       data-offers-undo={offersUndo}
       tabIndex={-1}
     >
-      <div className={css.sheet} data-unfolded={isUnfolded}>
+      <Sheet isUnfolded={isUnfolded}>
         <div className={css.content}>
           {hasCard && (
             <h2 className={runTitle ? css.title : 'visually-hidden'}>
@@ -108,9 +109,33 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
             </button>
           )}
         </div>
-      </div>
+      </Sheet>
     </section>
   )
+}
+
+function Sheet({ isUnfolded, children }: { readonly isUnfolded: boolean; readonly children: ReactNode }) {
+  const sheet = useRef<HTMLDivElement>(null)
+  useRefit(sheet, isUnfolded ? loosen : tighten)
+  return (
+    <div ref={sheet} className={css.sheet} data-unfolded={isUnfolded}>
+      {children}
+    </div>
+  )
+}
+
+/** The style sheet says what each step gives up. */
+const TIGHTENING = ['small', 'smaller', 'no-violation', 'smallest']
+
+/** Takes as few steps as a folded sheet needs to stay within the strip, below the tools. */
+function tighten(sheet: HTMLElement): void {
+  const room = sheet.parentElement?.offsetHeight ?? 0
+  loosen(sheet)
+  for (const step of TIGHTENING) if (sheet.offsetHeight > room) sheet.dataset.fit += ` ${step}`
+}
+
+function loosen(sheet: HTMLElement): void {
+  sheet.dataset.fit = ''
 }
 
 const isSwitch = (now: SessionState, before: SessionState): boolean =>

@@ -1,5 +1,6 @@
 // A slide's boxes have a fixed size, so that the drawing never moves. What does not fit in one is made smaller.
-import { type ReactNode, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, useCallback, useRef } from 'react'
+import { useRefit } from '../../ui/browser/useRefit.ts'
 import css from './Slides.module.css'
 
 /** Few steps, so that the size of a text does not follow every change in its figures. */
@@ -15,20 +16,8 @@ interface Props {
 
 export function ShrinkToFit({ className = '', onlyWith = '*', children }: Props) {
   const boxRef = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    const box = boxRef.current
-    if (!box) return
-    const refit = () => box.querySelector(onlyWith) && shrink(box)
-    refit()
-    // The contents follow the run without rendering this component.
-    const observer = new MutationObserver(refit)
-    observer.observe(box, { childList: true, characterData: true, subtree: true })
-    addEventListener('resize', refit)
-    return () => {
-      observer.disconnect()
-      removeEventListener('resize', refit)
-    }
-  }, [onlyWith])
+  const fit = useCallback((box: HTMLElement) => box.querySelector(onlyWith) && shrink(box), [onlyWith])
+  useRefit(boxRef, fit)
   return (
     <div ref={boxRef} className={`${css.fitted} ${className}`}>
       <div>{children}</div>
