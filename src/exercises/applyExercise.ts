@@ -28,7 +28,11 @@ export function applyExercise(original: Pattern, exercise: ExerciseSetup, progra
     messages: Object.fromEntries(
       Object.entries(pattern.messages).map(([type, { title, tone }]) => [type, { title, tone }]),
     ),
-    captions: (settings, variant) => withDefaultCaptions(exercise.captions?.(settings, variant), claims),
+    captions: (settings, variant) =>
+      withDefaultCaptions(exercise.captions?.(settings, variant), {
+        claims,
+        nodes: pattern.topology(settings, variant, 1).nodes,
+      }),
     // A situation plays the built-in role, and there is none for a protocol that the learner invents.
     ...(contract.isOpen && { situations: [] }),
   })

@@ -27,6 +27,8 @@ export interface Caption<State = unknown> {
    * the caption is outdated as soon as it returns false.
    */
   staysTrue?(state: State, event: TraceEvent<TraceTypes>): boolean
+  /** Set by `definePattern`. True once `once` or `series` has skipped the same event of a later round or request. */
+  isRepeated?(state: State): boolean
 }
 
 export interface Captions<State = unknown, T extends TraceTypes = TraceTypes> {

@@ -3,7 +3,8 @@
 import type { Claim } from '../sim/claim.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { parseLine } from '../sim/interventions/syntax/parse.ts'
-import { describeFaultEnd, describeFaultStart, withMentions } from '../sim/interventions/wording/describeFault.ts'
+import { describeFaultEnd, describeFaultStart } from '../sim/interventions/wording/describeFault.ts'
+import type { NodeSpec } from '../sim/model.ts'
 import type { TraceEvent } from '../sim/trace.ts'
 import { formatDuration } from '../text/durations.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -17,8 +18,10 @@ interface CaptionState {
   readonly lastCaptionAt: number
   /** The `once` keys of the captions already emitted. A later caption with the same key is skipped. */
   readonly usedKeys: ReadonlySet<string>
-  /** The `series` of the last caption, if it has one. */
-  readonly series: string | undefined
+  /** The last caption, if it is the pattern's. */
+  readonly latest: Caption | undefined
+  /** True once a later caption of its kind, with other words, has been skipped. */
+  readonly isRepeated: boolean
   /**
    * When each fault began, in µs. The key is the node id for a crash or pause, the text of an intervention, or
    * `partition` for the latest partition.
@@ -32,15 +35,18 @@ interface CaptionState {
   readonly endings: readonly string[]
 }
 
-export function withDefaultCaptions(
-  patternCaptions: Captions | undefined,
-  claims: readonly Claim[],
-): Captions<CaptionState> {
+interface Subjects {
+  readonly claims: readonly Claim[]
+  readonly nodes: readonly NodeSpec[]
+}
+
+export function withDefaultCaptions(patternCaptions: Captions | undefined, subjects: Subjects): Captions<CaptionState> {
   const start: CaptionState = {
     patternState: patternCaptions?.start,
     lastCaptionAt: -1,
     usedKeys: new Set(),
-    series: undefined,
+    latest: undefined,
+    isRepeated: false,
     since: {},
     damage: null,
     down: [],
@@ -51,7 +57,7 @@ export function withDefaultCaptions(
       event.type === 'node.crashed' && before.damage?.node === event.node && before.damage.t === event.t
     const damage =
       event.type === 'disk.lost' || event.type === 'disk.corrupted' ? { node: event.node, t: event.t } : before.damage
-    let { patternState: state, lastCaptionAt, usedKeys, series, since, down, endings } = before
+    let { patternState: state, lastCaptionAt, usedKeys, latest, isRepeated, since, down, endings } = before
     if (patternCaptions) {
       state = patternCaptions.next(
         state,
@@ -60,20 +66,25 @@ export function withDefaultCaptions(
           // A crash ends its node's operations, which the pattern would blame on a timeout.
           if (event.type === 'operation.completed' && down.includes(event.client)) return
           if (isPartOfDamage) return
-          const { once } = caption
-          if (once !== undefined && usedKeys.has(once)) return
-          if (series !== undefined && caption.series === series) return
-          series = caption.series
+          const { once, series, says } = caption
+          const isSameSeries = series !== undefined && series === latest?.series
+          if (isSameSeries || (once !== undefined && usedKeys.has(once))) {
+            const isSameKind = isSameSeries || once === latest?.once
+            isRepeated ||= isSameKind && event.t > lastCaptionAt && says.en !== latest?.says.en
+            return
+          }
+          latest = caption
+          isRepeated = false
           if (once !== undefined) usedKeys = new Set([...usedKeys, once])
           lastCaptionAt = event.t
-          emit(liftCaption(caption, ({ patternState }) => patternState))
+          emit({ ...liftCaption(caption, ({ patternState }) => patternState), isRepeated: (later) => later.isRepeated })
         },
         id,
       )
     }
-    const defaultCaption = defaultCaptionFor(event, before, claims)
+    const defaultCaption = defaultCaptionFor(event, before, subjects)
     if (defaultCaption && !isPartOfDamage && lastCaptionAt !== event.t) {
-      series = undefined
+      latest = undefined
       emit(defaultCaption)
     }
     since = nextSince(since, event)
@@ -83,12 +94,15 @@ export function withDefaultCaptions(
       state === before.patternState &&
       lastCaptionAt === before.lastCaptionAt &&
       usedKeys === before.usedKeys &&
-      series === before.series &&
+      latest === before.latest &&
+      isRepeated === before.isRepeated &&
       since === before.since &&
       damage === before.damage &&
       down === before.down &&
       endings === before.endings
-    return isUnchanged ? before : { patternState: state, lastCaptionAt, usedKeys, series, since, damage, down, endings }
+    return isUnchanged
+      ? before
+      : { patternState: state, lastCaptionAt, usedKeys, latest, isRepeated, since, damage, down, endings }
   }
   return { start, next }
 }
@@ -123,7 +137,7 @@ function nextEndings(endings: CaptionState['endings'], event: TraceEvent): Capti
 /** Faults that get no caption while their node is crashed. */
 const NO_EFFECT_WHILE_DOWN = ['slow', 'slowCall', 'fail']
 
-function defaultCaptionFor(event: TraceEvent, state: CaptionState, claims: readonly Claim[]): Caption | null {
+function defaultCaptionFor(event: TraceEvent, state: CaptionState, { claims, nodes }: Subjects): Caption | null {
   const { since, down, endings } = state
   const elapsedSince = (key: string) => formatDuration(event.t - (since[key] ?? event.t))
   switch (event.type) {
@@ -142,10 +156,9 @@ function defaultCaptionFor(event: TraceEvent, state: CaptionState, claims: reado
       // Nothing is back to normal while another fault on it lasts.
       const ending = endingOf(intervention)
       if (!isStart && endings.filter((other) => other === ending).length > 1) return null
-      const fault = withMentions(intervention)
       const says = isStart
-        ? describeFaultStart(fault, elapsedSince('partition'))
-        : describeFaultEnd(fault, elapsedSince(event.text))
+        ? describeFaultStart(intervention, nodes, elapsedSince('partition'))
+        : describeFaultEnd(intervention, elapsedSince(event.text))
       return says && { says: isStart ? says : withNodeStillDown(says, down.at(-1)) }
     }
     case 'claim.violated': {

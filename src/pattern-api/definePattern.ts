@@ -282,7 +282,11 @@ export function definePattern<List extends readonly Parameter[]>(typedDefinition
       const chartedNodes = servers.length > 0 ? servers : nodes
       return uniqueById([...charts(settings, variant), ...defaultCharts(chartedNodes, servers.length < nodes.length)])
     },
-    captions: (settings, variant) => withDefaultCaptions(definition.captions?.(settings, variant), definition.claims),
+    captions: (settings, variant) =>
+      withDefaultCaptions(definition.captions?.(settings, variant), {
+        claims: definition.claims,
+        nodes: definition.topology(settings, variant, 1).nodes,
+      }),
     metrics: (trace, untilUs, settings, variant) =>
       withOperationMetrics(trace, (events) => metrics(events, untilUs, settings, variant)),
   })

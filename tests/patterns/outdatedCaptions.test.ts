@@ -1,10 +1,15 @@
-// A caption that reports a quantity or a state is outdated as soon as that changes.
+// A caption that reports a quantity or a state is outdated as soon as that changes. In “Your turn”, so is one about
+// a round or a request from which the picture has moved on.
 import { expect, test } from 'vitest'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { captionsOf, simulateSpec, situationSpec } from '../../src/pattern-parts/testing/simulate.ts'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
-import { createCaptionFold } from '../../src/session/playback/captionFold.ts'
+import { openLink } from '../../src/session/navigation/openLink.ts'
+import { createCaptionFold, type TimedCaption } from '../../src/session/playback/captionFold.ts'
+import { createCaptionTracker } from '../../src/session/playback/captionTracker.ts'
+import { createTestSession } from '../../src/session/testing/testSession.ts'
 import { US_PER_MS } from '../../src/sim/time.ts'
+import { createFakeWorkers } from '../../src/worker/fakeWorkers.ts'
 import { toRecordedRun } from './pictures.ts'
 
 /** The first caption that has these words, in a situation with some changes. */
@@ -29,7 +34,7 @@ test.each([
 })
 
 test.each([
-  { id: 'peer-to-peer', words: 'second node', untilMs: 6000, interventions: [] },
+  { id: 'two-phase-commit', words: 'A second transfer', untilMs: 6000, interventions: [] },
   {
     id: 'two-phase-commit',
     words: 'has to wait',
@@ -38,6 +43,35 @@ test.each([
   },
 ])('in “Your turn” of $id, “$words” does not stay true', async ({ id, words, ...spec }) => {
   expect((await findCaption(id, 'your-turn', words, spec))?.outdatedAt).toBeDefined()
+})
+
+/** The share of its reading time for which the first caption with these words is shown. */
+async function shareShown(id: string, situation: string, words: string): Promise<number> {
+  const session = createTestSession(createFakeWorkers(loadPattern), loadPattern)
+  await openLink(session.useSession, `#/${id}?situation=${situation}`)
+  await session.settle()
+  const tracker = createCaptionTracker(session, () => 0)
+  tracker.advance()
+  const caption = tracker.captions().find(({ says }) => says.en.includes(words)) as TimedCaption
+  return tracker.autoPace().seconds(caption.t, tracker.captionEnd(caption)) / caption.readingS
+}
+
+test.each([
+  ['consensus', 'stored entry 2'],
+  ['saga', 'For saga 1, the orchestrator tells the Delivery'],
+  ['message-queue', 'delivers message 1'],
+  ['bloom-filter', 'k7'],
+])('in “Your turn” of %s, “%s” goes early, since the next one has come', { tags: 'long' }, async (id, words) => {
+  const share = await shareShown(id, 'your-turn', words)
+  expect(share).toBeGreaterThan(0.3)
+  expect(share).toBeLessThan(0.6)
+})
+
+test.each([
+  ['bulkhead', 'your-turn', 'Each call holds a permit'],
+  ['retry', 'retrying-together', 'waited equally long'],
+])('in %s, %s, “%s” keeps its reading time', { tags: 'long' }, async (id, situation, words) => {
+  expect(await shareShown(id, situation, words)).toBeCloseTo(1)
 })
 
 test('a crashed write model is not said to store an order', async () => {

@@ -2,14 +2,12 @@
 
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { describeFaultAction, isFaultIn } from '../../pattern-api/faultActions.ts'
+import { isFaultIn, narrateFault } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { claimAppliesTo } from '../../sim/assumptions.ts'
 import type { Claim } from '../../sim/claim.ts'
-import { describeFault } from '../../sim/interventions/wording/describeFault.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { resolveMentions } from '../../text/mentions.ts'
 import { inBoth, joinSentences } from '../../text/sentences.ts'
 import { checkRun } from '../checkRun.ts'
 import { withOnlyFaults } from './neededFaults.ts'
@@ -41,6 +39,5 @@ export function describeBrokenAssumption(run: Run, pattern: Pattern, claim: Clai
   )
   if (!fault) return inBoth((lang) => `${NOT_GUARANTEED[lang]}${describeUnmetAssumption(run, pattern, claim, lang)}.`)
   const topology = pattern.topology(resolveSettings(pattern, run.variant, run.parameters), run.variant, run.seed)
-  const says = resolveMentions(describeFaultAction(fault, pattern) ?? describeFault(fault), topology)
-  return joinSentences([EXCLUDED_FAULT, says])
+  return joinSentences([EXCLUDED_FAULT, narrateFault(fault, pattern, topology.nodes)])
 }

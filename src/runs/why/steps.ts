@@ -52,7 +52,9 @@ export function chooseFaults(faults: readonly Step[], { steps }: Account, { inte
 export function stepOf({ fault, otherwise, sent }: NeededFault, pattern: Pattern, topology: Topology): Step {
   const isAction = fault.kind === 'do' && !isFaultIn(pattern, fault)
   const ofFault = () =>
-    sent ? describeMessageFault(fault, sent, pattern) : (describeFaultAction(fault, pattern) ?? describeFault(fault))
+    sent
+      ? describeMessageFault(fault, sent, pattern)
+      : (describeFaultAction(fault, pattern) ?? describeFault(fault, topology.nodes))
   return {
     at: Math.max(startTime(fault), sent?.t ?? 0),
     says: resolveMentions(isAction ? describeAction(fault, pattern, topology) : ofFault(), topology),

@@ -15,6 +15,8 @@ export interface TimedCaption extends Caption, KeyEvent {
   readonly index: number
   /** When the quantity or the state that it reports changed (µs), if that was before the next caption. */
   readonly outdatedAt?: number
+  /** When its event happened again for another round or request (µs), without a caption. */
+  readonly repeatedAt?: number
   /** True for an author's own words, which come from no event, and are shown exactly as they were written. */
   readonly isNote?: true
 }
@@ -91,9 +93,10 @@ export function createCaptionFold({ start, next }: Captions): CaptionFold {
     }
     const checkLatest = (event: TraceEvent) => {
       const latest = updated.at(-1)
-      if (!latest?.staysTrue || latest.outdatedAt !== undefined || latest.t === event.t) return
-      if (latest.staysTrue(state, event)) return
-      updated[updated.length - 1] = { ...latest, outdatedAt: event.t }
+      if (!latest || latest.outdatedAt !== undefined || latest.t === event.t) return
+      const isFalse = latest.staysTrue?.(state, event) === false
+      if (!isFalse && (latest.repeatedAt !== undefined || !latest.isRepeated?.(state))) return
+      updated[updated.length - 1] = { ...latest, [isFalse ? 'outdatedAt' : 'repeatedAt']: event.t }
       captions = updated
     }
     while (index < end) {

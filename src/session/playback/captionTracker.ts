@@ -17,11 +17,18 @@ import { createAutoPace, createPaceBetween, createSteadyPace, withMaximumDuratio
 import { openExcerpt, openPresentation, type Presentation, withoutSkipped } from './presentation.ts'
 import { withoutSceneSetting } from './storyCaptions.ts'
 
+export type CaptionSpan = Pick<TimedCaption, 't' | 'readingS' | 'outdatedAt' | 'repeatedAt'>
+
 export interface CaptionTracker {
   /** Returns the captions computed so far. */
   captions(): readonly TimedCaption[]
   /** Returns the violations in the part of the run that has been simulated. */
   headlines(): readonly Headline[]
+  /**
+   * Returns when the run moves on from a caption (µs): it is no longer true or, at the automatic speed, its reading time
+   * is over. The chosen speed makes no difference.
+   */
+  captionEnd(caption: CaptionSpan): number
   presentation(): Presentation | undefined
   /** Returns the flights that playback slows down for. */
   flights(): readonly Flight[]
@@ -40,7 +47,11 @@ export interface CaptionTracker {
 const SLICE_MS = 3
 const EVENTS_PER_CLOCK_CHECK = 512
 
+/** In wall-clock seconds. A caption whose event has been repeated is still true, so it is never cut shorter than this. */
+const GLANCE_S = 2
+
 const NO_CAPTIONS: readonly never[] = []
+const NEVER = Number.POSITIVE_INFINITY
 
 export function createCaptionTracker(
   { useSession, recording }: Pick<Session, 'useSession' | 'recording'>,
@@ -126,6 +137,13 @@ export function createCaptionTracker(
     )
   }
 
+  function captionEnd({ t, readingS, outdatedAt = NEVER, repeatedAt = NEVER }: CaptionSpan): number {
+    const pace = autoPace()
+    // A flow does not wait for its captions, so its picture soon shows the next round or request.
+    const replacedAt = isFlow() ? Math.max(repeatedAt, pace.after(t, GLANCE_S)) : NEVER
+    return Math.min(outdatedAt, replacedAt, pace.after(t, readingS))
+  }
+
   function autoPaceBetween(startUs: number, stopUs: number): Pace {
     return createPaceBetween({ ...paceInputs(), keyEvents: captions() }, startUs, stopUs)
   }
@@ -134,12 +152,12 @@ export function createCaptionTracker(
   return {
     captions,
     headlines,
+    captionEnd,
     presentation,
     flights: () => paceInputs().flights,
     autoPace,
     pace(speed, startUs, stopUs, maxSeconds) {
-      if (stopUs === Number.POSITIVE_INFINITY)
-        return speed === 'auto' ? autoPace() : paceMemo([speed], () => createConstantPace(speed))
+      if (stopUs === NEVER) return speed === 'auto' ? autoPace() : paceMemo([speed], () => createConstantPace(speed))
       return paceMemo([speed === 'auto' ? autoPace() : speed, startUs, stopUs, maxSeconds], () => {
         const pace = speed === 'auto' ? autoPaceBetween(startUs, stopUs) : createConstantPace(speed)
         return withMaximumDuration(pace, startUs, stopUs, maxSeconds)

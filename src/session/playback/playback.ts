@@ -12,7 +12,7 @@ import type { SessionActions, SessionState } from '../state.ts'
 import { getHistory, recording, reportPlayhead, type Session, statusHistory, useSession } from '../store.ts'
 import { runRewound } from '../texts.ts'
 import type { TimedCaption } from './captionFold.ts'
-import { createCaptionTracker } from './captionTracker.ts'
+import { type CaptionTracker, createCaptionTracker } from './captionTracker.ts'
 import { findStepTime } from './eventStepping.ts'
 import { continuationOf, isExperiment, isFreeRun, replayStartOf, startOf, switchesSafeguard } from './experiment.ts'
 import { createFramePublisher, nodeInterventionsOf } from './frames.ts'
@@ -77,11 +77,7 @@ export interface Playback {
   captions(): readonly TimedCaption[]
   /** Returns the violations of the open run that have been simulated so far, in order of time. */
   headlines(): readonly Headline[]
-  /**
-   * True if, at time `t` (µs), the run has moved on from what the caption describes: it is no longer true or, at the
-   * automatic speed, its reading time would be over. The chosen speed and the way to `t` make no difference.
-   */
-  isOutdated(caption: TimedCaption, t: number): boolean
+  readonly captionEnd: CaptionTracker['captionEnd']
   /** Returns the current position in whole µs. Use it as the time of a new intervention. */
   playhead(): number
 }
@@ -248,8 +244,7 @@ export function createPlayback(deps: PlaybackDeps): Playback {
     frames: publisher.frames,
     captions: captionTracker.captions,
     headlines: captionTracker.headlines,
-    isOutdated: ({ t: from, readingS, outdatedAt = Number.POSITIVE_INFINITY }, t) =>
-      t >= outdatedAt || captionTracker.autoPace().seconds(from, t) > readingS,
+    captionEnd: captionTracker.captionEnd,
     playhead: () => Math.floor(head.t),
   }
 }
@@ -396,7 +391,7 @@ function createActions(
   }
 }
 
-export const { usePlayback, frames, captions, headlines, isOutdated, playhead } = createPlayback({
+export const { usePlayback, frames, captions, headlines, captionEnd, playhead } = createPlayback({
   session: { useSession, recording, statusHistory, reportPlayhead, getHistory },
   now: () => performance.now(),
   nextFrame: (paint) => requestAnimationFrame(paint),

@@ -106,12 +106,11 @@ test('skipped captions return once the run is edited', async () => {
 })
 
 test('a caption of four words is outdated after 2.2 s of automatic playback, whatever the chosen speed', async () => {
-  const { playback, frames, captions, isOutdated } = await watch()
+  const { playback, frames, captions, captionEnd } = await watch()
   const crash = captions()[0] as TimedCaption
   const { pace } = frames.current()
   playback().setSpeed(100)
-  expect(isOutdated(crash, pace.after(CRASH_US, 2.1))).toBe(false)
-  expect(isOutdated(crash, pace.after(CRASH_US, 2.3))).toBe(true)
+  expect(pace.seconds(CRASH_US, captionEnd(crash))).toBeCloseTo(2.2)
 })
 
 describe('an excerpt', () => {

@@ -20,10 +20,11 @@ test('says what happened, suggests something to try, replays from the keyboard, 
   await expect(main.locator(':focus')).toHaveCount(1)
   await expect(conclusion).toBeVisible()
 
-  // Playing on fades the caption that the run has left behind.
+  // Playing on removes the caption that the run has left behind. There is no card, so the status takes its place.
   await page.getByRole('button', { name: /^Play\b/ }).click()
   await expect(conclusion).toHaveCount(0)
-  await expect(main.getByTitle(/^The product service is the bottleneck/)).toHaveAttribute('data-outdated', 'true')
+  await expect(main.locator('[data-status]')).toHaveText(/\w/)
+  await expect(main.getByTitle(/^The product service is the bottleneck/)).toHaveCount(0)
 })
 
 test('“Show me” carries out the suggestion, and pauses on its answer', async ({ page }) => {

@@ -1,22 +1,28 @@
-// Shows the caption at the playhead, which explains what a node is doing and why, and fades it once the run has moved on.
+// Shows the caption at the playhead, which explains what a node is doing and why, until the run has moved on.
+// The status then takes its place, unless a card shows it.
 // The most recent event appears below it for a user who steps, or has unfolded the timeline. A conclusion replaces both,
 // and so does the headline of a violation, or a step of its explanation.
 
-import { useMemo, useRef } from 'react'
-import { captionAt, type TimedCaption } from '../../../session/playback/captionFold.ts'
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { narrateFault } from '../../../pattern-api/faultActions.ts'
+import type { Status } from '../../../pattern-api/status.ts'
+import { captionAt, readingTimeOf, type TimedCaption } from '../../../session/playback/captionFold.ts'
 import { isHeadline } from '../../../session/playback/headlines.ts'
 import { latestIntervention } from '../../../session/playback/latestEdit.ts'
-import { captions, headlines, isOutdated, usePlayback } from '../../../session/playback/playback.ts'
+import { captionEnd, captions, headlines, usePlayback } from '../../../session/playback/playback.ts'
+import { openPresentation } from '../../../session/playback/presentation.ts'
 import { openSide } from '../../../session/side.ts'
 import { useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { isFault } from '../../../sim/interventionCategory.ts'
-import { describeFault } from '../../../sim/interventions/wording/describeFault.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { resolveMentions } from '../../../text/mentions.ts'
+import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
+import type { Frame } from '../../../view/frame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
+import { followStatus } from '../status/followStatus.ts'
+import { useCardCount } from '../status/statusStore.ts'
 import { useShownStep } from '../why/useShownStep.ts'
 import { WhyButton } from '../why/WhyButton.tsx'
 import css from './Caption.module.css'
@@ -25,9 +31,12 @@ import type { NarrationContext } from './describeEvent.ts'
 import { formatCaption } from './formatCaption.ts'
 import { LastEvent } from './LastEvent.tsx'
 import { useVariantTitle } from './useVariantTitle.ts'
-import { useWording } from './useWording.ts'
 
 type Props = Omit<NarrationContext, 'm'>
+type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
+
+/** The least time for which the status takes a caption's place during playback, in wall-clock seconds. */
+const STATUS_MIN_S = 3
 
 export function Caption({ pattern, topology }: Props) {
   const concluded = usePlayback((playback) => playback.concluded)
@@ -48,7 +57,7 @@ function CurrentCaption({ pattern, topology }: Props) {
   const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = useAtPlayhead(({ t }) => captionAt(captions(), t))
   const lastViolation = useAtPlayhead(({ t }) => headlines().findLast((headline) => headline.t <= t))
-  const unanswered = useUncaptionedFault(caption?.t ?? -1)
+  const unanswered = useUncaptionedFault({ pattern, topology }, caption?.t ?? -1)
   if (step) return <Headline says={step.brief ?? step.says} />
   if (!unanswered && isHeadline(caption)) {
     // Several claims can be violated at one instant.
@@ -59,38 +68,24 @@ function CurrentCaption({ pattern, topology }: Props) {
   const violation = explainedClaim === undefined && lastViolation
   return (
     <div className={css.withWhy} data-offers-why={Boolean(violation)}>
-      {unanswered ? (
-        <p className={css.line}>
-          <span className={css.text}>{unanswered}</span>
-        </p>
-      ) : (
-        <OrdinaryCaption pattern={pattern} topology={topology} caption={caption} />
-      )}
+      <OrdinaryCaption pattern={pattern} topology={topology} caption={unanswered ?? caption} />
       {violation && <WhyButton claim={violation.claim} />}
     </div>
   )
 }
 
-function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly caption: TimedCaption | undefined }) {
+function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly caption: ShownCaption | undefined }) {
   const { language, format } = useMessages()
   const playing = useAtPlayhead((frame) => frame.playing)
   const hasCaptions = useAtPlayhead(() => captions().length > 0)
-  const isOld = useAtPlayhead(({ t }) => caption !== undefined && isOutdated(caption, t))
+  const isOutdated = useAtPlayhead(({ t }) => caption !== undefined && t >= captionEnd(caption))
+  const hasTimeForStatus = useAtPlayhead((frame) => caption !== undefined && leavesTimeForStatus(caption, frame))
+  const isCardShown = useCardCount((count) => count > 0)
   const isStepping = usePlayback(({ pausedBy }) => pausedBy === 'step')
   const showsEvent = useUiStore(({ timelineOpen }) => !playing && (timelineOpen || isStepping))
-  // During playback, raw events change too fast to be read. They are only shown if the run has nothing better.
-  if (!caption) return playing && hasCaptions ? null : <LastEvent pattern={pattern} topology={topology} />
-  const text = caption.isNote ? caption.says[language] : formatCaption(caption.says, language)
-  return (
+  const withEvent = (line: ReactNode, text = '') => (
     <div className={css.caption}>
-      {/* The key makes a new caption appear at full strength, instead of fading in from the previous one. */}
-      <p key={caption.t} className={css.line} title={text} data-outdated={isOld}>
-        <span className={css.time}>{format.clock(caption.t)}</span>{' '}
-        <span className={css.text}>
-          {caption.node && <RunName />}
-          {text}
-        </span>
-      </p>
+      {line}
       {showsEvent && (
         <div className={css.event}>
           <LastEvent pattern={pattern} topology={topology} caption={text} />
@@ -98,17 +93,59 @@ function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly capt
       )}
     </div>
   )
+  // A user who steps is on an event, and a phone has room for that alone.
+  if (isOutdated && !isCardShown && hasTimeForStatus && !(isStepping && !playing)) return withEvent(<StatusLine />)
+  if (isOutdated) return showsEvent && <LastEvent pattern={pattern} topology={topology} />
+  // During playback, raw events change too fast to be read. They are only shown if the run has nothing better.
+  if (!caption) return playing && hasCaptions ? null : <LastEvent pattern={pattern} topology={topology} />
+  const text = caption.isNote ? caption.says[language] : formatCaption(caption.says, language)
+  return withEvent(
+    <p className={css.line} title={text}>
+      <span className={css.time}>{format.clock(caption.t)}</span>{' '}
+      <span className={css.text}>
+        {caption.node && <RunName />}
+        {text}
+      </span>
+    </p>,
+    text,
+  )
 }
 
-/** Describes the user's latest fault if it has begun, and the caption dates from before it. */
-function useUncaptionedFault(captionUs: number): string | undefined {
-  const { lang, nodes } = useWording()
+/** False if the status would only flash past between this caption and the next, or the conclusion. */
+function leavesTimeForStatus(caption: ShownCaption, { playing, pace }: Frame): boolean {
+  const nextUs = captions().find(({ t }) => t > caption.t)?.t ?? Number.POSITIVE_INFINITY
+  const pauseUs = openPresentation(useSession.getState())?.endUs ?? 0
+  const untilUs = pauseUs > caption.t ? Math.min(pauseUs, nextUs) : nextUs
+  return !playing || pace.after(captionEnd(caption), STATUS_MIN_S) < untilUs
+}
+
+function StatusLine() {
+  const { language } = useMessages()
+  const run = useSession((session) => session.run)
+  const [status, setStatus] = useState<Status | null>(null)
+  useLayoutEffect(() => (run ? followStatus(run, (followed) => setStatus(followed.status)) : undefined), [run])
+  return (
+    <p className={css.line} data-status>
+      <span className={css.time} />
+      <span className={css.status}>
+        <RunName />
+        {status && keepUnitsWithNumbers(status.says[language])}
+      </span>
+    </p>
+  )
+}
+
+/** A caption for the user's latest fault, if it has begun and the run's own caption dates from before it. */
+function useUncaptionedFault({ pattern, topology }: Props, captionUs: number): ShownCaption | undefined {
   const run = useSession((session) => session.run)
   const past = useSession((session) => session.past)
-  const latest = useMemo(() => latestIntervention({ run, past }), [run, past])
-  const hasBegun = useAtPlayhead(({ t }) => latest !== undefined && startTime(latest) <= t)
-  if (!latest || !isFault(latest)) return undefined
-  return captionUs < startTime(latest) && hasBegun ? resolveMentions(describeFault(latest), { nodes })[lang] : undefined
+  const caption = useMemo(() => {
+    const latest = latestIntervention({ run, past })
+    if (!latest || !isFault(latest)) return undefined
+    const says = narrateFault(latest, pattern, topology.nodes)
+    return { t: startTime(latest), says, readingS: readingTimeOf(says) }
+  }, [run, past, pattern, topology])
+  return useAtPlayhead(({ t }) => (caption && captionUs < caption.t && caption.t <= t ? caption : undefined))
 }
 
 /** In a pair, says which of the two runs a caption is about. */
@@ -118,7 +155,7 @@ function RunName() {
   return isPair && <span className={css.runName}>{title} · </span>
 }
 
-/** It is never cut off, and never fades. With a `claim`, it offers to explain the violation. */
+/** It is never cut off, and stays until the next caption. With a `claim`, it offers to explain the violation. */
 function Headline({ says, claim }: { readonly says: LocalizedText; readonly claim?: string }) {
   const { language } = useMessages()
   return (

@@ -76,8 +76,8 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
   )
   if (violation) return formatCaption(violation.says, language)
   const ending = level ? endings[level] : hasEnded
-  // A system that does nothing violates nothing, which is no comfort.
-  return isAnyTested && level !== 'stopped' ? `${ending} ${noViolation}` : ending
+  // That is no comfort in a system that does nothing, or that has lost work about which it makes no claim.
+  return isAnyTested && (!level || level === 'working') ? `${ending} ${noViolation}` : ending
 }
 
 /** What the situation suggests, unless the side panel or the strip below the stage already shows it. */

@@ -9,7 +9,7 @@ import controls from '../../ui/components/controls.module.css'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import css from './StatusCard.module.css'
 import { shownLevel } from './shownLevel.ts'
-import { stepFinder, useShownStatus } from './statusStore.ts'
+import { stepFinder, useCardCount, useShownStatus } from './statusStore.ts'
 import { type CardAction, useCardStep } from './useCardStep.ts'
 
 const ICONS: Readonly<Record<Level, IconName>> = { working: 'check', degraded: 'warning', stopped: 'crash' }
@@ -28,6 +28,10 @@ export function StatusCard({ layout, violation, onStep }: Props) {
   const { kind, title, note, button } = useCardStep(violation !== undefined) ?? {}
   const noteId = useId()
   const level = status && shownLevel(status, violation !== undefined)
+  useLayoutEffect(() => {
+    useCardCount.setState((count) => count + 1)
+    return () => useCardCount.setState((count) => count - 1)
+  }, [])
   return (
     <div
       className={`${css.card} ${css[layout]}`}
@@ -39,7 +43,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
     >
       <div className={css.text}>
         {violation && (
-          <p className={css.violation}>
+          <p className={css.violation} data-violation>
             <Icon name="cross" size={16} />
             {violation}
           </p>

@@ -29,3 +29,6 @@ export const stepFinder = createStepFinder({
 
 /** True if the open run has a card, which then takes the place of the situation's description. */
 export const useHasCard = (): boolean => useShownStatus(({ hasCard }) => hasCard)
+
+/** The number of cards on the screen. A run can have a card that its layout has no room for. */
+export const useCardCount = create<number>()(() => 0)

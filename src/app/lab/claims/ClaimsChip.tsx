@@ -2,8 +2,9 @@
 import { isGraded } from '../../../exercises/exercise.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isTask } from '../../../runs/isTask.ts'
-import { useSession } from '../../../session/store.ts'
+import { statusHistory, useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
+import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { closeRightPanel, showRightTab } from '../../ui/state/panels.ts'
@@ -26,12 +27,16 @@ export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
   )
   const run = useSession((session) => session.run)
   const isUnsolved = useUiStore(({ solvedRun }) => run !== null && !run.design && isTask(run) && solvedRun !== run)
-  if (verdicts.length === 0) return null
   const summary = summarizeVerdicts(verdicts)
+  // Every claim can hold although work has been lost, which a tick would seem to deny.
+  const isHarmed = useAtPlayhead(
+    ({ t }) => summary.kind === 'held' && (statusHistory()?.statusAt(t)?.level ?? 'working') !== 'working',
+  )
+  if (verdicts.length === 0) return null
   const { count } = summary
   // An exercise's only score is its mark. Claims that hold in this run say nothing about the other checks.
   // Nor do they say that a task is solved.
-  const kind = (isMarked || isUnsolved) && summary.kind === 'held' ? 'open' : summary.kind
+  const kind = (isMarked || isUnsolved || isHarmed) && summary.kind === 'held' ? 'open' : summary.kind
   const label = isMarked ? claims.uncounted[kind === 'violated' ? kind : 'open'] : texts.chip[summary.kind](count)
   // Without its count, a cross would look like a button that closes something.
   const icon = isMarked && kind === 'violated' ? 'warning' : ICONS[kind]

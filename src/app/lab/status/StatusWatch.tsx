@@ -9,12 +9,12 @@ import { selectApprovedRun } from '../../../session/programs/approval.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
+import { followStatus } from '../../display/status/followStatus.ts'
 import { NO_CARD, stepFinder, useShownStatus } from '../../display/status/statusStore.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useViolation } from '../claims/useViolation.ts'
 import { firstFaultTime } from './firstFaultTime.ts'
-import { followStatus } from './followStatus.ts'
 import { StatusAnnouncer } from './StatusAnnouncer.tsx'
 
 export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
@@ -66,7 +66,15 @@ function Watch({ run, firstFaultUs, isViolated }: WatchProps) {
       stepFinder.close()
     }
   }, [])
-  useLayoutEffect(() => followStatus(run), [run])
+  useLayoutEffect(() => {
+    useShownStatus.setState({ actionCount: null })
+    return followStatus(run, ({ status, exact, actionCount }) =>
+      useShownStatus.setState((shown) => {
+        const isNews = actionCount !== shown.actionCount || exact.level !== shown.announced?.level
+        return { status, actionCount, announced: isNews ? exact : shown.announced }
+      }),
+    )
+  }, [run])
 
   const level = useShownStatus(({ status }) => status?.level ?? null)
   const actionCount = useShownStatus((shown) => shown.actionCount)

@@ -1,21 +1,26 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { isFaultIn } from '../../../pattern-api/faultActions.ts'
+import { isFaultIn, narrateFault } from '../../../pattern-api/faultActions.ts'
 import { newInterventions } from '../../../session/edits.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
+import { startTime } from '../../../sim/intervention.ts'
+import { categoryOf } from '../../../sim/interventionCategory.ts'
 import { groupDiskLosses } from '../../../sim/interventions/diskLoss.ts'
+import { formatClockSeconds } from '../../../text/durations.ts'
 import { capitalize } from '../../../text/grammar.ts'
 import { useInterventionDescriber } from '../../display/narration/useInterventionDescriber.ts'
+import { useWording } from '../../display/narration/useWording.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 
 /**
- * Names the latest line that the user has added to the open run, or returns null. It also counts the run's faults,
+ * Tells the latest line that the user has added to the open run, or returns null. It also counts the run's faults,
  * since the status depends on them all.
  */
 export function useOwnLines(pattern: Pattern): string | null {
   const texts = useTexts(statusTexts)
   const describe = useInterventionDescriber()
+  const { lang, nodes } = useWording()
   const run = useSession((session) => session.run)
   const past = useSession((session) => session.past)
   // An edit that leads to a situation brings that situation's lines, which are not the user's.
@@ -23,6 +28,9 @@ export function useOwnLines(pattern: Pattern): string | null {
   const latest = run && !isSituation && groupDiskLosses(newInterventions(openedRunOf(run, past), run)).at(-1)?.main
   if (!latest) return null
   const faultCount = groupDiskLosses(run.interventions).filter(({ main }) => isFaultIn(pattern, main)).length
-  const name = capitalize(describe(latest))
+  const name =
+    isFaultIn(pattern, latest) || categoryOf(latest) === 'repair'
+      ? `${formatClockSeconds(startTime(latest))[lang]} · ${narrateFault(latest, pattern, nodes)[lang]}`
+      : capitalize(describe(latest))
   return faultCount > 1 ? `${name} ${texts.faultsInAll(faultCount)}` : name
 }

@@ -71,7 +71,6 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
       run={run}
       place={hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'}
       ownLines={repeatsStory ? null : ownLines}
-      showsViolation={!repeatsStory && !review?.claim}
     />
   )
   const drawing = (

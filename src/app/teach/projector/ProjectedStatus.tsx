@@ -25,11 +25,9 @@ interface Props {
   readonly place: 'beside' | 'below' | 'task'
   /** The teacher's latest fault, unless the headline names it. */
   readonly ownLines: string | null
-  /** False if the slide already accounts for the violation. */
-  readonly showsViolation: boolean
 }
 
-export function ProjectedStatus({ pattern, run, place, ownLines, showsViolation }: Props) {
+export function ProjectedStatus({ pattern, run, place, ownLines }: Props) {
   const m = useMessages()
   const { title, invitation, about } = useTexts(statusTexts)
   const whatIf = useWhatIf()
@@ -48,7 +46,7 @@ export function ProjectedStatus({ pattern, run, place, ownLines, showsViolation 
       {hasCard ? (
         <StatusCard
           layout={place === 'below' ? 'brief' : 'panel'}
-          violation={showsViolation ? violation : undefined}
+          violation={violation}
           onStep={(step) => takeStep(step, pattern)}
         />
       ) : (

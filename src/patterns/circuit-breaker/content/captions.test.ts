@@ -11,7 +11,7 @@ test('consecutive-failures', () => {
       "The service now returns an error for every request.",
       "5 calls have failed, so the breaker opens.",
       "The breaker is open, so it rejects the call immediately.",
-      "The service is back to normal after a fault of 3 s.",
+      "The service is back to normal after 3 s.",
       "After 5 s, the breaker becomes half-open and allows 1 probe.",
       "The service has passed the test, so the breaker closes.",
     ]
@@ -24,7 +24,7 @@ test('cascade', () => {
       "The service now runs 40 times slower.",
       "All 10 of the client’s threads are waiting for the service, so new calls fail.",
       "Violated: Protection of the failing service.",
-      "The service is back to normal after a fault of 10 s.",
+      "The service is back to normal after 10 s.",
     ]
   `)
 })

@@ -34,7 +34,7 @@ test('three-ways-to-be-ill', () => {
       "Server 3 takes 156 ms to respond to its health check. That is slow but within the timeout, so it stays in rotation.",
       "After 3 failed health checks in a row, the load balancer sends no more requests to Server 2.",
       "After 3 failed health checks in a row, the load balancer sends no more requests to Server 1.",
-      "Server 3 is back to normal after a fault of 6.5 s.",
+      "Server 3 is back to normal after 6.5 s.",
       "After 2 successful health checks in a row, the load balancer puts Server 2 back in rotation.",
       "After 2 successful health checks in a row, the load balancer puts Server 1 back in rotation.",
     ]
@@ -47,7 +47,7 @@ test('nobody-serves', () => {
       "The load balancer sends this request to Server 1, and the next one to the next server in turn.",
       "The database now runs 20 times slower.",
       "All 4 servers have failed their health checks, so the load balancer rejects every request.",
-      "The database is back to normal after a fault of 7 s.",
+      "The database is back to normal after 7 s.",
       "After 2 successful health checks in a row, the load balancer puts Server 1, Server 2, Server 3 and Server 4 back in rotation.",
     ]
   `)

@@ -33,10 +33,7 @@ test('without shedding, the backlog explains why less traffic does not restore t
 })
 
 test.each([
-  [
-    ['slow server x4 from 1s to 4s', 'slow server x4 from 2s to 7s'],
-    ['The server is back to normal after a fault of 5 s.'],
-  ],
+  [['slow server x4 from 1s to 4s', 'slow server x4 from 2s to 7s'], ['The server is back to normal after 5 s.']],
   [['delay +1s on * from 1s to 3s', 'drop 10% on * from 2s'], []],
   [['traffic x2 from 1s', 'traffic x4 from 2s to 3s'], []],
 ])('after %j, nothing is back to normal until its last fault has ended', (interventions, expected) => {

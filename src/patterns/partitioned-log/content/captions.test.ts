@@ -10,7 +10,7 @@ test('acks-one', () => {
       "With acks=1 the leader acknowledges the record without waiting for its followers.",
       "The link between Broker 1 and Broker 3 is cut and drops every message.",
       "Broker 1 crashes and loses everything that is not on disk.",
-      "The link between Broker 1 and Broker 3 is back to normal after a fault of 1 s, but Broker 1 is still down.",
+      "The link between Broker 1 and Broker 3 is back to normal after 1 s, but Broker 1 is still down.",
       "Broker 1 has sent no heartbeat for 2.5 s, so the controller considers it dead.",
       "Broker 2 now leads partition 0, but it never received the record at offset 1. Acknowledged data is lost.",
     ]

@@ -9,8 +9,6 @@ export function captions(settings: GossipSettings, variant: string): Captions {
   return captionsFromFold(spreadFold(settings, variant), (event, before, after) => {
     if (event.type !== 'node.context') return null
     const says = describeMilestone(event.node, before, after, settings, variant)
-    if (says === SECOND_NODE)
-      return { node: event.node, says, staysTrue: ({ knowledge }: Spread) => knowledge.informed === 2 }
     return says && { node: event.node, says }
   })
 }
@@ -47,8 +45,8 @@ function describeCompletion(node: string, { round, messages }: Cost, variant: st
 }
 
 const SECOND_NODE: LocalizedText = {
-  en: 'The update reaches a second node. Each node that receives it helps to pass it on.',
-  fr: 'La mise à jour atteint un deuxième nœud. Chaque nœud qui la reçoit aide ensuite à la diffuser.',
+  en: 'The update has begun to spread. Each node that receives it helps to pass it on.',
+  fr: 'La mise à jour commence à se propager. Chaque nœud qui la reçoit aide ensuite à la diffuser.',
 }
 
 const HALF_INFORMED: LocalizedText = {

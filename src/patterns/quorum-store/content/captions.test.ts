@@ -8,7 +8,7 @@ test('sloppy-is-stale', () => {
     [
       "Replica 3 forwards the write to other replicas of x, and waits for a write quorum of 2.",
       "The write quorum is reached, so Replica 3 tells Client 2 that the write has succeeded.",
-      "A network partition separates Client 1, Replica 1, Replica 2 and Replica 3 from Client 2, Replica 4 and Replica 5.",
+      "A network partition separates Client 2, Replica 4 and Replica 5 from the other nodes.",
       "Replica 5 is not responding, so Replica 2 stands in for it and saves the write as a hint.",
       "Replica 4 asks other replicas for x, and waits for a read quorum of 2.",
       "Client 2 reads x = 1, although x = 2 was already acknowledged. No node in the read quorum has that write.",

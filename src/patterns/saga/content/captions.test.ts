@@ -15,7 +15,7 @@ test('needs-human', () => {
       "To compensate saga 1, the orchestrator tells the Stock service to release the items.",
       "The Stock service returns an error, which may be transient, for saga 1.",
       "Too many attempts have failed, so saga 1 is stuck until an operator steps in.",
-      "The Stock service is back to normal after a fault of 2.1 s.",
+      "The Stock service is back to normal after 2.1 s.",
       "To compensate saga 1, the orchestrator tells the Order service to cancel the order.",
       "Saga 1 has nothing left to compensate, so the client is told that its request failed.",
     ]

@@ -26,7 +26,13 @@ const votingCaptions = eventCaptions<TwoPhaseTrace>((event) => {
   const { from: node, message } = event
   switch (message.type) {
     case 'PREPARE':
-      if (message.tx === 2) return { node, once: 'second transfer', says: SECOND_TRANSFER }
+      if (message.tx === 2)
+        return {
+          node,
+          once: 'second transfer',
+          says: SECOND_TRANSFER,
+          staysTrue: (_, later) => later.type !== 'operation.completed',
+        }
       return { node, once: message.type, says: describePrepare(message.tx, message.participants) }
     case 'VOTE_COMMIT':
       return { node, once: message.type, says: describeYes(node, message.tx) }

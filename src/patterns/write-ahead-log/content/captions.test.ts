@@ -43,7 +43,7 @@ test.each([
     [
       'The disk on the database is full, so writes fail.',
       'The disk cannot store the write, so the database stops rather than acknowledge it.',
-      'The disk on the database is back to normal after a fault of 700 ms, but the database is still down.',
+      'The disk on the database is back to normal after 700 ms, but the database is still down.',
       'The database has replayed 12 writes from its log. No acknowledged write is missing.',
     ],
   ],

@@ -1,36 +1,66 @@
-// Describes faults and repairs in whole sentences, for captions and for the steps of an explanation.
-import { formatClockSeconds, formatDuration } from '../../../text/durations.ts'
+// Describes faults and repairs in whole sentences, for captions and for the steps of an explanation. The sentences
+// mention nodes (`@n1`), and `nodes` are those of the run.
+import { formatClockSeconds } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { mention, mentionLabel } from '../../../text/mentions.ts'
+import { mention, mentionAll, mentionLabel } from '../../../text/mentions.ts'
 import type { Intervention } from '../../intervention.ts'
+import type { NodeSpec } from '../../model.ts'
 import { renameNodes } from '../renameNodes.ts'
 import { type FaultOrRepair, KIND_WORDING, wordingOfKind } from './kinds.ts'
 
-/** One sentence that also says when the fault ends. Its nodes are mentions (`@n1`). */
-export function describeFault(intervention: Intervention): LocalizedText {
-  if (!isFaultOrRepair(intervention)) return KIND_WORDING[intervention.kind].name
-  const fault = withMentions(intervention)
-  const start = wordingOfKind(fault).start(fault, formatDuration(0))
+/** One sentence that also says when the fault ends. */
+export function describeFault(fault: Intervention, nodes: readonly NodeSpec[]): LocalizedText {
+  if (!isFaultOrRepair(fault)) return KIND_WORDING[fault.kind].name
+  const start = startSentence(fault, nodes)
   if (!('from' in fault) || fault.to === undefined) return start
   const end = formatClockSeconds(fault.to)
   return { en: `${start.en.slice(0, -1)}, until ${end.en}.`, fr: `${start.fr.slice(0, -1)}, jusqu’à ${end.fr}.` }
 }
 
 /** Returns null if this kind of fault has no caption. `partitionDuration` is used only for `heal`. */
-export function describeFaultStart(fault: Intervention, partitionDuration: LocalizedText): LocalizedText | null {
-  if (!isFaultOrRepair(fault)) return null
-  const { hasCaption, start } = wordingOfKind(fault)
-  return hasCaption ? start(fault, partitionDuration) : null
+export function describeFaultStart(
+  fault: Intervention,
+  nodes: readonly NodeSpec[],
+  partitionDuration: LocalizedText,
+): LocalizedText | null {
+  return isFaultOrRepair(fault) && wordingOfKind(fault).hasCaption
+    ? startSentence(fault, nodes, partitionDuration)
+    : null
 }
 
 /** Returns null if the end of this kind of fault has no caption. */
 export function describeFaultEnd(fault: Intervention, duration: LocalizedText): LocalizedText | null {
-  return isFaultOrRepair(fault) ? (wordingOfKind(fault).end?.(fault, duration) ?? null) : null
+  return isFaultOrRepair(fault) ? (wordingOfKind(fault).end?.(renameNodes(fault, mention), duration) ?? null) : null
 }
 
-/** Replaces the ids of the nodes with mentions. A partition lists its nodes, so they get no article. */
-export function withMentions<Fault extends Intervention>(fault: Fault): Fault {
-  return renameNodes(fault, fault.kind === 'partition' ? mentionLabel : mention)
+function startSentence(
+  fault: FaultOrRepair,
+  nodes: readonly NodeSpec[],
+  partitionDuration?: LocalizedText,
+): LocalizedText {
+  const isolation = fault.kind === 'partition' && describeIsolation(fault.groups, nodes)
+  // A partition lists its nodes, so they get no article.
+  const named = renameNodes(fault, fault.kind === 'partition' ? mentionLabel : mention)
+  return isolation || wordingOfKind(named).start(named, partitionDuration)
+}
+
+/** Leaves the largest group unnamed if it is all the other nodes, among which are any that the picture does not draw. */
+function describeIsolation(groups: readonly (readonly string[])[], nodes: readonly NodeSpec[]): LocalizedText | null {
+  const [rest = [], next = []] = groups.toSorted((a, b) => b.length - a.length)
+  const listed = groups.flat()
+  if (rest.length === next.length || nodes.some(({ id, isAttached }) => !isAttached && !listed.includes(id)))
+    return null
+  const sides = groups.filter((group) => group !== rest).map((group) => mentionAll(group))
+  const [en, fr] = [sides.map((side) => side.en), sides.map((side) => side.fr)]
+  if (sides.length === 1)
+    return {
+      en: `A network partition separates ${en[0]} from the other nodes.`,
+      fr: `Une partition réseau sépare ${fr[0]} des autres nœuds.`,
+    }
+  return {
+    en: `A network partition forms ${groups.length} groups: ${en.join('; ')}; and the other nodes.`,
+    fr: `Une partition réseau forme ${groups.length} groupes\u202f: ${fr.join('\u202f; ')}\u202f; et les autres nœuds.`,
+  }
 }
 
 function isFaultOrRepair(intervention: Intervention): intervention is FaultOrRepair {

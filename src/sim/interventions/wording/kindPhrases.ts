@@ -69,8 +69,8 @@ export function linkRecovers({ link }: { readonly link: LinkSelector }, duration
 
 function backToNormal(subject: LocalizedText, duration: LocalizedText): LocalizedText {
   return sentenceAbout(subject, {
-    en: `is back to normal after a fault of ${duration.en}.`,
-    fr: `revient à la normale après ${duration.fr} de panne.`,
+    en: `is back to normal after ${duration.en}.`,
+    fr: `revient à la normale au bout de ${duration.fr}.`,
   })
 }
 

@@ -44,7 +44,7 @@ interface FaultWording<Fault> extends KindNames {
    */
   readonly label: (fault: Fault) => LocalizedText
   /** A sentence that says what happens. Only `heal` uses `partitionDuration`. */
-  readonly start: (fault: Fault, partitionDuration: LocalizedText) => LocalizedText
+  readonly start: (fault: Fault, partitionDuration?: LocalizedText) => LocalizedText
   /** False if that sentence is only for explanations. Crashes, pauses and restarts are captioned from their own events. */
   readonly hasCaption: boolean
   /** The caption for the end of the fault. Faults on the same node, disk or link must have the same one. */
@@ -154,7 +154,10 @@ export const KIND_WORDING: KindWording = {
     name: { en: 'healing the network', fr: 'rétablissement du réseau' },
     shortName: { en: 'heal', fr: 'rétabli' },
     label: () => ({ en: 'network healed', fr: 'réseau rétabli' }),
-    start: (_, { en, fr }) => ({ en: `The network heals after ${en}.`, fr: `Le réseau est rétabli après ${fr}.` }),
+    start: (_, duration) => ({
+      en: `The network heals${duration ? ` after ${duration.en}` : ''}.`,
+      fr: `Le réseau est rétabli${duration ? ` après ${duration.fr}` : ''}.`,
+    }),
     hasCaption: true,
   },
   cut: {
@@ -391,7 +394,7 @@ export const KIND_WORDING: KindWording = {
       en: `${node} returns an error for ${percent}% of requests`,
       fr: `${node} répond par une erreur à ${frenchPercent(percent)} des requêtes`,
     }),
-    repair: ({ node }) => ({ en: `end the errors of ${node}`, fr: `mettre fin aux erreurs de ${node}` }),
+    repair: ({ node }) => ({ en: `stop the errors from ${node}`, fr: `mettre fin aux erreurs de ${node}` }),
   },
   traffic: {
     name: { en: 'traffic change', fr: 'variation du trafic' },

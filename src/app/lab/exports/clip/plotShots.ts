@@ -5,7 +5,7 @@ import { createPaceOfPeriods } from '../../../../session/playback/pace.ts'
 import type { Pace } from '../../../../view/frame.ts'
 import { HOLD_MS } from '../../../display/status/holdStatus.ts'
 import { chooseCues, type Limits, periodsOf } from './plot.ts'
-import type { CaptionCue, StatusCue } from './runCues.ts'
+import { type CaptionCue, type StatusCue, secondsToRead } from './runCues.ts'
 import { type Commentary, hold, play, type Shot, type ShownStatus } from './script.ts'
 
 export interface Plot {
@@ -25,6 +25,8 @@ export interface Timing {
 }
 
 const GLANCE_S = 2
+/** How long a caption may stay once it has been read, in seconds. */
+const LINGER_S = 1
 const NO_WAITING: Limits = { level: 0, status: 0, cause: 0, caption: 0 }
 
 /** The last shot holds the final picture until its texts have been read. */
@@ -48,24 +50,24 @@ export function plotShots({ stretch, captions, statuses, showStatus }: Plot, tim
     (cue, index) =>
       index === 0 || cue.rank !== 'status' || chosen.includes(cue) || 1000 * pace.seconds(cue.t, cue.endUs) >= HOLD_MS,
   )
-  const times = [...new Set([...periods.map(({ from }) => from), ...shownStatuses.map(({ t }) => t)])].sort(
-    (a, b) => a - b,
-  )
+  /** When the captions of an instant are no longer true, or have been read. */
+  function endOfCaptionsAt(t: number): number {
+    const cues = shownCaptions.filter((cue) => cue.t === t)
+    const readingS = cues.reduce((sum, { caption }) => sum + secondsToRead(caption), LINGER_S)
+    return Math.min(pace.after(t, readingS), ...cues.map(({ endUs = toUs }) => endUs))
+  }
+  const starts = [...periods.map(({ from }) => from), ...shownStatuses.map(({ t }) => t)]
+  const times = [...new Set([...starts, ...shownCaptions.map(({ t }) => endOfCaptionsAt(t))])].sort((a, b) => a - b)
   let latest: Commentary = { caption: '' }
   let outdatedUs = toUs
-  let action = ''
   return times.map((t, index) => {
     const cues = shownCaptions.filter((cue) => cue.t === t)
     const status = shownStatuses.findLast((cue) => cue.t <= t)
-    action = cues.find(({ isAction }) => isAction)?.caption ?? action
     if (cues.length > 0) {
       const marks = cues.find((cue) => cue.marks)?.marks
-      latest = { caption: cues.map(({ caption }) => caption).join(' · '), marks }
-      outdatedUs = Math.min(...cues.map(({ endUs = toUs }) => endUs))
-    } else if ((status?.t === t || (t === outdatedUs && t < toUs)) && !latest.marks) {
-      // The run has moved on from its last caption, but the status still follows from the last fault or repair.
-      latest = { caption: action, isQuiet: true }
-    }
+      latest = { caption: cues.map(({ caption }) => caption).join(' '), marks }
+      outdatedUs = endOfCaptionsAt(t)
+    } else if ((status?.t === t || (t === outdatedUs && t < toUs)) && !latest.marks) latest = { caption: '' }
     const commentary = { ...latest, status: status && showStatus(status, t) }
     const next = times[index + 1]
     if (next === undefined) return hold(pace, t, periods.at(-1)?.seconds ?? 0, commentary)

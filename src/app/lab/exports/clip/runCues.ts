@@ -20,8 +20,6 @@ export interface StatusCue extends Cue {
 export interface CaptionCue extends Cue {
   readonly caption: string
   readonly marks?: readonly Mark[]
-  /** True for a fault or a repair. */
-  readonly isAction?: true
 }
 
 export const secondsToRead = (text: string): number => readingTimeOf({ en: text, fr: text })

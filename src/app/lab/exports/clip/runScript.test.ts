@@ -47,9 +47,9 @@ test('a partition of Raft tells who wins the election, and closes in 3 s on the 
   const { shots } = await clipOf(RAFT)
   const outcome = 's4 is the leader, and all 5 servers are running.'
   const plot = [
-    'Partition s1, s2 | s3, s4, s5',
+    'A network partition separates s1 and s2 from s3, s4 and s5.',
     'There is no working leader. 3 of 5 servers can still vote, which is enough to elect one.',
-    'Heal the network',
+    'The network heals.',
     's4 wins 3 of 5 votes and becomes the leader.',
     outcome,
   ]
@@ -67,13 +67,33 @@ test('every fault and every change of level is shown, in order', async () => {
     status && status.level !== shots[index - 1]?.status?.level ? status.level : [],
   )
   expect(levels).toEqual(['working', 'degraded', 'working', 'degraded', 'working', 'degraded', 'working'])
-  const actions = ['Crash Server 1', 'Crash Server 2', 'Restart Server 1']
+  const actions = ['Server 1 crashes.', 'Server 2 crashes.', 'Server 1 restarts.']
   expect([...new Set(shots.map(({ caption }) => caption))].filter((text) => actions.includes(text))).toEqual(actions)
+})
+
+test('each fault and its end are told in a sentence, which goes once it has been read', async () => {
+  const lines = [
+    'partition payment | client,orchestrator,order,stock,delivery,reader at 1s',
+    'heal at 3s',
+    'pause stock from 5s to 7s',
+    'slow stock x4 from 9s to 10s',
+  ]
+  const { shots, bar } = await clipOf(yourTurn('saga', ...lines), { fromUs: 0, toUs: 20_000_000 }, 0.2)
+  for (const text of [
+    'A network partition separates the Payment service from the other nodes.',
+    'The network heals.',
+    'The Stock service is back to normal after 2\u202fs.',
+    'The Stock service is back to normal after 1\u202fs.',
+  ]) {
+    expect(secondsShown(shots, text), text).toBeGreaterThan(0)
+    expect(secondsShown(shots, text), text).toBeLessThan(secondsToRead(text) + 1.01)
+  }
+  expect(bar?.markers[0]?.label).toBe('partition')
 })
 
 test('the picture keeps moving while a status only changes its count', async () => {
   const { shots } = await clipOf(yourTurn('async-messaging', 'crash queue at 2.8s', 'crash db at 11.9s'))
-  const crash = shots.find(({ caption }) => caption === 'Crash the queue') as Shot
+  const crash = shots.find(({ caption }) => caption === 'The queue crashes.') as Shot
   expect(crash.toUs - crash.fromUs).toBeGreaterThan(1_000_000)
   expect(crash.status?.saysAt(crash.toUs - 1)).not.toBe(crash.status?.saysAt(crash.fromUs))
 })

@@ -1,6 +1,7 @@
 // The clip of an excerpt of the open run: its faults, its statuses and its captions, then a closing card.
 import { LEVEL_NAMES } from '../../../../impact/status/levelNames.ts'
 import { createStatusHistory, type StatusHistory } from '../../../../impact/status/statusHistory.ts'
+import { narrateFault } from '../../../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../../../pattern-api/settings.ts'
 import type { Excerpt, Stretch } from '../../../../runs/links/excerpt.ts'
 import type { RecordedRun } from '../../../../runs/walkthroughs/evaluateStep.ts'
@@ -9,12 +10,15 @@ import { type Headline, withHeadlines } from '../../../../session/playback/headl
 import { withNotes } from '../../../../session/playback/noteCaptions.ts'
 import { situationPresentation } from '../../../../session/playback/presentation.ts'
 import type { SessionState } from '../../../../session/state.ts'
-import { boundariesOf } from '../../../../sim/interventions/boundaries.ts'
-import { describeIntervention } from '../../../../sim/interventions/wording/describe.ts'
+import { startTime } from '../../../../sim/intervention.ts'
+import { type Boundary, boundariesOf } from '../../../../sim/interventions/boundaries.ts'
+import { describeFaultEnd } from '../../../../sim/interventions/wording/describeFault.ts'
+import { nodeRecovers } from '../../../../sim/interventions/wording/kindPhrases.ts'
 import { createWording, type Wording } from '../../../../sim/interventions/wording/wording.ts'
 import { US_PER_S } from '../../../../sim/time.ts'
-import { capitalize } from '../../../../text/grammar.ts'
-import type { Language } from '../../../../text/localizedText.ts'
+import { formatDuration } from '../../../../text/durations.ts'
+import type { Language, LocalizedText } from '../../../../text/localizedText.ts'
+import { mention, resolveMentions } from '../../../../text/mentions.ts'
 import { keepUnitsWithNumbers } from '../../../../text/wrapText.ts'
 import { createConstantPace } from '../../../../view/frame.ts'
 import { interventionMarkers } from '../../../../view/timeline/markers/markers.ts'
@@ -23,7 +27,6 @@ import { shownLevel } from '../../../display/status/shownLevel.ts'
 import { SITE_ADDRESS } from '../../../ui/browser/addresses.ts'
 import { verdictsOf } from '../../claims/useVerdicts.ts'
 import { countViolations, describeViolation } from '../../claims/useViolation.ts'
-import { describeAction } from '../../situations/describeAction.ts'
 import { slowTimeOf } from '../../timeline/useTrackRuns.ts'
 import { runFileName } from '../runFileName.ts'
 import { faultsAndRepairsOf } from './faultStretch.ts'
@@ -32,7 +35,6 @@ import type { Limits } from './plot.ts'
 import { plotShots, type Timing } from './plotShots.ts'
 import { type CaptionCue, captionCues, isSameSentence, type StatusCue, secondsToRead, statusCues } from './runCues.ts'
 import { hold, type Paragraph, type Script, type Shot, type ShownStatus } from './script.ts'
-import { clipTexts } from './texts.ts'
 
 /** `short` waits for the main texts, and `auto` for every caption too. A number is a steady speed. */
 export type ClipSpeed = number | 'auto' | 'short'
@@ -96,8 +98,7 @@ export function writeRunScript(
   const isNew = closing && !plot.captions.some(({ caption }) => caption === closing)
   const unreadS = isNew ? secondsToRead(closing) - CARD_S : 0
   if (unreadS <= 0 || last.seconds > 0) shots.push({ ...last, seconds: Math.max(REST_S, last.seconds) })
-  if (isNew && unreadS > 0)
-    shots.push({ ...last, caption: closing, isQuiet: false, seconds: Math.max(REST_S, unreadS) })
+  if (isNew && unreadS > 0) shots.push({ ...last, caption: closing, seconds: Math.max(REST_S, unreadS) })
   const { status } = last
   const texts = [
     ['violation', twin ? undefined : describeViolation(run, verdictsAt(toUs), language)],
@@ -108,7 +109,11 @@ export function writeRunScript(
   const board = { showsPictures: true, paragraphs }
   shots.push(hold(last.pace, toUs, CARD_S, { caption: '', marks: twin ? undefined : last.marks, board }))
 
-  const markers = interventionMarkers(faultsAndRepairsOf(run, pattern), run.until, wording)
+  const faults = faultsAndRepairsOf(run, pattern)
+  // The label of a partition is notation, which a viewer has not learnt.
+  const markers = interventionMarkers(faults, run.until, wording).map((marker) =>
+    faults[marker.index]?.kind === 'partition' ? { ...marker, label: marker.shortLabel } : marker,
+  )
   return {
     fileName: runFileName(run),
     title: excerpt.title?.trim() || defaultTitle(session, language),
@@ -149,18 +154,19 @@ function historyOf({ run, pattern, recording }: RecordedRun, toUs: number): Stat
   return history
 }
 
-/** Names each fault and repair, and the end of a fault that lasts. */
-function actionCues({ run, pattern }: RecordedRun, { fromUs, toUs }: Stretch, wording: Wording): CaptionCue[] {
+/** Tells each fault and repair, and the end of a fault that lasts. */
+function actionCues({ run, pattern }: RecordedRun, { fromUs, toUs }: Stretch, { nodes, lang }: Wording): CaptionCue[] {
   const boundaries = boundariesOf(faultsAndRepairsOf(run, pattern)).filter(({ at }) => at >= fromUs && at <= toUs)
+  function narrate({ at, edge, intervention: fault }: Boundary): LocalizedText {
+    if (edge === 'start') return narrateFault(fault, pattern, nodes)
+    const duration = formatDuration(at - startTime(fault))
+    // The end of a pause or of a drift has no sentence of its own.
+    const node = mention('node' in fault ? fault.node : '')
+    return resolveMentions(describeFaultEnd(fault, duration) ?? nodeRecovers({ node }, duration), { nodes })
+  }
   return [...new Set(boundaries.map(({ at }) => at))].map((t) => {
-    const names = boundaries
-      .filter(({ at }) => at === t)
-      .map(({ edge, intervention }) =>
-        edge === 'start'
-          ? describeAction(intervention, wording)
-          : clipTexts[wording.lang].hasEnded(capitalize(describeIntervention(intervention, wording))),
-      )
-    const caption = names.join(' · ')
-    return { t, caption, readingS: secondsToRead(caption), rank: 'essential', isAction: true }
+    const sentences = boundaries.filter(({ at }) => at === t).map((boundary) => formatCaption(narrate(boundary), lang))
+    const caption = [...new Set(sentences)].join(' ')
+    return { t, caption, readingS: secondsToRead(caption), rank: 'essential' }
   })
 }

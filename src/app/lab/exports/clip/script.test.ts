@@ -7,8 +7,7 @@ import { hold, instantsOf, play, playWithCaptions, type Shot } from './script.ts
 
 const HALF_SPEED = createConstantPace(0.5)
 const stretch = (fromS: number, toS: number) => ({ fromUs: fromS * US_PER_S, toUs: toS * US_PER_S })
-const summarize = (shots: readonly Shot[]) =>
-  shots.map(({ caption, seconds, isQuiet }) => `${caption} ${seconds} s${isQuiet ? ' quiet' : ''}`)
+const summarize = (shots: readonly Shot[]) => shots.map(({ caption, seconds }) => `${caption} ${seconds} s`)
 
 function caption(text: string, atS: number, readingS: number): TimedCaption {
   return { says: { en: text, fr: `${text} (fr)` }, t: atS * US_PER_S, readingS, transitUs: 1, index: 0 }
@@ -30,20 +29,20 @@ test('frames are evenly spaced in the clip, across its shots', () => {
   ])
 })
 
-test('a stretch opens with the current caption, fades one that has been read, and shows none from after its end', () => {
+test('a stretch opens with the current caption, removes one that has been read, and shows none from after its end', () => {
   const captions = [caption('Old', 0, 2), caption('Current', 1.5, 2), caption('Next', 3, 2), caption('Late', 9, 2)]
   expect(summarize(playWithCaptions(HALF_SPEED, stretch(2, 3.5), captions, 'en'))).toEqual([
     'Current 1 s',
-    'Current 1 s quiet',
+    ' 1 s',
     'Next 1 s',
     'Next 3 s',
   ])
 })
 
-test('a caption fades as soon as it is no longer true', () => {
+test('a caption goes as soon as it is no longer true', () => {
   const captions = [{ ...caption('Caught up', 0, 9), outdatedAt: 0.5 * US_PER_S }]
   const shots = playWithCaptions(HALF_SPEED, stretch(0, 2), captions, 'en')
-  expect(summarize(shots).slice(0, 2)).toEqual(['Caught up 1 s', 'Caught up 3 s quiet'])
+  expect(summarize(shots).slice(0, 2)).toEqual(['Caught up 1 s', ' 3 s'])
 })
 
 test('a violation at the very end stays, with its marks, until it has been read', () => {

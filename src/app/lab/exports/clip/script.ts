@@ -57,7 +57,7 @@ export interface ShownStatus {
 /** What is said about the picture. */
 export interface Commentary {
   readonly caption: string
-  /** True for a lead-in, and for a caption from which the run has moved on. */
+  /** True for a text that only sets the scene, such as a lead-in. */
   readonly isQuiet?: boolean
   readonly highlighted?: readonly string[] | undefined
   readonly marks?: readonly Mark[] | undefined
@@ -116,9 +116,9 @@ export function playWithCaptions(
   const cues: (Commentary & { readonly t: number })[] = [{ t: fromUs, caption: '' }]
   for (const [index, timed] of reached.entries()) {
     const caption = formatCaption(timed.says, language)
-    const fadeUs = clamp(timed.outdatedAt ?? toUs, timed.t, pace.after(timed.t, timed.readingS))
+    const endUs = clamp(timed.outdatedAt ?? toUs, timed.t, pace.after(timed.t, timed.readingS))
     cues.push({ t: timed.t, caption, marks: isHeadline(timed) ? timed.account.marks : undefined })
-    if (!isHeadline(timed) && fadeUs < (reached[index + 1]?.t ?? toUs)) cues.push({ t: fadeUs, caption, isQuiet: true })
+    if (!isHeadline(timed) && endUs < (reached[index + 1]?.t ?? toUs)) cues.push({ t: endUs, caption: '' })
   }
   const shots = cues.map(({ t, ...commentary }, index) =>
     play(pace, { fromUs: Math.max(t, fromUs), toUs: cues[index + 1]?.t ?? toUs }, commentary),

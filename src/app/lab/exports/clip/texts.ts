@@ -14,7 +14,6 @@ const en = {
   stretch: (fromUs: number, toUs: number) => `From ${enFormat.seconds(fromUs)} to ${enFormat.seconds(toUs)} of the run`,
   speed: 'Speed',
   speeds: { short: 'Time to read the main events', auto: 'Time to read every caption' },
-  hasEnded: (fault: string) => `${fault}: ended`,
   titles: { mp4: 'Video (MP4)', gif: 'Animated GIF' },
   help: {
     mp4: 'H.264 in 1080p, for PowerPoint, Keynote or a course page.',
@@ -43,7 +42,6 @@ const fr: typeof en = {
   stretch: (fromUs, toUs) => `De ${frFormat.seconds(fromUs)} à ${frFormat.seconds(toUs)} dans l’exécution`,
   speed: 'Vitesse',
   speeds: { short: 'Le temps de lire l’essentiel', auto: 'Le temps de tout lire' },
-  hasEnded: (fault) => `${fault}\u202f: fin`,
   titles: { mp4: 'Vidéo (MP4)', gif: 'GIF animé' },
   help: {
     mp4: 'H.264 en 1080p, pour PowerPoint, Keynote ou une page de cours.',

@@ -1,18 +1,26 @@
-// Keeps the card's status on the playhead. Times of the run are in µs.
+// Keeps a status on the playhead. Times of the run are in µs.
+import type { Status } from '../../../pattern-api/status.ts'
 import { frames } from '../../../session/playback/playback.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
 import { categoryOf } from '../../../sim/interventionCategory.ts'
 import { boundariesOf } from '../../../sim/interventions/boundaries.ts'
 import type { Run } from '../../../sim/run.ts'
 import { currentTick } from '../../../view/throttleFrames.ts'
-import { type HeldStatus, holdStatus } from '../../display/status/holdStatus.ts'
-import { useShownStatus } from '../../display/status/statusStore.ts'
+import { type HeldStatus, holdStatus } from './holdStatus.ts'
 
 /** A playhead that skips more than this many seconds of playback was moved by the user. */
 const JUMP_S = 0.5
 
+interface FollowedStatus {
+  /** It is held for long enough to be read. */
+  readonly status: Status
+  readonly exact: Status
+  /** The number of faults, repairs and operator actions so far. */
+  readonly actionCount: number
+}
+
 /** Returns a function that stops following. `run` is the open run. */
-export function followStatus(run: Run): () => void {
+export function followStatus(run: Run, publish: (followed: FollowedStatus) => void): () => void {
   const actions = boundariesOf(run.interventions.filter((line) => categoryOf(line) !== 'request'))
   let held: HeldStatus | null = null
   let last = { t: -1, tick: -1, playing: false, actionCount: -1 }
@@ -25,18 +33,15 @@ export function followStatus(run: Run): () => void {
     const isDue = playing ? tick !== last.tick : last.playing || t !== last.t
     if (!hasActed && !isDue) return
     const session = useSession.getState()
-    // Until an edit has been simulated, the card keeps what it says.
+    // Until an edit has been simulated, the sentence stays.
     const status = session.run === run && !session.outdated && statusHistory()?.statusAt(t)
     if (!status) return
     const isExact = !playing || hasActed || t < last.t || pace.seconds(last.t, t) > JUMP_S
     held = holdStatus(isExact ? null : held, status, performance.now())
     last = { t, tick, playing, actionCount }
-    const { announced } = useShownStatus.getState()
-    const isNews = hasActed || status.level !== announced?.level
-    useShownStatus.setState({ status: held.status, actionCount, announced: isNews ? status : announced })
+    publish({ status: held.status, exact: status, actionCount })
   }
 
-  useShownStatus.setState({ actionCount: null })
   update()
   return frames.subscribe(update)
 }
