@@ -79,8 +79,14 @@ const LONGEST = {
 const write = (element: Locator, text: string) =>
   element.evaluate(({ firstChild }, value) => Object.assign(firstChild as Text, { data: value }).length, text)
 
+/** True if the text stays within its element, which is not so once it is clamped or ends in an ellipsis. */
 const isWhole = (element: Locator) =>
-  element.evaluate((box) => box.scrollHeight <= box.clientHeight + 1 && box.scrollWidth <= box.clientWidth + 1)
+  element.evaluate((box) => {
+    const range = document.createRange()
+    range.selectNodeContents(box)
+    const [text, { right, bottom }] = [range.getBoundingClientRect(), box.getBoundingClientRect()]
+    return text.right <= right + 1 && text.bottom <= bottom + 1
+  })
 
 const CUT = '#/mutual-exclusion?until=12s&do=cut+n1-n2+from+2s&at=0.5s'
 

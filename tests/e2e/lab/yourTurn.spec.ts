@@ -23,7 +23,7 @@ test('says what happened, suggests something to try, replays from the keyboard, 
   // Playing on removes the caption that the run has left behind. There is no card, so the status takes its place.
   await page.getByRole('button', { name: /^Play\b/ }).click()
   await expect(conclusion).toHaveCount(0)
-  await expect(main.locator('[data-status]')).toHaveText(/\w/)
+  await expect(main.locator('p[data-status]')).toHaveText(/\w/)
   await expect(main.getByTitle(/^The product service is the bottleneck/)).toHaveCount(0)
 })
 
