@@ -1,10 +1,7 @@
 // Finds the operator actions that a pattern's roles declare to be faults.
 import type { Intervention } from '../sim/intervention.ts'
 import { isFault } from '../sim/interventionCategory.ts'
-import { describeFault } from '../sim/interventions/wording/describeFault.ts'
-import type { NodeSpec } from '../sim/model.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { resolveMentions } from '../text/mentions.ts'
 import type { Pattern } from './definePattern.ts'
 
 /** Returns undefined for any line that is not such an action. */
@@ -15,9 +12,4 @@ export function describeFaultAction(line: Intervention, { roles }: Pattern): Loc
 
 export function isFaultIn(pattern: Pattern, line: Intervention): boolean {
   return isFault(line) || describeFaultAction(line, pattern) !== undefined
-}
-
-/** Tells any fault or repair in a sentence, with the names of the run's nodes. */
-export function narrateFault(line: Intervention, pattern: Pattern, nodes: readonly NodeSpec[]): LocalizedText {
-  return resolveMentions(describeFaultAction(line, pattern) ?? describeFault(line, nodes), { nodes })
 }

@@ -2,7 +2,8 @@
 
 import { assumptionsHoldIn } from '../../pattern-api/claimLookups.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { isFaultIn, narrateFault } from '../../pattern-api/faultActions.ts'
+import { isFaultIn } from '../../pattern-api/faultActions.ts'
+import { narrateFault } from '../../pattern-api/narrateFault.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { claimAppliesTo } from '../../sim/assumptions.ts'
 import type { Claim } from '../../sim/claim.ts'

@@ -4,7 +4,7 @@
 // and so does the headline of a violation, or a step of its explanation.
 
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { narrateFault } from '../../../pattern-api/faultActions.ts'
+import { narrateFault } from '../../../pattern-api/narrateFault.ts'
 import type { Status } from '../../../pattern-api/status.ts'
 import { captionAt, readingTimeOf, type TimedCaption } from '../../../session/playback/captionFold.ts'
 import { isHeadline } from '../../../session/playback/headlines.ts'

@@ -1,5 +1,6 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { isFaultIn, narrateFault } from '../../../pattern-api/faultActions.ts'
+import { isFaultIn } from '../../../pattern-api/faultActions.ts'
+import { narrateFault } from '../../../pattern-api/narrateFault.ts'
 import { newInterventions } from '../../../session/edits.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'

@@ -1,7 +1,7 @@
 // The clip of an excerpt of the open run: its faults, its statuses and its captions, then a closing card.
 import { LEVEL_NAMES } from '../../../../impact/status/levelNames.ts'
 import { createStatusHistory, type StatusHistory } from '../../../../impact/status/statusHistory.ts'
-import { narrateFault } from '../../../../pattern-api/faultActions.ts'
+import { narrateFault } from '../../../../pattern-api/narrateFault.ts'
 import { resolveSettings } from '../../../../pattern-api/settings.ts'
 import type { Excerpt, Stretch } from '../../../../runs/links/excerpt.ts'
 import type { RecordedRun } from '../../../../runs/walkthroughs/evaluateStep.ts'
