@@ -1,16 +1,16 @@
 // Replicas that each accept writes and exchange them later: which writes each one lacks, and how it catches up.
-import type { Present, Status } from '../../pattern-api/status.ts'
+import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { counted } from '../../text/sentences.ts'
+import { counted, toSentence } from '../../text/sentences.ts'
 import { maxLatencyMs } from '../topologies.ts'
 import { joinClauses } from './joinClauses.ts'
 import { findPeerObstacle } from './peerObstacle.ts'
-import { formatMs, say } from './say.ts'
-import { findStrain } from './strain.ts'
+import { counting, explain, formatMs, say } from './say.ts'
+import { findStrain, type Strain } from './strain.ts'
 
 type Queue<Data> = SortedMap<{ readonly t: number; readonly write: Data }>
 
@@ -64,7 +64,7 @@ export function copiesFold<Data, T extends TraceTypes>(replication: Replication<
   }
 }
 
-type Network = Parameters<typeof maxLatencyMs>[0]
+type Network = Parameters<typeof maxLatencyMs>[0] & { readonly latency: number }
 
 /** Covers the disk writes at both ends. */
 const MARGIN_MS = 50
@@ -76,18 +76,52 @@ function describeLacking(node: string, count: number): LocalizedText {
 
 /** "@oslo lacks 3 writes", for the replica that lacks the most. Writes that are merely on their way are no lag. */
 export function findLag(
-  { t, folded }: Pick<Present<Copies>, 't' | 'folded'>,
+  { t, folded }: Present<{ readonly copies: Copies }>,
   network: Network,
   describeLag = describeLacking,
 ): LocalizedText | undefined {
   const dueBefore = t - (maxLatencyMs(network) + MARGIN_MS) * US_PER_MS
-  const lags = Object.entries(folded).flatMap(([node, { missing }]) => {
+  const lags = Object.entries(folded.copies).flatMap(([node, { missing }]) => {
     const queues = [...missing.values()]
     const isLate = queues.some((queue) => (queue.first()?.value.t ?? t) < dueBefore)
     return isLate ? [{ node, count: queues.reduce((sum, { size }) => sum + size, 0) }] : []
   })
   const [worst] = lags.sort((a, b) => b.count - a.count)
   return worst && describeLag(worst.node, worst.count)
+}
+
+const UP_TO_DATE = { en: 'for now no copy is behind', fr: 'aucune copie n’est en retard pour l’instant' }
+
+/** The status of replicas that can all reach each other, if they lag or are under strain. `antiEntropyMs` is 0 if it is off. */
+export function explainLag(
+  strain: Strain | undefined,
+  lag: LocalizedText | undefined,
+  { latency }: Network,
+  antiEntropyMs: number,
+): Ruling | undefined {
+  if (strain?.lossPercent === 0) {
+    if (strain.delayMs === 0) return counting(strain.clause, lag && toSentence(lag))
+    const [now, usual] = [formatMs(latency + strain.delayMs), formatMs(latency)]
+    const effect = {
+      en: `replication takes ${now.en} instead of ${usual.en}`,
+      fr: `la réplication prend ${now.fr} au lieu de ${usual.fr}`,
+    }
+    return explain({ level: 'behind', cause: strain.clause, effect }, lag && toSentence(lag))
+  }
+  if (!strain && !lag) return undefined
+  const { en, fr } = joinClauses([strain?.clause, lag ?? UP_TO_DATE])
+  const interval = formatMs(antiEntropyMs)
+  const mechanism =
+    antiEntropyMs > 0
+      ? {
+          en: `Anti-entropy resends what is missing every ${interval.en}.`,
+          fr: `L’anti-entropie renvoie ce qui manque, à ${interval.fr} d’intervalle.`,
+        }
+      : {
+          en: 'Without anti-entropy, nothing resends what is missing.',
+          fr: 'Sans anti-entropie, ce qui manque n’est jamais renvoyé.',
+        }
+  return { ...say('behind', `${en}.`, `${fr}.`), mechanism }
 }
 
 interface Peers {
@@ -102,33 +136,16 @@ interface Peers {
 
 /** The status while writes do not all spread, although every replica serves its clients. */
 export function findDivergence(
-  present: Present<Copies>,
+  present: Present<{ readonly copies: Copies }>,
   { ids, noun, network, antiEntropyMs, describeLag }: Peers,
-): Status | undefined {
+): Ruling | undefined {
   const lag = findLag(present, network, describeLag)
   const obstacle = findPeerObstacle(present, ids, noun)
-  if (obstacle) {
-    const { en, fr } = lag ?? { en: 'their copies may diverge', fr: 'leurs copies risquent de diverger' }
-    return say(
-      'behind',
-      `${obstacle.en}. The ${noun.en} accept writes without waiting for each other, so ${en}.`,
-      `${obstacle.fr}. Les ${noun.fr} acceptent les écritures sans se concerter, donc ${fr}.`,
-    )
-  }
-  const strain = findStrain(present, ids)
-  if (!lag && !strain?.lossPercent) return undefined
-  const { en, fr } = joinClauses([strain?.clause, lag])
-  if (strain?.lossPercent === 0) return say('behind', `${en}.`, `${fr}.`)
-  if (antiEntropyMs === 0)
-    return say(
-      'behind',
-      `${en}. Without anti-entropy, nothing resends a lost write.`,
-      `${fr}. Sans anti-entropie, une écriture perdue n’est jamais renvoyée.`,
-    )
-  const interval = formatMs(antiEntropyMs)
+  if (!obstacle) return explainLag(findStrain(present, ids), lag, network, antiEntropyMs)
+  const { en, fr } = lag ?? { en: 'their copies may diverge', fr: 'leurs copies risquent de diverger' }
   return say(
     'behind',
-    `${en}. Anti-entropy resends lost writes every ${interval.en}.`,
-    `${fr}. L’anti-entropie renvoie ce qui manque, à ${interval.fr} d’intervalle.`,
+    `${obstacle.en}. The ${noun.en} accept writes without waiting for each other, so ${en}.`,
+    `${obstacle.fr}. Les ${noun.fr} acceptent les écritures sans se concerter, donc ${fr}.`,
   )
 }

@@ -28,7 +28,7 @@ test.each(['crash a at 3s', 'crash b at 3s', 'partition a | b at 3s'])(
 
 test('three distant ATMs fail requests without any fault, because their rounds collide', async () => {
   expect(await statusAfter('cap', 'cp', [], { machines: 3 })).toMatch(
-    /^degraded: .*rounds overlap.*many requests time out/,
+    /^degraded: .*rounds overlap.* failed\./,
   )
 })
 

@@ -6,6 +6,7 @@ import type { LevelCheck } from '../levelCheck.ts'
 const SPREAD_US = 6_000_000
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['no-lost-edit'],
   findBrokenPromises({ start, end }) {
     const trace = [...end.trace] as TraceEvent<CrdtTrace>[]
     const { undelivered } = trace.reduce(deliveryFold.next, deliveryFold.start)

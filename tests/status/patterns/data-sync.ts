@@ -4,6 +4,7 @@ import type { LevelCheck } from '../levelCheck.ts'
 const SPREAD_US = 8_000_000
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['conflict-reported', 'no-lost-delete'],
   findBrokenPromises({ start, end }) {
     const { entries } = [...end.trace].reduce(replicas.next, replicas.start)
     const stuck = Object.entries(entries).filter(

@@ -1,6 +1,7 @@
 import type { LevelCheck } from '../levelCheck.ts'
 
 export const levelCheck: LevelCheck = {
+  lossClaims: ['acked-survives-crash'],
   exceptions: [
     {
       why: 'With a full disk, writes are acknowledged only until the next periodic fsync.',

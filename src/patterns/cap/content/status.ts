@@ -1,11 +1,15 @@
 // The status: which ATMs can serve their customers, and how far apart their replicas are.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
+import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-
+import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { counting, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
@@ -27,7 +31,7 @@ interface Bank extends Present<unknown, CapTrace> {
 }
 
 const ATMS = { en: 'ATMs', fr: 'distributeurs' }
-/** With this many new requests in the time of one round, rounds start to outbid each other. Above 1, they keep doing so. */
+/** With this many new requests in the time of one round, they start to queue, or to outbid each other. */
 const COLLIDING = 0.75
 
 export function statusRules(settings: CapSettings, variant: string): StatusRules<unknown, CapTrace> {
@@ -35,7 +39,22 @@ export function statusRules(settings: CapSettings, variant: string): StatusRules
   const votes = votesOf(atms, variant === 'ca')
   const primary = atms.find((atm) => isQuorum(votes, [atm]))
   return {
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    examines: [...STRAINS, 'skew', 'diskFull'],
+    absorbs: absorbing({
+      duplicate: {
+        en: 'an ATM applies each request only once',
+        fr: 'un distributeur n’applique chaque requête qu’une fois',
+      },
+      drift: ONLY_TIMEOUTS,
+      traffic:
+        variant === 'ap'
+          ? { en: 'no ATM waits for another', fr: 'aucun distributeur n’attend les autres' }
+          : {
+              en: 'decisions are still quick enough to keep up',
+              fr: 'les décisions restent assez rapides pour suivre',
+            },
+    }),
+    kindOf: kindByClient(atms),
     status(present) {
       const running = atms.filter(present.isRunning)
       const obstacle = findPeerObstacle(present, atms, ATMS)
@@ -48,8 +67,9 @@ export function statusRules(settings: CapSettings, variant: string): StatusRules
       const reachedBy = (atm: string) => atms.filter((other) => present.canTalk(atm, other))
       const served = running.filter((atm) => isQuorum(votes, reachedBy(atm)))
       const bank = { ...present, settings, variant, atms, running, served, primary, obstacle }
-      if (variant === 'ap') return withoutVotes(bank)
-      return findNoMajority(bank) ?? findSlowRounds(bank) ?? withMajority(bank)
+      if (variant === 'ap') return withFullDisk(present, withoutVotes(bank))
+      const ruling = findNoMajority(bank) ?? findStrained(bank) ?? findSlowRounds(bank) ?? withMajority(bank)
+      return withFullDisk(present, ruling)
     },
   }
 }
@@ -66,19 +86,17 @@ const MAY_DRIFT = { en: 'may drift apart', fr: 'peuvent diverger' }
 
 function withoutVotes(bank: Bank): Status {
   const { atms, running, obstacle, flights } = bank
-  const status = running.length < atms.length ? 'partly-down' : 'behind'
-  const strain = findStrain(bank, atms)
+  const level = running.length < atms.length ? 'partly-down' : 'behind'
   const drift = findDrift(bank)
-  const cause = obstacle ?? (strain?.lossPercent || strain?.delayMs ? strain.clause : undefined)
+  const cause = obstacle ?? findStrain(bank, atms)?.clause
   if (cause) {
     const { en, fr } = drift ?? MAY_DRIFT
     const then = {
       en: `Each running ATM answers from its own replica, and the balances ${en}.`,
       fr: `Chaque distributeur en marche répond d’après son réplica, et les soldes ${fr}.`,
     }
-    return explainWith({ level: status, cause }, then)
+    return explainWith({ level, cause }, then)
   }
-  if (strain) return strainStatus(strain, false)
   if (drift && flights.size === 0)
     return say(
       'behind',
@@ -133,35 +151,44 @@ function findNoMajority(bank: Bank): Status | undefined {
   )
 }
 
-/** Rounds that fail because of the settings, whether or not there is a fault. */
-function findSlowRounds({ settings, atms, running, primary, obstacle }: Bank): Status | undefined {
-  const roundMs = (primary ? 2 : 4) * settings.latency
-  const [round, timeout] = [formatMs(roundMs), formatMs(settings.patience)]
-  const [en, fr] = obstacle ? [`${obstacle.en}. A`, `${obstacle.fr}. Une`] : ['A', 'Une']
-  if (running.length > 1 && roundMs + 4 * settings.jitter >= settings.patience)
-    return say(
-      primary ? 'degraded' : null,
-      `${en} decision takes about ${round.en}, so requests may outlast their ${timeout.en} timeout.`,
-      `${fr} décision prend environ ${round.fr}\u00a0: les requêtes risquent de dépasser leur timeout de ${timeout.fr}.`,
-    )
-  const perRound = (settings.requestRate * (running.length / atms.length) * roundMs) / 1000
-  if (primary || perRound < COLLIDING) return undefined
-  const overlap = {
-    en: `${en} vote takes ${round.en}, so rounds overlap and cancel each other`,
-    fr: `${fr} décision demande ${round.fr} de vote\u00a0: les tours se chevauchent et s’annulent`,
-  }
-  if (perRound <= 1)
-    return say(null, `${overlap.en}, and requests may time out.`, `${overlap.fr}, et des requêtes risquent d’expirer.`)
-  return say(
-    obstacle ? 'partly-down' : 'degraded',
-    `${overlap.en}, and many requests time out.`,
-    `${overlap.fr}, et beaucoup de requêtes expirent.`,
-  )
+function findStrained(bank: Bank): Ruling | undefined {
+  const { atms, primary, obstacle } = bank
+  const strain = findStrainOn(bank, roundTrips(primary ? [primary] : atms, atms))
+  if (!strain) return undefined
+  const mechanism = primary
+    ? {
+        en: `The other ATMs wait for @${primary}, the primary.`,
+        fr: `Les autres distributeurs attendent le primaire, @${primary}.`,
+      }
+    : {
+        en: 'A request takes two round trips to a majority.',
+        fr: 'Une requête exige deux allers-retours avec une majorité.',
+      }
+  return counting(describeStrain(strain, obstacle), mechanism)
 }
 
-function withMajority(bank: Bank): Status {
+/** An ATM runs one round at a time. Without a primary, the rounds of all the ATMs compete. */
+function findSlowRounds(bank: Bank): Ruling | undefined {
+  const { settings, atms, running, primary, obstacle } = bank
+  const roundMs = (primary ? 2 : 4) * settings.latency
+  const ratePerAtm = (settings.requestRate * trafficOf(bank)) / atms.length
+  if (running.length === 1 || (ratePerAtm * (primary ? 1 : running.length) * roundMs) / 1000 < COLLIDING)
+    return undefined
+  const { en, fr } = formatMs(roundMs)
+  const limit = primary
+    ? {
+        en: `a round trip to the primary takes ${en}, so requests queue up`,
+        fr: `un aller-retour vers le primaire prend ${fr}, donc les requêtes s’accumulent`,
+      }
+    : {
+        en: `a vote takes ${en}, so rounds overlap and cancel each other`,
+        fr: `un vote prend ${fr}, donc les tours se chevauchent et s’annulent`,
+      }
+  return counting(joinClauses([obstacle, limit]))
+}
+
+function withMajority(bank: Bank): Ruling {
   const { t, settings, atms, running, primary, obstacle } = bank
-  const strain = findStrain(bank, atms)
   if (obstacle && running.length < atms.length) {
     const then = primary
       ? { en: `@${primary}, the primary, decides alone`, fr: `le primaire, @${primary}, décide seul` }
@@ -172,13 +199,6 @@ function withMajority(bank: Bank): Status {
       `${obstacle.fr}, donc certains clients ne sont pas servis, mais ${then.fr}.`,
     )
   }
-  if (strain && bank.variant === 'ca' && strain.lossPercent > 0)
-    return say(
-      'degraded',
-      `${strain.clause.en}, so requests to the primary may have to be resent.`,
-      `${strain.clause.fr}, donc il faut parfois renvoyer les requêtes au primaire.`,
-    )
-  if (strain) return strainStatus(strain, !primary && strain.delayMs > 0, obstacle)
   const late = bank.openRequests().filter(({ invoked }) => t - invoked > settings.patience * US_PER_MS).length
   if (primary && late > 0) {
     const { en, fr } = counted(late, ['# request is', '# requests are'], ['# requête attend', '# requêtes attendent'])
@@ -189,10 +209,13 @@ function withMajority(bank: Bank): Status {
     )
   }
   if (primary)
-    return say(
-      'working',
-      `Every ATM can reach @${primary}, the primary, which decides each request.`,
-      `Tous les distributeurs peuvent joindre le primaire, @${primary}, qui traite chaque requête.`,
+    return (
+      findOffPathStrain(bank) ??
+      say(
+        'working',
+        `Every ATM can reach @${primary}, the primary, which decides each request.`,
+        `Tous les distributeurs peuvent joindre le primaire, @${primary}, qui traite chaque requête.`,
+      )
     )
   if (obstacle)
     return say(

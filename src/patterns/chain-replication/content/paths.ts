@@ -6,21 +6,24 @@ import type { LocalizedText } from '../../../text/localizedText.ts'
 import { isHead, isTail, serverFields } from '../protocol/server.ts'
 import { type Chain, type ChainTrace, headOf, predecessorOf, SERVERS, successorOf, tailOf } from '../protocol/trace.ts'
 
-/** By client, the chain that it last heard of, which it does not show. */
-export type KnownChains = Readonly<Record<string, Chain>>
+export interface KnownChains {
+  /** By client, the chain that it last heard of, which it does not show. */
+  readonly known: Readonly<Record<string, Chain>>
+}
+
 export type Now = Present<KnownChains, ChainTrace>
 
 export const knownChainsFold: TraceFold<KnownChains, ChainTrace> = {
-  start: {},
-  next(known, event) {
-    if (event.type === 'node.crashed') return { ...known, [event.node]: SERVERS }
-    if (event.type !== 'message.delivered' || event.message.type !== 'newChain') return known
-    return { ...known, [event.to]: event.message.chain }
+  start: { known: {} },
+  next(before, event) {
+    if (event.type === 'node.crashed') return { known: { ...before.known, [event.node]: SERVERS } }
+    if (event.type !== 'message.delivered' || event.message.type !== 'newChain') return before
+    return { known: { ...before.known, [event.to]: event.message.chain } }
   },
 }
 
 export const chainOf = ({ nodes, folded }: Now, node: string): Chain =>
-  serverFields.of(nodes[node]).chain ?? folded[node] ?? SERVERS
+  serverFields.of(nodes[node]).chain ?? folded.known[node] ?? SERVERS
 
 export const isServing = ({ nodes, isRunning }: Now, server: string): boolean =>
   isRunning(server) && nodes[server]?.state !== 'out'

@@ -1,10 +1,18 @@
 // The status: whether the master is repairing the chain, and otherwise whether writes and reads get through it.
-import type { Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { clientFields } from '../../../pattern-parts/roles/client.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { type Damage, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
+import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
+import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { hasSameJson } from '../../../sim/json.ts'
+import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import type { ChainSettings } from '../parameters.ts'
@@ -26,26 +34,42 @@ import {
 
 const NOUN = { en: 'servers', fr: 'serveurs' }
 
-export function statusRules(settings: ChainSettings, variant: string): StatusRules<KnownChains, ChainTrace> {
+const reasonFor = absorbing({
+  duplicate: {
+    en: 'a server ignores a version that it has, and reads change nothing',
+    fr: 'un serveur ignore une version qu’il a déjà, et une lecture ne modifie rien',
+  },
+  drift: { en: 'the head orders the writes without clocks', fr: 'la tête ordonne les écritures sans horloge' },
+  diskFull: { en: 'it is only written when a server is removed', fr: 'il ne sert qu’au retrait d’un serveur' },
+  traffic: {
+    en: 'a server passes each write on without waiting for the previous one',
+    fr: 'un serveur transmet chaque écriture sans attendre la précédente',
+  },
+})
+
+export function statusRules(settings: ChainSettings, variant: string): StatusRules<KnownChains & Damage, ChainTrace> {
   return {
-    fold: knownChainsFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
-    status: (present) =>
-      findRepair(present, settings) ??
-      findBlockage(present, settings, variant) ??
-      findStaleReader(present, variant) ??
-      withWholeChain(present, settings),
+    fold: withDamage(knownChainsFold),
+    examines: [...STRAINS, 'skew'],
+    absorbs: reasonFor,
+    kindOf: readOrWrite,
+    findLoss: (present) =>
+      present.folded.violated.includes('durability') || hasLostAll(present) ? LOST_DATA : undefined,
+    status(present) {
+      const ruling =
+        findRepair(present, settings) ??
+        findBlockage(present, settings, variant) ??
+        findStaleReader(present, variant) ??
+        withWholeChain(present, variant)
+      return withFullDisk(present, ruling, ['master'])
+    },
   }
 }
 
-const strainOn = (present: Now) => findStrain(present, Object.keys(present.nodes))
-
-/** A write crosses every link of the chain, and the master needs its replies within its timeout. */
-function isNearTimeout(present: Now, { latency, callTimeout, failureTimeout }: ChainSettings): boolean {
-  const strain = strainOn(present)
-  const hopMs = latency + (strain?.delayMs ?? 0)
-  return (SERVERS.length + 1) * hopMs > 0.8 * callTimeout || 2 * hopMs > failureTimeout || isHeavyLoss(strain)
-}
+/** The servers keep the writes only in memory. */
+const hasLostAll = ({ nodes }: Present) =>
+  Boolean(clientFields.of(nodes.writer).done) &&
+  SERVERS.every((id) => !isAlive(nodes[id]?.status) || nodes[id]?.state === 'out')
 
 function findRepair(present: Now, settings: ChainSettings): Status | undefined {
   const { nodes, flights, canSend, canTalk } = present
@@ -53,7 +77,7 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
   const survivors = chain.filter((server) => isServing(present, server) && canSend(server, 'master'))
   if (survivors.length === 0 || !survivors.every((server) => canSend('master', server))) return undefined
   const willServe = canSend('master', 'reader') && canTalk('reader', tailOf(survivors))
-  const status = willServe && !isNearTimeout(present, settings) ? 'degraded' : null
+  const level = willServe ? 'degraded' : null
   const silent = chain.filter((server) => !survivors.includes(server))
   if (silent.length > 0) {
     const { en, fr } =
@@ -62,7 +86,7 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
         : describeSilence(present, silent[0] as string)
     const timeout = formatMs(settings.failureTimeout)
     return say(
-      status,
+      level,
       `${en}. Writes need every server, and @master removes one only after ${timeout.en} without a heartbeat.`,
       `${fr}. Une écriture passe par tous les serveurs, et @master n’en retire un qu’après ${timeout.fr} sans heartbeat.`,
     )
@@ -70,7 +94,7 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
   const isAnnouncing = [...flights.values()].some(({ message }) => message.type === 'newChain')
   if (nodes.master?.state !== 'repairing' && !isAnnouncing) return undefined
   return say(
-    status,
+    level,
     `@master is relinking the chain with ${chain.length} of ${SERVERS.length} servers, and then tells the clients.`,
     `@master reforme la chaîne avec ${chain.length} ${chain.length > 1 ? 'serveurs' : 'serveur'} sur ${SERVERS.length}, puis prévient les clients.`,
   )
@@ -100,31 +124,33 @@ function findBlockage(present: Now, settings: ChainSettings, variant: string): S
   const writeObstacle = findWriteObstacle(present, settings.replyFromTail)
   const isGapBlocking = gap !== undefined && settings.replyFromTail
   const canRead = reads.includes(undefined)
-  const level = (firm: Outlook) => (isNearTimeout(present, settings) ? null : firm)
+  const strain = findStrain(present, Object.keys(present.nodes))
+  const level = strain ? null : 'partly-down'
   const noRepair = describeNoRepair(present, writeObstacle ? 'writer' : 'reader')
   if (!canRead && (writeObstacle || isGapBlocking)) {
     const lost = { en: 'a lost write blocks the chain', fr: 'une écriture perdue bloque la chaîne' }
-    const second = readObstacle?.en === writeObstacle?.en ? noRepair : readObstacle
+    const second = hasSameJson({ ...readObstacle }, { ...writeObstacle }) ? noRepair : readObstacle
     const { en, fr } = joinClauses([writeObstacle ?? lost, second])
     // Lost heartbeats can make the master remove any server.
     return say(
-      strainOn(present)?.lossPercent ? null : 'stopped',
+      strain?.lossPercent ? null : 'stopped',
       `${en}, so no request succeeds.`,
       `${fr}, donc aucune requête n’aboutit.`,
     )
   }
   if (writeObstacle) {
     const { en, fr } = joinClauses([writeObstacle, present.isRunning('writer') && noRepair])
-    return say(
-      level('partly-down'),
-      `${en}, so only reads can succeed.`,
-      `${fr}, donc seules les lectures peuvent aboutir.`,
-    )
+    const path = writePath(present)
+    const replier = settings.replyFromTail ? tailOf(path) : headOf(path)
+    // A write that reaches the head can commit, even if its reply is lost.
+    return present.canSend('writer', headOf(path)) && isServing(present, replier) && !present.canSend(replier, 'writer')
+      ? say(level, `${en}, so no write is acknowledged.`, `${fr}, donc aucune écriture n’est acquittée.`)
+      : say(level, `${en}, so only reads can succeed.`, `${fr}, donc seules les lectures peuvent aboutir.`)
   }
   if (gap) {
     const { en, fr } = counted(gap.count, ['# write', '# writes'], ['# écriture', '# écritures'])
     return say(
-      level(isGapBlocking ? 'partly-down' : 'behind'),
+      isGapBlocking ? 'partly-down' : 'behind',
       `@${gap.server} missed a write, which is never resent. It accepts no later one, and lacks ${en}.`,
       `@${gap.server} a manqué une écriture, qui ne sera pas renvoyée. Il refuse les suivantes, et a ${fr} de retard.`,
     )
@@ -132,8 +158,8 @@ function findBlockage(present: Now, settings: ChainSettings, variant: string): S
   if (!readObstacle) return undefined
   const { en, fr } = joinClauses([readObstacle, present.isRunning('reader') && noRepair])
   return canRead
-    ? say(level('partly-down'), `${en}, so some reads fail.`, `${fr}, donc certaines lectures échouent.`)
-    : say(level('partly-down'), `${en}, so only writes succeed.`, `${fr}, donc seules les écritures aboutissent.`)
+    ? say(level, `${en}, so some reads fail.`, `${fr}, donc certaines lectures échouent.`)
+    : say(level, `${en}, so only writes can succeed.`, `${fr}, donc seules les écritures peuvent aboutir.`)
 }
 
 function findStaleReader(present: Now, variant: string): Status | undefined {
@@ -146,7 +172,36 @@ function findStaleReader(present: Now, variant: string): Status | undefined {
   )
 }
 
-function withWholeChain(present: Now, settings: ChainSettings): Status {
+const NO_RESEND = {
+  en: 'One write lost between servers would block every later one.',
+  fr: 'Une seule écriture perdue entre deux serveurs bloquerait toutes les suivantes.',
+}
+const FALSE_ALARM = {
+  en: 'Missed heartbeats can make @master remove a healthy server.',
+  fr: 'Faute de heartbeats, @master peut retirer un serveur qui fonctionne.',
+}
+const TWICE = { en: 'the head stores some writes twice', fr: 'la tête enregistre certaines écritures deux fois' }
+
+function findStrained(present: Now, variant: string, noMaster: LocalizedText | undefined): Ruling | undefined {
+  const chain = writePath(present)
+  const removed = SERVERS.find((server) => !chain.includes(server))
+  const left = { en: `@${removed} is out of the chain`, fr: `@${removed} ne fait plus partie de la chaîne` }
+  const out = noMaster ?? (removed ? left : undefined)
+  const forwards = chain.slice(1).map((to, index): Hop => [chain[index] as string, to])
+  const strain = findStrainOn(present, [
+    ['writer', headOf(chain)],
+    ...forwards,
+    [tailOf(chain), 'writer'],
+    ...roundTrips(['reader'], readTargets(present, variant)),
+    ...roundTrips(variant === 'craq' ? chain : [], [tailOf(chain)]),
+  ])
+  if (strain)
+    return counting(describeStrain(strain, out), findStrainOn(present, forwards)?.lossPercent ? NO_RESEND : undefined)
+  const hops = chain.map((server): Hop => [server, 'master'])
+  return findOffPathStrain(present, out, { hops, risk: FALSE_ALARM })
+}
+
+function withWholeChain(present: Now, variant: string): Ruling {
   const { canSend, canTalk } = present
   const chain = writePath(present)
   const broken = findWriteObstacle(present, true)
@@ -157,35 +212,27 @@ function withWholeChain(present: Now, settings: ChainSettings): Status {
       `${broken.fr}, mais la tête acquitte les écritures sans attendre la queue.`,
     )
   const noMaster = chain.every((server) => canTalk('master', server)) ? undefined : describeOut(present, 'master')
-  const strain = strainOn(present)
-  const isNearLimit = isNearTimeout(present, settings)
-  if (strain?.lossPercent) {
-    const { en, fr } = joinClauses([noMaster, strain.clause])
-    return say(
-      isNearLimit ? null : 'degraded',
-      `${en}. One write lost between servers would block every later one.`,
-      `${fr}. Une seule écriture perdue entre deux serveurs bloquerait toutes les suivantes.`,
-    )
-  }
-  if (strain) return strainStatus(strain, isNearLimit, noMaster)
+  const [head, tail] = [headOf(chain), tailOf(chain)]
+  const harm = findStrained(present, variant, noMaster) ?? findRepeats(present, [['writer', head]], TWICE)
+  if (harm) return harm
   // A master that only half hears the servers may still reconfigure some of them.
-  const isMeddling = noMaster && chain.some((server) => canSend('master', server) && !canSend(server, 'master'))
-  const status = isNearLimit || isMeddling ? null : 'working'
+  const isMeddling = chain.some((server) => canSend('master', server) && !canSend(server, 'master'))
   if (noMaster)
     return say(
-      status,
+      isMeddling ? null : 'working',
       `${noMaster.en}. Requests do not go through it, but nothing would repair the chain after a crash.`,
       `${noMaster.fr}. Les requêtes ne passent pas par lui, mais rien ne réparerait la chaîne après un crash.`,
     )
-  const [head, tail] = [headOf(chain), tailOf(chain)]
   if (head === tail)
     return say(
-      status,
+      'working',
       `Only @${head} is left in the chain, so one more crash would lose the data.`,
       `Il ne reste que @${head} dans la chaîne\u00a0: une panne de plus ferait perdre les données.`,
     )
+  const cut = chain.length === SERVERS.length && findOffPathCut(present)
+  if (cut) return cut
   return say(
-    status,
+    'working',
     `The chain has ${chain.length} of ${SERVERS.length} servers. Writes enter at @${head}, and commit at @${tail}.`,
     `La chaîne compte ${chain.length} serveurs sur ${SERVERS.length}. Les écritures entrent par @${head}, et sont validées par @${tail}.`,
   )

@@ -1,54 +1,65 @@
 // The status: what faults cost each model. Strong consistency loses requests, and the others let replicas fall behind.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { type Copies, copiesFold, findDivergence } from '../../../pattern-parts/status/missingWrites.ts'
+import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
+import { findDivergence } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { isBehind } from '../../../sim/history/dependencies.ts'
+import { counting, say } from '../../../pattern-parts/status/say.ts'
+import { findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type ConsistencySettings, PEOPLE, PRIMARY } from '../parameters.ts'
-import { replicaFields, storeRecord } from '../protocol/replica.ts'
-import { type Data, EMPTY } from '../protocol/store.ts'
+import { replicaFields } from '../protocol/replica.ts'
 import type { ConsistencyTrace } from '../protocol/trace.ts'
+import { type Replicas, replicasFold } from './copies.ts'
 
-type Now = Present<Copies<Data>, ConsistencyTrace>
+type Now = Present<Replicas, ConsistencyTrace>
 
 const REPLICAS = { en: 'replicas', fr: 'réplicas' }
 
 /** A count would mislead, since a replica’s own writes supersede those that it has missed. */
 const describeLag = (person: string) => ({ en: `@${person} has a stale copy`, fr: `@${person} a une copie obsolète` })
 
-const fold = copiesFold<Data, ConsistencyTrace>({
-  empty: EMPTY,
-  contentAfter: (event) => storeRecord.writtenBy(event)?.data,
-  writeSentBy: (event) =>
-    event.type === 'message.sent' && event.message.type === 'update'
-      ? { to: event.to, stream: Object.keys(event.message.writes).join(), write: event.message.writes }
-      : undefined,
-  has: (data, writes) => !isBehind(data, writes),
-})
+const describeLostUpdates = (count: number) =>
+  counted(
+    count,
+    ['# committed update was overwritten', '# committed updates were overwritten'],
+    ['# mise à jour validée a été écrasée', '# mises à jour validées ont été écrasées'],
+  )
 
-export function statusRules(
-  settings: ConsistencySettings,
-  variant: string,
-): StatusRules<Copies<Data>, ConsistencyTrace> {
+export function statusRules(settings: ConsistencySettings, variant: string): StatusRules<Replicas, ConsistencyTrace> {
+  // More transactions abort each other.
+  const feelsTraffic = variant === 'strong' && settings.workload === 'transactions'
   return {
-    fold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold: replicasFold,
+    examines: [...STRAINS, 'skew', 'diskFull'],
+    absorbs: absorbing({
+      duplicate: {
+        en: 'a replica ignores a write that it already has',
+        fr: 'un réplica ignore une écriture qu’il a déjà',
+      },
+      drift: { en: 'logical clocks order the writes', fr: 'ce sont des horloges logiques qui ordonnent les écritures' },
+      ...(!feelsTraffic && {
+        traffic: { en: 'no request waits for another', fr: 'aucune requête n’en attend une autre' },
+      }),
+    }),
+    kindOf: kindByClient(PEOPLE),
+    findLoss: ({ folded }) => (folded.lostUpdates > 0 ? describeLostUpdates(folded.lostUpdates) : undefined),
     status(present) {
       if (!PEOPLE.some(present.isRunning)) {
         const { en, fr } = describeMissing(present, PEOPLE, PEOPLE.length, REPLICAS)
         return say('stopped', `${en}, so no one can read or write.`, `${fr}, donc personne ne peut lire ni écrire.`)
       }
-      return variant === 'strong' ? withPrimary(present, settings) : withOwnCopies(present, settings, variant)
+      const ruling = variant === 'strong' ? withPrimary(present) : withOwnCopies(present, settings, variant)
+      return withFullDisk(present, ruling)
     },
   }
 }
 
-function withPrimary(present: Now, { latency, callTimeout }: ConsistencySettings): Status {
+function withPrimary(present: Now): Ruling {
   if (!present.isRunning(PRIMARY)) {
     const { en, fr } = describeOut(present, PRIMARY)
     return say(
@@ -66,23 +77,23 @@ function withPrimary(present: Now, { latency, callTimeout }: ConsistencySettings
       `${fr}. Seuls ceux qui peuvent joindre le primaire, @${PRIMARY}, peuvent lire et écrire.`,
     )
   }
-  const strain = findStrain(present, PEOPLE)
-  const isNearTimeout = 2 * (latency + (strain?.delayMs ?? 0)) > 0.8 * callTimeout
-  if (strain) return strainStatus(strain, isNearTimeout)
-  if (isNearTimeout)
-    return say(
-      null,
-      `A round trip to the primary, @${PRIMARY}, is so long that requests may time out.`,
-      `L’aller-retour vers le primaire, @${PRIMARY}, est si long que des requêtes risquent d’expirer.`,
+  const strain = findStrainOn(present, roundTrips([PRIMARY], PEOPLE))
+  if (strain)
+    return counting(strain.clause, {
+      en: `Every request goes through @${PRIMARY}, the primary.`,
+      fr: `Toute requête passe par le primaire, @${PRIMARY}.`,
+    })
+  return (
+    findOffPathStrain(present) ??
+    say(
+      'working',
+      `Everyone can reach the primary, @${PRIMARY}, which serves every read and write.`,
+      `Tout le monde peut joindre le primaire, @${PRIMARY}, qui traite toutes les lectures et écritures.`,
     )
-  return say(
-    'working',
-    `Everyone can reach the primary, @${PRIMARY}, which serves every read and write.`,
-    `Tout le monde peut joindre le primaire, @${PRIMARY}, qui traite toutes les lectures et écritures.`,
   )
 }
 
-function withOwnCopies(present: Now, settings: ConsistencySettings, variant: string): Status {
+function withOwnCopies(present: Now, settings: ConsistencySettings, variant: string): Ruling {
   const out = PEOPLE.filter((person) => !present.isRunning(person))
   if (out.length > 0) {
     const group = largestGroup(present, PEOPLE)
@@ -105,13 +116,6 @@ function withOwnCopies(present: Now, settings: ConsistencySettings, variant: str
     describeLag,
   })
   if (divergence) return divergence
-  const strain = findStrain(present, PEOPLE)
-  if (strain)
-    return say(
-      'degraded',
-      `${strain.clause.en}, so writes take longer to spread, and reads may be stale.`,
-      `${strain.clause.fr}\u00a0: les écritures se propagent moins vite, et les lectures risquent d’être obsolètes.`,
-    )
   const heldBy = (person: string) => replicaFields.of(present.nodes[person]).held ?? 0
   const holder = PEOPLE.find((person) => heldBy(person) > 0)
   if (holder) {

@@ -1,7 +1,11 @@
 // The status: how many edits have yet to reach every editor. Typing is local, so its success says nothing.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { type Damage, withDamage } from '../../../pattern-parts/status/damageFold.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { explainLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -13,20 +17,42 @@ import type { CrdtSettings } from '../parameters.ts'
 import { LOG_MAX } from '../protocol/editor.ts'
 import { type CrdtTrace, EDITORS, type Id } from '../protocol/trace.ts'
 
-type Now = Present<Delivery, CrdtTrace>
+type Now = Present<Delivery & Damage, CrdtTrace>
 
 /** Covers the disk writes at both ends. */
 const MARGIN_MS = 50
 
-export function statusRules(settings: CrdtSettings, variant: string): StatusRules<Delivery, CrdtTrace> {
+const reasonFor = absorbing({
+  duplicate: {
+    en: 'an editor ignores an edit whose id it knows',
+    fr: 'un éditeur ignore une modification dont il connaît l’identifiant',
+  },
+  drift: { en: 'edits carry no timestamp', fr: 'les modifications ne portent aucun horodatage' },
+  traffic: { en: 'no editor waits for the others', fr: 'aucun éditeur n’attend les autres' },
+})
+
+export function statusRules(settings: CrdtSettings, variant: string): StatusRules<Delivery & Damage, CrdtTrace> {
   return {
-    fold: deliveryFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold: withDamage(deliveryFold),
+    examines: [...STRAINS, 'skew', 'diskFull'],
+    absorbs: reasonFor,
+    findLoss,
     // An editor refuses such an edit for its text's sake, which says nothing about the system.
     markOf: ({ completed: { value } }) => (value === 'tooLong' || value === 'noCharacter' ? 'refused' : undefined),
     status: (present) =>
-      findObstacle(present, settings) ?? findLag(present, settings) ?? withEditsFlowing(present, variant),
+      withFullDisk(present, findObstacle(present, settings) ?? findLag(present, settings) ?? withEditsFlowing(variant)),
   }
+}
+
+function findLoss({ folded: { copies, violated } }: Now): LocalizedText | undefined {
+  if (!violated.includes('no-lost-edit')) return undefined
+  for (const editor of EDITORS) {
+    const { missing, undeleted } = findErrors(copyOf(copies, editor))
+    const count = missing.length + undeleted.length
+    const { en, fr } = counted(count, ['# edit', '# edits'], ['# modification', '# modifications'])
+    if (count > 0) return { en: `@${editor} has lost ${en}`, fr: `@${editor} a perdu ${fr}` }
+  }
+  return { en: 'an edit was lost earlier', fr: 'une modification s’est perdue plus tôt' }
 }
 
 function describeUndelivered({ folded: { undelivered } }: Now): LocalizedText {
@@ -79,50 +105,17 @@ function hasLateEdit({ t, folded, flights }: Now, settings: CrdtSettings): boole
   })
 }
 
-function findLag(present: Now, settings: CrdtSettings): Status | undefined {
-  const { en, fr } = describeUndelivered(present)
-  const strain = findStrain(present, EDITORS)
-  if (strain && strain.lossPercent === 0)
-    return say(
-      'degraded',
-      `${strain.clause.en}, so edits take longer to spread. For now, ${en}.`,
-      `${strain.clause.fr}, ce qui ralentit les échanges. Pour l’instant, ${fr}.`,
-    )
-  if (!strain && !hasLateEdit(present, settings)) return undefined
-  const interval = formatMs(settings.syncInterval)
-  const repair = settings.antiEntropy
-    ? {
-        en: `Anti-entropy resends lost edits every ${interval.en}.`,
-        fr: `L’anti-entropie renvoie ce qui manque, à ${interval.fr} d’intervalle.`,
-      }
-    : {
-        en: 'Without anti-entropy, nothing resends a lost edit.',
-        fr: 'Sans anti-entropie, ce qui se perd n’est jamais renvoyé.',
-      }
-  if (!strain) return say('behind', `${en}. ${repair.en}`, `${fr}. ${repair.fr}`)
-  return say(
-    'behind',
-    `${strain.clause.en}. For now, ${en}. ${repair.en}`,
-    `${strain.clause.fr}. Pour l’instant, ${fr}. ${repair.fr}`,
-  )
+function findLag(present: Now, settings: CrdtSettings): Ruling | undefined {
+  const lag = hasLateEdit(present, settings) ? describeUndelivered(present) : undefined
+  return explainLag(findStrain(present, EDITORS), lag, settings, settings.antiEntropy ? settings.syncInterval : 0)
 }
 
-function withEditsFlowing({ folded }: Now, variant: string): Status {
+function withEditsFlowing(variant: string): Status {
   if (variant === 'byIndex')
     return say(
       'working',
       'Every edit reaches every editor, but concurrent edits shift the indexes, so the texts can differ.',
       'Chaque modification parvient à tous, mais les modifications concurrentes décalent les indices\u00a0: les textes peuvent différer.',
-    )
-  const wrong = EDITORS.find((editor) => {
-    const { missing, undeleted } = findErrors(copyOf(folded.copies, editor))
-    return missing.length + undeleted.length > 0
-  })
-  if (wrong)
-    return say(
-      'degraded',
-      `@${wrong} has discarded an edit whose anchor was missing, and so shows the wrong text.`,
-      `@${wrong} a écarté une modification dont l’ancre manquait, et affiche donc un texte faux.`,
     )
   return say(
     'working',

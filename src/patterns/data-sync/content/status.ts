@@ -1,12 +1,16 @@
 // The status: which devices can sync, and how many items differ between the copies. Edits are local, and always succeed.
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { type Damage, withDamage } from '../../../pattern-parts/status/damageFold.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { mentionAll } from '../../../text/mentions.ts'
 import { counted } from '../../../text/sentences.ts'
 import { DEVICES, type Replicas, replicas } from '../claims/replicas.ts'
 import type { SyncSettings } from '../parameters.ts'
@@ -15,15 +19,42 @@ type Now = Present<Replicas>
 
 const NOUN = { en: 'devices', fr: 'appareils' }
 
-export function statusRules(settings: SyncSettings): StatusRules<Replicas> {
+const SEEN_BEFORE = { en: 'an edit that arrives twice is ignored', fr: 'une modification reçue deux fois est ignorée' }
+const LOCAL = {
+  en: 'edits are local, and one sync carries several',
+  fr: 'les modifications sont locales, et se synchronisent par lots',
+}
+const ONLY_PURGES = {
+  en: 'it only decides when tombstones are purged',
+  fr: 'elle ne règle que la purge des tombstones',
+}
+
+/** By claim. */
+const LOSSES: Readonly<Record<string, LocalizedText>> = {
+  'conflict-reported': { en: 'an edit was silently overwritten', fr: 'une modification a été écrasée sans prévenir' },
+  'no-lost-delete': { en: 'a deletion was lost', fr: 'une suppression a été perdue' },
+}
+
+export function statusRules(settings: SyncSettings): StatusRules<Replicas & Damage> {
+  const stampers = settings.versionVectors ? [] : DEVICES
   return {
-    fold: replicas,
-    examines: [...STRAINS, 'duplicate', 'skew'],
-    status: (present) =>
-      findOffline(present, settings) ??
-      findLostCounter(present) ??
-      findLag(present, settings) ??
-      inStep(present, settings),
+    fold: withDamage(replicas),
+    examines: [...STRAINS, 'skew', 'drift', 'diskFull'],
+    absorbs(kind, node = '') {
+      if ((kind === 'skew' || kind === 'drift') && !stampers.includes(node))
+        return node === 'server' ? ONLY_PURGES : NO_CLOCKS
+      return kind === 'duplicate' ? SEEN_BEFORE : kind === 'traffic' ? LOCAL : undefined
+    },
+    findLoss: ({ folded }) => folded.violated.map((claim) => LOSSES[claim]).findLast(Boolean),
+    status(present) {
+      const ruling =
+        findOffline(present, settings) ??
+        findLostCounter(present) ??
+        findLag(present, settings) ??
+        findWrongClock(present, stampers) ??
+        inStep(present, settings)
+      return withFullDisk(present, ruling)
+    },
   }
 }
 
@@ -53,6 +84,15 @@ function findOffline(present: Now, { freshCopy }: SyncSettings): Status | undefi
     )
   }
   const gap = describeGap(present)
+  if (offline.every((device) => present.canSend(device, 'server'))) {
+    const { en, fr } =
+      offline.length > 1 ? { en: `${offline.length} devices`, fr: `${offline.length} appareils` } : mentionAll(offline)
+    return say(
+      'behind',
+      `@server still receives every edit, but cannot reach ${en}. For now, ${gap.en}.`,
+      `@server reçoit encore tout, mais ne peut pas joindre ${fr}. Pour l’instant, ${gap.fr}.`,
+    )
+  }
   if (offline.length === DEVICES.length) {
     const { en, fr } = describeOut(present, 'server')
     return say(
@@ -92,12 +132,13 @@ function findLostCounter({ folded: { disks } }: Now): Status | undefined {
 function findLag(present: Now, settings: SyncSettings): Status | undefined {
   const gap = describeGap(present)
   const strain = findStrain(present, [...DEVICES, 'server'])
-  if (strain)
-    return say(
-      strain.lossPercent > 0 || strain.delayMs > 0 ? 'behind' : 'degraded',
-      `${strain.clause.en}, so syncing can take longer. For now, ${gap.en}.`,
-      `${strain.clause.fr}, donc la synchronisation peut tarder. Pour l’instant, ${gap.fr}.`,
-    )
+  if (strain) {
+    const [en, fr] =
+      strain.lossPercent > 0
+        ? ['Failed syncs are retried', 'Une synchronisation ratée est refaite']
+        : ['Editing never waits for a sync', 'On modifie la liste sans attendre']
+    return say('behind', `${strain.clause.en}. ${en}, and ${gap.en}.`, `${strain.clause.fr}. ${fr}, et ${gap.fr}.`)
+  }
   // An edit needs one sync to reach the server, and another to reach each device.
   const usualUs = (2 * settings.syncInterval + 6 * maxLatencyMs(settings)) * US_PER_MS
   const differing = differingItems(present)
@@ -120,8 +161,8 @@ function inStep({ nodes }: Now, { syncInterval, versionVectors }: SyncSettings):
     )
   if (!versionVectors)
     return tell(
-      '. Of two concurrent edits, the one with the earlier timestamp is silently lost',
-      '. De deux modifications concurrentes, celle dont l’horodatage est le plus ancien se perd en silence',
+      '. Of two concurrent edits, the one with the later timestamp wins',
+      '. De deux modifications concurrentes, celle dont l’horodatage est le plus récent l’emporte',
     )
   if (nodes.server?.state === 'conflict')
     return tell(

@@ -1,4 +1,4 @@
-// Adds to the history what the client believes, which it does not show.
+// Adds to the history what the client and the monitor know, and do not show.
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type History, historyFold } from '../picture/history.ts'
@@ -9,13 +9,16 @@ import type { ReplicationTrace } from '../protocol/trace.ts'
 export interface Beliefs {
   readonly history: History
   readonly session: Session
+  /** A leader that has lost its log, and that the current failover leaves out. */
+  readonly resigned: string | null
 }
 
 export const beliefsFold: TraceFold<Beliefs, ReplicationTrace> = {
-  start: { history: historyFold.start, session: NEW_SESSION },
-  next: ({ history, session }, event, id) => ({
+  start: { history: historyFold.start, session: NEW_SESSION, resigned: null },
+  next: ({ history, session, resigned }, event, id) => ({
     history: historyFold.next(history, event, id),
     session: nextSession(session, event),
+    resigned: nextResigned(resigned, event),
   }),
 }
 
@@ -27,4 +30,9 @@ function nextSession(session: Session, event: TraceEvent<ReplicationTrace>): Ses
     return { ...session, seen: laterPosition(message.at, session.seen) }
   if (message.type !== 'news' || message.term < session.term) return session
   return { ...session, term: message.term, leader: message.leader, up: message.up }
+}
+
+function nextResigned(resigned: string | null, event: TraceEvent<ReplicationTrace>): string | null {
+  if (event.type === 'message.delivered' && event.message.type === 'alive' && event.message.resigns) return event.from
+  return event.type === 'node.state' && event.node === 'monitor' && event.state === 'watching' ? null : resigned
 }

@@ -1,12 +1,21 @@
 // The status: whether the client has a leader to write to, whether that leader has its followers, and who serves reads.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import {
+  type Damage,
+  describeLostWrites,
+  explainDamagedDisk,
+  withDamage,
+} from '../../../pattern-parts/status/damageFold.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted } from '../../../text/sentences.ts'
+import { counted, toSentence } from '../../../text/sentences.ts'
 import { logLength, logOf } from '../claims/disks.ts'
 import type { ReplicationSettings } from '../parameters.ts'
 import { serverFields } from '../protocol/context.ts'
@@ -15,7 +24,9 @@ import { commonPrefixLength } from '../protocol/positions.ts'
 import type { ReplicationTrace } from '../protocol/trace.ts'
 import { type Beliefs, beliefsFold } from './beliefs.ts'
 
-interface Cluster extends Present<Beliefs, ReplicationTrace> {
+type Folded = Beliefs & Damage
+
+interface Cluster extends Present<Folded, ReplicationTrace> {
   readonly settings: ReplicationSettings
   readonly variant: string
   readonly servers: readonly string[]
@@ -27,22 +38,35 @@ interface Cluster extends Present<Beliefs, ReplicationTrace> {
 const SERVERS = { en: 'servers', fr: 'serveurs' }
 const FOLLOWERS = { en: 'followers', fr: 'followers' }
 
-export function statusRules(settings: ReplicationSettings, variant: string): StatusRules<Beliefs, ReplicationTrace> {
+const COPIED = { en: 'that server has the leader’s log again', fr: 'ce serveur a de nouveau le journal du leader' }
+const BY_LOG = { en: 'the log orders the writes without clocks', fr: 'le journal ordonne les écritures sans horloge' }
+
+const reasonFor = absorbing({
+  duplicate: { en: 'no write is appended twice to a log', fr: 'aucune écriture n’entre deux fois dans un journal' },
+  drift: BY_LOG,
+  skew: BY_LOG,
+  traffic: {
+    en: 'the leader keeps up with the writes, and followers take the reads',
+    fr: 'le leader tient le rythme des écritures, et les followers se chargent des lectures',
+  },
+})
+
+export function statusRules(settings: ReplicationSettings, variant: string): StatusRules<Folded, ReplicationTrace> {
   return {
-    fold: beliefsFold,
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold: withDamage(beliefsFold),
+    examines: [...STRAINS, 'diskLose', 'diskCorrupt', 'diskFull'],
+    absorbs: (kind, node, { folded }) =>
+      (kind === 'diskLose' || kind === 'diskCorrupt') && node && node !== 'monitor'
+        ? explainDamagedDisk(folded, node, COPIED)
+        : reasonFor(kind),
+    kindOf: readOrWrite,
+    findLoss: ({ folded: { history } }) => (history.lost.size > 0 ? describeLostWrites(history.lost.size) : undefined),
     status(present) {
       const servers = membersOf(present, 'server')
       const { leader } = present.folded.session
-      const cluster = {
-        ...present,
-        settings,
-        variant,
-        servers,
-        leader,
-        followers: servers.filter((id) => id !== leader),
-      }
-      return (
+      const followers = servers.filter((id) => id !== leader)
+      const cluster = { ...present, settings, variant, servers, leader, followers }
+      const ruling =
         findStop(cluster) ??
         findForgottenEpoch(cluster) ??
         findFailover(cluster) ??
@@ -50,20 +74,17 @@ export function statusRules(settings: ReplicationSettings, variant: string): Sta
         findUnconfirmed(cluster) ??
         findFollowerTrouble(cluster) ??
         withLeader(cluster)
-      )
+      return withFullDisk(present, ruling)
     },
   }
 }
 
 const isLeading = ({ nodes }: Cluster, server: string) => ['leader', 'alone'].includes(nodes[server]?.state ?? '')
 const termOf = ({ nodes }: Cluster, server: string) => serverFields.of(nodes[server]).term ?? 0
-const strainOn = (cluster: Cluster) => findStrain(cluster, Object.keys(cluster.nodes))
 
-/** A probe must be answered before the monitor's patience ends. */
-function isNearTimeout(cluster: Cluster): boolean {
-  const { latency, failoverAfter } = cluster.settings
-  return 2 * (latency + (strainOn(cluster)?.delayMs ?? 0)) > Math.min(failoverAfter / 2, 1000)
-}
+const hasLostLog = ({ folded }: Cluster, server: string) =>
+  folded.damagedDisks[server] !== undefined && logLength(folded.history.disks, server) === 0
+const describeLostLog = (server: string) => ({ en: `@${server} lost its log`, fr: `@${server} a perdu son journal` })
 
 function hasDiverged({ settings, leader, folded: { history } }: Cluster, follower: string): boolean {
   if (settings.rewind) return false
@@ -101,11 +122,11 @@ function withoutWrites(cluster: Cluster, cause: LocalizedText): Status {
   const getsNews = canSend('monitor', 'client') && nodes.monitor?.state === 'watching'
   const up = getsNews ? servers.filter((server) => canTalk('monitor', server)) : folded.session.up
   const answerLater = readersOf(cluster, up).some((server) => answersReads(cluster, server))
-  const isFirm = !strainOn(cluster)
+  const isFirm = !findStrain(cluster, Object.keys(nodes))
   if (!answerNow && !answerLater)
     return say(isFirm ? 'stopped' : null, `${cause.en}. No request succeeds.`, `${cause.fr}. Aucune requête n’aboutit.`)
   return say(
-    answerLater && !isNearTimeout(cluster) ? 'partly-down' : null,
+    answerLater ? 'partly-down' : null,
     `${cause.en}. Only reads can succeed.`,
     `${cause.fr}. Seules les lectures peuvent aboutir.`,
   )
@@ -131,49 +152,80 @@ function findForgottenEpoch(cluster: Cluster): Status | undefined {
   )
 }
 
-function findFailover(cluster: Cluster): Status | undefined {
-  const { servers, leader, nodes, settings, isRunning, canSend, canTalk } = cluster
+function findFailover(cluster: Cluster): Ruling | undefined {
+  const { servers, nodes, folded, settings, isRunning, canSend, canTalk } = cluster
   const named = monitorFields.of(nodes.monitor).leader
   if (!isRunning('monitor') || (named && canTalk('monitor', named))) return undefined
-  const voters = servers.filter((server) => canTalk('monitor', server))
+  const candidates = servers.filter((server) => canTalk('monitor', server) && server !== folded.resigned)
   const needed = settings.promoteLatest ? servers.length - 1 : 1
-  if (voters.length < needed) {
-    const heard = counted(voters.length, ['# server', '# servers'], ['# serveur', '# serveurs'])
-    const tooFew = {
-      en: `@monitor hears ${voters.length > 0 ? heard.en : 'no server'}, while a failover needs ${needed}`,
-      fr: `@monitor ${voters.length > 0 ? `entend ${heard.fr}` : 'n’entend aucun serveur'}, alors qu’un failover en exige ${needed}`,
-    }
-    if (!isRunning(leader)) return withoutWrites(cluster, joinClauses([describeOut(cluster, leader), tooFew]))
-    if (!canTalk('client', leader) || !isLeading(cluster, leader)) return withoutWrites(cluster, tooFew)
-    // A monitor that reaches nobody fences nobody off.
-    if (!servers.some((server) => canSend('monitor', server))) return undefined
-    return say(null, `@${leader} still leads, but ${tooFew.en}.`, `@${leader} est encore leader, mais ${tooFew.fr}.`)
-  }
-  const isHeard = canSend('monitor', 'client') && voters.every((voter) => canTalk('client', voter))
-  const status = isHeard && !isNearTimeout(cluster) ? 'degraded' : null
-  if (!named)
+  if (candidates.length < needed) return withStuckFailover(cluster, candidates.length, needed)
+  const isHeard = canSend('monitor', 'client') && candidates.every((server) => canTalk('client', server))
+  const level = isHeard ? 'degraded' : null
+  if (!named) {
+    const { en, fr } = describeFailoverCause(cluster)
     return say(
-      status,
-      '@monitor is comparing the servers’ logs to choose a new leader.',
-      '@monitor compare les journaux des serveurs pour choisir un nouveau leader.',
+      level,
+      `${en}. @monitor is comparing the servers’ logs to choose a new leader.`,
+      `${fr}. @monitor compare les journaux des serveurs pour choisir un nouveau leader.`,
     )
+  }
   const { en, fr } = describeOut(cluster, named)
   const silence = formatMs(settings.failoverAfter)
   return say(
-    status,
+    level,
     `${en}. @monitor replaces a leader only after ${silence.en} of silence.`,
     `${fr}. @monitor ne remplace un leader qu’après ${silence.fr} de silence.`,
   )
 }
 
-function findLeaderTrouble(cluster: Cluster): Status | undefined {
+function describeFailoverCause(cluster: Cluster): LocalizedText {
+  const { leader } = cluster.folded.history
+  if (hasLostLog(cluster, leader)) return describeLostLog(leader)
+  if (!cluster.canTalk('monitor', leader)) return describeOut(cluster, leader)
+  return (
+    findStrain(cluster, ['monitor', leader])?.brief ?? {
+      en: `@${leader} is reachable again, but too late`,
+      fr: `@${leader} est de nouveau joignable, mais trop tard`,
+    }
+  )
+}
+
+function withStuckFailover(cluster: Cluster, count: number, needed: number): Ruling | undefined {
+  const { servers, leader, nodes, folded, isRunning, canSend, canTalk } = cluster
+  if (folded.resigned)
+    return withoutWrites(cluster, {
+      en: `@${folded.resigned} lost its log and resigned. A failover needs ${needed} of the others, and finds ${count}`,
+      fr: `@${folded.resigned} a perdu son journal et s’est retiré. Un failover exige ${needed} des autres serveurs, et en trouve ${count}`,
+    })
+  const heard = counted(count, ['# server', '# servers'], ['# serveur', '# serveurs'])
+  const tooFew = {
+    en: `@monitor hears ${count > 0 ? heard.en : 'no server'}, while a failover needs ${needed}`,
+    fr: `@monitor ${count > 0 ? `entend ${heard.fr}` : 'n’entend aucun serveur'}, alors qu’un failover en exige ${needed}`,
+  }
+  if (!isRunning(leader)) return withoutWrites(cluster, joinClauses([describeOut(cluster, leader), tooFew]))
+  if (!canTalk('client', leader) || !isLeading(cluster, leader)) return withoutWrites(cluster, tooFew)
+  // A monitor that reaches nobody fences nobody off.
+  if (!servers.some((server) => canSend('monitor', server))) return undefined
+  const fenced = servers.find((id) => isRunning(id) && serverFields.of(nodes[id]).leader === null)
+  const { en, fr } = fenced
+    ? { en: `@${fenced} waits for a new leader`, fr: `@${fenced} attend un nouveau leader` }
+    : { en: `@${leader} still leads`, fr: `@${leader} est encore leader` }
+  return counting({ en: `${en}, but ${tooFew.en}`, fr: `${fr}, mais ${tooFew.fr}` })
+}
+
+function findLeaderTrouble(cluster: Cluster): Ruling | undefined {
   const { leader, nodes, isRunning, canSend, canTalk } = cluster
   const obstacle = findObstacle(cluster, 'client', leader)
   const named = isRunning('monitor') ? monitorFields.of(nodes.monitor).leader : null
   if (named && named !== leader) {
-    const status = canSend('monitor', 'client') && canTalk('client', named) ? 'degraded' : null
+    const willHear = canSend('monitor', 'client')
+    if (!willHear && (obstacle || !isLeading(cluster, leader)))
+      return withoutWrites(cluster, {
+        en: `@${named} is the new leader, but @monitor cannot tell @client`,
+        fr: `@${named} est le nouveau leader, mais @monitor ne peut pas en informer @client`,
+      })
     return say(
-      status,
+      willHear && canTalk('client', named) ? 'degraded' : null,
       `@${named} is the new leader, but @client has not heard so, and still writes to @${leader}.`,
       `@${named} est le nouveau leader, mais @client l’ignore, et envoie encore ses écritures à @${leader}.`,
     )
@@ -192,6 +244,12 @@ function findLeaderTrouble(cluster: Cluster): Status | undefined {
       en: `${obstacle.en}, but @monitor still hears that leader, and keeps it`,
       fr: `${obstacle.fr}, mais @monitor entend encore ce leader, et le garde`,
     })
+  if (hasLostLog(cluster, leader))
+    return say(
+      'degraded',
+      `@${leader} is back without its log, so it accepts no writes and will resign.`,
+      `@${leader} est revenu sans son journal\u00a0: il refuse les écritures, et va se retirer.`,
+    )
   return say(
     'degraded',
     `@${leader} accepts no writes until @monitor tells it that it leads.`,
@@ -223,12 +281,16 @@ function findUnconfirmed(cluster: Cluster): Status | undefined {
   )
 }
 
-function lagOf({ leader, folded: { history } }: Cluster, follower: string): LocalizedText | undefined {
-  const lag = logLength(history.disks, leader) - logLength(history.disks, follower)
-  return lag > 0 ? counted(lag, ['# entry', '# entries'], ['# entrée', '# entrées']) : undefined
+const lagOf = ({ leader, folded: { history } }: Cluster, follower: string) =>
+  logLength(history.disks, leader) - logLength(history.disks, follower)
+
+function describeLag(cluster: Cluster, follower: string): LocalizedText | undefined {
+  const lag = lagOf(cluster, follower)
+  const { en, fr } = counted(lag, ['# entry', '# entries'], ['# entrée', '# entrées'])
+  return lag > 0 ? { en: `@${follower} lacks ${en}`, fr: `@${follower} a ${fr} de retard` } : undefined
 }
 
-function findFollowerTrouble(cluster: Cluster): Status | undefined {
+function findFollowerTrouble(cluster: Cluster): Ruling | undefined {
   const { leader, followers, folded, settings, canSend, canTalk } = cluster
   const readers = readersOf(cluster, folded.session.up)
   const silent = readers.filter((reader) => !canTalk('client', reader))
@@ -255,55 +317,61 @@ function findFollowerTrouble(cluster: Cluster): Status | undefined {
       `@${diverged} has writes that the new leader never received, and cannot follow it without truncating its log.`,
       `@${diverged} a des écritures que le nouveau leader n’a jamais reçues, et ne peut pas le suivre sans tronquer son journal.`,
     )
+  const wiped = followers.find((id) => hasLostLog(cluster, id) && canTalk(leader, id) && lagOf(cluster, id) > 0)
+  if (wiped) {
+    const entries = counted(lagOf(cluster, wiped), ['# entry', '# entries'], ['# entrée', '# entrées'])
+    const effect = { en: `it must copy ${entries.en} from the leader`, fr: `il doit recopier ${entries.fr} du leader` }
+    return explain({ level: 'behind', cause: describeLostLog(wiped), effect })
+  }
   const stale = readers.find((reader) => reader !== leader && !isCopying(cluster, reader))
   if (!stale) return undefined
-  const entries = lagOf(cluster, stale)
-  const lag = entries
-    ? { en: `@${stale} lacks ${entries.en}`, fr: `@${stale} a ${entries.fr} de retard` }
-    : { en: `@${stale} may fall behind`, fr: `@${stale} risque de prendre du retard` }
-  const risk = settings.readFromLeader ? { en: 'fail', fr: 'd’échouer' } : { en: 'be stale', fr: 'd’être obsolètes' }
-  return say(
-    'behind',
-    `${lag.en}, because it has lost contact with the leader. Its reads may ${risk.en}.`,
-    `${lag.fr}, faute de contact avec le leader. Ses lectures risquent ${risk.fr}.`,
-  )
+  const lost = { en: `@${stale} has lost contact with the leader`, fr: `@${stale} a perdu le contact avec le leader` }
+  const risk = { en: 'Its reads may be stale.', fr: 'Ses lectures risquent d’être obsolètes.' }
+  const cause = joinClauses([lost, describeLag(cluster, stale)])
+  return explain({ level: 'behind', cause }, settings.readFromLeader ? undefined : risk)
 }
 
-function withLeader(cluster: Cluster): Status {
+const UP_TO_DATE = { en: 'For now, no follower is behind.', fr: 'Pour l’instant, aucun follower n’est en retard.' }
+const FALSE_ALARM = {
+  en: 'Missed heartbeats can make @monitor replace a healthy leader.',
+  fr: 'Faute de heartbeats, @monitor peut remplacer un leader qui fonctionne.',
+}
+
+function findStrained(cluster: Cluster, out: LocalizedText | undefined): Ruling | undefined {
+  const { leader, followers, folded } = cluster
+  const onRequests = findStrainOn(cluster, roundTrips(['client'], [leader, ...readersOf(cluster, folded.session.up)]))
+  const onLog = findStrainOn(cluster, roundTrips([leader], followers))
+  const [last = leader] = followers
+    .filter((id) => isCopying(cluster, id))
+    .sort((a, b) => lagOf(cluster, b) - lagOf(cluster, a))
+  const lag = describeLag(cluster, last)
+  if (onRequests) return counting(describeStrain(onRequests, out), onLog && lag && toSentence(lag))
+  if (onLog) return explain({ level: 'behind', cause: describeStrain(onLog, out) }, lag ? toSentence(lag) : UP_TO_DATE)
+  return findOffPathStrain(cluster, out, { hops: roundTrips(['monitor'], [leader]), risk: FALSE_ALARM })
+}
+
+function withLeader(cluster: Cluster): Ruling {
   const { leader, followers, folded, canTalk } = cluster
   const missing = followers.filter((follower) => !isCopying(cluster, follower))
   const absent = missing.length > 0 ? describeMissing(cluster, missing, followers.length, FOLLOWERS) : undefined
   const noMonitor = canTalk('monitor', leader) ? undefined : describeOut(cluster, 'monitor')
-  const strain = strainOn(cluster)
-  if (strain) return strainStatus(strain, isNearTimeout(cluster), absent ?? noMonitor)
+  const strained = findStrained(cluster, absent ?? noMonitor)
+  if (strained) return strained
   const isNew = folded.session.term > 1
-  const lead = {
-    en: `@${leader} is the ${isNew ? 'new ' : ''}leader`,
-    fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader`,
-  }
-  const withLead = ({ en, fr }: LocalizedText) =>
-    say(isNearTimeout(cluster) ? null : 'working', `${lead.en}${en}.`, `${lead.fr}${fr}.`)
-  const lost = folded.history.lost.size
-  if (lost > 0)
-    return withLead(
-      counted(
-        lost,
-        [', but it lacks # write that was acknowledged', ', but it lacks # writes that were acknowledged'],
-        [', mais il lui manque # écriture acquittée', ', mais il lui manque # écritures acquittées'],
-      ),
+  const withLead = (en: string, fr: string) =>
+    say(
+      'working',
+      `@${leader} is the ${isNew ? 'new ' : ''}leader, ${en}.`,
+      `@${leader} est le ${isNew ? 'nouveau ' : ''}leader, ${fr}.`,
     )
   if (noMonitor) {
     const { en, fr } = joinClauses([absent, noMonitor])
-    return withLead({
-      en: `, but ${en}, so no failover is possible`,
-      fr: `, mais ${fr}, donc aucun failover n’est possible`,
-    })
+    return withLead(`but ${en}, so no failover is possible`, `mais ${fr}, donc aucun failover n’est possible`)
   }
-  if (!absent)
-    return withLead({ en: ', and every follower copies its log', fr: ', et chaque follower copie son journal' })
-  const lag = missing.length === 1 && lagOf(cluster, missing[0] as string)
-  return withLead({
-    en: `, and serves writes although ${absent.en}${lag ? ` and lacks ${lag.en}` : ''}`,
-    fr: `, et accepte les écritures alors que ${absent.fr}${lag ? `, avec ${lag.fr} de retard` : ''}`,
-  })
+  if (absent) {
+    const { en, fr } = joinClauses([absent, missing.length === 1 && describeLag(cluster, missing[0] as string)])
+    return withLead(`and serves writes although ${en}`, `et accepte les écritures alors que ${fr}`)
+  }
+  const cut = isNew ? undefined : findOffPathCut(cluster)
+  return cut ?? withLead('and every follower copies its log', 'et chaque follower copie son journal')
 }

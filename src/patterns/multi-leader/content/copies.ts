@@ -1,13 +1,31 @@
-// Follows the writes that each leader has yet to receive from the others.
+// Follows the writes that each leader has yet to receive from the others, and the updates that were lost.
 import { mergeVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { ownValue } from '../../../pattern-parts/node/records.ts'
-import { copiesFold } from '../../../pattern-parts/status/missingWrites.ts'
+import { type Copies, copiesFold } from '../../../pattern-parts/status/missingWrites.ts'
+import type { TraceFold } from '../../../sim/replay/traceFold.ts'
+import { followUpdates, type Updates } from '../claims/lostUpdates.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { productRecord } from '../protocol/leader.ts'
 import { EMPTY, LIKES_KEY, type Product } from '../protocol/product.ts'
 import type { MultiLeaderTrace } from '../protocol/trace.ts'
 
-export const followCopies = (settings: MultiLeaderSettings) =>
+export interface Leaders {
+  readonly copies: Copies<Product>
+  readonly updates: Updates
+}
+
+export function followLeaders(settings: MultiLeaderSettings): TraceFold<Leaders, MultiLeaderTrace> {
+  const [copies, updates] = [followCopies(settings), followUpdates(settings.conflict, settings.ownRows)]
+  return {
+    start: { copies: copies.start, updates: updates.start },
+    next: (before, event, id) => ({
+      copies: copies.next(before.copies, event, id),
+      updates: updates.next(before.updates, event, id),
+    }),
+  }
+}
+
+const followCopies = (settings: MultiLeaderSettings) =>
   copiesFold<Product, MultiLeaderTrace>({
     empty: EMPTY,
     contentAfter: (event) => productRecord.writtenBy(event)?.product,

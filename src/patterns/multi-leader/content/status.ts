@@ -1,41 +1,87 @@
 // The status: which sites serve their users, and which writes the leaders have yet to exchange.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
-import { type Copies, findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
+import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
+import { findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
+import { counted, toSentence } from '../../../text/sentences.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'
 import { CLIENTS, citiesOf } from '../protocol/cities.ts'
 import { PRODUCT_KEY, productRecord } from '../protocol/leader.ts'
-import { LIKES_KEY, type Product } from '../protocol/product.ts'
+import { LIKES_KEY } from '../protocol/product.ts'
 import type { MultiLeaderTrace } from '../protocol/trace.ts'
-import { followCopies } from './copies.ts'
+import { followLeaders, type Leaders } from './copies.ts'
 
-type Now = Present<Copies<Product>, MultiLeaderTrace>
+type Now = Present<Leaders, MultiLeaderTrace>
 
 const LEADERS = { en: 'leaders', fr: 'leaders' }
-/** A delay that brings a round trip close to a user's timeout. */
-const LONG_DELAY_MS = 400
+const ONCE = { en: 'a leader applies each write only once', fr: 'un leader n’applique chaque écriture qu’une fois' }
+const LOCAL = { en: 'no leader waits for another', fr: 'aucun leader n’attend les autres' }
+const LEADER_CLOCKS = {
+  en: 'only the leaders put timestamps on writes',
+  fr: 'seuls les leaders horodatent les écritures',
+}
 
-export function statusRules(settings: MultiLeaderSettings): StatusRules<Copies<Product>, MultiLeaderTrace> {
+const describeLostUpdates = (count: number) =>
+  counted(
+    count,
+    ['# saved update was lost', '# saved updates were lost'],
+    ['# mise à jour enregistrée a été perdue', '# mises à jour enregistrées ont été perdues'],
+  )
+
+const usesClocks = ({ conflict }: MultiLeaderSettings) => conflict === 'lww' || conflict === 'fww'
+
+export function statusRules(settings: MultiLeaderSettings): StatusRules<Leaders, MultiLeaderTrace> {
   const leaders = { ids: citiesOf(settings), noun: LEADERS, network: settings, antiEntropyMs: settings.compareInterval }
+  const stampers = usesClocks(settings) || !settings.ownRows ? leaders.ids : []
   return {
-    fold: followCopies(settings),
-    examines: [...STRAINS, 'duplicate', 'skew', 'drift'],
-    status: (present) =>
-      findUnservedSite(present, settings) ??
-      findLostCounter(present, settings) ??
-      findDivergence(present, leaders) ??
-      findConflict(present, settings) ??
-      withWritesFlowing(present, settings),
+    fold: followLeaders(settings),
+    examines: [...STRAINS, 'skew', 'drift', 'diskFull'],
+    absorbs(kind, node = '') {
+      if ((kind === 'skew' || kind === 'drift') && !stampers.includes(node))
+        return stampers.length > 0 ? LEADER_CLOCKS : NO_CLOCKS
+      return kind === 'duplicate' ? ONCE : kind === 'traffic' ? LOCAL : undefined
+    },
+    kindOf: kindByClient(CLIENTS),
+    findLoss: ({ folded: { updates } }) => (updates.lostCount > 0 ? describeLostUpdates(updates.lostCount) : undefined),
+    status(present) {
+      const ruling =
+        findUnservedSite(present, settings) ??
+        findLostCounter(present, settings) ??
+        findStrainedSite(present, settings, findPeerObstacle(present, leaders.ids, LEADERS)) ??
+        findDivergence(present, leaders) ??
+        findConflict(present, settings) ??
+        findWrongClock(present, stampers) ??
+        withWritesFlowing(present, settings)
+      return withFullDisk(present, ruling)
+    },
   }
 }
 
-function findUnservedSite(present: Now, settings: MultiLeaderSettings): Status | undefined {
+/** Strain between a user and the local leader, which is all that a request goes through. */
+function findStrainedSite(present: Now, settings: MultiLeaderSettings, out?: LocalizedText): Ruling | undefined {
+  const sites = citiesOf(settings).map((city, index) => [city, CLIENTS[index] as string] as const)
+  const strain = findStrainOn(present, sites.flatMap(([city, user]) => roundTrips([city], [user])))
+  if (!strain) return undefined
+  const [spared] = sites.find(([city, user]) => present.canTalk(city, user) && !findStrain(present, [city, user])) ?? []
+  const local = {
+    en: `requests in @${spared} are served as usual`,
+    fr: `à @${spared}, les requêtes sont servies normalement`,
+  }
+  const then = findLag(present, settings) ?? (spared ? local : undefined)
+  return explain({ level: spared ? 'degraded' : null, cause: describeStrain(strain, out) }, then && toSentence(then))
+}
+
+function findUnservedSite(present: Now, settings: MultiLeaderSettings): Ruling | undefined {
   const cities = citiesOf(settings)
   const obstacles = cities.map((city, index) => findObstacle(present, CLIENTS[index] as string, city))
   const served = cities.filter((_, index) => !obstacles[index])
@@ -48,6 +94,8 @@ function findUnservedSite(present: Now, settings: MultiLeaderSettings): Status |
     const { en, fr } = tally ?? joinClauses([first, second])
     return say('stopped', `${en}, so no site serves its users.`, `${fr}, donc aucun site ne sert ses usagers.`)
   }
+  const strained = findStrainedSite(present, settings, tally ?? first)
+  if (strained) return { ...strained, kind: 'partly-down' }
   const { en, fr } = tally ?? first
   const others =
     served.length > 1
@@ -93,29 +141,19 @@ function findConflict({ nodes }: Now, settings: MultiLeaderSettings): Status | u
 }
 
 function withWritesFlowing(present: Now, settings: MultiLeaderSettings): Status {
-  const { nodes, faults } = present
-  const strain = findStrain(present, Object.keys(nodes))
-  if (strain) return strainStatus(strain, strain.delayMs > LONG_DELAY_MS)
+  const { nodes } = present
   if (citiesOf(settings).some((city) => nodes[city]?.state === 'undecided'))
     return say(
       'working',
       'The leaders keep conflicting writes as siblings, until a new write replaces them.',
       'Les leaders gardent toutes les versions en conflit, jusqu’à ce qu’une nouvelle écriture les remplace.',
     )
-  const usesClocks = settings.conflict === 'lww' || settings.conflict === 'fww'
-  const hasWrongClock = Object.values(faults.skewUs).some(Boolean) || Object.keys(faults.drift).length > 0
-  if (usesClocks && hasWrongClock)
-    return say(
-      'working',
-      'Every site accepts writes, but the clocks disagree, so timestamps may keep the wrong write.',
-      'Chaque site accepte les écritures, mais les horloges divergent\u00a0: les horodatages risquent de retenir la mauvaise.',
-    )
   const lead = { en: 'Every site accepts and replicates writes.', fr: 'Chaque site accepte et réplique les écritures.' }
-  return usesClocks
+  return usesClocks(settings)
     ? say(
         'working',
-        `${lead.en} When two conflict, timestamps decide, and one is silently discarded.`,
-        `${lead.fr} En cas de conflit, les horodatages tranchent, et l’une d’elles est écartée sans prévenir.`,
+        `${lead.en} When two conflict, timestamps decide which one is kept.`,
+        `${lead.fr} En cas de conflit, les horodatages décident laquelle est gardée.`,
       )
     : say(
         'working',

@@ -1,12 +1,16 @@
 // The status: whether each key in use still has its quorums, and whether its replicas agree.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { isHeavyLoss, strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { type Damage, explainDamagedDisk, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { handlingUs } from '../../../sim/interventions/slowdown.ts'
+import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
+import { counting, formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -18,7 +22,9 @@ import { keyField, replicaFields } from '../protocol/fields.ts'
 import { clientIds, clockwise, preferenceList, rangeOf, replicaIds } from '../protocol/ring.ts'
 import type { QuorumTrace } from '../protocol/trace.ts'
 
-interface Store extends Present<Quorums, QuorumTrace> {
+type Folded = Quorums & Damage
+
+interface Store extends Present<Folded, QuorumTrace> {
   readonly settings: QuorumSettings
   readonly ring: readonly string[]
   /** Those that are running. */
@@ -29,30 +35,51 @@ interface Store extends Present<Quorums, QuorumTrace> {
 
 const REPLICAS = { en: 'replicas', fr: 'réplicas' }
 
-export function statusRules(settings: QuorumSettings): StatusRules<Quorums, QuorumTrace> {
-  const ring = replicaIds(settings)
+const CAUGHT_UP = { en: 'that replica has caught up with the others', fr: 'ce réplica a rattrapé les autres' }
+const CLIENT_CLOCKS = { en: 'timestamps come from the clients', fr: 'les horodatages viennent des clients' }
+const ONE_COPY = {
+  en: 'a replica stores each version only once',
+  fr: 'un réplica ne stocke chaque version qu’une fois',
+}
+const NO_LEADER = { en: 'the replicas take turns to coordinate', fr: 'les réplicas coordonnent à tour de rôle' }
+
+export function statusRules(settings: QuorumSettings): StatusRules<Folded, QuorumTrace> {
+  const [ring, allClients] = [replicaIds(settings), clientIds(settings)]
   const generated = settings.requestRate > 0 ? KEYS.slice(0, settings.keys) : []
+  const stampers = settings.conflict === 'lww' ? allClients : []
   return {
-    fold: quorumsFold(settings),
-    examines: [...STRAINS, 'duplicate', 'skew'],
+    fold: withDamage(quorumsFold(settings)),
+    examines: [...STRAINS, 'skew', 'drift', 'diskLose', 'diskCorrupt', 'diskFull'],
+    absorbs(kind, node = '', { folded }) {
+      if (kind === 'diskLose' || kind === 'diskCorrupt')
+        return explainDamagedDisk(folded, node, settings.fanOut === 'all' ? CAUGHT_UP : undefined)
+      if ((kind === 'skew' || kind === 'drift') && !stampers.includes(node))
+        return stampers.length > 0 ? CLIENT_CLOCKS : NO_CLOCKS
+      return kind === 'duplicate' ? ONE_COPY : kind === 'traffic' ? NO_LEADER : undefined
+    },
+    kindOf: settings.R === settings.W ? kindByClient(allClients) : readOrWrite,
+    findLoss: ({ folded }) => (folded.violated.includes('acked-not-lost') ? LOST_DATA : undefined),
     status(present) {
-      const clients = clientIds(settings).filter(present.isRunning)
+      const clients = allClients.filter(present.isRunning)
       const keys = [...new Set([present.folded.followedKey, ...generated])]
       const store = { ...present, settings, ring, clients, keys }
-      return (
+      const ruling =
         findLostQuorum(store) ??
         findBadCoordinator(store) ??
+        findMissedWrites(store) ??
         findStaleCopy(store) ??
         findIdleClient(store) ??
-        withQuorums(store)
-      )
+        findSpareReplica(store) ??
+        findWrongClock(store, stampers) ??
+        withQuorums(settings)
+      return withFullDisk(present, ruling)
     },
   }
 }
 
 const replicasOf = ({ ring, settings }: Store, key: string) => preferenceList(ring, key, copyCount(settings))
 const usedReplicas = (store: Store) => [...new Set(store.keys.flatMap((key) => replicasOf(store, key)))]
-const strainOn = (store: Store) => findStrain(store, Object.keys(store.nodes))
+const strainOn = (store: Store) => findStrain(store, [...store.clients, ...usedReplicas(store)])
 
 /** The nodes whose responses count towards a quorum of the key. */
 const votersOf = (store: Store, key: string) =>
@@ -67,13 +94,6 @@ function bestCount(store: Store, key: string, clients = store.clients): number {
   const nodes = clockwise(ring, rangeOf(key, ring.length))
   const coordinators = clients.flatMap((client) => nodes.filter((node) => canTalk(client, node)).slice(0, settings.N))
   return Math.max(0, ...coordinators.map((coordinator) => responsesTo(store, coordinator, key)))
-}
-
-function isNearTimeout(store: Store): boolean {
-  const { latency, requestTimeout, requestRate, N } = store.settings
-  const { delayMs = 0, slowdown = 1 } = strainOn(store) ?? {}
-  const handlingMs = handlingUs(slowdown) / US_PER_MS
-  return 2 * (latency + delayMs + handlingMs) > 0.8 * requestTimeout || handlingMs * N * (requestRate + 2) > 1000
 }
 
 function findLostQuorum(store: Store): Status | undefined {
@@ -100,7 +120,8 @@ function findLostQuorum(store: Store): Status | undefined {
     [' # other key is still served.', ' # other keys are still served.'],
     [' # autre clé reste disponible.', ' # autres clés restent disponibles.'],
   )
-  return status(isNearTimeout(store) ? null : 'partly-down', short.length < keys.length ? others : nothing)
+  if (strainOn(store)) return status(null, nothing)
+  return status('partly-down', short.length < keys.length ? others : nothing)
 }
 
 function describeShortage(store: Store, key: string, count: number): LocalizedText {
@@ -127,15 +148,13 @@ function describeHints(store: Store): LocalizedText {
   )
 }
 
-function findBadCoordinator(store: Store): Status | undefined {
+function findBadCoordinator(store: Store): Ruling | undefined {
   const { ring, keys, clients, settings, canTalk } = store
   const needed = Math.max(settings.R, settings.W)
-  const hints = describeHints(store)
-  const level = (firm: Outlook) => (isNearTimeout(store) ? null : firm)
   const stranded = clients.find((client) => keys.some((key) => bestCount(store, key, [client]) < needed))
   if (stranded)
     return say(
-      level('partly-down'),
+      strainOn(store) ? null : 'partly-down',
       `@${stranded} reaches too few replicas for a quorum of ${needed}, although another client still can.`,
       `@${stranded} joint trop peu de réplicas pour un quorum de ${needed}, alors qu’un autre client y parvient.`,
     )
@@ -146,39 +165,72 @@ function findBadCoordinator(store: Store): Status | undefined {
   const bad = used.filter(isBad)
   const [cut] = clients.flatMap((client) => used.flatMap((node) => findObstacle(store, client, node) ?? []))
   const obstacle = bad.length > 0 ? describeMissing(store, bad, ring.length, REPLICAS) : cut
-  if (obstacle) {
-    const hasStandIns =
-      settings.quorum === 'sloppy' && bad.length > 0 && ring.filter(store.isRunning).length >= settings.N
-    const rule = hasStandIns
-      ? { en: 'Other nodes can stand in', fr: 'D’autres nœuds peuvent prendre le relais' }
-      : { en: `A quorum of ${needed} remains`, fr: `Il reste un quorum de ${needed}` }
-    const [it, le] = bad.length > 1 ? ['them', 'les'] : ['it', 'le']
-    return say(
-      level('degraded'),
-      `${obstacle.en}. ${rule.en}, but requests that pick ${it} as coordinator fail.${hints.en}`,
-      `${obstacle.fr}. ${rule.fr}, mais les requêtes qui ${le} prennent pour coordinateur échouent.${hints.fr}`,
-    )
-  }
-  const [from, to] = keys.map((key) => findCutPair(store, replicasOf(store, key))).find(Boolean) ?? []
-  if (!from) return undefined
-  const risk =
-    settings.fanOut === 'quorum'
-      ? { en: 'a request that needs that link may fail', fr: 'une requête qui passe par ce lien risque d’échouer' }
-      : { en: `@${to} may miss writes`, fr: `@${to} risque de manquer des écritures` }
+  const strain = obstacle && strainOn(store)
+  if (strain) return counting(describeStrain(strain, obstacle))
+  if (!obstacle) return undefined
+  const hasStandIns =
+    settings.quorum === 'sloppy' && bad.length > 0 && ring.filter(store.isRunning).length >= settings.N
+  const rule = hasStandIns
+    ? { en: 'Other nodes can stand in', fr: 'D’autres nœuds peuvent prendre le relais' }
+    : { en: `A quorum of ${needed} remains`, fr: `Il reste un quorum de ${needed}` }
+  const [it, replica] = bad.length > 1 ? ['them', 'ces réplicas'] : ['it', 'ce réplica']
+  const hints = describeHints(store)
   return say(
-    level('behind'),
-    `@${from} cannot reach @${to}. Quorums remain, but ${risk.en}.${hints.en}`,
-    `@${from} ne peut pas joindre @${to}. Les quorums restent possibles, mais ${risk.fr}.${hints.fr}`,
+    'degraded',
+    `${obstacle.en}. ${rule.en}, but requests that pick ${it} as coordinator fail.${hints.en}`,
+    `${obstacle.fr}. ${rule.fr}, mais les requêtes confiées à ${replica} échouent.${hints.fr}`,
+  )
+}
+
+const NO_RETRY = { en: 'Clients never retry a request.', fr: 'Les clients ne réessaient jamais une requête.' }
+const ROUND_TRIP = {
+  en: 'Each request on that path waits longer, whatever the quorum.',
+  fr: 'Toute requête qui passe par là attend davantage, quel que soit le quorum.',
+}
+const COORDINATOR = {
+  en: 'Each replica coordinates some requests, which have to wait for it.',
+  fr: 'Chaque réplica coordonne une partie des requêtes, qui doivent alors l’attendre.',
+}
+
+/** Strain, or a cut between two replicas, while every coordinator has its quorums. */
+function findMissedWrites(store: Store): Ruling | undefined {
+  const { keys, clients, faults, settings } = store
+  const [from, to] = keys.map((key) => findCutPair(store, replicasOf(store, key))).find(Boolean) ?? []
+  const cut = from ? { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` } : undefined
+  const strain = strainOn(store)
+  if (strain) {
+    const [used, out] = [usedReplicas(store), cut ?? describeIdleClients(store)]
+    const cause = describeStrain(strain, out)
+    if (findStrainOn(store, roundTrips(clients, used)))
+      return counting(cause, strain.lossPercent > 0 ? NO_RETRY : findStrain(store, used) ? COORDINATOR : ROUND_TRIP)
+    const [needed, all] = [Math.max(settings.R, settings.W), copyCount(settings)]
+    const isOneLink = !out && faults.drops.length + faults.delays.length === 1
+    if (!isOneLink || needed === all || settings.fanOut === 'quorum') return counting(cause)
+    return tolerating(cause, {
+      en: `a quorum needs only ${needed} of ${all} replicas`,
+      fr: `un quorum n’exige que ${needed} des ${all} réplicas`,
+    })
+  }
+  if (!cut) return undefined
+  if (settings.fanOut === 'quorum') return counting(cut)
+  const hints = describeHints(store)
+  return say(
+    'behind',
+    `${cut.en}. Quorums remain, but @${to} may miss writes.${hints.en}`,
+    `${cut.fr}. Les quorums restent possibles, mais @${to} risque de manquer des écritures.${hints.fr}`,
   )
 }
 
 function findStaleCopy(store: Store): Status | undefined {
-  const { t, nodes, keys, ring, settings } = store
+  const { t, nodes, keys, ring, folded, settings } = store
   // Writing to only W replicas leaves the others stale by design.
-  if (settings.fanOut === 'quorum' || strainOn(store)) return undefined
+  if (settings.fanOut === 'quorum') return undefined
   const hints = hintsIn(store, ring)
+  // A newer write may still be on its way, unless it dates from before a replica restarted with a damaged disk.
+  const restarts = Object.values(folded.damagedDisks).map(({ readAt = 0 }) => readAt)
+  const settledBefore = Math.max(t - settings.requestTimeout * US_PER_MS, ...restarts)
   const isSettled = (node: string, key: string) =>
-    t - (replicaFields.changedAt(nodes[node])[keyField(key)] ?? t) > settings.requestTimeout * US_PER_MS
+    (replicaFields.changedAt(nodes[node])[keyField(key)] ?? t) < settledBefore
   const stale = keys.flatMap((key) => {
     const copies = copiesOf(store, settings, key, hints)
     const old = copies.filter(({ status }) => status === 'stale' || status === 'missing')
@@ -192,11 +244,11 @@ function findStaleCopy(store: Store): Status | undefined {
     settings,
     first.hintedBy.find((holder) => store.canSend(holder, first.node)),
   )
-  return say(
-    'behind',
-    `@${first.node} is behind on ${lag.en}. ${en}.`,
-    `@${first.node} est en retard sur ${lag.fr}. ${fr}.`,
-  )
+  const [is, est] =
+    first.status === 'missing' && folded.damagedDisks[first.node]
+      ? ['lost data with its disk, and still lacks', 'a perdu des données avec son disque, et il lui manque encore']
+      : ['is behind on', 'est en retard sur']
+  return say('behind', `@${first.node} ${is} ${lag.en}. ${en}.`, `@${first.node} ${est} ${lag.fr}. ${fr}.`)
 }
 
 function describeRepair({ antiEntropy, readRepair }: QuorumSettings, holder: string | undefined): LocalizedText {
@@ -215,50 +267,49 @@ function describeRepair({ antiEntropy, readRepair }: QuorumSettings, holder: str
       }
 }
 
-function findIdleClient(store: Store): Status | undefined {
+function describeIdleClients(store: Store): LocalizedText | undefined {
   const all = clientIds(store.settings)
   const idle = all.filter((client) => !store.isRunning(client))
-  if (idle.length === 0) return undefined
-  const { en, fr } = describeMissing(store, idle, all.length, { en: 'clients', fr: 'clients' })
+  return idle.length > 0 ? describeMissing(store, idle, all.length, { en: 'clients', fr: 'clients' }) : undefined
+}
+
+function findIdleClient(store: Store): Status | undefined {
+  const idle = describeIdleClients(store)
+  if (!idle) return undefined
   return say(
-    isNearTimeout(store) || isHeavyLoss(strainOn(store)) ? null : 'partly-down',
-    `${en}. Any other client can still reach its quorums.`,
-    `${fr}. Tout autre client peut encore réunir ses quorums.`,
+    'partly-down',
+    `${idle.en}. Any other client can still reach its quorums.`,
+    `${idle.fr}. Tout autre client peut encore réunir ses quorums.`,
   )
 }
 
-function withQuorums(store: Store): Status {
-  const { ring, settings, faults, isRunning } = store
-  const out = ring.filter((node) => !isRunning(node))
-  const spare = out.length > 0 ? describeMissing(store, out, ring.length, REPLICAS) : undefined
-  const strain = strainOn(store)
-  if (strain) return strainStatus(strain, isNearTimeout(store), spare)
-  const status = isNearTimeout(store) ? null : 'working'
-  if (spare)
-    return say(
-      status,
-      `${spare.en}, but every key in use still has all its replicas.`,
-      `${spare.fr}, mais chaque clé utilisée a encore tous ses réplicas.`,
-    )
-  if (settings.conflict === 'lww' && clientIds(settings).some((client) => faults.skewUs[client]))
-    return say(
-      status,
-      'The clients’ clocks disagree, so timestamps may keep the wrong one of two writes.',
-      'Les horloges des clients divergent\u00a0: entre deux écritures, les horodatages risquent de retenir la mauvaise.',
-    )
+function findSpareReplica(store: Store): Ruling | undefined {
+  const out = store.ring.filter((node) => !store.isRunning(node))
+  if (out.length === 0) return findOffPathStrain(store)
+  return tolerating(describeMissing(store, out, store.ring.length, REPLICAS), {
+    en: 'every key in use still has all its replicas',
+    fr: 'chaque clé utilisée a encore tous ses réplicas',
+  })
+}
+
+function withQuorums(settings: QuorumSettings): Status {
   const sizes = `N\u00a0=\u00a0${copyCount(settings)}, R\u00a0=\u00a0${settings.R}`
   const [en, fr] = [`With ${sizes} and W\u00a0=\u00a0${settings.W}`, `Avec ${sizes} et W\u00a0=\u00a0${settings.W}`]
   if (quorumsOverlap(settings))
     return say(
-      status,
+      'working',
       `${en}, every read quorum shares a replica with every write quorum.`,
       `${fr}, tout quorum de lecture a un réplica en commun avec tout quorum d’écriture.`,
     )
   return settings.R + settings.W > copyCount(settings)
     ? say(
-        status,
+        'working',
         `${en}, quorums overlap, unless they use stand-ins.`,
         `${fr}, les quorums se recoupent, sauf s’ils comptent des remplaçants.`,
       )
-    : say(status, `${en}, a read may miss the latest write.`, `${fr}, une lecture peut manquer la dernière écriture.`)
+    : say(
+        'working',
+        `${en}, a read may miss the latest write.`,
+        `${fr}, une lecture peut manquer la dernière écriture.`,
+      )
 }

@@ -1,11 +1,14 @@
 // The status: who leads, whether it may and can sell, and whether the other servers lead the client to it.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
-import { formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
-import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
+import { counting, formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { historyFold, type WriteHistory } from '../claims/history.ts'
@@ -26,10 +29,29 @@ const SERVERS = { en: 'servers', fr: 'serveurs' }
 
 const tokenOf = ({ nodes }: Pick<Present, 'nodes'>, server: string) => sellerFields.of(nodes[server]).token ?? 0
 
+const reasonFor = absorbing({
+  duplicate: {
+    en: 'a write counts only once, and a repeated heartbeat changes nothing',
+    fr: 'une écriture ne compte qu’une fois, et un heartbeat répété ne change rien',
+  },
+  drift: ONLY_TIMEOUTS,
+  diskFull: { en: 'only a new token is ever written there', fr: 'seul un nouveau jeton s’y écrirait' },
+  traffic: { en: 'the leader handles its sales in parallel', fr: 'le leader traite ses ventes en parallèle' },
+})
+
+const describeMissingSales = (count: number) =>
+  counted(
+    count,
+    ['# sale is missing from the count', '# sales are missing from the count'],
+    ['# vente manque au total', '# ventes manquent au total'],
+  )
+
 export function statusRules(settings: SplitBrainSettings, variant: string): StatusRules<WriteHistory, SplitBrainTrace> {
   return {
     fold: historyFold,
     examines: [...STRAINS, 'skew'],
+    absorbs: reasonFor,
+    findLoss: ({ folded }) => (folded.forgotten > 0 ? describeMissingSales(folded.forgotten) : undefined),
     status(present) {
       const servers = membersOf(present, 'node')
       const leaders = servers
@@ -37,7 +59,8 @@ export function statusRules(settings: SplitBrainSettings, variant: string): Stat
         .sort((a, b) => tokenOf(present, b) - tokenOf(present, a))
       const cluster = { ...present, settings, variant, servers, leaders }
       const seller = leaders.find((id) => mayLead(cluster, id) && !findBlock(cluster, id) && !isFenced(cluster, id))
-      return findStop(cluster) ?? (seller ? withSeller(cluster, seller) : withoutSeller(cluster))
+      const ruling = findStop(cluster) ?? (seller ? withSeller(cluster, seller) : withoutSeller(cluster))
+      return withFullDisk(present, ruling, [...servers, 'lock'])
     },
   }
 }
@@ -69,7 +92,7 @@ function describeNoLease(cluster: Cluster): LocalizedText {
 function findStop(cluster: Cluster): Status | undefined {
   const { servers, leaders, variant, isRunning, canTalk, canSend } = cluster
   const noSale = ({ en, fr }: LocalizedText) =>
-    say('stopped', `${en}, so no ticket can be sold.`, `${fr}, donc aucun billet ne peut être vendu.`)
+    say('stopped', `${en}, so no sale can be confirmed.`, `${fr}, donc aucune vente ne peut être confirmée.`)
   if (!servers.some(isRunning)) return noSale(describeMissing(cluster, servers, servers.length, SERVERS))
   if (!servers.some((server) => canSend('client', server)) || !servers.some((server) => canSend(server, 'client')))
     return noSale({ en: '@client is cut off from the servers', fr: '@client est coupé des serveurs' })
@@ -121,7 +144,7 @@ function describeVacancy(cluster: Cluster): LocalizedText {
     : { en: `@${leader} cannot renew its lease`, fr: `@${leader} ne peut pas renouveler son bail` }
 }
 
-function withoutSeller(cluster: Cluster): Status {
+function withoutSeller(cluster: Cluster): Ruling {
   const { servers, leaders, variant, settings, canSend } = cluster
   const { en, fr } = describeVacancy(cluster)
   if (variant === 'manual')
@@ -130,83 +153,100 @@ function withoutSeller(cluster: Cluster): Status {
       `${en}, and only an operator can appoint a new leader.`,
       `${fr}, et seul un opérateur peut désigner un nouveau leader.`,
     )
+  const strain = findStrain(cluster, Object.keys(cluster.nodes))
+  if (strain) return counting(describeStrain(strain, { en, fr }))
   const incumbent = leaders.find((leader) => mayLead(cluster, leader) && findBlock(cluster, leader))
   const rivals = servers.filter((server) => mayLead(cluster, server) && server !== incumbent)
   const successors = incumbent
     ? rivals.filter((rival) => variant === 'generation' && !canSend(incumbent, rival))
     : rivals
-  const isUnstable = findStrain(cluster, Object.keys(cluster.nodes)) !== undefined || isNearTimeout(cluster)
   if (incumbent && successors.length === 0) {
     const isOutranked = servers.some(
       (server) => variant !== 'lease' && tokenOf(cluster, server) > tokenOf(cluster, incumbent),
     )
     return say(
-      isUnstable || isOutranked ? null : 'stopped',
-      `${en}, so nothing is sold. @${incumbent} still looks healthy, so nobody replaces it as leader.`,
-      `${fr}, donc rien ne se vend. @${incumbent} semble en bonne santé, et reste donc leader.`,
+      isOutranked ? null : 'stopped',
+      `${en}, so no sale is confirmed. @${incumbent} still looks healthy, so it stays leader.`,
+      `${fr}, donc aucune vente n’est confirmée. @${incumbent} semble en bonne santé, et reste donc leader.`,
     )
   }
   const blocked = successors.filter((server) => findBlock(cluster, server))
   const isHopeless = blocked.length === successors.length && leaders.every((leader) => findBlock(cluster, leader))
   if (isHopeless)
     return say(
-      isUnstable ? null : 'stopped',
+      'stopped',
       `${en}, and no server that could take over reaches both @client and @storage.`,
       `${fr}, et aucun successeur possible ne peut joindre à la fois @client et @storage.`,
     )
   const lease = formatMs(settings.lease)
   return say(
-    blocked.length > 0 || isNearTimeout(cluster) ? null : 'degraded',
+    blocked.length > 0 ? null : 'degraded',
     `${en}. A new leader can take over only after ${lease.en} of silence from the last one.`,
     `${fr}. Un nouveau leader ne prend le relais qu’après ${lease.fr} de silence du précédent.`,
   )
 }
 
-/** A renewal must be granted within two thirds of the lease. */
-function isNearTimeout(cluster: Cluster): boolean {
-  const { latency, lease } = cluster.settings
-  return 2 * (latency + (findStrain(cluster, Object.keys(cluster.nodes))?.delayMs ?? 0)) > lease / 2
+const SOLD_TWICE = { en: 'some requests are counted as two sales', fr: 'certaines requêtes comptent pour deux ventes' }
+const FALSE_ALARM = {
+  en: 'If its heartbeats fail, a healthy leader is replaced.',
+  fr: 'Faute de heartbeats, un leader qui fonctionne est remplacé.',
 }
 
-function withSeller(cluster: Cluster, leader: string): Status {
-  const { servers, leaders, nodes, folded, settings, variant, canSend } = cluster
-  const lost = counted(
-    folded.forgotten,
-    ['# sale is missing from the count', '# sales are missing from the count'],
-    ['# vente manque au total', '# ventes manquent au total'],
+/** The ways of a request to sell: to any server, which forwards it to the leader. */
+const requestHops = ({ servers }: Cluster, leader: string): Hop[] =>
+  servers.flatMap((id): Hop[] =>
+    id === leader
+      ? [['client', id]]
+      : [
+          ['client', id],
+          [id, leader],
+        ],
   )
+
+function findStrained(cluster: Cluster, leader: string, out: LocalizedText | undefined): Ruling | undefined {
+  const { servers, nodes, variant } = cluster
+  const hops = [...requestHops(cluster, leader), ...roundTrips([leader], ['storage', 'client'])]
+  const strain = out ? findStrain(cluster, Object.keys(nodes)) : findStrainOn(cluster, hops)
+  if (strain) return counting(describeStrain(strain, out))
+  const voters = variant === 'manual' ? [] : variant === 'lease' ? ['lock'] : servers
+  return findOffPathStrain(cluster, undefined, { hops: roundTrips([leader], voters), risk: FALSE_ALARM })
+}
+
+function withSeller(cluster: Cluster, leader: string): Ruling {
+  const { servers, leaders, nodes, folded, settings, variant, canSend } = cluster
   const rival = leaders.find((other) => other !== leader)
-  if (rival) {
-    const risk = { en: 'each can overwrite the other’s sales', fr: 'chacun peut écraser les ventes de l’autre' }
-    const damage = folded.forgotten > 0 ? lost : risk
-    const { en, fr } = settings.fencing
+  const split = rival
+    ? { en: `@${rival} and @${leader} both act as leader`, fr: `@${rival} et @${leader} se croient tous deux leader` }
+    : undefined
+  const deadEnds = servers.filter((server) => !canSend('client', server) || !canSend(server, leader))
+  const missing = deadEnds.length > 0 ? describeMissing(cluster, deadEnds, servers.length, SERVERS) : undefined
+  const strained = findStrained(cluster, leader, split ?? missing)
+  if (strained && strained.level !== 'working') return strained
+  if (rival && split) {
+    const mechanism = settings.fencing
       ? {
-          en: '@storage accepts only the highest token that it has seen',
-          fr: '@storage n’accepte que le plus grand jeton qu’il a vu',
+          en: '@storage accepts only the highest token that it has seen.',
+          fr: '@storage n’accepte que le plus grand jeton qu’il a vu.',
         }
-      : { en: `Without fencing, ${damage.en}`, fr: `Sans fencing, ${damage.fr}` }
-    return say(
-      findBlock(cluster, rival) ? 'partly-down' : 'degraded',
-      `@${rival} and @${leader} both act as leader. ${en}.`,
-      `@${rival} et @${leader} se croient tous deux leader. ${fr}.`,
-    )
+      : {
+          en: 'Without fencing, each can overwrite the other’s sales.',
+          fr: 'Sans fencing, chacun peut écraser les ventes de l’autre.',
+        }
+    return { ...say(findBlock(cluster, rival) ? 'partly-down' : 'degraded', `${split.en}.`, `${split.fr}.`), mechanism }
   }
   const isNew = folded.leaders.some(({ node }) => node !== leader)
-  const lead = {
-    en: `@${leader} is the ${isNew ? 'new ' : ''}leader`,
-    fr: `@${leader} est le ${isNew ? 'nouveau ' : ''}leader`,
-  }
   const status = (level: Outlook, en: string, fr: string) =>
-    say(isNearTimeout(cluster) ? null : level, `${lead.en}${en}.`, `${lead.fr}${fr}.`)
-  const deadEnds = servers.filter((server) => !canSend('client', server) || !canSend(server, leader))
-  if (deadEnds.length > 0) {
-    const { en, fr } = describeMissing(cluster, deadEnds, servers.length, SERVERS)
+    say(
+      level,
+      `@${leader} is the ${isNew ? 'new ' : ''}leader${en}.`,
+      `@${leader} est le ${isNew ? 'nouveau ' : ''}leader${fr}.`,
+    )
+  if (missing)
     return status(
       'partly-down',
-      `, but ${en}, and requests sent there get no answer`,
-      `, mais ${fr}, et les requêtes qui y sont envoyées restent sans réponse`,
+      `, but ${missing.en}, and requests sent there get no answer`,
+      `, mais ${missing.fr}, et les requêtes qui y sont envoyées restent sans réponse`,
     )
-  }
   const deaf = servers.find((server) => !canSend(leader, server))
   if (deaf && variant === 'generation')
     return status(
@@ -221,13 +261,15 @@ function withSeller(cluster: Cluster, leader: string): Status {
       `, but @${misled} does not know it, so requests sent there fail`,
       `, mais @${misled} l’ignore, donc les requêtes qui lui sont envoyées échouent`,
     )
-  const strain = findStrain(cluster, Object.keys(nodes))
-  if (strain) return strainStatus(strain, isNearTimeout(cluster))
-  if (folded.forgotten > 0) return status('working', `, but ${lost.en}`, `, mais ${lost.fr}`)
   const token = tokenOf(cluster, leader)
-  return status(
-    'working',
-    `, with token ${token}, and the other servers forward their requests to it`,
-    `, avec le jeton ${token}, et les autres serveurs lui transmettent leurs requêtes`,
+  return (
+    findRepeats(cluster, requestHops(cluster, leader), SOLD_TWICE) ??
+    strained ??
+    (isNew ? undefined : findOffPathCut(cluster)) ??
+    status(
+      'working',
+      `, with token ${token}, and the other servers forward their requests to it`,
+      `, avec le jeton ${token}, et les autres serveurs lui transmettent leurs requêtes`,
+    )
   )
 }

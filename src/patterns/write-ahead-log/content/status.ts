@@ -1,49 +1,89 @@
 // The status: whether the database is open, whether its disk keeps up, and what its log has saved or lost.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { strainStatus } from '../../../pattern-parts/status/formulas.ts'
+import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
+import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
+import { describeLostWrites, explainDamagedDisk } from '../../../pattern-parts/status/damageFold.ts'
+import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
+import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, joinPhrases } from '../../../text/sentences.ts'
+import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
 import type { WalSettings } from '../parameters.ts'
-import { type Writes, writesFold } from '../picture/writes.ts'
 import { storeFields } from '../protocol/store.ts'
 import type { WalTrace } from '../protocol/trace.ts'
+import { type Losses, lossesFold } from './losses.ts'
 import { FSYNC_MS } from './roles.ts'
 
-type Now = Present<Writes, WalTrace>
+type Now = Present<Losses, WalTrace>
 
-/** The client's. */
-const TIMEOUT_MS = 1000
 /** A shorter wait happens by chance. */
 const BACKLOG_MS = 200
-/** A backlog that takes longer to clear makes requests time out for long. */
-const CATCH_UP_MS = 8000
 
 const FSYNC_RULES: Readonly<Record<string, LocalizedText>> = {
-  everyWrite: { en: 'each write waits for its own', fr: 'chaque écriture attend le sien' },
-  group: { en: 'writes that arrive together share one', fr: 'les écritures qui arrivent ensemble se le partagent' },
+  everyWrite: { en: 'each write waits for its own fsync', fr: 'chaque écriture attend son propre fsync' },
+  group: {
+    en: 'writes that arrive together share one fsync',
+    fr: 'les écritures qui arrivent ensemble se partagent un fsync',
+  },
   background: {
-    en: 'only writes that arrive during one must wait',
-    fr: 'seules les écritures qui arrivent pendant ce temps attendent',
+    en: 'only writes that arrive during an fsync must wait',
+    fr: 'seules les écritures qui arrivent pendant un fsync attendent',
   },
 }
+const QUICK_FSYNC = {
+  en: `an fsync takes only ${formatMs(FSYNC_MS).en}`,
+  fr: `un fsync ne prend que ${formatMs(FSYNC_MS).fr}`,
+}
+const SAME_VALUE = {
+  en: 'an assignment that is logged twice sets the same value',
+  fr: 'une affectation journalisée deux fois donne la même valeur',
+}
+const BY_NUMBER = {
+  en: 'the log numbers its records, and needs no clock',
+  fr: 'le journal numérote ses enregistrements, et se passe d’horloge',
+}
+const TWICE = { en: '@store applies some increments twice', fr: '@store applique certains incréments deux fois' }
+const NOT_NEEDED = {
+  en: 'recovery did not need the damaged part',
+  fr: 'la reprise n’a pas eu besoin de la partie abîmée',
+}
 
-export function statusRules(settings: WalSettings, variant: string): StatusRules<Writes, WalTrace> {
+export function statusRules(settings: WalSettings, variant: string): StatusRules<Losses, WalTrace> {
+  const isIdempotent = settings.changes === 'set'
+  const rule = FSYNC_RULES[variant] as LocalizedText
   return {
-    fold: writesFold,
-    examines: [...STRAINS, 'traffic', 'skew', 'diskSlow', 'diskFull', 'diskCorrupt', 'diskLose'],
+    fold: lossesFold,
+    examines: [...STRAINS, 'skew', 'diskSlow', 'diskFull', 'diskCorrupt', 'diskLose'],
+    absorbs(kind, _, present) {
+      if (kind === 'diskLose' || kind === 'diskCorrupt')
+        return explainDamagedDisk(present.folded, 'store', findLoss(present) ? undefined : NOT_NEEDED)
+      if (kind === 'duplicate') return isIdempotent ? SAME_VALUE : SECOND_RESPONSE
+      if (kind === 'traffic') return variant === 'everyWrite' ? QUICK_FSYNC : rule
+      return kind === 'drift' ? BY_NUMBER : undefined
+    },
+    findLoss,
     status: (present) =>
       findStop(present, variant) ??
       findDelay(present, settings, variant) ??
-      findDamage(present) ??
+      findRepeats(present, isIdempotent ? [] : [['client', 'store']], TWICE) ??
       keepingUp(present, variant),
   }
+}
+
+function findLoss({ folded: { lost, wrongValues } }: Now): LocalizedText | undefined {
+  if (lost.size > 0) return describeLostWrites(lost.size)
+  if (wrongValues === 0) return undefined
+  return counted(
+    wrongValues,
+    ['recovery produced # wrong value', 'recovery produced # wrong values'],
+    ['la reprise a produit # valeur fausse', 'la reprise a produit # valeurs fausses'],
+  )
 }
 
 const describeAcknowledged = (count: number): LocalizedText =>
@@ -54,7 +94,12 @@ function findStop(present: Now, variant: string): Status | undefined {
   const isFull = faults.diskFull.includes('store')
   if (nodes.store?.status === 'crashed') {
     const down = { en: '@store is down', fr: '@store est en panne' }
-    const { en, fr } = joinPhrases([down, isFull && { en: 'its disk is full', fr: 'son disque est plein' }])
+    const disk = folded.damagedDisks.store
+    const { en, fr } = joinPhrases([
+      down,
+      isFull && { en: 'its disk is full', fr: 'son disque est plein' },
+      !isFull && disk?.isWiped && !disk.readAt && { en: 'its disk was wiped', fr: 'son disque a été effacé' },
+    ])
     const { atRisk, badKeys } = folded.history
     const risk = describeAcknowledged(atRisk.size)
     if (atRisk.size > 0)
@@ -97,90 +142,59 @@ function findStop(present: Now, variant: string): Status | undefined {
   )
 }
 
-function findDelay(present: Now, settings: WalSettings, variant: string): Status | undefined {
-  const { faults, folded } = present
+function findDelay(present: Now, settings: WalSettings, variant: string): Ruling | undefined {
+  const { faults, folded, wasWorking } = present
   const strain = findStrain(present, ['client', 'store'])
-  const fsyncMs = FSYNC_MS * (faults.diskSlow.store ?? 1)
-  const writeMs = handlingUs(strain?.slowdown ?? 1) / US_PER_MS + (variant === 'everyWrite' ? fsyncMs : 0)
+  const rule = FSYNC_RULES[variant] as LocalizedText
+  const factor = faults.diskSlow.store ?? 1
+  const slowDisk = factor > 1 && describeFault({ kind: 'diskSlow', node: 'store', factor, from: 0 })
+  const writeMs = handlingUs(faults.slow.store ?? 1) / US_PER_MS + (variant === 'everyWrite' ? FSYNC_MS * factor : 0)
   const arriving = Math.round(settings.requestRate * trafficOf(present))
-  const load = (arriving * writeMs) / 1000
-  const waitMs = folded.waiting.size * writeMs
   const waiting = counted(
     folded.waiting.size,
     ['# write is waiting', '# writes are waiting'],
     ['# écriture attend', '# écritures attendent'],
   )
-  if (load > NEAR_CAPACITY) {
+  // Under loss, fewer writes arrive than the client sends.
+  if (!strain?.lossPercent && (arriving * writeMs) / 1000 > NEAR_CAPACITY) {
     const capacity = Math.floor(1000 / writeMs)
-    const cause =
-      (strain?.slowdown ?? 1) === 1
-        ? { en: 'each write waits for its own fsync', fr: 'chaque écriture attend son propre fsync' }
-        : { en: 'a node is slow', fr: 'un nœud tourne au ralenti' }
-    const backlog = folded.waiting.size > 0 ? { en: ` ${waiting.en}.`, fr: ` ${waiting.fr}.` } : { en: '', fr: '' }
-    return say(
-      load > 1.2 && waitMs > TIMEOUT_MS ? 'stopped' : null,
-      `${cause.en}, which allows ${capacity} writes a second, while ${arriving} arrive.${backlog.en}`,
-      `${cause.fr}, ce qui limite le débit à ${capacity} écritures par seconde, alors qu’il en arrive ${arriving}.${backlog.fr}`,
-    )
+    const cause = slowDisk || (faults.slow.store ? { en: '@store is slow', fr: '@store tourne au ralenti' } : rule)
+    const limit = {
+      en: `${cause.en}, allowing ${capacity} writes a second while ${arriving} arrive`,
+      fr: `${cause.fr}, ce qui limite le débit à ${capacity} écritures par seconde, alors qu’il en arrive ${arriving}`,
+    }
+    return counting(limit, folded.waiting.size > 0 ? toSentence(waiting) : undefined)
   }
-  const roundTripMs = 2 * (settings.latency + (strain?.delayMs ?? 0))
-  const isNearTimeout = roundTripMs + 2 * fsyncMs > TIMEOUT_MS || waitMs / (1 - load) > CATCH_UP_MS
-  if (strain) return strainStatus(strain, isNearTimeout)
-  const status = isNearTimeout ? null : 'degraded'
-  if (waitMs > BACKLOG_MS)
-    return say(status, `${waiting.en}, and @store is catching up.`, `${waiting.fr}, et @store rattrape son retard.`)
-  if (fsyncMs <= FSYNC_MS && faults.traffic <= 1 && !isNearTimeout) return undefined
-  const { en, fr } = formatMs(fsyncMs)
-  const surge =
-    faults.traffic > 1 && arriving > 1
-      ? { en: `${arriving} writes arrive a second. `, fr: `Il arrive ${arriving} écritures par seconde. ` }
-      : { en: '', fr: '' }
-  const rule = FSYNC_RULES[variant] as LocalizedText
-  return say(
-    status,
-    `${surge.en}An fsync takes ${en}, and ${rule.en}.`,
-    `${surge.fr}Un fsync prend ${fr}, et ${rule.fr}.`,
-  )
+  if (slowDisk) return counting(joinClauses([slowDisk, strain?.brief]), toSentence(rule))
+  if (strain) return counting(strain.clause)
+  if (folded.waiting.size * writeMs <= (wasWorking ? BACKLOG_MS : BACKLOG_MS / 4)) return undefined
+  return counting(joinClauses([waiting, { en: '@store is catching up', fr: '@store rattrape son retard' }]))
 }
 
-function findDamage({ folded: { history } }: Now): Status | undefined {
-  const { restart, badKeys } = history
-  if (restart?.lost.length) {
-    const { en, fr } = describeAcknowledged(restart.lost.length)
+function keepingUp(present: Now, variant: string): Status {
+  const { history, damagedDisks, lost } = present.folded
+  if (history.badKeys.length > 0)
     return say(
       'working',
-      `@store is running again, but its recovery lost ${en}.`,
-      `@store est de nouveau en marche, mais sa reprise a perdu ${fr}.`,
+      '@store works from memory, but its disk holds a damaged record, which only a recovery would read.',
+      '@store travaille en mémoire, mais son disque contient un enregistrement abîmé, que seule une reprise lirait.',
     )
-  }
-  if (restart?.wrongValues.length) {
-    const { en, fr } = counted(
-      restart.wrongValues.length,
-      ['# wrong value', '# wrong values'],
-      ['# valeur fausse', '# valeurs fausses'],
-    )
+  if (damagedDisks.store?.isWiped && lost.size > 0)
     return say(
       'working',
-      `@store is running again, but its recovery produced ${en}.`,
-      `@store est de nouveau en marche, mais sa reprise a produit ${fr}.`,
+      '@store is running again, but its disk was wiped, and no replica has a copy.',
+      '@store est de nouveau en marche, mais son disque a été effacé, et aucun réplica n’en a de copie.',
     )
-  }
-  if (badKeys.length === 0) return undefined
-  return say(
-    'working',
-    '@store works from memory, but its disk holds a damaged record, which only a recovery would read.',
-    '@store travaille en mémoire, mais son disque contient un enregistrement abîmé, que seule une reprise lirait.',
-  )
-}
-
-function keepingUp({ nodes, folded }: Now, variant: string): Status {
-  if (folded.history.restart) {
-    const { replayed = 0 } = storeFields.of(nodes.store)
+  if (history.restart) {
+    const { replayed = 0 } = storeFields.of(present.nodes.store)
     const { en, fr } = counted(replayed, ['# log record', '# log records'], ['# enregistrement', '# enregistrements'])
+    const [intact, sansPerte] = findLoss(present)
+      ? ['', '']
+      : [', and lost no acknowledged write', ', sans perdre d’écriture acquittée']
     return say(
       'working',
-      `@store is running again. Its last recovery replayed ${en}, and lost no acknowledged write.`,
-      `@store est de nouveau en marche. Sa dernière reprise a rejoué ${fr}, sans perdre d’écriture acquittée.`,
+      `@store is running again. Its last recovery replayed ${en}${intact}.`,
+      `@store est de nouveau en marche. Sa dernière reprise a rejoué ${fr}${sansPerte}.`,
     )
   }
   return variant === 'background'

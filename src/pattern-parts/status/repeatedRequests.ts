@@ -1,0 +1,13 @@
+// Duplicates of requests that a server does not recognize, and so executes twice.
+import type { Present, Ruling } from '../../pattern-api/status.ts'
+import { selectsLink } from '../../sim/interventions/activeFaults.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
+import { describeDuplicates } from './faultClauses.ts'
+import { explain } from './say.ts'
+import type { Hop } from './strain.ts'
+
+/** `hops` are the ways of those requests. */
+export function findRepeats({ faults }: Present, hops: readonly Hop[], effect: LocalizedText): Ruling | undefined {
+  const fault = faults.duplicates.find(({ link }) => hops.some(([from, to]) => selectsLink(link, from, to)))
+  return fault && explain({ level: 'degraded', cause: describeDuplicates(fault), effect })
+}

@@ -1,0 +1,3 @@
+import type { LevelCheck } from '../levelCheck.ts'
+
+export const levelCheck: LevelCheck = { lossClaims: ['acked-not-lost'] }
