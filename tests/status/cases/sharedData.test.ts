@@ -27,9 +27,7 @@ test.each(['crash a at 3s', 'crash b at 3s', 'partition a | b at 3s'])(
 )
 
 test('three distant ATMs fail requests without any fault, because their rounds collide', async () => {
-  expect(await statusAfter('cap', 'cp', [], { machines: 3 })).toMatch(
-    /^degraded: .*rounds overlap.* failed\./,
-  )
+  expect(await statusAfter('cap', 'cp', [], { machines: 3 })).toMatch(/^degraded: .*rounds overlap.* failed\./)
 })
 
 test('nothing syncs once the server has crashed after a pause', async () => {

@@ -1,7 +1,5 @@
 // The status: which sites serve their users, and which writes the leaders have yet to exchange.
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
@@ -11,6 +9,8 @@ import { findDivergence, findLag } from '../../../pattern-parts/status/missingWr
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { explain, say } from '../../../pattern-parts/status/say.ts'
+import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
@@ -70,7 +70,10 @@ export function statusRules(settings: MultiLeaderSettings): StatusRules<Leaders,
 /** Strain between a user and the local leader, which is all that a request goes through. */
 function findStrainedSite(present: Now, settings: MultiLeaderSettings, out?: LocalizedText): Ruling | undefined {
   const sites = citiesOf(settings).map((city, index) => [city, CLIENTS[index] as string] as const)
-  const strain = findStrainOn(present, sites.flatMap(([city, user]) => roundTrips([city], [user])))
+  const strain = findStrainOn(
+    present,
+    sites.flatMap(([city, user]) => roundTrips([city], [user])),
+  )
   if (!strain) return undefined
   const [spared] = sites.find(([city, user]) => present.canTalk(city, user) && !findStrain(present, [city, user])) ?? []
   const local = {
