@@ -39,7 +39,7 @@ describe('leader-follower', () => {
 
   test('a stuck failover names the server that it has fenced off, and counts the failed reads', async () => {
     expect((await statusOf(['cut monitor--f2 from 1s', 'cut monitor--leader from 3s']))()).toMatch(
-      /Server B waits for a new leader, but the monitor hears 1 server.* reads failed\.$/,
+      /Server B waits for a failover, but the monitor hears 1 of the 2 servers needed.* reads failed\.$/,
     )
   })
 

@@ -8,7 +8,7 @@ import { describeMissing, describeOut } from '../../../pattern-parts/status/obst
 import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -172,9 +172,13 @@ function findSlowRounds(bank: Bank): Ruling | undefined {
   const { settings, atms, running, primary, obstacle } = bank
   const roundMs = (primary ? 2 : 4) * settings.latency
   const ratePerAtm = (settings.requestRate * trafficOf(bank)) / atms.length
-  if (running.length === 1 || (ratePerAtm * (primary ? 1 : running.length) * roundMs) / 1000 < COLLIDING)
-    return undefined
+  const load = (ratePerAtm * (primary ? 1 : running.length) * roundMs) / 1000
   const { en, fr } = formatMs(roundMs)
+  if (running.length === 1) return undefined
+  // These timeouts count as plain failures, so the marks would not refute `working`.
+  if (!primary && roundMs >= settings.patience)
+    return counting(joinClauses([obstacle, { en: `a vote takes ${en}`, fr: `un vote prend ${fr}` }]))
+  if (load < COLLIDING) return undefined
   const limit = primary
     ? {
         en: `a round trip to the primary takes ${en}, so requests queue up`,
@@ -184,7 +188,8 @@ function findSlowRounds(bank: Bank): Ruling | undefined {
         en: `a vote takes ${en}, so rounds overlap and cancel each other`,
         fr: `un vote prend ${fr}, donc les tours se chevauchent et s’annulent`,
       }
-  return counting(joinClauses([obstacle, limit]))
+  // Rounds collide at random, so a series of failures is no stop.
+  return explain({ level: !primary && load > 1 ? 'degraded' : null, cause: joinClauses([obstacle, limit]) })
 }
 
 function withMajority(bank: Bank): Ruling {

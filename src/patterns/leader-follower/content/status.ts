@@ -207,10 +207,15 @@ function withStuckFailover(cluster: Cluster, count: number, needed: number): Rul
   // A monitor that reaches nobody fences nobody off.
   if (!servers.some((server) => canSend('monitor', server))) return undefined
   const fenced = servers.find((id) => isRunning(id) && serverFields.of(nodes[id]).leader === null)
-  const { en, fr } = fenced
-    ? { en: `@${fenced} waits for a new leader`, fr: `@${fenced} attend un nouveau leader` }
-    : { en: `@${leader} still leads`, fr: `@${leader} est encore leader` }
-  return counting({ en: `${en}, but ${tooFew.en}`, fr: `${fr}, mais ${tooFew.fr}` })
+  if (!fenced)
+    return counting({
+      en: `@${leader} still leads, but ${tooFew.en}`,
+      fr: `@${leader} est encore leader, mais ${tooFew.fr}`,
+    })
+  return counting({
+    en: `@${fenced} waits for a failover, but @monitor hears ${count} of the ${needed} servers needed`,
+    fr: `@${fenced} attend un failover, mais @monitor entend ${count} des ${needed} serveurs requis`,
+  })
 }
 
 function findLeaderTrouble(cluster: Cluster): Ruling | undefined {
