@@ -161,6 +161,11 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
         expect(new Set(rows.map(([name]) => name)).size).toBe(rows.length)
     })
 
+  if (card.id === 'vote')
+    test('the working ends with the voter’s term afterwards, in every case', () => {
+      for (const { working, key } of questions) expect(working.at(-1)?.en).toMatch(`request’s: term ${key[1]}.`)
+    })
+
   if (card.id === 'append')
     test('a conflict leaves a stale entry after the last one sent, and a delayed message appends nothing', () => {
       for (const { caseId, given, working } of questions) {

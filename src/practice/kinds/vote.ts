@@ -149,6 +149,14 @@ function explainLogs(facts: Facts): LocalizedText {
   }
 }
 
+function explainFinalTerm({ term, voter, state }: Facts): LocalizedText {
+  const after = Math.max(term, state.term)
+  return {
+    en: `Whatever its vote, ${voter} ends in the higher of its own term and the request’s: term ${after}.`,
+    fr: `Quel que soit son vote, ${voter} retient le plus élevé de son mandat et de celui de la demande : le mandat ${after}.`,
+  }
+}
+
 const hasNewerTerm = ({ term, state }: Facts) => term > state.term
 
 export const vote: Kind<Facts, MistakeId> = {
@@ -264,7 +272,7 @@ export const vote: Kind<Facts, MistakeId> = {
   explain(facts) {
     const { candidate, term, state } = facts
     const comparesLogs = term > state.term || (term === state.term && [null, candidate].includes(state.votedFor))
-    return comparesLogs ? [explainTerm(facts), explainLogs(facts)] : [explainTerm(facts)]
+    return [explainTerm(facts), ...(comparesLogs ? [explainLogs(facts)] : []), explainFinalTerm(facts)]
   },
 
   describeReplay: ({ candidate, voter }) => ({
