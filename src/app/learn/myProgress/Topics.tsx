@@ -79,7 +79,7 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
   const { language } = useMessages()
   const text = useText()
   const texts = useTexts(progressDialogTexts)
-  const { lesson, toReview } = useTexts(progressTexts)
+  const { lesson, toReview, casesToRedo } = useTexts(progressTexts)
   const { progress } = useProgress()
   const { value: parts, retry } = useTopicParts(id)
   const lessonItems = lessonsOf(card).map((item) => ({
@@ -107,7 +107,8 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
       }
     })
   const items = findLessonId(id) ? [...lessonItems, ...partItems, ...practiceItems] : partItems
-  const missCount = practiceItems.reduce((count, { misses }) => count + misses, missed.length)
+  // The review only asks the stories' questions, so the cases are counted apart.
+  const caseCount = practiceItems.reduce((count, { misses }) => count + misses, 0)
   const hasMisses = (key: ProgressKey) =>
     missed.some(({ story }) => storyKey(id, story) === key) ||
     practiceItems.some((item) => item.key === key && item.misses > 0)
@@ -118,7 +119,8 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
         <Icon name="chevronRight" size={16} />
         <strong>{text(title)}</strong>{' '}
         <small>
-          {missCount > 0 && <b>{toReview(missCount)} · </b>}
+          {missed.length > 0 && <b>{`${toReview(missed.length)} · `}</b>}
+          {caseCount > 0 && <b>{`${casesToRedo(caseCount)} · `}</b>}
           {parts && texts.counts(doneCount, items.length - doneCount)}
         </small>
       </summary>
