@@ -52,7 +52,7 @@ test.describe('on a phone', () => {
     expect(await picture.boundingBox()).toEqual(box)
     await page.getByRole('button', { name: walkthrough.showAnswer }).tap()
     await skip.tap()
-    await expect(page.getByText(walkthrough.correctAnswer)).toBeVisible()
+    await expect(page.getByText(walkthrough.answer)).toBeVisible()
     expect(await picture.boundingBox()).toEqual(box)
   })
 })

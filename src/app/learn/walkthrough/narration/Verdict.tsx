@@ -1,4 +1,5 @@
 // The question again, with a card for the learner's answer and one for the correct answer.
+// Without a prediction there is nothing to praise or correct, so the answer's card is neutral.
 import type { AnswerOutcome } from '../../../../runs/walkthroughs/evaluateStep.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { stripMarkup } from '../../../../text/markup.ts'
@@ -22,6 +23,7 @@ export function Verdict({ patternId, asks, outcomes, chosenIndex }: Props) {
   const isOpenEnded = outcomes.every(({ right }) => right === null)
   const others = outcomes.filter((outcome) => outcome !== chosen && (isOpenEnded || outcome.right))
   const labelOf = (outcome: AnswerOutcome) => {
+    if (!chosen) return outcome.right ? texts.answer : ''
     if (outcome === chosen) return outcome.right ? texts.yourCorrectAnswer : texts.yourAnswer
     return outcome.right ? texts.correctAnswer : ''
   }
@@ -32,8 +34,8 @@ export function Verdict({ patternId, asks, outcomes, chosenIndex }: Props) {
       </p>
       <ul className={css.cards}>
         {(chosen ? [chosen, ...others] : others).map((outcome) => (
-          <li key={outcome.text.en} className={css.outcome} data-correct={outcome.right}>
-            {outcome.right !== null && <Icon name={outcome.right ? 'check' : 'cross'} size={20} />}
+          <li key={outcome.text.en} className={css.outcome} data-correct={chosen && outcome.right}>
+            {chosen && outcome.right !== null && <Icon name={outcome.right ? 'check' : 'cross'} size={20} />}
             <div>
               <p className={css.outcomeAnswer}>
                 <span>{labelOf(outcome)}</span> {stripMarkup(text(outcome.text))}

@@ -22,6 +22,7 @@ const en = {
     yourAnswer: 'Your answer:',
     yourCorrectAnswer: 'You were right:',
     correctAnswer: 'Correct answer:',
+    answer: 'The answer:',
     /** The position within a course plan. */
     part: (part: number, total: number) => `Part ${part} of ${total}`,
   },
@@ -61,6 +62,7 @@ const fr: typeof en = {
     yourAnswer: 'Votre réponse\u202f:',
     yourCorrectAnswer: 'Vous aviez raison\u202f:',
     correctAnswer: 'Bonne réponse\u202f:',
+    answer: 'La réponse\u202f:',
     part: (part, total) => `Partie ${part} sur ${total}`,
   },
 
