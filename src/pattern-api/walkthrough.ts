@@ -62,6 +62,13 @@ export interface WalkthroughRun<S extends Settings = Settings> {
  * the end of the next step, or a constant for a question that needs only reasoning.
  */
 export interface Question<T extends TraceTypes = TraceTypes> {
+  /**
+   * What a reader who has not seen the story needs in order to answer, in a quiz, a review or Moodle. It has up to 50
+   * words, or 60 in French, and may use the step's `numbers`. Default: the step's caption.
+   */
+  readonly premise?: LocalizedText
+  /** Set if the question depends on the step's drawing, which a quiz otherwise leaves out. */
+  readonly needsPicture?: true
   readonly asks: LocalizedText
   readonly answers: readonly {
     readonly says: LocalizedText

@@ -9,11 +9,14 @@ const MAX_LENGTHS = {
   'lead-in': { en: 120, fr: 145 },
   caption: { en: 320, fr: 380 },
   'projector caption': { en: 90, fr: 110 },
+  premise: { en: 320, fr: 380 },
   question: { en: 190, fr: 220 },
   'projected answer': { en: 60, fr: 75 },
   explanation: { en: 180, fr: 220 },
   ending: { en: 380, fr: 450 },
 } as const
+
+const MAX_PREMISE_WORDS = { en: 50, fr: 60 } as const
 
 export function findOverlongTexts(walkthrough: Walkthrough, played: readonly StepTexts[]): string[] {
   const questions = walkthrough.steps.flatMap(({ question }) => question ?? [])
@@ -24,12 +27,23 @@ export function findOverlongTexts(walkthrough: Walkthrough, played: readonly Ste
       ...checkLength('projector caption', shortCaption),
       ...(outcomes ?? []).flatMap(({ why }) => checkLength('explanation', why)),
     ]),
+    ...played.flatMap(({ premise }, step) => (walkthrough.steps[step]?.question ? checkPremise(premise) : [])),
     ...questions.flatMap(({ asks, answers }) => [
       ...checkLength('question', asks),
       ...answers.flatMap(({ says, short = says }) => checkLength('projected answer', short)),
     ]),
     ...checkLength('ending', walkthrough.limits),
   ]
+}
+
+/** A question without a premise of its own has its step's caption, which must then be as short. */
+function checkPremise(premise: LocalizedText): string[] {
+  const wordy = (['en', 'fr'] as const).flatMap((lang) => {
+    const words = premise[lang].split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length
+    const max = MAX_PREMISE_WORDS[lang]
+    return words > max ? [`The premise “${premise[lang]}” has ${words} words. The maximum is ${max}.`] : []
+  })
+  return [...wordy, ...checkLength('premise', premise)]
 }
 
 function checkLength(kind: keyof typeof MAX_LENGTHS, text: LocalizedText): string[] {

@@ -33,3 +33,17 @@ test('reports a highlight that is not drawn, and a projector caption that is too
   ])
   expect(findOverlongTexts(story, steps)).toEqual([expect.stringContaining('has 111 characters')])
 })
+
+test('reports a premise with too many words in either language, even if it is only the step’s caption', () => {
+  const question = { asks: { en: 'Why?', fr: 'Pourquoi\u202f?' }, answers: [] }
+  const words = (en: number, fr: number) => ({ en: 'a '.repeat(en), fr: 'à '.repeat(fr) })
+  function problemsOf(changes: Partial<typeof firstStep>): string[] {
+    const story = { ...walkthrough, steps: [{ ...firstStep, question, ...changes }] }
+    return findOverlongTexts(story, rehearse(saga, story).steps)
+  }
+  expect(problemsOf({ says: words(51, 60) })).toEqual([expect.stringContaining('has 51 words')])
+  expect(problemsOf({ says: words(51, 61), question: { ...question, premise: words(50, 60) } })).toEqual([])
+  expect(problemsOf({ question: { ...question, premise: words(50, 61) } })).toEqual([
+    expect.stringContaining('has 61 words'),
+  ])
+})

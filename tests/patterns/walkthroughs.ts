@@ -34,7 +34,9 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolera
   expect(problems).toEqual([])
   expect(findInvalidStepIds(walkthrough)).toEqual([])
   expect(findOverlongTexts(walkthrough, steps)).toEqual([])
-  expect(findGrammarFaults(steps.flatMap(({ caption, shortCaption }) => [caption, shortCaption]))).toEqual([])
+  expect(
+    findGrammarFaults(steps.flatMap(({ caption, shortCaption, premise }) => [caption, shortCaption, premise])),
+  ).toEqual([])
   expect(findPaceProblems(steps)).toEqual([])
   expect(await findUndrawnHighlights(walkthrough, steps)).toEqual([])
   expect(correctAnswerIndexes(steps)).toSatisfy(areVaried)

@@ -39,6 +39,8 @@ export interface AnswerOutcome {
 export interface StepTexts {
   readonly caption: LocalizedText
   readonly shortCaption: LocalizedText
+  /** Replaces the caption when the step's question is asked outside its story. */
+  readonly premise: LocalizedText
   /** The answers to the previous step's question, if it had one. */
   readonly outcomes: readonly AnswerOutcome[] | null
 }
@@ -117,12 +119,13 @@ function* firstEvents({ events }: Recording, count: number): Generator<TraceEven
  * end of the step.
  */
 export function stepTextsOf({ steps }: Pick<Walkthrough, 'steps'>, stepIndex: number, instant: Instant): StepTexts {
-  const { says, short, numbers } = steps[stepIndex] as Step
+  const { says, short, numbers, question } = steps[stepIndex] as Step
   const values = numbers?.(instant) ?? {}
   const previous = steps[stepIndex - 1]
   return {
     caption: fillPlaceholders(says, values, instant),
     shortCaption: fillPlaceholders(short, values, instant),
+    premise: fillPlaceholders(question?.premise ?? says, values, instant),
     outcomes: previous?.question ? outcomesOf(previous.question, previous.numbers?.(instant) ?? {}, instant) : null,
   }
 }

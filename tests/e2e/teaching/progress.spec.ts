@@ -11,13 +11,15 @@ test('a story can be continued, reviewed, finished, exported, erased and importe
   const [story] = pattern.walkthroughs ?? []
   if (!story) throw new Error('The pattern has no story.')
   const asking = story.steps.findIndex(({ question }) => question)
-  const outcomes = rehearse(pattern, story).steps[asking + 1]?.outcomes ?? []
+  const { steps } = rehearse(pattern, story)
+  const outcomes = steps[asking + 1]?.outcomes ?? []
   const link = (step: number) => `./#/load-balancing?story=${story.id}&step=${story.steps.at(step)?.id}`
   const button = (name: string) => page.getByRole('button', { name, exact: true })
   const choices = outcomes.map(({ text }) => stripMarkup(text.en))
   const review = async (isRight: boolean) => {
     await button('Retry 1 missed question').click()
     await expect(page.getByText('Question 1 of 1')).toBeVisible()
+    await expect(page.getByText(steps[asking]?.premise.en ?? 'no premise')).toBeVisible()
     const choice = page.getByRole('radio', {
       name: choices[outcomes.findIndex(({ right }) => right === isRight)] ?? '',
       exact: true,
@@ -33,7 +35,9 @@ test('a story can be continued, reviewed, finished, exported, erased and importe
   await page.goto(link(asking))
   // The learner skips the question.
   await button('See what happens').click()
-  await expect(page.getByText('Correct answer')).toBeVisible()
+  const neutral = page.getByRole('listitem').filter({ hasText: 'The answer:' })
+  await expect(neutral).toBeVisible()
+  await expect(neutral).not.toHaveAttribute('data-correct')
   await page.goto('./#/')
   await expect(page.getByRole('link', { name: /^Continue / })).toHaveAttribute('href', link(asking + 1).slice(2))
   await review(false)

@@ -16,7 +16,13 @@ const verdict = [{ text, why: text, right: true }]
 
 /** `narrated` is the most recently played step. Every step but the first answers the question before it. */
 function shownAt(stepIndex: number, phase: Phase, narrated: number) {
-  const narration = { step: narrated, caption: text, shortCaption: text, outcomes: narrated > 0 ? verdict : null }
+  const narration = {
+    step: narrated,
+    caption: text,
+    shortCaption: text,
+    premise: text,
+    outcomes: narrated > 0 ? verdict : null,
+  }
   return shownQuestion({ steps: [step, step, step] }, stepIndex, { phase, narration })
 }
 

@@ -1,4 +1,4 @@
-// A story's question in a quiz: the captions so far, the drawing at that instant, and then the verdict and what happens.
+// A story's question in a quiz: its premise, its choices and the drawing if it needs one, and then the verdict and what happens.
 import { type FormEvent, useEffect, useRef, useState } from 'react'
 import { recordRun } from '../../../session/clips/recordRun.ts'
 import { randomStream, shuffle } from '../../../sim/random.ts'
@@ -14,7 +14,6 @@ import { type Prediction, preparePrediction } from './preparePrediction.ts'
 import css from './Quiz.module.css'
 import type { PredictionItem } from './questionPool.ts'
 import { StillFigure } from './StillFigure.tsx'
-import { StorySoFar } from './StorySoFar.tsx'
 import { selfTestTexts } from './texts.ts'
 
 interface Props {
@@ -37,7 +36,7 @@ function Asked({ item, seed, prediction, onCheck }: Props & { readonly predictio
   const texts = useTexts(selfTestTexts)
   const { check } = useTexts(practiceTexts)
   const { question, step, walkthrough, part } = item
-  const { earlier, asking, outcomes } = prediction
+  const { asking, outcomes } = prediction
   const [chosenIndex, setChosenIndex] = useState<number>()
   const [hasSubmitted, setSubmitted] = useState(false)
   const [isChecked, setChecked] = useState(false)
@@ -54,11 +53,9 @@ function Asked({ item, seed, prediction, onCheck }: Props & { readonly predictio
 
   return (
     <>
-      {earlier.length > 0 && <StorySoFar patternId={part.pattern} steps={earlier} />}
       <p className={css.caption}>
-        <TextWithTerms text={text(asking.caption)} patternId={part.pattern} />
+        <TextWithTerms text={text(asking.premise)} patternId={part.pattern} />
       </p>
-      <StillFigure subject={subjectOfStep(walkthrough, asking)} />
       {isChecked ? (
         <Revealed item={item} prediction={prediction} chosenIndex={chosenIndex} />
       ) : (
@@ -70,6 +67,7 @@ function Asked({ item, seed, prediction, onCheck }: Props & { readonly predictio
             chosenIndex={chosenIndex}
             onChoose={setChosenIndex}
           />
+          {question.needsPicture && <StillFigure subject={subjectOfStep(walkthrough, asking)} />}
           <div className={css.actions}>
             <button type="submit" className={controls.primary}>
               {check}

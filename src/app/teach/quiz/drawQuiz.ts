@@ -8,7 +8,7 @@ const QUIZ_LENGTH = 10
 const PRACTICE_PER_KIND = 2
 const MAX_PRACTICE = 4
 
-/** The questions keep the pool's order, because a story's later question tells how its earlier ones turned out. */
+/** The questions keep the pool's order, because a story's later question may tell how an earlier one turned out. */
 export function drawQuiz(pool: readonly QuizItem[], seed: number): readonly QuizItem[] {
   const random = randomStream(seed, 'quiz')
   const cases = spread(random, pool.filter(isPractice))

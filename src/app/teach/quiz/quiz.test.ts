@@ -41,7 +41,7 @@ describe.each(quizzedPlans.map((plan, turn) => [plan.id, plan, turn] as const))(
       const predictions = quiz.filter((item) => !isPractice(item))
       const topics = new Set(pool.filter((item) => !isPractice(item)).map((item) => topicOf(item).id))
       expect(new Set(predictions.map((item) => topicOf(item).id)).size).toBe(Math.min(topics.size, predictions.length))
-      // A question's context tells how the story's earlier questions turned out.
+      // A question's premise may tell how the story's earlier questions turned out.
       for (const { part } of predictions) {
         const steps = quiz.flatMap((item) => (!isPractice(item) && item.part === part ? item.step : []))
         expect(steps).toEqual(steps.toSorted((first, second) => first - second))
@@ -49,15 +49,15 @@ describe.each(quizzedPlans.map((plan, turn) => [plan.id, plan, turn] as const))(
     }
   })
 
-  test('asks questions that have one right answer, and shows nothing that follows them', { tags: 'long' }, async () => {
+  test('asks questions that have one right answer, each with its own step', { tags: 'long' }, async () => {
     for (const item of sample(drawQuiz(await loadPool(quizParts(plan)), turn), 1, turn)) {
       if (isPractice(item)) {
         const question = await findQuestion(item.practice, item.caseId, turn)
         expect(markAnswer(question, question.key).isRight).toBe(true)
         continue
       }
-      const { earlier, asking, outcomes } = await preparePrediction(item, testEnvironment('en').record)
-      expect([...earlier, asking].map(({ script }) => script)).toEqual(item.walkthrough.steps.slice(0, item.step + 1))
+      const { asking, outcomes } = await preparePrediction(item, testEnvironment('en').record)
+      expect(asking.script.question).toBe(item.question)
       expect(outcomes.filter(({ right }) => right)).toHaveLength(1)
     }
   })

@@ -5,8 +5,6 @@ const en = {
   noQuestions: 'This plan has no story and no practice, so it has no quiz.',
   unknown: 'This browser has no course plan with this address. Ask for the link that “Copy quiz link” gives.',
   question: (number: number, count: number) => `Question ${number} of ${count}`,
-  soFar: 'The story so far',
-  moreSteps: (count: number) => `Show the next ${count} steps`,
   chooseFirst: 'Choose an answer first.',
   whatHappens: 'What happens',
   skip: 'Skip this question',
@@ -36,8 +34,6 @@ const fr: typeof en = {
   unknown:
     'Ce navigateur ne contient aucun plan de cours à cette adresse. Demandez le lien que donne « Copier le lien du quiz ».',
   question: (number, count) => `Question ${number} sur ${count}`,
-  soFar: 'Le début de l’histoire',
-  moreSteps: (count) => `Afficher les ${count} étapes suivantes`,
   chooseFirst: 'Choisissez d’abord une réponse.',
   whatHappens: 'Ce qui se passe',
   skip: 'Passer cette question',

@@ -9,7 +9,7 @@ import { playStep } from '../stills/playStory.ts'
 /** Returns null if the step does not exist or its run cannot be simulated. */
 export function previewStep(pattern: Pattern, walkthrough: Walkthrough, stepIndex: number): Promise<StepTexts | null> {
   return playStep(pattern, walkthrough, stepIndex, recordRun).then(
-    ({ caption, shortCaption, outcomes }) => ({ caption, shortCaption, outcomes }),
+    ({ caption, shortCaption, premise, outcomes }) => ({ caption, shortCaption, premise, outcomes }),
     () => null,
   )
 }

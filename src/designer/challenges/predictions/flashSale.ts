@@ -69,6 +69,10 @@ export const flashSale: readonly Step[] = [
       fr: 'Seules {ok} des {sent} commandes ont été confirmées jusqu’ici.',
     },
     question: {
+      premise: {
+        en: 'An API confirms an order once the database has written it, and a client waits at most 3 s. A sale has filled the API’s queue with about 100 orders. The API handles them in order, even if their clients have left.',
+        fr: 'Une API confirme une commande une fois que la base l’a écrite, et un client attend au plus 3 s. Une promotion a rempli la file de l’API d’une centaine de commandes. L’API les traite dans l’ordre, même si leurs clients sont partis.',
+      },
       asks: {
         en: 'The sale ends now, and the database keeps writing 20 orders per second. How many customers will get a confirmation in the next 3 seconds?',
         fr: 'La promotion se termine, et la base continue d’écrire 20 commandes par seconde. Combien de clients recevront une confirmation dans les 3 prochaines secondes ?',

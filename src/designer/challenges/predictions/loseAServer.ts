@@ -33,6 +33,10 @@ export const loseAServer: readonly Step[] = [
       fr: 'Chacun des trois serveurs reçoit environ {load} requêtes par seconde. Il n’y a pas de health check.',
     },
     question: {
+      premise: {
+        en: 'A load balancer uses three API servers in turn, so each gets about {load} requests per second. It has no health checks, and failed requests are not retried.',
+        fr: 'Un load balancer utilise trois serveurs d’API à tour de rôle : chacun reçoit environ {load} requêtes par seconde. Il n’a pas de health check, et les requêtes qui échouent ne sont pas retentées.',
+      },
       asks: {
         en: 'One server is about to crash. How will the load on each of the other two change?',
         fr: 'Un serveur va planter. Comment évoluera la charge de chacun des deux autres ?',

@@ -44,6 +44,10 @@ export const canva: OutageStory = {
       numbers: (now) => ({ waiting: waitingRequests(now) }),
       holds: [(now) => waitingRequests(now) > 150, (now) => failurePercent(now) === 0],
       question: {
+        premise: {
+          en: 'Each second, 24 users open an editor, which downloads a file and then calls an API gateway, with a 1.5 s timeout. The gateway serves 30 calls per second, in order, even those that have expired. The download has stalled, and {waiting} users are waiting for it.',
+          fr: 'Chaque seconde, 24 utilisateurs ouvrent un éditeur, qui télécharge un fichier puis appelle une passerelle API, avec un timeout de 1,5 s. La passerelle traite 30 appels par seconde, dans l’ordre, même ceux qui ont expiré. Le téléchargement est bloqué, et {waiting} utilisateurs l’attendent.',
+        },
         asks: {
           en: 'The file is about to arrive. What happens to the users who open the editor a few seconds after that?',
           fr: 'Le fichier va arriver. Qu’arrive-t-il aux utilisateurs qui ouvrent l’éditeur quelques secondes plus tard ?',

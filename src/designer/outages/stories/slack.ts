@@ -41,6 +41,10 @@ export const slack: OutageStory = {
       },
       holds: [(now) => failurePercent(now) < 10],
       question: {
+        premise: {
+          en: 'In a model of Slack’s 2022 outage, an application serves 40 reads per second from a cache. After a miss, it queries the database and caches the response that it gets. The database queues up to 40 queries, and runs them in order. The cache is about to restart empty.',
+          fr: 'Dans un modèle de la panne de Slack en 2022, une application sert 40 lectures par seconde depuis un cache. Après un miss, elle interroge la base et met en cache la réponse obtenue. La base met en file jusqu’à 40 requêtes, et les exécute dans l’ordre. Le cache va redémarrer à vide.',
+        },
         asks: {
           en: 'The cache held 200 entries. The database can serve 16 queries per second, and the application waits up to 0.6 s for each. How full will the cache be in nine seconds?',
           fr: 'Le cache contenait 200 entrées. La base peut traiter 16 requêtes par seconde, et l’application attend chaque réponse 0,6 s au plus. Où en sera le cache dans neuf secondes ?',

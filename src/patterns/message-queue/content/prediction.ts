@@ -83,6 +83,10 @@ export const leasePrediction: readonly Step<QueueSettings>[] = [
       fr: 'Avec un délai de 60 s, le crash retarde le paiement jusqu’à {at} s.',
     },
     question: {
+      premise: {
+        en: 'A payment takes 40 s, and its queue has a visibility timeout of 60 s. @c1 took the message at 1 s, and crashed at 10 s. Another worker later started again from the beginning, and finished at {at} s.',
+        fr: 'Un paiement prend 40 s, et sa file a un délai de visibilité de 60 s. @c1 a pris le message à 1 s, et a planté à 10 s. Un autre worker a ensuite tout recommencé, et a terminé à {at} s.',
+      },
       asks: {
         en: 'Suppose the timeout is 15 s, and a worker keeps extending it while it works. After the same crash, when will the payment be made?',
         fr: 'Supposons un délai de 15 s, que le worker prolonge tant qu’il travaille. Après le même crash, quand le paiement aboutira-t-il ?',
@@ -132,6 +136,10 @@ export const leasePrediction: readonly Step<QueueSettings>[] = [
       fr: 'Avec un délai court que le worker prolonge, le paiement aboutit à {at} s.',
     },
     question: {
+      premise: {
+        en: 'Workers take payments from a queue, and keep extending its 15 s visibility timeout while they work. A running worker always finishes its payment, which takes 40 s, and does not check for duplicates. @c1 has just started one.',
+        fr: 'Des workers prennent des paiements dans une file, et prolongent son délai de visibilité de 15 s tant qu’ils travaillent. Un worker qui fonctionne termine toujours son paiement, en 40 s, et ne cherche pas les doublons. @c1 vient d’en commencer un.',
+      },
       asks: {
         en: 'Keep the extended timeout. This time, Worker 1 keeps running, but loses its connection to the queue. How many times will the card be charged?',
         fr: 'Gardons le délai prolongé. Cette fois, le worker 1 continue de tourner, mais perd sa connexion à la file. Combien de fois la carte sera-t-elle débitée ?',

@@ -21,6 +21,10 @@ export const replicaPrediction: readonly Step<ShopSettings>[] = [
       fr: 'Le load balancer utilise cinq réplicas à tour de rôle, sans health check.',
     },
     question: {
+      premise: {
+        en: 'Each page of a shop needs one call to a product replica. A load balancer sends these calls to five replicas in turn, with no health checks and no retries. Four replicas could handle the load.',
+        fr: 'Chaque page d’une boutique demande un appel à un réplica du service Produits. Un load balancer envoie ces appels à cinq réplicas à tour de rôle, sans health check ni retry. Quatre réplicas suffiraient.',
+      },
       asks: {
         en: 'One product replica is about to crash. How many requests will get no page?',
         fr: 'Un réplica du service Produits va planter. Combien de requêtes resteront sans page ?',

@@ -136,6 +136,10 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
         fr: 'Beaucoup d’étudiants pensent que les clients ne remarqueront rien. Demandez-leur comment le load balancer apprend la panne.',
       },
       question: {
+        premise: {
+          en: 'A load balancer hands a crowd’s requests to three servers in turn. It stops using a server that leaves a request unanswered for 0.4 s. No request is ever sent a second time.',
+          fr: 'Un load balancer confie les requêtes d’une foule à trois serveurs, à tour de rôle. Il cesse d’utiliser un serveur qui laisse une requête sans réponse pendant 0,4 s. Aucune requête n’est jamais renvoyée.',
+        },
         asks: {
           en: 'Two servers would be enough for this crowd. If one of the three crashes, what do the clients notice?',
           fr: 'Deux serveurs suffiraient pour cette foule. Si l’un des trois plante, que remarquent les clients ?',
@@ -210,6 +214,10 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
       hides: ['queue', 'timeout'],
       holds: [(now) => lastStock(now)?.ticket === 1 && ticketsAt(now, 'db') === 4],
       question: {
+        premise: {
+          en: 'The servers of a ticket shop share one database, which started with four tickets and has sold one. A purchase request says only “buy a ticket”, and carries no identifier.',
+          fr: 'Les serveurs d’une billetterie partagent une base de données, qui avait quatre billets et en a vendu un. Une requête d’achat dit seulement « acheter un billet », et ne porte aucun identifiant.',
+        },
         asks: {
           en: 'During the next purchase, the network loses the response. The client waits, then sends its request again. How many of the four tickets will be left?',
           fr: 'Lors de l’achat suivant, le réseau perd la réponse. Le client attend, puis renvoie sa requête. Sur les quatre billets, combien en restera-t-il ?',
@@ -286,6 +294,10 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
         (now) => lastStock(now)?.left === 1,
       ],
       question: {
+        premise: {
+          en: 'A ticket shop’s database records each sale, and then reports it to a replica in the background. Customers who are only looking are sent to the replica. Both copies say that one ticket is left.',
+          fr: 'La base d’une billetterie enregistre chaque vente, puis la signale à un réplica en arrière-plan. Les visiteurs qui ne font que regarder s’adressent au réplica. Les deux copies indiquent qu’il reste un billet.',
+        },
         asks: {
           en: 'The link between the database and the replica breaks, and someone buys the last ticket. What does the next customer see?',
           fr: 'La liaison entre la base et le réplica est coupée, et quelqu’un achète le dernier billet. Que voit le visiteur suivant ?',

@@ -29,6 +29,10 @@ export const attemptsPrediction: readonly Step<RetrySettings>[] = [
       fr: 'Par prudence, ce client fait jusqu’à 5 tentatives pour chacune de ses 8 requêtes par seconde.',
     },
     question: {
+      premise: {
+        en: 'A service can handle 20 attempts per second, and normally receives 8 requests per second. It queues up to 256 attempts, and processes even those that have expired. The client times out after 0.75 s, and makes up to 5 attempts per request, with short backoff and no retry budget.',
+        fr: 'Un service peut traiter 20 tentatives par seconde, et reçoit normalement 8 requêtes par seconde. Il met en file jusqu’à 256 tentatives, et traite même celles qui ont expiré. Le client a un timeout de 0,75 s, et fait jusqu’à 5 tentatives par requête, avec un backoff court et sans budget de retries.',
+      },
       asks: {
         en: 'The network is about to delay every request for 2 seconds. Ten seconds after this fault, how many attempts per second will the service receive?',
         fr: 'Le réseau va retarder toutes les requêtes pendant 2 secondes. Dix secondes après cette panne, combien de tentatives par seconde le service recevra-t-il ?',

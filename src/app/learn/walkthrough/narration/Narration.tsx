@@ -4,7 +4,7 @@ import type { Pattern } from '../../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../../runs/links/walkthroughLink.ts'
 import { useText, useTexts } from '../../../ui/i18n/messages.ts'
-import { orderChoices, useQuestionReview } from '../../progress/review.ts'
+import { orderChoices, roleInReview, useQuestionReview } from '../../progress/review.ts'
 import { progressTexts } from '../../progress/texts.ts'
 import { captionedStep, shownQuestion } from '../slide.ts'
 import { recordAnswer, useWalkthroughStore } from '../walkthroughStore.ts'
@@ -33,6 +33,8 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
   const step = captionedStep(walkthrough, stepRef.step, phase)
   const shown = shownQuestion(walkthrough, stepRef.step, { phase, narration })
   const patternId = pattern.card.id
+  // A review skips the steps that lead up to its question.
+  const stepText = roleInReview(stepRef) === 'asks' ? narration?.premise : narration?.caption
   return (
     <div ref={scroller} className={css.narration}>
       {questions.length > 0 && (
@@ -45,7 +47,7 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
           pattern={pattern}
           walkthrough={walkthrough}
           stepRef={stepRef}
-          stepText={step && narration && text(narration.caption)}
+          stepText={step && stepText ? text(stepText) : null}
           nodes={step?.nodes}
         />
       )}

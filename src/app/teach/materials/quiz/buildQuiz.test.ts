@@ -8,8 +8,8 @@ import { stripMarkup } from '../../../../text/markup.ts'
 import { escapeXml } from '../../../../text/xmlMarkup.ts'
 import { activity } from '../../../learn/course/activities.ts'
 import { practice } from '../../../learn/course/practiceParts.ts'
-import { fileUrl, type QuizCategory, type QuizQuestion, toMoodleXml } from '../../moodle/moodleXml.ts'
-import { memoizeRecorder, playStory } from '../../stills/playStory.ts'
+import { fileUrl, type QuizCategory, type QuizQuestion, type RichText, toMoodleXml } from '../../moodle/moodleXml.ts'
+import { memoizeRecorder, type PlayedStep, playStory } from '../../stills/playStory.ts'
 import { BASE_URL, requirePattern, testEnvironment, UNATTENDED } from '../testing.ts'
 import { buildQuiz } from './buildQuiz.ts'
 
@@ -25,6 +25,12 @@ const plain = (storyText: string) => escapeXml(stripMarkup(storyText))
 const predictionsIn = (categories: readonly QuizCategory[]) =>
   categories.flatMap(({ questions }) => questions).filter((question): question is QuizQuestion => 'choices' in question)
 
+function expectDrawingOf({ recorded, endUs, script }: PlayedStep, { html, files = [] }: RichText): void {
+  expect(html).toContain(`alt="${recorded.run.pattern} at ${endUs}"`)
+  expect(files).toHaveLength(script.twin ? 2 : 1)
+  for (const { name } of files) expect(html).toContain(`src="${fileUrl(name)}"`)
+}
+
 async function storiesOf(pattern: string): Promise<StoryPart[]> {
   const { walkthroughs = [] } = await requirePattern(pattern)
   return walkthroughs.map(({ id }) => storyPart(pattern, id))
@@ -34,7 +40,7 @@ describe.each([primer, ...registry].map(({ id }, index) => [id, index] as const)
   const record = memoizeRecorder(testEnvironment('en').record)
 
   test.each(sample(['en', 'fr'] as const, 1, turn))(
-    'exports every question in %s, without giving its answer away',
+    'exports every question in %s, with its premise and nothing that gives its answer away',
     { tags: 'long' },
     async (lang) => {
       for (const part of sample(await storiesOf(pattern), 1, turn)) {
@@ -48,17 +54,19 @@ describe.each([primer, ...registry].map(({ id }, index) => [id, index] as const)
 
         for (const [number, step] of askingSteps.entries()) {
           const { text, feedback, choices } = questions[number] ?? expect.unreachable()
-          const index = steps.indexOf(step)
-          const { caption, outcomes, script } = steps[index + 1] ?? expect.unreachable()
+          const next = steps[steps.indexOf(step) + 1] ?? expect.unreachable()
+          const { caption, outcomes, script } = next
+          const { asks, needsPicture } = step.script.question ?? expect.unreachable()
           const shown = withoutTags(text.html)
-          for (const earlier of steps.slice(0, index + 1)) expect(shown).toContain(plain(earlier.caption[lang]))
-          for (const later of steps.slice(index + 1)) expect(shown).not.toContain(plain(later.caption[lang]))
+          const statement = plain(step.premise[lang]) + plain(asks[lang])
+          expect(choices ? shown : shown.slice(0, statement.length)).toBe(statement)
+          expect(shown).not.toContain(plain(caption[lang]))
           for (const { why } of outcomes ?? []) expect(shown).not.toContain(plain(why[lang]))
           expect(text.html).not.toContain(BASE_URL)
-          expect(text.html).toContain(`alt="${step.recorded.run.pattern} at ${step.endUs}"`)
-          expect(text.files).toHaveLength(step.script.twin ? 2 : 1)
-          for (const { name } of text.files ?? []) expect(text.html).toContain(`src="${fileUrl(name)}"`)
+          if (needsPicture) expectDrawingOf(step, text)
+          else expect(text.html).not.toContain('<img')
 
+          expectDrawingOf(next, feedback)
           expect(withoutTags(feedback.html)).toContain(plain(caption[lang]))
           expect(feedback.html).toContain(`${BASE_URL}#/${pattern}?story=${part.id}&amp;step=${script.id}"`)
           if (!choices) continue
@@ -70,6 +78,15 @@ describe.each([primer, ...registry].map(({ id }, index) => [id, index] as const)
       }
     },
   )
+})
+
+test('a question that needs its picture has it after its text, and the next one has none', async () => {
+  const categories = await buildQuiz(storyPart('chord', 'finding-a-key'), testEnvironment('en'), UNATTENDED)
+  const [hops, join] = predictionsIn(categories)
+
+  expect(hops?.text.html).toMatch(/^<p>A Chord ring .*How many hops .*<img /)
+  expect(hops?.text.files).toHaveLength(1)
+  expect(join?.text).toEqual({ html: expect.stringMatching(/^<p>In a Chord ring.*return\?<\/strong><\/p>$/) })
 })
 
 test('an open question lists its options, and explains them all in the feedback', async () => {

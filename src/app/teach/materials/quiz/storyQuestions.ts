@@ -1,10 +1,10 @@
-// Turns a story's prediction questions into quiz questions. A question shows exactly what a learner has seen when the
-// story asks it: the captions so far, and the drawing at the end of that step. The next step gives the answer, so it
-// appears only in the feedback.
+// Turns a story's prediction questions into quiz questions, each of which stands alone on its premise. The next step gives
+// the answer, so its caption and its drawing appear only in the feedback.
+import type { Question } from '../../../../pattern-api/walkthrough.ts'
 import { writeWalkthroughLink } from '../../../../runs/links/walkthroughLink.ts'
 import type { StoryPart } from '../../../../runs/plans/plan.ts'
 import type { AnswerOutcome } from '../../../../runs/walkthroughs/evaluateStep.ts'
-import type { Language, LocalizedText } from '../../../../text/localizedText.ts'
+import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { parseMarkup } from '../../../../text/markup.ts'
 import { element, escapeXml, openTag } from '../../../../text/xmlMarkup.ts'
 import { fileUrl, type QuizQuestion, type RichText } from '../../moodle/moodleXml.ts'
@@ -15,9 +15,7 @@ import type { ExportEnvironment } from '../source.ts'
 import { quizTexts } from './texts.ts'
 
 interface AskedQuestion {
-  readonly asks: LocalizedText
-  /** The index of `step` in the story. */
-  readonly index: number
+  readonly question: Question
   readonly step: PlayedStep
   readonly nextStep: PlayedStep
   readonly outcomes: readonly AnswerOutcome[]
@@ -30,9 +28,9 @@ export async function storyQuestions(
 ): Promise<QuizQuestion[]> {
   const story = await playStory(part, environment.record)
   const asked = story.steps.flatMap((step, index): AskedQuestion[] => {
-    const asks = step.script.question?.asks
+    const { question } = step.script
     const nextStep = story.steps[index + 1]
-    return asks && nextStep?.outcomes ? [{ asks, index, step, nextStep, outcomes: nextStep.outcomes }] : []
+    return question && nextStep?.outcomes ? [{ question, step, nextStep, outcomes: nextStep.outcomes }] : []
   })
   return mapInTurn(asked, control, async (question, index) => ({
     name: `${part.title[environment.lang]} (${index + 1})`,
@@ -42,25 +40,26 @@ export async function storyQuestions(
 
 async function writeQuestion(
   story: PlayedStory,
-  { asks, index, step, nextStep, outcomes }: AskedQuestion,
+  { question, step, nextStep, outcomes }: AskedQuestion,
   environment: ExportEnvironment,
 ): Promise<Omit<QuizQuestion, 'name'>> {
   const { lang, baseUrl } = environment
   const texts = quizTexts[lang]
   const html = (text: LocalizedText) => toHtml(text[lang])
   const isOpen = outcomes.every(({ right }) => right === null)
-  const figures = await drawFigures(story, step, environment)
+  const given = question.needsPicture ? await drawFigures(story, step, environment) : { html: '' }
+  const revealed = await drawFigures(story, nextStep, environment)
   const link = baseUrl + writeWalkthroughLink(story.part.pattern, { id: story.part.id, stepId: nextStep.script.id })
   const text = [
-    ...story.steps.slice(0, index).map((earlierStep) => recap(earlierStep, lang)),
-    paragraph(html(step.caption)),
-    figures.html,
-    paragraph(`<strong>${html(asks)}</strong>`),
+    paragraph(html(step.premise)),
+    paragraph(`<strong>${html(question.asks)}</strong>`),
+    given.html,
     isOpen ? element('p', {}, texts.openInstructions) + list(outcomes.map((outcome) => html(outcome.text))) : '',
   ]
   const feedback = [
     isOpen ? list(outcomes.map((outcome) => `<strong>${html(outcome.text)}</strong><br>${html(outcome.why)}`)) : '',
     paragraph(html(nextStep.caption)),
+    revealed.html,
     paragraph(element('a', { href: link }, texts.watch)),
   ]
   const choices = outcomes.map((outcome) => ({
@@ -69,16 +68,10 @@ async function writeQuestion(
     isCorrect: outcome.right === true,
   }))
   return {
-    text: { ...figures, html: text.join('') },
-    feedback: { html: feedback.join('') },
+    text: { ...given, html: text.join('') },
+    feedback: { ...revealed, html: feedback.join('') },
     choices: isOpen ? null : choices,
   }
-}
-
-/** A question often changes the setup ("Suppose that…"), and the captions after it cannot be understood without it. */
-function recap({ caption, script: { question } }: PlayedStep, lang: Language): string {
-  const asked = question && `<em>${escapeXml(quizTexts[lang].earlierQuestion)} ${toHtml(question.asks[lang])}</em>`
-  return paragraph(toHtml(caption[lang])) + (asked ? paragraph(asked) : '')
 }
 
 /** The runs of a comparison are side by side, and wrap on a narrow screen. */

@@ -63,6 +63,10 @@ export const choosingAnOffer: Walkthrough<CompositionSettings, CompositionTrace>
         fr: 'Beaucoup pensent que l’agrégateur attendra l’offre à 9 €. Demandez comment il saurait qu’une meilleure offre va arriver.',
       },
       question: {
+        premise: {
+          en: 'An aggregator requests an offer from four shops in parallel, and returns the cheapest: €{price} from @{shop}. The next cheapest is €11. It does not require an offer from every shop.',
+          fr: 'Un agrégateur demande une offre à quatre vendeurs en parallèle, et renvoie la moins chère : {price} €, chez @{shop}. La suivante est à 11 €. Il n’exige pas une offre de chaque vendeur.',
+        },
         asks: {
           en: '@s3, the cheapest, now takes 280 ms to respond. The aggregator’s **deadline** is 200 ms. What will the client get?',
           fr: '@s3, le moins cher, met maintenant 280 ms à répondre. La **deadline** de l’agrégateur est de 200 ms. Que recevra le client ?',
@@ -158,6 +162,10 @@ export const choosingAnOffer: Walkthrough<CompositionSettings, CompositionTrace>
       },
       numbers: (now) => ({ parts: Number(responseOf(now).parts), missing: String(responseOf(now).missing) }),
       question: {
+        premise: {
+          en: 'An aggregator requests an offer from four shops, and returns the cheapest that arrives before its deadline. It has no other rule. @s3 usually wins, at €9, but it was too slow last time.',
+          fr: 'Un agrégateur demande une offre à quatre vendeurs, et renvoie la moins chère de celles qui arrivent avant sa deadline. Il n’a pas d’autre règle. @s3 l’emporte d’habitude, à 9 €, mais il a été trop lent la dernière fois.',
+        },
         asks: {
           en: '@s3 is fast again, but a bug makes @s2 quote €0. Which offer will win?',
           fr: '@s3 est de nouveau rapide, mais à cause d’un bug, @s2 annonce 0 €. Quelle offre l’emportera ?',

@@ -49,6 +49,10 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
       },
       numbers: (now) => ({ ms: latencyMs(now) }),
       question: {
+        premise: {
+          en: 'An order page needs data from five services, whose response times differ. A composer calls them one after another and joins the results, so the page takes {ms} ms. No call needs the result of another.',
+          fr: 'La page d’une commande réunit les données de cinq services, dont les temps de réponse diffèrent. Un composeur les appelle l’un après l’autre et assemble les résultats : la page met {ms} ms. Aucun appel n’a besoin du résultat d’un autre.',
+        },
         asks: {
           en: 'Suppose the composer makes all five calls in parallel. How long will the page take?',
           fr: 'Supposons que le composeur lance les cinq appels en parallèle. Combien de temps la page mettra-t-elle ?',
@@ -144,6 +148,10 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
       },
       numbers: (now) => ({ ms: latencyMs(now) }),
       question: {
+        premise: {
+          en: 'An order page needs 12 calls to services in a data centre, unless its 8 prices are fetched in one batch. These 12 calls represent about 0.8 s of work in all, not counting the network.',
+          fr: 'La page d’une commande demande 12 appels à des services situés dans un datacenter, sauf si le batching regroupe ses 8 prix. Ces 12 appels représentent environ 0,8 s de travail en tout, sans compter le réseau.',
+        },
         asks: {
           en: 'Suppose a phone composes the page itself, without batching, and makes the 12 calls one after another. Each **round trip** to the data centre takes 150 ms. How long will the page take?',
           fr: 'Supposons qu’un téléphone compose lui-même la page, sans batching, et fasse les 12 appels l’un après l’autre. Chaque **aller-retour** vers le datacenter prend 150 ms. Combien de temps la page mettra-t-elle ?',
@@ -197,6 +205,10 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
       },
       numbers: (now) => ({ s: toSeconds(latencyMs(now)) }),
       question: {
+        premise: {
+          en: 'A composer in a data centre builds an order page. It calls @order and then @customer, and each fills its own section of the page. A change to the data is about to be made between these two calls.',
+          fr: 'Dans un datacenter, un composeur construit la page d’une commande. Il appelle @order, puis @customer, et chacun remplit sa section de la page. Les données vont être modifiées entre ces deux appels.',
+        },
         asks: {
           en: 'Back in the data centre, @order and @customer both store the customer’s name. Anna Berg becomes Anna Holm while her page is being composed. Which name will it show?',
           fr: 'Revenons au datacenter. Les services @[order] et @[customer] stockent tous deux le nom de la cliente. Anna Berg devient Anna Holm pendant la composition de sa page. Quel nom s’affichera ?',
@@ -253,6 +265,10 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
         fr: 'Demandez dans quel ordre les services sont lus, et à quel moment le nom a dû changer.',
       },
       question: {
+        premise: {
+          en: 'A composer builds an order page from five parts, which it requests from five services in parallel. On this network, a message to a crashed service is simply lost.',
+          fr: 'Un composeur construit la page d’une commande à partir de cinq parties, qu’il demande à cinq services en parallèle. Sur ce réseau, un message destiné à un service en panne est simplement perdu.',
+        },
         asks: {
           en: 'Now @delivery crashes. The composer requires all five parts and waits at most 200 ms, its **deadline**. What will the client get?',
           fr: 'Cette fois, @delivery plante. Le composeur exige les cinq parties et attend au plus 200 ms, sa **deadline**. Que recevra le client ?',

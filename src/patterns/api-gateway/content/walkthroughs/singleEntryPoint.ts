@@ -47,6 +47,10 @@ export const singleEntryPoint: Walkthrough<GatewaySettings> = {
       hides: ['client'],
       holds: [(now) => reached(now) === 10 && limited(now) === 0],
       question: {
+        premise: {
+          en: 'Each of three services authenticates its callers, and allows each caller one request per second, with no burst. A bot sent 10 requests, one every half second. It spread them over the services, so all 10 got through.',
+          fr: 'Trois services authentifient chacun leurs appelants, et leur accordent une requête par seconde, sans rafale. Un bot a envoyé 10 requêtes, une toutes les demi-secondes. Il les a réparties entre les services : les 10 sont donc passées.',
+        },
         asks: {
           en: 'We move both checks into one server in front of the services, with the same limit. How many of the same 10 requests will reach a service?',
           fr: 'Regroupons ces contrôles dans un serveur placé devant les services, avec la même limite. Sur les 10 mêmes requêtes, combien atteindront un service ?',
@@ -124,6 +128,10 @@ export const singleEntryPoint: Walkthrough<GatewaySettings> = {
         fr: 'Beaucoup répondent non, car une erreur laisse penser qu’il ne s’est rien passé. Demandez-leur comment le service saurait que la passerelle a cessé d’attendre.',
       },
       question: {
+        premise: {
+          en: 'An API gateway forwards each request to a service, and waits for the response until a timeout. The only messages between them are requests and responses.',
+          fr: 'Une passerelle API transmet chaque requête à un service, et attend la réponse jusqu’à un timeout. Ils n’échangent que des requêtes et des réponses.',
+        },
         asks: {
           en: 'A customer places an order. @orders needs 1.2 s, but the gateway gives up after 1 s and returns an error. Is the order created?',
           fr: 'Un visiteur passe commande. @orders a besoin de 1,2 s, mais la passerelle abandonne après 1 s et renvoie une erreur. La commande est-elle créée ?',
@@ -214,6 +222,10 @@ export const singleEntryPoint: Walkthrough<GatewaySettings> = {
       hides: ['bot', 'results'],
       holds: [({ nodes }) => SERVICES.every((id) => nodes[id]?.state === 'idle')],
       question: {
+        premise: {
+          en: 'All of a shop’s traffic goes through one API gateway. It allows each caller, including a bot, one request per second, and keeps its counters in memory.',
+          fr: 'Tout le trafic d’une boutique traverse une seule passerelle API. Elle accorde une requête par seconde à chaque appelant, dont un bot, et garde ses compteurs en mémoire.',
+        },
         asks: {
           en: 'To survive a crash, we spread the traffic over three gateways, each with the same rate limit. How much traffic is the bot now allowed?',
           fr: 'Pour résister à un crash, répartissons le trafic sur trois passerelles, réglées sur la même limite de débit. À quel débit le bot a-t-il droit désormais ?',

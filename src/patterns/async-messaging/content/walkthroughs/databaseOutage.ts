@@ -70,6 +70,10 @@ export const databaseOutage: Walkthrough<MessagingSettings> = {
       parts: ['response'],
       hides: ['storage'],
       question: {
+        premise: {
+          en: 'One shop calls its database to store each order, which takes 440 ms. Another uses asynchronous messaging: it hands each order to a large queue, which passes it on to the database. Its customers wait only {wait} ms.',
+          fr: 'Une boutique appelle sa base pour enregistrer chaque commande, ce qui prend 440 ms. Une autre utilise la messagerie asynchrone : elle dépose chaque commande dans une grande file, qui la transmet à la base. Ses clients n’attendent que {wait} ms.',
+        },
         asks: {
           en: 'The database is about to go down for 5 seconds. What happens to the customers of the shop that has a queue?',
           fr: 'La base va tomber en panne pendant 5 secondes. Qu’arrive-t-il aux clients de la boutique qui a une file ?',
@@ -130,6 +134,10 @@ export const databaseOutage: Walkthrough<MessagingSettings> = {
       hides: ['response', 'storage'],
       holds: [(now) => metric(now.twin, 'lost') > 5],
       question: {
+        premise: {
+          en: 'A shop sends its orders to a database through a queue. The database has been down for five seconds, and is now coming back. The queue holds a backlog of {waiting} orders.',
+          fr: 'Une boutique envoie ses commandes à une base par l’intermédiaire d’une file. La base, en panne depuis cinq secondes, se rétablit à l’instant. La file contient un backlog de {waiting} commandes.',
+        },
         asks: {
           en: 'The database can store a little over 3 orders per second, and 2 new orders arrive per second. How long will it take to clear the backlog?',
           fr: 'La base peut enregistrer un peu plus de 3 commandes par seconde, et il en arrive 2 nouvelles par seconde. En combien de temps le backlog sera-t-il résorbé ?',
@@ -186,6 +194,10 @@ export const databaseOutage: Walkthrough<MessagingSettings> = {
       nodes: ['queue'],
       hides: ['response', 'storage'],
       question: {
+        premise: {
+          en: 'A shop sends its orders to a database through a queue, which normally passes them on right away. The database can store orders faster than they arrive, but it has one short outage.',
+          fr: 'Une boutique envoie ses commandes à une base par l’intermédiaire d’une file, qui les transmet normalement sans attendre. La base les enregistre plus vite qu’elles n’arrivent, mais elle subit une courte panne.',
+        },
         asks: {
           en: 'Suppose the queue collects orders all day, and sends them to the database at night. The outage happens during the day. Which order waits longest?',
           fr: 'Supposons que la file accumule les commandes toute la journée, et les envoie à la base la nuit. La panne a lieu en journée. Quelle commande attend le plus longtemps ?',

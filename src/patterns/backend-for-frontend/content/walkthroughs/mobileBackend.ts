@@ -52,6 +52,10 @@ export const mobileBackend: Walkthrough<BffSettings> = {
         fr: 'Beaucoup répondent « 6 champs ». Demandez-leur comment le backend saurait ce qu’affiche l’appli mobile.',
       },
       question: {
+        premise: {
+          en: 'A shop’s web app loads a product list from a general-purpose API, and shows {fields} fields for each product. The API was designed for that page, and its requests have no options.',
+          fr: 'L’appli web d’une boutique charge une liste de produits depuis une API généraliste, et affiche {fields} champs par produit. L’API a été conçue pour cette page, et ses requêtes n’ont pas d’options.',
+        },
         asks: {
           en: 'The mobile app calls the same API, but it only has room for 6 fields per product. What does it receive?',
           fr: 'L’appli mobile appelle la même API, mais n’a de place que pour 6 champs par produit. Que reçoit-elle ?',
@@ -123,6 +127,10 @@ export const mobileBackend: Walkthrough<BffSettings> = {
       numbers: (now) => ({ kB: payloadKB(now.twin ?? now), ms: loadMs(now.twin ?? now), seconds: loadSeconds(now) }),
       holds: [isMuchSlower],
       question: {
+        premise: {
+          en: 'A mobile network has a round trip of 150 ms. With a general-purpose API, a screen needs two successive requests and 40 kB, and loads in {seconds} s. With a backend for frontend (BFF), it needs one request and {kB} kB, and loads in {ms} ms.',
+          fr: 'Sur un réseau mobile, un aller-retour prend 150 ms. Avec une API généraliste, un écran demande deux requêtes successives et 40 ko, et se charge en {seconds} s. Avec un backend for frontend (BFF), il demande une seule requête et {kB} ko, et se charge en {ms} ms.',
+        },
         asks: {
           en: 'Suppose the mobile network had ten times the **bandwidth**. Would the general-purpose API be about as fast as the BFF?',
           fr: 'Supposons que le réseau mobile ait dix fois plus de **bande passante**. L’API généraliste serait-elle à peu près aussi rapide que le BFF ?',
@@ -197,6 +205,10 @@ export const mobileBackend: Walkthrough<BffSettings> = {
       },
       holds: [({ metrics }) => metrics.webMs !== null && metrics.iotMs !== null && metrics.phoneMs === null],
       question: {
+        premise: {
+          en: 'A shop has three clients: a web app, a mobile app and a small connected display. Each has its own backend for frontend (BFF), and the three BFFs are deployed separately.',
+          fr: 'Une boutique a trois clients : une appli web, une appli mobile et un petit écran connecté. Chacun a son propre backend for frontend (BFF), et les trois BFF sont déployés séparément.',
+        },
         asks: {
           en: 'Suppose each BFF has its own copy of the pricing rule. A price cut from €10 to €9 is deployed to only two of them. What do customers see?',
           fr: 'Supposons que chaque BFF calcule lui-même les prix. Une baisse de 10 € à 9 € n’est déployée que sur deux d’entre eux. Que voient les acheteurs ?',

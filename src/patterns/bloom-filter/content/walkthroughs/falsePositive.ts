@@ -79,6 +79,10 @@ export const falsePositive: Walkthrough<BloomSettings> = {
         fr: 'Si un de ses bits vaut 0, la clé est absente à coup sûr, et le stockage n’a rien à chercher.',
       },
       question: {
+        premise: {
+          en: 'A Bloom filter stands in front of a slow store, and a client’s lookups go through it. Adding a key sets three bits to 1. The key “ned” was never added, and two of its bits are 0.',
+          fr: 'Un filtre de Bloom est placé devant un stockage lent, et les recherches d’un client passent par lui. Ajouter une clé met trois bits à 1. La clé « ned » n’a jamais été ajoutée, et deux de ses bits valent 0.',
+        },
         asks: {
           en: 'The key “dora” was never added either, but its three bits are all 1. What is the client told?',
           fr: 'La clé « dora » n’a jamais été ajoutée non plus, mais ses trois bits valent 1. Quelle réponse le client reçoit-il ?',
@@ -134,6 +138,10 @@ export const falsePositive: Walkthrough<BloomSettings> = {
         fr: 'D’autres clés ont mis à 1 les trois bits de « dora » : c’est un **faux positif**.',
       },
       question: {
+        premise: {
+          en: 'A plain Bloom filter stands in front of a store, which is searched only if the filter says “maybe present”. Adding a key sets three bits of a small array to 1. The keys “ada”, “emma” and “will” have been added.',
+          fr: 'Un filtre de Bloom simple est placé devant un stockage, qui ne cherche que si le filtre répond « peut-être présente ». Ajouter une clé met à 1 trois bits d’un petit tableau. Les clés « ada », « emma » et « will » ont été ajoutées.',
+        },
         asks: {
           en: 'We add the key “kim”. Then we remove “emma” by setting its three bits back to 0. Which keys can the client still find?',
           fr: 'On ajoute la clé « kim ». Puis on supprime « emma » en remettant ses trois bits à 0. Quelles clés le client peut-il encore trouver ?',
@@ -185,6 +193,10 @@ export const falsePositive: Walkthrough<BloomSettings> = {
       },
       holds: [(now) => now.claims['no-false-negative']?.verdict === 'violated'],
       question: {
+        premise: {
+          en: 'In a plain Bloom filter, each key sets three bits, and the filter stores nothing else. The keys “emma” and “kim” share a bit. Removing “emma” by clearing its bits made the filter report “kim” as absent.',
+          fr: 'Dans un filtre de Bloom simple, chaque clé met trois bits à 1, et le filtre ne stocke rien d’autre. Les clés « emma » et « kim » ont un bit en commun. Depuis qu’on a supprimé « emma » en effaçant ses bits, le filtre déclare « kim » absente.',
+        },
         asks: {
           en: 'How could we remove “emma” without losing “kim”?',
           fr: 'Comment supprimer « emma » sans perdre « kim » ?',

@@ -49,6 +49,10 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
         fr: 'La plupart des étudiants pensent que @a sera épargné. Avant de les corriger, demandez ce qu’un appel immobilise tant qu’il attend sa réponse.',
       },
       question: {
+        premise: {
+          en: 'A shop calls @a and @b, each 2 or 3 times per second. Every call takes a permit from one pool of 10, until its response arrives or 10 s have passed. A request that finds no free permit is rejected.',
+          fr: 'Une boutique appelle @a et @b, chacun 2 à 3 fois par seconde. Chaque appel prend un permis dans un même pool de 10, jusqu’à sa réponse ou pendant 10 s au plus. Une requête qui ne trouve aucun permis libre est rejetée.',
+        },
         asks: {
           en: 'Suppose @b stops responding. What happens to the requests that only need @a?',
           fr: 'Supposons que @b cesse de répondre. Qu’arrive-t-il aux requêtes qui n’ont besoin que de @a ?',
@@ -115,6 +119,10 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
       parts: ['outcomes-a'],
       holds: [({ nodes }) => nodes.a?.state === 'idle'],
       question: {
+        premise: {
+          en: 'A shop’s calls to @a and @b share a pool of 10 permits. Checkout calls need only one or two at a time. When @b hung, its calls took every permit, and {rejected} Checkout requests were rejected.',
+          fr: 'Les appels d’une boutique vers @a et @b partagent un pool de 10 permis. Les paiements n’en demandent qu’un ou deux à la fois. Quand @b s’est bloqué, ses appels ont pris tous les permis, et {rejected} requêtes de paiement ont été rejetées.',
+        },
         asks: {
           en: 'Let’s split the pool into two compartments, or **bulkheads**, with 5 permits for each service. When @b hangs again, how many @[a] requests will be rejected?',
           fr: 'Divisons le pool en deux compartiments, ou **bulkheads**, de 5 permis par service. Quand @b se bloquera de nouveau, combien de requêtes vers @a seront rejetées ?',
@@ -163,6 +171,10 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
       parts: ['outcomes-a'],
       holds: [(now) => rejectedCheckouts(now) === 0, (now) => rejectionsInBothRuns(now).shared > 3],
       question: {
+        premise: {
+          en: 'A shop calls @a and @b. Each call holds a permit until its response arrives. The shop’s 10 permits are split into two bulkheads, with 5 for each service.',
+          fr: 'Une boutique appelle @a et @b. Chaque appel occupe un permis jusqu’à sa réponse. Les 10 permis de la boutique sont répartis en deux bulkheads, de 5 permis par service.',
+        },
         asks: {
           en: 'Now both services are healthy, but a sale sends 90% of the traffic to @a. What happens when it needs a sixth permit?',
           fr: 'Les deux services fonctionnent, mais pendant les soldes, 90 % du trafic va vers @a. Que se passe-t-il quand il lui faut un sixième permis ?',

@@ -73,6 +73,10 @@ export const outvotingATraitor: Walkthrough<ByzantineSettings> = {
       nodes: ['g2', 'g4'],
       holds: [decide('attack', 'g2', 'g4')],
       question: {
+        premise: {
+          en: 'A commander sends an order to three lieutenants: @g2, @g3 and @g4. They relay it to each other in unsigned messages, and follow the majority. @g3 lies about the order, but is outvoted. Nobody knows in advance which general is the traitor.',
+          fr: 'Un commandant envoie un ordre à trois lieutenants : @g2, @g3 et @g4. Ils se le répètent dans des messages non signés, et suivent la majorité. @g3 ment sur l’ordre reçu, mais il est mis en minorité. Personne ne sait d’avance quel général est le traître.',
+        },
         asks: {
           en: 'Remove @g4, so that two generals out of three are loyal. Can @g2 still work out the right order?',
           fr: 'Retirons @g4 : deux généraux sur trois sont loyaux. @g2 peut-il encore retrouver le bon ordre ?',

@@ -54,6 +54,10 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
         fr: '@a verse 100 €, mais une **partition réseau** empêche @b de l’apprendre.',
       },
       question: {
+        premise: {
+          en: 'Two cash machines (ATMs), in @a and @b, each hold a replica of an account with €100. @a is the primary, and the system puts consistency first. A network partition now separates them, and a customer withdraws all €100 in @a.',
+          fr: 'Deux distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contient 100 €. @a est le primaire, et le système privilégie la cohérence. Une partition réseau les sépare maintenant, et un client retire les 100 € à @a.',
+        },
         asks: {
           en: 'Another customer now asks for €100 in @b. What does that ATM do?',
           fr: 'Un autre client demande maintenant 100 € à @b. Que fait ce distributeur ?',
@@ -134,6 +138,10 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
       hides: ['true-balance'],
       holds: [(now) => now.metrics.wrongAnswers === 0, (now) => now.twin?.metrics.wrongAnswers === 1],
       question: {
+        premise: {
+          en: 'Two cash machines, in @a and @b, each hold a replica of an account that had €100. They put availability first (AP), so each paid out €100 during a network partition. Replicas synchronize by exchanging the operations that they have recorded.',
+          fr: 'Deux distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contenait 100 €. Ils privilégient la disponibilité (AP) : chacun a donc versé 100 € pendant une partition réseau. Les réplicas se synchronisent en échangeant les opérations qu’ils ont enregistrées.',
+        },
         asks: {
           en: 'In the AP system, both replicas now show €0. What will they show once the network has healed?',
           fr: 'Dans le système AP, les deux réplicas indiquent maintenant 0 €. Qu’indiqueront-ils une fois le réseau rétabli ?',
@@ -185,6 +193,10 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
       },
       holds: [({ nodes }) => atmFields.of(nodes.a).balance === -100 && atmFields.of(nodes.b).balance === -100],
       question: {
+        premise: {
+          en: 'Cash machines (ATMs) each hold a replica of one bank account. With two ATMs that put availability first, a network partition let each of them pay out the same €100.',
+          fr: 'Des distributeurs ont chacun un réplica d’un même compte bancaire. Avec deux distributeurs qui privilégiaient la disponibilité, une partition réseau a permis à chacun de verser les mêmes 100 €.',
+        },
         asks: {
           en: 'Now take five ATMs with no primary, and put consistency first. A partition separates two of them from the other three. Which side can safely pay out?',
           fr: 'Prenons maintenant cinq distributeurs, sans primaire, et privilégions la cohérence. Une partition isole deux distributeurs des trois autres. Quel côté peut payer sans risque ?',
@@ -235,6 +247,10 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
         fr: 'Le côté qui a un **quorum majoritaire** continue de servir ses clients, et la minorité s’arrête.',
       },
       question: {
+        premise: {
+          en: 'Cash machines (ATMs) in @a and @b each hold a replica of an account with €100. They can put either consistency or availability first. A message between them takes 50 ms.',
+          fr: 'Des distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contient 100 €. Ils peuvent privilégier la cohérence ou la disponibilité. Un message met 50 ms de l’un à l’autre.',
+        },
         asks: {
           en: 'Go back to two ATMs that put availability first, with no partition. @a pays out the €100. A customer in @b asks for the balance 20 ms later. What do they see?',
           fr: 'Revenons à deux distributeurs qui privilégient la disponibilité, sans partition. @a verse les 100 €. À @b, un client demande le solde 20 ms plus tard. Que voit-il ?',

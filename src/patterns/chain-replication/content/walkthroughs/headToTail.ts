@@ -75,6 +75,10 @@ export const headToTail: Walkthrough<ChainSettings> = {
       nodes: ['s2'],
       holds: [(instant) => versionsOf(instant) === '3 - 1'],
       question: {
+        premise: {
+          en: 'In chain replication, writes go from @s1, the head, through @s2 to @s3, the tail. @s1 passed on x=2 and x=3, but @s2 crashed before forwarding them. The master removes it, so @s3 now comes directly after @s1.',
+          fr: 'En réplication en chaîne, les écritures vont de @s1, la tête, à @s3, la queue, en passant par @s2. @s1 a transmis x=2 et x=3, mais @s2 a planté avant de les faire suivre. Le master le retire : @s3 succède directement à @s1.',
+        },
         asks: { en: 'What happens to x=2 and x=3?', fr: 'Que deviennent x=2 et x=3 ?' },
         answers: [
           {
@@ -143,6 +147,10 @@ export const headToTail: Walkthrough<ChainSettings> = {
       nodes: ['reader'],
       holds: [(instant) => resultsOf(instant, 'reader') === '2'],
       question: {
+        premise: {
+          en: 'In chain replication, x=1 is committed, and x=2 is still crossing a slow link from the head. This variant lets any server handle reads, and the head has just returned x=2 to a reader. That reader now reads from the tail.',
+          fr: 'En réplication en chaîne, x=1 est validée, et x=2 traverse encore un lien lent depuis la tête. Cette variante permet de lire sur n’importe quel serveur, et la tête vient de renvoyer x=2 à un lecteur. Celui-ci relit maintenant x en queue de chaîne.',
+        },
         asks: {
           en: 'The read reaches the tail before the write does. What does the tail do?',
           fr: 'La lecture atteint la queue avant l’écriture. Que fait la queue ?',

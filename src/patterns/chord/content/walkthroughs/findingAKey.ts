@@ -84,6 +84,11 @@ export const findingAKey: Walkthrough<ChordSettings, ChordTrace> = {
       nodes: ['n8', 'n42'],
       parts: ['fingers', 'key'],
       question: {
+        premise: {
+          en: 'A Chord ring has positions 0 to 63, with nodes at 1, 8, 14, 21, 32, 38, 42, 48, 51 and 56. Fingers aim 1, 2, 4, 8, 16 and 32 positions ahead. Each node that n8 queries counts as one hop, until one names its successor as the owner.',
+          fr: 'Un anneau Chord a les positions 0 à 63, avec des nœuds en 1, 8, 14, 21, 32, 38, 42, 48, 51 et 56. Les raccourcis visent 1, 2, 4, 8, 16 et 32 positions plus loin. Chaque nœud interrogé par n8 compte pour un saut, jusqu’à ce que l’un désigne son successeur comme responsable.',
+        },
+        needsPicture: true,
         asks: {
           en: 'Every node now has a finger table. How many hops will @n8 need to find the owner of key 54?',
           fr: 'Chaque nœud a maintenant sa table de raccourcis. Combien de sauts faudra-t-il à @n8 pour trouver le responsable de la clé 54 ?',
@@ -136,6 +141,10 @@ export const findingAKey: Walkthrough<ChordSettings, ChordTrace> = {
       },
       numbers: lastLookup,
       question: {
+        premise: {
+          en: 'In a Chord ring, n21 is followed by n32. A node that joins notifies only its successor. Stabilization, which updates the pointers of the other nodes, runs periodically.',
+          fr: 'Dans un anneau Chord, n21 est suivi de n32. Un nœud qui arrive ne prévient que son successeur. La stabilisation, qui met à jour les pointeurs des autres nœuds, s’exécute périodiquement.',
+        },
         asks: {
           en: 'A new node, @n26, joins and takes over keys 22 to 26 from @n32. Right after that, @n8 looks up key 24. Which node will the lookup return?',
           fr: 'Un nouveau nœud, @n26, arrive et devient responsable des clés 22 à 26, qui appartenaient à @n32. Juste après, @n8 cherche la clé 24. Quel nœud la recherche va-t-elle renvoyer ?',

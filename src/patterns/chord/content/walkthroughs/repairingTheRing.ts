@@ -36,6 +36,10 @@ export const repairingTheRing: Walkthrough<ChordSettings, ChordTrace> = {
       },
       nodes: ['n8', 'n14', 'n21', 'n32'],
       question: {
+        premise: {
+          en: 'In a Chord ring, the successor list of n8 holds n14, n21 and n32. Twice a second, n8 checks that its successor still responds. It checks no other node in the list.',
+          fr: 'Dans un anneau Chord, la liste de successeurs de n8 contient n14, n21 et n32. Deux fois par seconde, n8 vérifie que son successeur répond toujours. Il ne contrôle aucun autre nœud de la liste.',
+        },
         asks: {
           en: '@n14 and @n21 crash at the same time. What does @n8 do once its check of @n14 has timed out?',
           fr: '@n14 et @n21 plantent en même temps. Que fait @n8 quand il constate que @n14 ne répond plus ?',
@@ -133,6 +137,10 @@ export const repairingTheRing: Walkthrough<ChordSettings, ChordTrace> = {
       },
       holds: [(now) => now.metrics.rings === 2],
       question: {
+        premise: {
+          en: 'A network partition has split the nodes of a Chord ring into two groups. Each group has dropped the unreachable nodes from all its pointers, and has formed a ring of its own.',
+          fr: 'Une partition réseau a séparé les nœuds d’un anneau Chord en deux groupes. Chaque groupe a retiré les nœuds injoignables de tous ses pointeurs, et a formé son propre anneau.',
+        },
         asks: {
           en: 'The network heals, and all nodes can reach each other again. What will stabilization do?',
           fr: 'Le réseau est rétabli, et tous les nœuds peuvent de nouveau communiquer. Que va faire la stabilisation ?',

@@ -57,6 +57,10 @@ export const cascadingFailure: Walkthrough<BreakerSettings> = {
         fr: 'La plupart choisissent le service. Avant de continuer, faites faire le calcul : combien de temps tiennent dix threads à 20 appels par seconde ?',
       },
       question: {
+        premise: {
+          en: 'A client with a pool of {pool} threads makes 20 calls per second to a service. A call holds a thread until its response arrives, normally after about {seconds} s. The service can hold 40 calls, counting those in its queue.',
+          fr: 'Un client doté d’un pool de {pool} threads appelle un service 20 fois par seconde. Un appel occupe un thread jusqu’à sa réponse, qui arrive normalement en {seconds} s environ. Le service peut accueillir 40 appels, file d’attente comprise.',
+        },
         asks: {
           en: 'The service is about to become 40 times slower. Which will run out of capacity first?',
           fr: 'Le service va devenir 40 fois plus lent. Lequel sera saturé le premier ?',
@@ -143,6 +147,10 @@ export const cascadingFailure: Walkthrough<BreakerSettings> = {
       shows: 'picture',
       holds: [(now) => rejectedByPool(now) > 0],
       question: {
+        premise: {
+          en: 'A client with 10 threads and no circuit breaker needs to call a service 20 times per second. A call holds a thread while it waits. The service now takes at least 2 s to respond, and the pool has just run out.',
+          fr: 'Un client doté de 10 threads, sans disjoncteur, doit appeler un service 20 fois par seconde. Un appel occupe un thread tant qu’il attend. Le service met maintenant au moins 2 s à répondre, et le pool vient de s’épuiser.',
+        },
         asks: {
           en: 'Each call has a 1-second **timeout**, after which it releases its thread. How many threads will be busy three seconds from now?',
           fr: 'Chaque appel a un **timeout** d’une seconde, au bout duquel il libère son thread. Combien de threads seront occupés dans trois secondes ?',
@@ -200,6 +208,10 @@ export const cascadingFailure: Walkthrough<BreakerSettings> = {
         fr: 'À retenir : une réponse lente fait plus de dégâts qu’une erreur. Si quelqu’un propose de faire planter le service, expliquez qu’aucune réponse n’arriverait et que les threads attendraient tout autant.',
       },
       question: {
+        premise: {
+          en: 'A client with 10 threads makes 20 calls per second to a service, and never retries. A call holds a thread until its response arrives, normally after about 0.1 s. The service has become 40 times slower, so the pool is exhausted.',
+          fr: 'Un client doté de 10 threads appelle un service 20 fois par seconde, sans jamais réessayer. Un appel occupe un thread jusqu’à sa réponse, qui arrive normalement en 0,1 s environ. Le service est devenu 40 fois plus lent, et le pool est épuisé.',
+        },
         asks: {
           en: 'Suppose the service weren’t slow, but returned an error for every call. How many threads would be busy?',
           fr: 'Supposons que le service ne soit pas lent, mais renvoie une erreur à chaque appel. Combien de threads seraient occupés ?',

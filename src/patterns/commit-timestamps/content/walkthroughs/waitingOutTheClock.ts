@@ -171,6 +171,10 @@ export const waitingOutTheClock: Walkthrough<TimestampSettings> = {
       },
       holds: [hasTimestamps('(1250, 0)', '(1250, 3)'), hasWaited(0)],
       question: {
+        premise: {
+          en: 'Two shards use hybrid logical clocks, whose values travel in the messages between shards and clients. The clock of @a is fast, and stamps Ann’s write 1 with 1250. She then sends write 2 to @b, whose clock shows 1100, and it gets a larger timestamp.',
+          fr: 'Deux shards utilisent des horloges logiques hybrides, dont les valeurs voyagent dans les messages entre shards et clients. L’horloge de @a avance, et donne l’estampille 1250 à l’écriture 1 d’@ann. Celle-ci envoie ensuite l’écriture 2 à @b, dont l’horloge indique 1100, et obtient une estampille plus grande.',
+        },
         asks: {
           en: 'Suppose that @ann phones @ben after write 1, and that he sends write 2 instead. Which write gets the larger timestamp?',
           fr: 'Cette fois, @ann téléphone à @ben après l’écriture 1, et c’est lui qui envoie l’écriture 2. Laquelle reçoit la plus grande estampille ?',

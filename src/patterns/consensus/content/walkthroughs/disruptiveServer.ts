@@ -67,6 +67,10 @@ export const disruptiveServer: Walkthrough<ConsensusSettings> = {
         fr: 'Laissez les étudiants expliquer pourquoi @s1 devrait rester leader. Demandez ensuite comment @s1 distinguerait ce cas de celui où une majorité est réellement passée au mandat 2.',
       },
       question: {
+        premise: {
+          en: 'Five servers run basic Raft, without Pre-Vote or CheckQuorum, and s1 is the leader of term 1. After a network fault, s5 can still send messages, but receives none. It times out, starts term {term} and requests votes.',
+          fr: 'Cinq serveurs exécutent Raft dans sa version de base, sans Pre-Vote ni CheckQuorum, et s1 est le leader du mandat 1. Après une panne réseau, s5 peut encore émettre, mais ne reçoit plus rien. Son timeout expire : il ouvre le mandat {term} et sollicite les votes.',
+        },
         asks: {
           en: '@s1 is healthy and still reaches three followers. What does it do when it receives a vote request for term 2?',
           fr: '@s1 fonctionne bien et communique toujours avec trois followers. Que fait-il en recevant une demande de vote pour le mandat 2 ?',
@@ -141,6 +145,10 @@ export const disruptiveServer: Walkthrough<ConsensusSettings> = {
       shows: 'picture',
       holds: [(now) => leadersElected(now) >= 4],
       question: {
+        premise: {
+          en: 'In a Raft cluster of five servers, s5 can send messages but receives none. It keeps timing out and starting an election with a higher term, which deposes the leader each time.',
+          fr: 'Dans un cluster Raft de cinq serveurs, s5 peut émettre, mais ne reçoit rien. Son timeout expire sans cesse, et il lance chaque fois une élection pour un mandat plus élevé, ce qui oblige le leader à céder sa place.',
+        },
         asks: {
           en: 'The network cannot be repaired yet. What would stop the disruption?',
           fr: 'Le réseau ne peut pas encore être réparé. Comment mettre fin à ces perturbations ?',

@@ -108,6 +108,10 @@ export const figure8: Walkthrough<ConsensusSettings> = {
         fr: 'La plupart pensent que la majorité protège x=B. Faites-leur lire le mandat de la dernière entrée de chaque journal, y compris celui de @s5.',
       },
       question: {
+        premise: {
+          en: 'Five servers run Raft, and s1 is the leader of term 4. At index 2, s1, s2 and s3 hold x=B, from term 2, which is not committed. s5, which is down, holds x=C there, from term 3. s4 has nothing at index 2, and no log goes further.',
+          fr: 'Cinq serveurs exécutent Raft, et s1 est le leader du mandat 4. À l’index 2, s1, s2 et s3 ont x=B, du mandat 2, qui n’est pas validée. s5, en panne, y a x=C, du mandat 3. s4 n’a rien à l’index 2, et aucun journal ne va plus loin.',
+        },
         asks: {
           en: 'A voter refuses a candidate whose log is less up to date than its own. If @s1 crashes and @s5 restarts, can @s5 be elected?',
           fr: 'Un votant refuse tout candidat dont le journal est moins à jour que le sien. Si @s1 tombe en panne et que @s5 redémarre, @s5 peut-il être élu ?',
@@ -184,6 +188,10 @@ export const figure8: Walkthrough<ConsensusSettings> = {
         fr: 'On vous demandera peut-être pourquoi x=C n’est pas validée non plus. Elle est dans la même situation que x=B tout à l’heure : elle date du mandat 3, et le mandat en cours est le 5.',
       },
       question: {
+        premise: {
+          en: 'Five servers run Raft. In term 4, the leader s1 spread x=B, an entry from term 2, until s1, s2 and s3 all had it. Then s1 crashed. s5, whose last entry was from term 3, won the next election and overwrote x=B.',
+          fr: 'Cinq serveurs exécutent Raft. Au mandat 4, le leader s1 a propagé x=B, une entrée du mandat 2, si bien que s1, s2 et s3 l’avaient. Puis s1 a planté. s5, dont la dernière entrée datait du mandat 3, a remporté l’élection suivante et écrasé x=B.',
+        },
         asks: {
           en: 'Go back to term 4, when @s1 was the leader. What could it have done to make x=B safe?',
           fr: 'Revenons au mandat 4, quand @s1 était leader. Qu’aurait-il pu faire pour mettre x=B à l’abri ?',

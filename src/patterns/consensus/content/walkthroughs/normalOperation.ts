@@ -83,6 +83,10 @@ export const normalOperation: Walkthrough<ConsensusSettings> = {
       shows: 'picture',
       holds: [(now) => now.nodes.s1?.state === 'candidate'],
       question: {
+        premise: {
+          en: 'Five servers use Raft to elect a leader. One of them times out and becomes a candidate for term 1. It votes for itself, and requests the votes of the others.',
+          fr: 'Cinq serveurs élisent un leader avec Raft. Le timeout de l’un d’eux expire : il devient candidat au mandat 1. Il vote pour lui-même, et sollicite les voix des autres.',
+        },
         asks: {
           en: 'Each server has one vote per term. A term must never have two leaders. What is the minimum number of votes that a candidate should need to win?',
           fr: 'Chaque serveur dispose d’une voix par mandat. Un mandat ne doit jamais avoir deux leaders. Combien de voix faut-il au minimum pour être élu ?',
@@ -176,6 +180,10 @@ export const normalOperation: Walkthrough<ConsensusSettings> = {
       parts: ['s1-entry-1', 'requests'],
       shows: 'picture',
       question: {
+        premise: {
+          en: 'A Raft cluster has five servers: a leader and four followers. A client asks the leader to write x=7. The leader appends this command to its log, and sends the entry to the followers.',
+          fr: 'Un cluster Raft compte cinq serveurs : un leader et quatre followers. Un client demande au leader d’écrire x=7. Le leader ajoute cette commande à son journal, et envoie l’entrée aux followers.',
+        },
         asks: {
           en: 'Each follower replies once it has stored the entry. How many replies does the leader need before it tells the client that x=7 is safe?',
           fr: 'Chaque follower répond une fois l’entrée enregistrée. Combien de réponses faut-il au leader avant de confirmer x=7 au client ?',
@@ -294,6 +302,10 @@ export const normalOperation: Walkthrough<ConsensusSettings> = {
         fr: 'Demandez ce que deviendrait y=9 si @s5 était élu. Les followers recopient le journal du leader : une écriture déjà confirmée au client serait donc effacée.',
       },
       question: {
+        premise: {
+          en: 'A Raft cluster has five servers, and s1 is the leader. While s4 and s5 were down, it committed y=9 with s2 and s3. Apart from that last entry, the five logs are identical.',
+          fr: 'Un cluster Raft compte cinq serveurs, et s1 en est le leader. Pendant que s4 et s5 étaient en panne, il a validé y=9 avec s2 et s3. Hormis cette dernière entrée, les cinq journaux sont identiques.',
+        },
         asks: {
           en: 'Next, the leader crashes, and @s4 and @s5 restart without y=9. @s5 is the first to time out. How many votes will it get, including its own?',
           fr: 'Le leader va tomber en panne, et @s4 et @s5 vont redémarrer sans y=9. Le timeout de @s5 expirera le premier. Combien de voix aura-t-il, en comptant la sienne ?',

@@ -57,6 +57,10 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
         fr: 'Un **modèle de cohérence** définit ce qu’une lecture peut renvoyer. En voici trois.',
       },
       question: {
+        premise: {
+          en: 'Four friends share a chat, with a replica on each phone. @ann asks “Pizza?”, and @ben reads it and replies “OK”. Both writes have completed, and every message will arrive in the end. We judge each read by three models: linearizability, causal consistency and eventual consistency.',
+          fr: 'Quatre amis partagent une discussion, avec un réplica par téléphone. @ann demande « Pizza ? », et @ben lit la question puis répond « OK ». Les deux écritures sont terminées, et tous les messages finiront par arriver. On juge chaque lecture selon trois modèles : la linéarisabilité, la cohérence causale et la cohérence à terme.',
+        },
         asks: {
           en: '@cleo is about to open the chat. Her phone has the question, but the reply is still on its way. Which models will her read violate?',
           fr: '@cleo va ouvrir la discussion. Son téléphone a reçu la question, mais la réponse est encore en route. Quels modèles sa lecture va-t-elle violer ?',
@@ -106,6 +110,10 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
         fr: '@cleo ne voit pas la réponse. Seule la linéarisabilité interdit cette **lecture obsolète**.',
       },
       question: {
+        premise: {
+          en: 'Four friends share a chat, with a replica on each phone. @ann asks “Pizza?”, and @ben reads it and replies “OK”. Both writes have completed, and every message will arrive in the end. We judge each read by three models: linearizability, causal consistency and eventual consistency.',
+          fr: 'Quatre amis partagent une discussion, avec un réplica par téléphone. @ann demande « Pizza ? », et @ben lit la question puis répond « OK ». Les deux écritures sont terminées, et tous les messages finiront par arriver. On juge chaque lecture selon trois modèles : la linéarisabilité, la cohérence causale et la cohérence à terme.',
+        },
         asks: {
           en: '@dan is about to open the chat too. His phone has the reply, but not the question. Which models will his read violate?',
           fr: '@dan va lui aussi ouvrir la discussion. Son téléphone a reçu la réponse, mais pas la question. Quels modèles sa lecture va-t-elle violer ?',
@@ -202,6 +210,10 @@ export const groupChat: Walkthrough<ConsistencySettings> = {
       },
       holds: [({ nodes, metrics }) => replicaFields.of(nodes.dan).held === 1 && metrics.causalViolations === 0],
       question: {
+        premise: {
+          en: 'Four friends share a chat. Each phone keeps a replica, and sends its writes to the others in the background. The chat is causally consistent, but a read can miss a write that has already completed.',
+          fr: 'Quatre amis partagent une discussion. Chaque téléphone a un réplica, et envoie ses écritures aux autres en arrière-plan. La cohérence causale est assurée, mais une lecture peut manquer une écriture déjà terminée.',
+        },
         asks: {
           en: 'What would it take to make the chat linearizable, so that no read is ever stale?',
           fr: 'Que faudrait-il pour rendre la discussion linéarisable, c’est-à-dire sans aucune lecture obsolète ?',

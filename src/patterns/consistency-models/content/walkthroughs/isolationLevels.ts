@@ -37,6 +37,10 @@ export const isolationLevels: Walkthrough<ConsistencySettings> = {
       },
       numbers: balances,
       question: {
+        premise: {
+          en: '@ben deposits €10 into account x, while @cleo deposits €20. Each deposit is a transaction at the read committed level, which reads the balance and then writes the new one. Both have read €{x}, and @cleo will write last.',
+          fr: '@ben dépose 10 € sur le compte x, pendant que @cleo y dépose 20 €. Chaque dépôt est une transaction au niveau read committed, qui lit le solde puis écrit le nouveau. Tous deux ont lu {x} €, et @cleo écrira la dernière.',
+        },
         asks: {
           en: 'The store is linearizable, which means that every read returns the latest value. What will x hold when both have finished?',
           fr: 'Le stockage est linéarisable : chaque lecture renvoie la valeur la plus récente. Que contiendra x quand les deux auront terminé ?',
@@ -109,6 +113,10 @@ export const isolationLevels: Walkthrough<ConsistencySettings> = {
       },
       holds: [(now) => balances(now).x === 60],
       question: {
+        premise: {
+          en: 'A store holds two accounts, x and y, and runs its transactions under snapshot isolation. A withdrawal reads both balances, and then writes the account that it takes the money from.',
+          fr: 'Un stockage tient deux comptes, x et y, et exécute ses transactions en snapshot isolation. Un retrait lit les deux soldes, puis écrit le compte qu’il débite.',
+        },
         asks: {
           en: 'Start again with €50 in each account. A withdrawal is allowed if the total covers it. At the same time, @ben takes €80 from x and @cleo takes €80 from y. Who gets the money?',
           fr: 'Repartons de 50 € par compte. Un retrait est permis si le total des deux comptes le couvre. Au même moment, @ben retire 80 € de x et @cleo retire 80 € de y. Qui obtient l’argent ?',

@@ -69,6 +69,10 @@ export const lockQueue: Walkthrough<LockSettings> = {
       nodes: ['c2'],
       holds: [heldBy('c2')],
       question: {
+        premise: {
+          en: 'Five clients have each created a numbered znode for a @zk lock, and the first holds it. Each waiting client watches only the znode just before its own. Releasing the lock deletes a znode, so it sends one notification. No other client will join the list.',
+          fr: 'Cinq clients ont chacun créé un znode numéroté pour un verrou @zk, que le premier détient. Chaque client en attente ne surveille que le znode qui précède le sien. Libérer le verrou supprime un znode, et envoie donc une notification. Aucun autre client ne rejoindra la liste.',
+        },
         asks: {
           en: 'Suppose that all five clients watched the whole list instead. How many notifications would it take for each to have its turn?',
           fr: 'Supposons que les cinq clients surveillent plutôt toute la liste. Combien de notifications faudrait-il pour que chacun ait son tour ?',
@@ -143,6 +147,10 @@ export const lockQueue: Walkthrough<LockSettings> = {
       nodes: ['c1', 'c2'],
       holds: [heldBy('c2')],
       question: {
+        premise: {
+          en: '@c1 holds a @zk lock through an ephemeral znode, and keeps its session alive with pings. When it crashed in an earlier run, its session expired after 6 seconds, and the lock passed to @c2.',
+          fr: '@c1 détient un verrou @zk par un znode éphémère, et maintient sa session par des pings. Quand il a planté, dans une exécution précédente, sa session a expiré au bout de 6 secondes, et le verrou est passé à @c2.',
+        },
         asks: {
           en: 'Now suppose that @c1 keeps running, but is cut off from @zk. When must it stop using the lock?',
           fr: 'Supposons maintenant que @c1 fonctionne toujours, mais soit coupé de @zk. Quand doit-il cesser d’utiliser le verrou ?',

@@ -79,6 +79,10 @@ export const ordersAndProjections: Walkthrough<CqrsSettings> = {
         fr: 'Demandez qui a déjà fait un achat en ligne sans le retrouver dans son historique. Demandez ensuite qui a alors refait cet achat.',
       },
       question: {
+        premise: {
+          en: 'In a CQRS shop, the write model confirms an order once its event is stored. A projector then copies the event to the read model, which answers all queries. That takes roughly a second. Two orders, of one item each, have been counted.',
+          fr: 'Dans une boutique en CQRS, le modèle d’écriture confirme un achat dès que son événement est stocké. Un projecteur copie ensuite l’événement vers le modèle de lecture, qui répond à toutes les requêtes. Cela prend à peu près une seconde. Deux achats, d’un article chacun, ont été comptés.',
+        },
         asks: {
           en: 'The client places a third order, and waits for its confirmation. It then immediately asks how many items were sold. What answer does it get?',
           fr: 'Le client fait un troisième achat, et attend sa confirmation. Il demande alors aussitôt combien d’articles ont été vendus. Quelle réponse obtient-il ?',
@@ -155,6 +159,10 @@ export const ordersAndProjections: Walkthrough<CqrsSettings> = {
         fr: 'Beaucoup d’étudiants répondent 7, car ils s’attendent à ce qu’un crash fasse perdre des données. Faites remarquer que les événements et le total sont sur disque. Seule la position du projecteur n’est pas à jour.',
       },
       question: {
+        premise: {
+          en: 'A projector sends each order’s event to a read model, which adds 1 for every event that it receives. Every seven events, the projector saves a checkpoint, from which it resumes after a crash. It has just crashed, with 9 orders counted and its checkpoint at event 7.',
+          fr: 'Un projecteur envoie l’événement de chaque achat à un modèle de lecture, qui ajoute 1 par événement reçu. Tous les sept événements, le projecteur enregistre un checkpoint, d’où il reprend après un crash. Il vient de planter, alors que 9 achats sont comptés et que son checkpoint est à l’événement 7.',
+        },
         asks: {
           en: 'The projector restarts, and no new order arrives. How many orders will the read model show?',
           fr: 'Le projecteur redémarre, et aucun nouvel achat n’arrive. Combien d’achats le modèle de lecture affichera-t-il ?',
@@ -257,6 +265,10 @@ export const ordersAndProjections: Walkthrough<CqrsSettings> = {
         fr: 'Demandez à un étudiant pourquoi vérifier le stock devrait suffire. Écrivez ensuite au tableau les deux vérifications et les deux écritures, en commençant par les deux vérifications.',
       },
       question: {
+        premise: {
+          en: 'An event-sourced shop has a read model and a write model. The write model handles orders concurrently. For each one, it reads the events, checks the stock and then appends a new event. It takes no lock, and an append names no expected version.',
+          fr: 'Une boutique en event sourcing a un modèle de lecture et un modèle d’écriture. Ce dernier traite les achats en parallèle. Pour chacun, il lit les événements, vérifie le stock, puis ajoute un événement. Il ne prend aucun verrou, et un ajout n’indique pas de version attendue.',
+        },
         asks: {
           en: 'Now for the write model. There are 100 items in stock. Orders for 60 and 50 items arrive at the same time, and each is checked against the stock. How many items will be sold?',
           fr: 'Passons au modèle d’écriture. Il y a 100 articles en stock. Deux achats, de 60 et de 50 articles, arrivent en même temps. Le stock est vérifié pour chacun. Combien d’articles seront vendus ?',

@@ -31,6 +31,10 @@ export const sameText: Walkthrough<CrdtSettings> = {
       },
       holds: [shows('chat', 'cats', 'cat')],
       question: {
+        premise: {
+          en: '@e1 and @e2 edit the text “cat”. Each editor shows a keystroke immediately, and applies the others’ edits exactly as they were sent. @e2 sends “insert s at index 3”, counting from 0. Before that arrives, @e1 types an “h” at index 1.',
+          fr: '@e1 et @e2 modifient le texte « cat ». Chaque éditeur affiche une frappe immédiatement, et applique les modifications des autres telles qu’elles ont été envoyées. @e2 envoie « insérer s à l’indice 3 », en comptant à partir de 0. Avant que ce message arrive, @e1 tape un « h » à l’indice 1.',
+        },
         asks: { en: 'What will @e1 see once the “s” arrives?', fr: 'Que verra @e1 après l’arrivée du « s » ?' },
         answers: [
           {
@@ -113,6 +117,10 @@ export const sameText: Walkthrough<CrdtSettings> = {
       },
       holds: [shows('catnip', 'catfish', 'catfish')],
       question: {
+        premise: {
+          en: '@e1 and @e2 edit “cat” with the RGA algorithm, which anchors each character to the one that it was typed after. During a network partition, @e1 adds “nip” at the end, and @e2 then adds “fish” at the same place. The network is about to heal.',
+          fr: '@e1 et @e2 modifient « cat » avec l’algorithme RGA, qui ancre chaque caractère à celui après lequel il a été tapé. Pendant une partition réseau, @e1 ajoute « nip » à la fin, puis @e2 ajoute « fish » au même endroit. Le réseau va être rétabli.',
+        },
         asks: { en: 'What will the merged text contain?', fr: 'Que contiendra le texte fusionné ?' },
         answers: [
           {

@@ -64,6 +64,10 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
       },
       holds: [everyDeviceHas('oranges', 3)],
       question: {
+        premise: {
+          en: 'A laptop and a phone each keep a copy of a shopping list, and sync it through a server. Writes are compared by their version vectors. Every copy currently says 3 oranges.',
+          fr: 'Un ordinateur et un téléphone ont chacun une copie d’une liste de courses, qu’ils synchronisent par un serveur. Les écritures sont comparées d’après leurs vecteurs de versions. Toutes les copies indiquent pour l’instant 3 oranges.',
+        },
         asks: {
           en: 'The phone goes offline. The laptop sets the number of oranges to 4, and a day later the phone sets it to 6. What does the server keep when the phone reconnects?',
           fr: 'Le téléphone passe hors ligne. On saisit 4 oranges sur l’ordinateur, puis 6 sur le téléphone le lendemain. Que conserve le serveur quand le téléphone se reconnecte ?',
@@ -115,6 +119,10 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
       },
       holds: [isConflict],
       question: {
+        premise: {
+          en: 'A laptop and a phone each keep a copy of a shopping list, which includes oranges. They sync with a server by merging their items, each of which has a version vector.',
+          fr: 'Un ordinateur et un téléphone ont chacun une copie d’une liste de courses, où figurent des oranges. Ils se synchronisent avec un serveur en fusionnant leurs articles, qui ont chacun un vecteur de versions.',
+        },
         asks: {
           en: 'Now the laptop deletes the oranges while the phone is offline. Once the laptop has synced, what does the server store for them?',
           fr: 'Supposons que l’ordinateur supprime les oranges pendant que le téléphone est hors ligne. Une fois l’ordinateur synchronisé, que stocke le serveur pour cet article ?',
@@ -178,6 +186,11 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
       },
       holds: [isDeletedEverywhere],
       question: {
+        premise: {
+          en: 'A laptop and a phone sync a shopping list through a server. On day 3, while the phone is offline, the laptop deletes the oranges, which leaves a tombstone. The server merges whatever a device uploads, with no other check.',
+          fr: 'Un ordinateur et un téléphone synchronisent une liste de courses par un serveur. Le jour 3, pendant que le téléphone est hors ligne, l’ordinateur supprime les oranges, ce qui laisse un tombstone. Le serveur fusionne tout ce qu’un appareil lui envoie, sans autre contrôle.',
+        },
+        needsPicture: true,
         asks: {
           en: 'To save space, tombstones are purged after a **grace period** of 10 days (the ring). Suppose the phone only returns on day 14, and uploads its whole list. Which devices end up with oranges?',
           fr: 'Pour gagner de la place, les tombstones sont purgés après un **délai de grâce** de 10 jours (l’anneau). Si le téléphone ne revient que le jour 14 et envoie toute sa liste, quels appareils auront des oranges ?',
@@ -235,6 +248,10 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
       },
       holds: [isListedEverywhere, returnsAfterEveryPurge],
       question: {
+        premise: {
+          en: 'A laptop and a phone sync a shopping list through a server, and each knows which of its writes it has uploaded. While the phone was offline, the laptop deleted the oranges, and their tombstone was purged. When the phone reconnected, it brought the oranges back.',
+          fr: 'Un ordinateur et un téléphone synchronisent une liste de courses par un serveur, et chacun sait lesquelles de ses écritures il a envoyées. Pendant que le téléphone était hors ligne, l’ordinateur a supprimé les oranges, puis leur tombstone a été purgé. En se reconnectant, le téléphone a fait réapparaître les oranges.',
+        },
         asks: {
           en: 'A safer server notices that the phone has missed a purged tombstone, and makes it reload the list. While offline, the phone had also added melons. What does its list hold afterwards?',
           fr: 'Un serveur plus prudent remarque que le téléphone a manqué un tombstone purgé, et lui fait recharger la liste. Hors ligne, le téléphone avait aussi ajouté des melons. Que contient ensuite sa liste ?',
@@ -297,6 +314,10 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
         fr: 'Après une longue absence, le téléphone recharge toute la liste, et les oranges restent supprimées.',
       },
       question: {
+        premise: {
+          en: 'A laptop and a phone each keep a copy of a shopping list, and sync it regularly through a server. A deletion is a write like any other. The laptop’s clock is accurate.',
+          fr: 'Un ordinateur et un téléphone ont chacun une copie d’une liste de courses, qu’ils synchronisent régulièrement par un serveur. Une suppression est une écriture comme une autre. L’horloge de l’ordinateur est juste.',
+        },
         asks: {
           en: 'Some systems just keep the write with the latest timestamp. The phone, whose clock is 5 days fast, adds oranges on day 1. The laptop deletes them on day 3. What happens?',
           fr: 'Certains systèmes gardent simplement l’écriture dont l’horodatage est le plus récent. Le téléphone, dont l’horloge avance de 5 jours, ajoute des oranges le jour 1. L’ordinateur les supprime le jour 3. Que se passe-t-il ?',

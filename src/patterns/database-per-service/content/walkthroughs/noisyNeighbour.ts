@@ -56,6 +56,10 @@ export const noisyNeighbour: Walkthrough<DatabaseSettings> = {
         fr: 'Le service Commandes n’appelle jamais le service Rapports, et beaucoup d’étudiants le croient donc à l’abri. Demandez-leur ce que ces deux services ont en commun.',
       },
       question: {
+        premise: {
+          en: 'The Orders, Payments and Reports services share a database with six connections, which queries get in order of arrival. An order’s query is short, and has a timeout of 1.2 s. @reports starts two reports per second, and each holds a connection for 5 seconds.',
+          fr: 'Les services Commandes, Paiements et Rapports partagent une base à six connexions, attribuées dans l’ordre d’arrivée. La requête d’une commande est courte, et a un timeout de 1,2 s. @reports lance deux rapports par seconde, et chacun occupe une connexion pendant 5 secondes.',
+        },
         asks: {
           en: 'The reports keep coming. What will happen to the orders?',
           fr: 'Les rapports continuent d’arriver. Que vont devenir les commandes ?',
@@ -110,6 +114,10 @@ export const noisyNeighbour: Walkthrough<DatabaseSettings> = {
       numbers: (now) => ({ failed: failures(now) }),
       holds: [(now) => failures(now) >= 3, (now) => now.claims['others-unharmed']?.verdict === 'violated'],
       question: {
+        premise: {
+          en: 'The Orders, Payments and Reports services share a database with six connections. An order or a payment holds one for 0.2 s, a few times per second. Two reports start every second, and each holds one for 5 seconds, so they have taken all six.',
+          fr: 'Les services Commandes, Paiements et Rapports partagent une base à six connexions. Une commande ou un paiement en occupe une pendant 0,2 s, quelques fois par seconde. Deux rapports démarrent chaque seconde, et chacun en occupe une pendant 5 secondes : ils ont donc pris les six.',
+        },
         asks: {
           en: 'Let’s give each service its own database, with only 2 connections, and run the same reports. Which services will have to wait?',
           fr: 'Donnons à chaque service sa propre base, avec 2 connexions seulement, et relançons les mêmes rapports. Quels services devront attendre ?',
@@ -166,6 +174,10 @@ export const noisyNeighbour: Walkthrough<DatabaseSettings> = {
       numbers: (now) => ({ waiting: waitingAt(now, 'reportsDb') }),
       holds: [(now) => now.claims['others-unharmed']?.verdict !== 'violated'],
       question: {
+        premise: {
+          en: '@orders and @payments each have their own database. A purchase calls one and then the other, and each runs a local transaction. Nothing else coordinates them.',
+          fr: '@orders et @payments ont chacun leur propre base. Un achat appelle l’un puis l’autre, et chacun exécute une transaction locale. Rien d’autre ne les coordonne.',
+        },
         asks: {
           en: 'An order and its payment now go to different databases. During a purchase, the order is written, and then the Payments service crashes. What happens to the order?',
           fr: 'Une commande et son paiement vont désormais dans deux bases différentes. Lors d’un achat, la commande est écrite, puis le service Paiements plante. Que devient la commande ?',

@@ -38,6 +38,10 @@ export const cacheStampede: Walkthrough<CacheSettings> = {
         fr: 'Beaucoup répondent 1, car le premier lecteur recharge le prix. Demandez ce que le deuxième lecteur trouve dans le cache pendant ce chargement.',
       },
       question: {
+        premise: {
+          en: 'Every second, 100 readers request the same price from a cache. A reader that misses queries the database, which needs almost a second to compute the price, and then caches the result. The readers do not coordinate.',
+          fr: 'Chaque seconde, 100 lecteurs demandent le même prix à un cache. En cas de miss, un lecteur interroge la base, qui met près d’une seconde à calculer le prix, puis il met le résultat en cache. Les lecteurs ne se coordonnent pas.',
+        },
         asks: {
           en: 'The cache entry is about to expire. How many readers will query the database?',
           fr: 'L’entrée du cache va expirer. Combien de lecteurs vont interroger la base ?',
@@ -149,6 +153,10 @@ export const cacheStampede: Walkthrough<CacheSettings> = {
         fr: 'Beaucoup pensent qu’une seule requête réussie suffit à remplir le cache. Demandez ce que les requêtes qui échouent juste après font de cette entrée.',
       },
       question: {
+        premise: {
+          en: 'Every second, 100 readers request the same price from a cache. On a miss, each queries the database and caches the result, unless a lease reserves that job for one reader. The database serves 20 queries per second, and rejects those that overflow its short queue.',
+          fr: 'Chaque seconde, 100 lecteurs demandent le même prix à un cache. En cas de miss, chacun interroge la base et met le résultat en cache, sauf si un bail réserve ce travail à un seul lecteur. La base traite 20 requêtes par seconde, et rejette celles qui débordent de sa courte file.',
+        },
         asks: {
           en: 'Now there are no leases, and a stampede makes the database return errors. After each error, the app deletes the cache entry, in case it is wrong. When does the stampede end?',
           fr: 'Cette fois, il n’y a pas de bail, et la base surchargée renvoie des erreurs. À chaque erreur, l’application supprime l’entrée du cache, au cas où elle serait fausse. Quand la ruée s’arrête-t-elle ?',
@@ -195,6 +203,10 @@ export const cacheStampede: Walkthrough<CacheSettings> = {
       nodes: ['client', 'db', 'cache'],
       holds: [(now) => outageS(DELETED_MS, now) > 3],
       question: {
+        premise: {
+          en: 'Every second, 100 readers request the same price from a cache. On a miss, they query the database, which takes 0.1 s per query and rejects any excess. After each error, the app deletes the cache entry, so a stampede has gone on for several seconds.',
+          fr: 'Chaque seconde, 100 lecteurs demandent le même prix à un cache. En cas de miss, ils interrogent la base, qui met 0,1 s par requête et rejette l’excédent. À chaque erreur, l’application supprime l’entrée du cache, si bien qu’une ruée sur la base dure depuis plusieurs secondes.',
+        },
         asks: {
           en: 'Suppose the app leaves the cache alone after a database error. How long do requests keep failing?',
           fr: 'Supposons que l’application ne touche plus au cache après une erreur de la base. Pendant combien de temps les requêtes échouent-elles ?',

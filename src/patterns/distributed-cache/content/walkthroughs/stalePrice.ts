@@ -70,6 +70,10 @@ export const stalePrice: Walkthrough<CacheSettings> = {
         fr: 'La plupart répondent 12 €, car l’écriture s’est déroulée correctement. Demandez ce que fait @app1 à sa reprise.',
       },
       question: {
+        premise: {
+          en: 'Two apps use cache-aside. On a miss, an app reads the price from the database, and then stores it in the cache. To change the price, an app writes to the database, and then deletes the cache entry. A first run went well.',
+          fr: 'Deux applications pratiquent le cache-aside. En cas de miss, une application lit le prix dans la base, puis le stocke dans le cache. Pour changer le prix, elle écrit dans la base, puis supprime l’entrée du cache. Une première exécution s’est bien passée.',
+        },
         asks: {
           en: 'We start again with an empty cache. @app1 reads €10 from the database, then pauses briefly. Meanwhile, @app2 writes €12 and invalidates the entry. What will the cache hold afterwards?',
           fr: 'On recommence avec un cache vide. @app1 lit 10 € dans la base, puis se fige un instant. Pendant ce temps, @app2 écrit 12 € et invalide l’entrée. Que contiendra ensuite le cache ?',
@@ -129,6 +133,10 @@ export const stalePrice: Walkthrough<CacheSettings> = {
         fr: 'Quelqu’un proposera sans doute d’invalider avant d’écrire. Faites voter la salle sur cette idée avant de montrer le résultat.',
       },
       question: {
+        premise: {
+          en: 'With cache-aside, a reader that misses loads the price from the database and caches it. Reads are frequent. @app2 changed the price from €10 to €12, and then invalidated the cache. But @app1, which had read €10 and paused, cached that price afterwards.',
+          fr: 'En cache-aside, un lecteur qui subit un miss lit le prix dans la base et le met en cache. Les lectures sont fréquentes. @app2 a fait passer le prix de 10 € à 12 €, puis invalidé le cache. Mais @app1, qui avait lu 10 € avant de se figer, a ensuite mis ce prix en cache.',
+        },
         asks: {
           en: 'Suppose @app2 invalidates the cache first, and writes afterwards. No app pauses this time. Is the problem solved?',
           fr: 'Supposons maintenant l’ordre inverse : @app2 invalide le cache, puis écrit. Cette fois, aucune application ne se fige. Le problème est-il résolu ?',
@@ -175,6 +183,10 @@ export const stalePrice: Walkthrough<CacheSettings> = {
       parts: ['stale'],
       holds: [(now) => staleReads(now) > 0],
       question: {
+        premise: {
+          en: 'With cache-aside, a reader that misses loads a value from the database, and stores it in the cache. A writer updates the database, and deletes the entry. In a race between them, a slow reader can leave an old value in the cache.',
+          fr: 'En cache-aside, un lecteur qui subit un miss lit une valeur dans la base, et la stocke dans le cache. Pour écrire, on met la base à jour et on supprime l’entrée. Une race condition permet à un lecteur lent de laisser une ancienne valeur dans le cache.',
+        },
         asks: {
           en: 'Let’s give each reader that misses a **lease**: a token that it must show in order to store a value. To prevent the race, when must the cache cancel that token?',
           fr: 'À chaque miss, remettons au lecteur un **bail** : un jeton à présenter pour stocker une valeur. Pour éviter la race condition, quand le cache doit-il annuler ce jeton ?',
@@ -228,6 +240,10 @@ export const stalePrice: Walkthrough<CacheSettings> = {
       nodes: ['cache'],
       holds: [(now) => cacheFields.of(now.nodes.cache).refused === 1, (now) => staleReads(now) === 0],
       question: {
+        premise: {
+          en: 'Readers get a price from a cache, and query the database only when the entry is missing. The cache holds €10, and that entry will not expire soon. So far, the apps have kept the cache up to date themselves.',
+          fr: 'Des lecteurs obtiennent un prix auprès d’un cache, et n’interrogent la base que si l’entrée manque. Le cache contient 10 €, et cette entrée n’est pas près d’expirer. Jusqu’ici, les applications tenaient elles-mêmes le cache à jour.',
+        },
         asks: {
           en: 'In another design, only the database updates the cache, by sending it an event for each change. The link between them is cut, then the price changes. What do readers get?',
           fr: 'Autre approche : seule la base met le cache à jour, en lui envoyant un événement à chaque changement. Le lien entre les deux est coupé, puis le prix change. Que reçoivent les lecteurs ?',

@@ -147,6 +147,10 @@ export const countingTheMoney: Walkthrough<SnapshotSettings, SnapshotTrace> = {
       },
       numbers: (now) => ({ sender: recordedBy(now, 'n2'), receiver: recordedBy(now, 'n3') }),
       question: {
+        premise: {
+          en: 'Three banks take a Chandy-Lamport snapshot, which @n1 started. @n2 sent €20 to @n3 just before it recorded its balance. @n3 recorded its own balance while that money was still in transit.',
+          fr: 'Trois banques prennent un snapshot de Chandy-Lamport, lancé par @n1. @n2 a envoyé 20 € à @n3 juste avant d’enregistrer son solde. @n3 a enregistré le sien alors que cet argent était encore en transit.',
+        },
         asks: {
           en: 'The €20 is in none of the three recorded balances. Which bank should add it to the snapshot?',
           fr: 'Les 20 € ne figurent dans aucun des trois soldes enregistrés. Quelle banque doit les ajouter au snapshot ?',
@@ -235,6 +239,10 @@ export const countingTheMoney: Walkthrough<SnapshotSettings, SnapshotTrace> = {
       },
       holds: [(now) => balanceOf(now, 'n2') === 70 && now.nodes.n3?.state !== 'recording'],
       question: {
+        premise: {
+          en: 'Three banks take a Chandy-Lamport snapshot over FIFO channels. @n2 records its balance and sends its markers. It then sends €30 to @n3, which has not recorded anything yet.',
+          fr: 'Trois banques prennent un snapshot de Chandy-Lamport, sur des canaux FIFO. @n2 enregistre son solde et envoie ses marqueurs. Elle vire ensuite 30 € à @n3, qui n’a encore rien enregistré.',
+        },
         asks: {
           en: 'The €30 is on its way to @n3. Where will it appear in the finished snapshot?',
           fr: 'Les 30 € sont en route vers @n3. Où figureront-ils dans le snapshot, une fois celui-ci terminé ?',

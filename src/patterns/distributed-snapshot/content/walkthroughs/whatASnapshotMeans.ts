@@ -57,6 +57,11 @@ export const whatASnapshotMeans: Walkthrough<SnapshotSettings, SnapshotTrace> = 
       }),
       parts: ['snapshot'],
       question: {
+        premise: {
+          en: 'Three banks start with €100 each. @n1 begins a Chandy-Lamport snapshot, and then sends €10 to @n2. Later, before any message reaches it, @n2 sends €20 to @n3. The snapshot records €{a}, €{b} and €{c}, with €20 in transit.',
+          fr: 'Trois banques ont 100 € chacune au départ. @n1 lance un snapshot de Chandy-Lamport, puis envoie 10 € à @n2. Plus tard, avant d’avoir reçu le moindre message, @n2 envoie 20 € à @n3. Le snapshot enregistre {a} €, {b} € et {c} €, plus 20 € en transit.',
+        },
+        needsPicture: true,
         asks: {
           en: 'When did the three banks really hold €100, €80 and €100?',
           fr: 'À quel moment les trois banques détenaient-elles vraiment 100 €, 80 € et 100 € ?',
@@ -174,6 +179,10 @@ export const whatASnapshotMeans: Walkthrough<SnapshotSettings, SnapshotTrace> = 
       numbers: (now) => ({ sender: recordedBy(now, 'n1') }),
       holds: [(now) => balanceOf(now, 'n1') === 70 && balanceOf(now, 'n2') === 100],
       question: {
+        premise: {
+          en: 'Two banks start with €100 each, and take a Chandy-Lamport snapshot over a channel that is not FIFO. @n1 records €{sender} and sends a marker to @n2. It then sends €30, which overtakes the marker.',
+          fr: 'Deux banques ont 100 € chacune au départ, et prennent un snapshot de Chandy-Lamport sur un canal qui n’est pas FIFO. @n1 enregistre {sender} € et envoie un marqueur à @n2. Elle lui vire ensuite 30 €, qui dépassent le marqueur.',
+        },
         asks: { en: 'What total will the snapshot show?', fr: 'Quel sera le total du snapshot ?' },
         answers: [
           {
@@ -223,6 +232,10 @@ export const whatASnapshotMeans: Walkthrough<SnapshotSettings, SnapshotTrace> = 
       numbers: (now) => ({ sender: recordedBy(now, 'n1'), receiver: recordedBy(now, 'n2'), total: totalOf(now) }),
       holds: [(now) => isViolated(now, 'consistent-cut')],
       question: {
+        premise: {
+          en: '@n1 starts a Chandy-Lamport snapshot. Every bank has a channel to every other bank, and no message is ever sent again. An earlier run had only two banks, and a channel that reordered messages.',
+          fr: '@n1 lance un snapshot de Chandy-Lamport. Chaque banque possède un canal vers chacune des autres, et aucun message n’est jamais renvoyé. Une exécution précédente n’avait que deux banques, et un canal qui changeait l’ordre des messages.',
+        },
         asks: {
           en: 'Let’s go back to three banks and FIFO channels, with no money moving. The marker from @n2 to @n3 is lost, but @n3 receives the one from @n1. What happens to the snapshot?',
           fr: 'Revenons à trois banques et à des canaux FIFO, sans aucun virement. Le marqueur de @n2 vers @n3 se perd, mais @n3 reçoit celui de @n1. Que devient le snapshot ?',

@@ -44,6 +44,10 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
         fr: 'Chaque serveur envoie au moniteur un **heartbeat** par seconde.',
       },
       question: {
+        premise: {
+          en: 'Each server sends a monitor one heartbeat per second. For each server, the monitor has a gauge that shows what is left of its timeout, and that every heartbeat refills. A heartbeat from @n2 has just arrived.',
+          fr: 'Chaque serveur envoie à un moniteur un heartbeat par seconde. Pour chacun, le moniteur tient une jauge, qui montre ce qu’il reste de son timeout et que chaque heartbeat remplit. Un heartbeat de @n2 vient d’arriver.',
+        },
         asks: {
           en: 'A full gauge lasts 2 s, and @n2 is about to crash. When will the monitor declare it dead?',
           fr: 'Une jauge pleine dure 2 s, et @n2 va planter. Quand le moniteur le déclarera-t-il mort ?',
@@ -94,6 +98,10 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
       },
       numbers: (now) => ({ silence: silenceSeconds(now, 'n2'), detection: secondsSince(CRASH_MS, now) }),
       question: {
+        premise: {
+          en: 'Each server sends a monitor one heartbeat per second. The monitor’s timeout is 2 s, counted from the last heartbeat that it received. In a first run, it detected a crash in this way.',
+          fr: 'Chaque serveur envoie à un moniteur un heartbeat par seconde. Le timeout du moniteur est de 2 s, comptées depuis le dernier heartbeat reçu. Dans une première exécution, il a ainsi détecté un crash.',
+        },
         asks: {
           en: 'Let’s start again. This time no server crashes, but the network delays the heartbeats of @n3 by an extra 1.2 s. None is lost. What will the monitor do?',
           fr: 'Recommençons. Cette fois, aucun serveur ne plante, mais le réseau retarde de 1,2 s les heartbeats de @n3. Aucun n’est perdu. Que fera le moniteur ?',
@@ -146,6 +154,10 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
       },
       holds: [(now) => now.claims.accuracy?.verdict === 'violated'],
       question: {
+        premise: {
+          en: 'Each server sends a monitor one heartbeat per second, and the monitor’s timeout is 2 s. The network delayed the heartbeats of @n3, so the monitor declared it dead although it was running.',
+          fr: 'Chaque serveur envoie à un moniteur un heartbeat par seconde, et le timeout du moniteur est de 2 s. Le réseau a retardé les heartbeats de @n3 : le moniteur l’a donc déclaré mort alors qu’il fonctionnait.',
+        },
         asks: {
           en: 'A timeout of 5 s would have avoided this mistake. What would it cost?',
           fr: 'Un timeout de 5 s aurait évité cette erreur. Quel en serait le prix ?',
@@ -210,6 +222,10 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
         (now) => now.twin !== undefined && !isDeclaredDead('n2')(now.twin),
       ],
       question: {
+        premise: {
+          en: 'Three servers each send a monitor one heartbeat per second. The monitor has a timeout for each server, which restarts when it reads that server’s heartbeat. It cannot detect its own pauses, and it handles its timers before its waiting messages.',
+          fr: 'Trois serveurs envoient chacun à un moniteur un heartbeat par seconde. Le moniteur a un timeout par serveur, qui repart quand il lit un heartbeat de celui-ci. Il ne sait pas détecter ses propres pauses, et traite ses temporisateurs avant ses messages en attente.',
+        },
         asks: {
           en: 'Back to the 2 s timeout, with all servers healthy. The monitor itself now freezes for 5 s. The heartbeats keep arriving. Which servers will it declare dead when it resumes?',
           fr: 'Revenons au timeout de 2 s, avec des serveurs tous sains. Cette fois, c’est le moniteur qui se fige pendant 5 s. Les heartbeats continuent d’arriver. Quels serveurs déclarera-t-il morts à la reprise ?',

@@ -59,6 +59,11 @@ export const retryingADeposit: Walkthrough<IdempotenceSettings> = {
         fr: 'Le service effectue le dépôt, mais sa réponse se perd.',
       },
       question: {
+        premise: {
+          en: 'A client has asked a bank’s service to deposit €50, over a network that can lose any message. It has received no response.',
+          fr: 'Un client a demandé au service d’une banque de déposer 50 €, sur un réseau qui peut perdre n’importe quel message. Il n’a reçu aucune réponse.',
+        },
+        needsPicture: true,
         asks: {
           en: 'The ring shows how long the client will wait. When this timeout expires, what does the client know about its deposit?',
           fr: 'L’anneau montre combien de temps le client attendra. Ce timeout expiré, que sait-il de son dépôt ?',
@@ -169,6 +174,10 @@ export const retryingADeposit: Walkthrough<IdempotenceSettings> = {
       hides: ['account'],
       holds: [hasNewAddress, hasSucceeded],
       question: {
+        premise: {
+          en: 'A client asks a service to deposit €50. The service makes the deposit, but its response is lost, so the client retries. Without any protection, the deposit is made twice.',
+          fr: 'Un client demande à un service de déposer 50 €. Le service effectue le dépôt, mais sa réponse se perd, et le client réessaie. Sans protection, le dépôt est effectué deux fois.',
+        },
         asks: {
           en: 'The client now labels its deposit with a unique key, and sends the same key with the retry. What should the service do when it sees the key again?',
           fr: 'Le client identifie maintenant son dépôt par une clé unique, qu’il joint aussi au retry. Que doit faire le service quand il reçoit de nouveau cette clé ?',
@@ -223,6 +232,10 @@ export const retryingADeposit: Walkthrough<IdempotenceSettings> = {
       numbers: (now) => ({ balance: balance(now), without: now.twin ? balance(now.twin) : 0 }),
       holds: [isDepositedOnce, (now) => now.twin !== undefined && isDepositedTwice(now.twin)],
       question: {
+        premise: {
+          en: 'An account holds €100, and a client deposits €50. The response is lost, so the client retries. The service deduplicates requests by their idempotency key. With the same key on both attempts, the balance ends at €{balance}.',
+          fr: 'Un compte contient 100 €, et un client y dépose 50 €. La réponse se perd, et le client réessaie. Le service déduplique les requêtes d’après leur clé d’idempotence. Avec la même clé pour les deux tentatives, le solde final est de {balance} €.',
+        },
         asks: {
           en: 'Suppose the client generates a new key for each attempt. What is the balance after the retry?',
           fr: 'Supposons que le client génère une nouvelle clé à chaque tentative. Quel est le solde après le retry ?',
@@ -272,6 +285,10 @@ export const retryingADeposit: Walkthrough<IdempotenceSettings> = {
       numbers: (now) => ({ balance: balance(now) }),
       holds: [isDepositedTwice],
       question: {
+        premise: {
+          en: 'A service handles deposits concurrently, and each one takes a moment. Before making a deposit, it looks up the request’s idempotency key, and skips the deposit if that key is already stored.',
+          fr: 'Un service traite les dépôts en parallèle, et chacun prend un moment. Avant d’effectuer un dépôt, il cherche la clé d’idempotence de la requête, et ne l’effectue pas si cette clé est déjà enregistrée.',
+        },
         asks: {
           en: 'Now two copies of a request arrive together, with the same key. Suppose the service only stores a key after it has made the deposit. How many deposits does it make?',
           fr: 'Deux copies d’une requête arrivent maintenant ensemble, avec la même clé. Supposons que le service n’enregistre une clé qu’après avoir effectué le dépôt. Combien de dépôts effectue-t-il ?',

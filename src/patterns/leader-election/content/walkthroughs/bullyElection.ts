@@ -59,6 +59,10 @@ export const bullyElection: Walkthrough<ElectionSettings> = {
       nodes: ['n3'],
       holds: [(now) => ['n1', 'n2', 'n4'].every((id) => now.nodes[id]?.state === 'follower')],
       question: {
+        premise: {
+          en: 'Five nodes, n1 to n5, use the bully algorithm, and a higher number means a higher rank. The leader, n5, has crashed. n3 times out first, and sends an ELECTION message to every higher-ranked node.',
+          fr: 'Cinq nœuds, de n1 à n5, appliquent l’algorithme Bully, et leur numéro donne leur rang. Le leader, n5, a planté. Le timeout de n3 expire le premier : il envoie un message ELECTION aux nœuds de rang supérieur.',
+        },
         asks: {
           en: '@n4 is about to receive this message. When will it declare itself the leader?',
           fr: '@n4 va recevoir ce message. Quand va-t-il se proclamer leader ?',
@@ -114,6 +118,10 @@ export const bullyElection: Walkthrough<ElectionSettings> = {
         fr: 'Après la réponse, demandez si cette règle est judicieuse. Si @n5 plantait et redémarrait chaque minute, le leader changerait deux fois par minute.',
       },
       question: {
+        premise: {
+          en: 'Five nodes, n1 to n5, use the bully algorithm, and a higher number means a higher rank. n5 was the leader until it crashed, and n4 then won the election.',
+          fr: 'Cinq nœuds, de n1 à n5, appliquent l’algorithme Bully, et leur numéro donne leur rang. n5 était leader jusqu’à son crash, puis n4 a remporté l’élection.',
+        },
         asks: {
           en: '@n4 is working well, and @n5 is about to restart. What will @n5 do?',
           fr: '@n4 fonctionne bien, et @n5 va redémarrer. Que fera @n5 ?',
@@ -190,6 +198,10 @@ export const bullyElection: Walkthrough<ElectionSettings> = {
         fr: 'Faites redire la règle aux étudiants : un nœud l’emporte si aucun nœud de rang supérieur ne répond. Laissez-les remarquer qu’il n’y est pas question de majorité.',
       },
       question: {
+        premise: {
+          en: 'Five nodes, n1 to n5, use the bully algorithm, and a higher number means a higher rank. n5 is the leader. A network partition now cuts n1 and n2 off from the other three, so its heartbeats no longer reach them.',
+          fr: 'Cinq nœuds, de n1 à n5, appliquent l’algorithme Bully, et leur numéro donne leur rang. n5 est leader. Une partition réseau sépare maintenant n1 et n2 des trois autres : ses heartbeats ne leur parviennent plus.',
+        },
         asks: {
           en: 'What will @n1 and @n2 do when their timeouts expire?',
           fr: 'Que feront @n1 et @n2 à l’expiration de leurs timeouts ?',

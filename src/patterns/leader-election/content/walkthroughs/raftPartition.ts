@@ -101,6 +101,10 @@ export const raftPartition: Walkthrough<ElectionSettings> = {
         fr: 'Beaucoup d’étudiants pensent que @n2 va remarquer l’élection. Demandez-leur comment il le pourrait, puisqu’aucun message de l’autre groupe ne lui parvient.',
       },
       question: {
+        premise: {
+          en: 'Five nodes run basic Raft, without CheckQuorum, and n2 is the leader of term 1. A network partition has just separated n1 and n2 from n3, n4 and n5. n4 times out first, and requests votes for term 2.',
+          fr: 'Cinq nœuds exécutent Raft dans sa version de base, sans CheckQuorum, et n2 est le leader du mandat 1. Une partition réseau vient de séparer n1 et n2 de n3, n4 et n5. Le timeout de n4 expire le premier : il sollicite des voix pour le mandat 2.',
+        },
         asks: {
           en: 'Which nodes will consider themselves the leader?',
           fr: 'Quels nœuds vont se considérer comme leader ?',
@@ -156,6 +160,10 @@ export const raftPartition: Walkthrough<ElectionSettings> = {
         fr: 'Montrez les deux numéros de mandat. Comme les mandats ne font que croître, tout nœud peut savoir quel leader est le plus récent.',
       },
       question: {
+        premise: {
+          en: 'Five nodes run Raft, and a network partition separates n1 and n2 from the other three. Those three have elected n4 for term 2, while n2 still considers itself the leader of term 1.',
+          fr: 'Cinq nœuds exécutent Raft, et une partition réseau sépare n1 et n2 des trois autres. Ces derniers ont élu n4 pour le mandat 2, tandis que n2 se croit toujours leader, au mandat 1.',
+        },
         asks: {
           en: 'The network is about to heal. What will it take to get back to a single leader?',
           fr: 'Le réseau va être rétabli. Que faudra-t-il pour revenir à un seul leader ?',

@@ -72,6 +72,10 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
       parts: ['log-f1', 'log-f2'],
       hides: ['monitor', 'reads'],
       question: {
+        premise: {
+          en: '@leader is the leader, and @f1 and @f2 are its followers. It acknowledges each write immediately, and sends its new log entries to them every 700 ms. Any server can answer a read, without contacting the others. All three have x=7.',
+          fr: '@leader est leader, et @f1 et @f2 sont ses followers. Il acquitte chaque écriture immédiatement, et leur envoie ses nouvelles entrées toutes les 700 ms. Tout serveur peut répondre à une lecture, sans contacter les autres. Tous trois ont x=7.',
+        },
         asks: {
           en: 'The client writes x=8, and the leader acknowledges it. The client immediately reads x from @f1. Which value does it get?',
           fr: 'Le client écrit x=8, et le leader acquitte l’écriture. Le client lit aussitôt x sur @f1. Quelle valeur obtient-il ?',
@@ -133,6 +137,10 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
       hides: ['monitor'],
       holds: [(now) => lastRead(now) === 7],
       question: {
+        premise: {
+          en: 'A leader replicates asynchronously to two followers, @f1 and @f2, which answer reads from their own copies. A client has changed x from 7 to 8 on the leader. Its first read from @f1 still returned 7.',
+          fr: 'Un leader réplique ses écritures en asynchrone vers deux followers, @f1 et @f2, qui répondent aux lectures d’après leur propre copie. Un client a fait passer x de 7 à 8 sur le leader. Sa première lecture sur @f1 a encore renvoyé 7.',
+        },
         asks: {
           en: 'A moment later, the client reads from @f1 again, and gets 8. Its next read goes to @f2. What can that read return?',
           fr: 'Un instant plus tard, le client relit sur @f1, et obtient 8. Sa lecture suivante part vers @f2. Que peut-elle renvoyer ?',
@@ -224,6 +232,10 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
       hides: ['monitor', 'reads'],
       holds: [({ metrics }) => metrics.saved === 5],
       question: {
+        premise: {
+          en: 'A leader with asynchronous replication has acknowledged five writes, x=5 to x=9. Its two followers have received only x=5 and x=6. A monitor promotes a follower if the leader is silent for 0.8 s.',
+          fr: 'Un leader en réplication asynchrone a acquitté cinq écritures, de x=5 à x=9. Ses deux followers n’ont reçu que x=5 et x=6. Un superviseur promeut un follower si le leader se tait pendant 0,8 s.',
+        },
         asks: {
           en: 'The leader crashes now, and stays down for a while. What happens to x=7, x=8 and x=9?',
           fr: 'Le leader plante à cet instant, et reste un moment en panne. Que deviennent x=7, x=8 et x=9 ?',
@@ -286,6 +298,10 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
       hides: ['reads'],
       holds: [(now) => isLeader(now, 'f1')],
       question: {
+        premise: {
+          en: '@leader, a leader with asynchronous replication, acknowledged x=7, x=8 and x=9, and crashed before sending them to its followers. A monitor promoted @f1, which now leads a new epoch without these writes.',
+          fr: '@leader, leader en réplication asynchrone, a acquitté x=7, x=8 et x=9, puis a planté avant de les envoyer à ses followers. Un superviseur a promu @f1, qui dirige maintenant une nouvelle époque, sans ces écritures.',
+        },
         asks: {
           en: '@leader restarts, with x=7, x=8 and x=9 still on its disk. What happens to these writes?',
           fr: '@leader redémarre, avec x=7, x=8 et x=9 sur son disque. Que deviennent ces écritures ?',
@@ -340,6 +356,10 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
       parts: ['loss'],
       hides: ['reads'],
       question: {
+        premise: {
+          en: 'A leader has two followers. With asynchronous replication, a failover lost three acknowledged writes. The database also has a semi-synchronous mode, which works like that of MySQL.',
+          fr: 'Un leader a deux followers. En réplication asynchrone, un failover a fait perdre trois écritures acquittées. La base a aussi un mode semi-synchrone, qui fonctionne comme celui de MySQL.',
+        },
         asks: {
           en: 'With **semi-synchronous replication**, the leader waits up to 10 s for a follower to store each write. Suppose both followers are cut off. What response does a write get?',
           fr: 'En **réplication semi-synchrone**, le leader attend jusqu’à 10 s qu’un follower ait enregistré chaque écriture. Si les deux followers sont injoignables, quelle réponse le client reçoit-il ?',

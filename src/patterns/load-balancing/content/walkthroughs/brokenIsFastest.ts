@@ -101,6 +101,10 @@ export const brokenIsFastest: Walkthrough<LoadBalancingSettings> = {
       nodes: ['s2'],
       parts: ['share-s2', 'failures'],
       question: {
+        premise: {
+          en: 'A load balancer sends each request to whichever of four servers has the fewest active requests. A request normally takes 50 ms, and times out after 1 s. @s2 returns errors immediately, and attracts {percent}% of the traffic. Health checks have not removed it yet.',
+          fr: 'Un load balancer envoie chaque requête à celui des quatre serveurs qui a le moins de requêtes actives. Une requête prend normalement 50 ms, et expire après 1 s. @s2 renvoie immédiatement des erreurs, et attire {percent} % du trafic. Les health checks ne l’ont pas encore fait retirer.',
+        },
         asks: {
           en: 'Suppose @s2 had crashed instead, and did not respond at all. How many requests would it receive?',
           fr: 'Supposons plutôt que @s2 ait planté et ne réponde plus du tout. Combien de requêtes recevrait-il ?',
@@ -179,6 +183,10 @@ export const brokenIsFastest: Walkthrough<LoadBalancingSettings> = {
       parts: ['checks-s2', 'share-s2', 'failures'],
       holds: [(now) => isUnhealthy(now, 's2') && shareOfBroken(now) === 0],
       question: {
+        premise: {
+          en: 'A load balancer has two mechanisms: it chooses servers by least connections, and it tests them with periodic health checks. @s2 answered every request with an immediate error, and was removed after failing three checks in a row.',
+          fr: 'Un load balancer a deux mécanismes : il choisit les serveurs par least connections, et les teste par des health checks périodiques. @s2 répondait immédiatement à chaque requête par une erreur, et a été retiré après trois tests échoués de suite.',
+        },
         asks: {
           en: 'Every error passes through this load balancer. Would it remove @s2 without health checks?',
           fr: 'Toutes les erreurs passent par ce load balancer. Retirerait-il @s2 sans health checks ?',

@@ -46,6 +46,10 @@ export const equalTurns: Walkthrough<LoadBalancingSettings> = {
       nodes: ['balancer'],
       holds: [(now) => [1, 2, 3, 4].every((server) => Math.abs(shareOf(now, `s${server}`) - 25) <= 1)],
       question: {
+        premise: {
+          en: 'A load balancer spreads requests over four identical servers by round robin. Each server has its own queue, and uses about a quarter of its capacity.',
+          fr: 'Un load balancer répartit les requêtes entre quatre serveurs identiques, en round robin. Chaque serveur a sa propre file, et utilise environ un quart de sa capacité.',
+        },
         asks: {
           en: '@s3 becomes four times slower. Where will requests be waiting a few seconds later?',
           fr: '@s3 devient quatre fois plus lent. Où y aura-t-il des requêtes en attente quelques secondes plus tard ?',
@@ -100,6 +104,10 @@ export const equalTurns: Walkthrough<LoadBalancingSettings> = {
       nodes: ['s3', 's1'],
       holds: [(now) => activeRequests(now, 3) > 2 * activeRequests(now, 1)],
       question: {
+        premise: {
+          en: 'A load balancer spreads 150 requests per second over four servers, each of which can process eight at a time. @s3 takes 200 ms per request, and the others 50 ms. With round robin, it still receives {percent}% of the requests.',
+          fr: 'Un load balancer répartit 150 requêtes par seconde entre quatre serveurs, qui peuvent chacun en traiter huit à la fois. @s3 met 200 ms par requête, et les autres 50 ms. En round robin, il reçoit quand même {percent} % des requêtes.',
+        },
         asks: {
           en: 'Suppose each request went to the server with the fewest active requests. What share would @s3 receive?',
           fr: 'Supposons que chaque requête aille au serveur qui a le moins de requêtes actives. Quelle part @s3 recevrait-il ?',
@@ -159,6 +167,10 @@ export const equalTurns: Walkthrough<LoadBalancingSettings> = {
         fr: 'Beaucoup répondent « les trois autres ». Demandez-leur comment le load balancer saurait que le serveur a planté.',
       },
       question: {
+        premise: {
+          en: 'A load balancer has tried round robin, and then least connections, on four servers of which one was slow. It sends each server a health check every second, and removes a server after three consecutive failures.',
+          fr: 'Un load balancer a essayé le round robin, puis least connections, sur quatre serveurs dont l’un était lent. Il envoie chaque seconde un health check à chaque serveur, et retire un serveur après trois échecs consécutifs.',
+        },
         asks: {
           en: 'Let’s go back to round robin, with four fast servers. If @s2 crashes, where do its requests go for the next two seconds?',
           fr: 'Revenons au round robin, avec quatre serveurs rapides. Si @s2 plante, où vont ses requêtes pendant les deux secondes suivantes ?',

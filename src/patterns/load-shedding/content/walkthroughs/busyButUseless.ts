@@ -34,6 +34,10 @@ export const busyButUseless: Walkthrough<SheddingSettings> = {
       parts: ['curve'],
       holds: [(instant) => goodputOf(instant) > 5 && !hasLateResponse(instant)],
       question: {
+        premise: {
+          en: 'A server can process 10 requests per second, in order of arrival. A response is useful only if it comes within the client’s deadline of 1 s, which the server does not know. The rate of useful responses is the goodput.',
+          fr: 'Un serveur peut traiter 10 requêtes par seconde, dans l’ordre d’arrivée. Une réponse n’est utile que si elle arrive avant la deadline du client, fixée à 1 s, que le serveur ne connaît pas. Le nombre de réponses utiles par seconde est le débit utile.',
+        },
         asks: {
           en: 'The load rises to 20 per second, and the server queues every request. What happens to the goodput?',
           fr: 'La charge monte à 20 par seconde, et le serveur met toutes les requêtes en file. Que devient le débit utile ?',

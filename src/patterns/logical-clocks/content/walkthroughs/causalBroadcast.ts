@@ -92,6 +92,10 @@ export const causalBroadcast: Walkthrough<ClockSettings> = {
       nodes: ['n3'],
       holds: [haveDelivered('A,B', 'n1', 'n2', 'n3')],
       question: {
+        premise: {
+          en: 'Three nodes use the basic causal broadcast algorithm, with vector clocks, which assumes reliable links. n1 broadcasts a question, A. n2 delivers it and broadcasts a reply, B, which reaches n3 first.',
+          fr: 'Trois nœuds appliquent l’algorithme de base de la diffusion causale, à horloges vectorielles, qui suppose des liens fiables. n1 diffuse une question, A. n2 la livre et diffuse une réponse, B, qui atteint n3 la première.',
+        },
         asks: {
           en: 'Suppose that A is lost on its way to @n3. What does @n3 do with B?',
           fr: 'Supposons que A se perde avant d’atteindre @n3. Que fait @n3 du message B ?',

@@ -76,6 +76,10 @@ export const orderingEvents: Walkthrough<ClockSettings> = {
       hides: ['past'],
       holds: [hasTimestamps('n1', [1, 4]), hasTimestamps('n2', [2, 3])],
       question: {
+        premise: {
+          en: 'Three nodes exchange messages, stamp their events with Lamport clocks, and write these events to their logs. One of the events is called D.',
+          fr: 'Trois nœuds échangent des messages, estampillent leurs événements avec des horloges de Lamport, et les notent dans leurs logs. L’un de ces événements s’appelle D.',
+        },
         asks: {
           en: 'In the logs, you find an event E with Lamport timestamp 1. D has timestamp 4. What do these two numbers prove?',
           fr: 'Dans les logs, vous trouvez un événement E dont l’estampille de Lamport vaut 1. Celle de D vaut 4. Que prouvent ces deux nombres ?',
@@ -153,6 +157,10 @@ export const orderingEvents: Walkthrough<ClockSettings> = {
       },
       holds: [(now) => String(processFields.of(now.nodes.n1).clock) === '2,2,0'],
       question: {
+        premise: {
+          en: 'Three nodes replay a run with vector clocks, whose counters are in the order n1, n2, n3. n1 sent a question to n2, and received the reply in an event D, stamped [2,2,0]. There have been no other messages.',
+          fr: 'Trois nœuds rejouent une exécution avec des horloges vectorielles, dont les compteurs sont dans l’ordre n1, n2, n3. n1 a envoyé une question à n2, et a reçu la réponse lors d’un événement D, estampillé [2,2,0]. Il n’y a pas eu d’autre message.',
+        },
         asks: {
           en: 'As before, @n3 is about to record its first event, E, well after D. Which timestamp will E get?',
           fr: 'Comme tout à l’heure, @n3 va enregistrer son premier événement, E, bien après D. Quelle sera son estampille ?',

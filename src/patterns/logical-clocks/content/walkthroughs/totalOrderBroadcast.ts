@@ -48,6 +48,10 @@ export const totalOrderBroadcast: Walkthrough<ClockSettings> = {
       },
       holds: [holdBack('A', 'n1'), holdBack('B', 'n2')],
       question: {
+        premise: {
+          en: 'In total order broadcast, each of three nodes queues every message, including its own. The queue is sorted by Lamport timestamp, and then by the sender’s number, lowest first. n2 has broadcast B, and a moment later n1 has broadcast A. Both have timestamp 1.',
+          fr: 'En diffusion totalement ordonnée, chacun des trois nœuds met en file tous les messages, même les siens. La file est triée par estampille de Lamport, puis par numéro d’émetteur croissant. n2 a diffusé B, et un instant plus tard n1 a diffusé A. Tous deux portent l’estampille 1.',
+        },
         asks: {
           en: 'B is about to reach @n1 and @n3. A will reach @n2 and @n3 a little later. Which nodes will then have A first in their queue?',
           fr: 'B va atteindre @n1 et @n3. A atteindra @n2 et @n3 un peu plus tard. Quels nœuds auront alors A en tête de leur file ?',
@@ -114,6 +118,10 @@ export const totalOrderBroadcast: Walkthrough<ClockSettings> = {
       },
       holds: [haveDelivered('A,B', 'n1', 'n2', 'n3')],
       question: {
+        premise: {
+          en: 'Three nodes use total order broadcast, based on Lamport timestamps and acknowledgements, with no failure detector. n1 and n2 each broadcast one message, and all three nodes delivered them in the same order.',
+          fr: 'Trois nœuds utilisent une diffusion totalement ordonnée, fondée sur des estampilles de Lamport et des acquittements, sans détecteur de pannes. n1 et n2 ont chacun diffusé un message, et les trois nœuds les ont livrés dans le même ordre.',
+        },
         asks: {
           en: 'Suppose that @n3 had crashed before the two broadcasts. What would @n1 and @n2 deliver?',
           fr: 'Supposons que @n3 ait planté avant les deux diffusions. Que livreraient @n1 et @n2 ?',

@@ -65,6 +65,10 @@ export const runItAgain: Walkthrough<MapReduceSettings> = {
       nodes: ['w3'],
       holds: [(instant) => attemptsOf(instant, 'M3') === 'w3 kept' && outputOf(instant) === ''],
       question: {
+        premise: {
+          en: 'In a MapReduce job, each map task leaves its output on its worker’s local disk. @w3 completed the map task M3, but crashed before any reducer had fetched that output.',
+          fr: 'Dans un job MapReduce, chaque tâche map laisse sa sortie sur le disque local de son worker. @w3 a terminé la tâche map M3, mais a planté avant qu’un reducer ait récupéré cette sortie.',
+        },
         asks: {
           en: 'What does @coordinator do when the heartbeats of @w3 stop?',
           fr: 'Que fait @coordinator quand les heartbeats de @w3 cessent ?',
@@ -157,6 +161,10 @@ export const runItAgain: Walkthrough<MapReduceSettings> = {
       nodes: ['w1'],
       holds: [isCorrect],
       question: {
+        premise: {
+          en: 'In a MapReduce word count, the reduce task R1 counts the word “mi”, which occurs 4 times. @w1 paused during R1, so another worker redid it, and the job finished. Each attempt writes a temporary file, and renames it at the end.',
+          fr: 'Dans un comptage de mots MapReduce, la tâche reduce R1 compte le mot « mi », qui apparaît 4 fois. @w1 s’est figé pendant R1 : un autre worker l’a refaite, et le job est terminé. Chaque tentative écrit un fichier temporaire, qu’elle renomme à la fin.',
+        },
         asks: {
           en: '@w1 wakes up and finishes R1. What does the output then say about “mi”?',
           fr: '@w1 se réveille et termine R1. Que dit alors la sortie au sujet de « mi » ?',

@@ -91,6 +91,10 @@ export const onePaymentTwoWorkers: Walkthrough<QueueSettings> = {
       nodes: ['c1', 'queue'],
       hides: ['card'],
       question: {
+        premise: {
+          en: 'Three workers take payment messages from a queue, and acknowledge each one after 4 s of work. The queue’s visibility timeout is 30 s. @c1 has crashed while processing message 1. The other two will be free in a few seconds.',
+          fr: 'Trois workers prennent des messages de paiement dans une file, et acquittent chacun après 4 s de travail. Le délai de visibilité est de 30 s. @c1 a planté pendant qu’il traitait le message 1. Les deux autres seront libres dans quelques secondes.',
+        },
         asks: { en: 'What happens to message 1?', fr: 'Que devient le message 1 ?' },
         answers: [
           {
@@ -166,6 +170,10 @@ export const onePaymentTwoWorkers: Walkthrough<QueueSettings> = {
       hides: ['card'],
       holds: [(now) => holdsFirstMessage('c1', now) && holdsFirstMessage('c2', now)],
       question: {
+        premise: {
+          en: 'Three workers share a queue whose visibility timeout is 30 s. A payment takes 45 s, so its message has been redelivered to @c2 while @c1 is still working. The queue only accepts an ack from the worker that received the message last.',
+          fr: 'Trois workers partagent une file dont le délai de visibilité est de 30 s. Un paiement prend 45 s : son message a donc été relivré à @c2, alors que @c1 y travaille encore. La file n’accepte que l’ack du dernier worker à avoir reçu le message.',
+        },
         asks: {
           en: 'Both workers will finish the payment and send an ack. Which ack will delete the message?',
           fr: 'Les deux workers vont terminer le paiement et envoyer un ack. Lequel de ces acks supprimera le message ?',
@@ -242,6 +250,10 @@ export const onePaymentTwoWorkers: Walkthrough<QueueSettings> = {
       parts: ['card', 'deadLetters'],
       holds: [hasDeadLetter, (now) => charges(now) === 3, (now) => now.claims['one-at-a-time']?.verdict === 'violated'],
       question: {
+        premise: {
+          en: 'Three workers take payment messages from a queue whose visibility timeout is 30 s. One payment took 45 s, so its message was delivered to each worker in turn, and the card was charged {times} times.',
+          fr: 'Trois workers prennent des messages de paiement dans une file dont le délai de visibilité est de 30 s. Un paiement a pris 45 s : son message a donc été livré à chaque worker tour à tour, et la carte a été débitée {times} fois.',
+        },
         asks: {
           en: 'A visibility timeout of one hour would prevent these duplicates. What would be the drawback?',
           fr: 'Un délai de visibilité d’une heure éviterait ces doublons. Quel en serait l’inconvénient ?',

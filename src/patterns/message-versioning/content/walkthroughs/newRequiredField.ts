@@ -63,6 +63,10 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       },
       holds: [(now) => readBy(now, 'c1') === 2 && readBy(now, 'c2') === 2],
       question: {
+        premise: {
+          en: 'Two producers write orders to a topic, and two consumers read them. In version 1 of the schema, a message has an order number and a price. A consumer ignores any field that it does not know.',
+          fr: 'Deux producteurs écrivent des commandes dans un topic, et deux consommateurs les lisent. Dans la version 1 du schéma, un message porte un numéro de commande et un prix. Un consommateur ignore les champs qu’il ne connaît pas.',
+        },
         asks: {
           en: 'Version 2 adds a **required field**, the currency. We can only upgrade one node at a time. Which side should we start with?',
           fr: 'La version 2 ajoute un **champ obligatoire**, la devise. On ne peut mettre à jour qu’un nœud à la fois. Par quel côté faut-il commencer ?',
@@ -140,6 +144,10 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       nodes: ['c1', 'c2'],
       holds: [(now) => rejectedBy(now, 'c1') + rejectedBy(now, 'c2') === 0],
       question: {
+        premise: {
+          en: 'A topic keeps all its messages, and the oldest use version 1 of a schema. The producers have since moved to version 2, which adds a required field with no default. The two consumers still run version 1, and have accepted every message.',
+          fr: 'Un topic conserve tous ses messages, et les plus anciens suivent la version 1 d’un schéma. Les producteurs sont depuis passés à la version 2, qui ajoute un champ obligatoire, sans valeur par défaut. Les deux consommateurs sont encore en version 1, et ont accepté tous les messages.',
+        },
         asks: {
           en: 'Next, we upgrade both consumers. Later, @c1 replays the topic: it reads every message again from the start. Which ones does it accept?',
           fr: 'Mettons ensuite à jour les deux consommateurs. Plus tard, @c1 relit le topic depuis le début. Quels messages accepte-t-il ?',
@@ -189,6 +197,10 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       nodes: ['topic', 'c1'],
       holds: [(now) => lastReading(now)?.taken === null],
       question: {
+        premise: {
+          en: 'Version 2 of a schema adds a required field, the currency. The rules are those of Avro. @c1, which uses version 2, has replayed a topic and rejected all the version 1 messages, from which that field is absent.',
+          fr: 'La version 2 d’un schéma ajoute un champ obligatoire, la devise. Les règles sont celles d’Avro. @c1, en version 2, a relu un topic et rejeté tous les messages en version 1, où ce champ est absent.',
+        },
         asks: {
           en: 'What would let @c1 read the old messages too?',
           fr: 'Qu’est-ce qui permettrait à @c1 de lire aussi les anciens messages ?',
@@ -234,6 +246,10 @@ export const newRequiredField: Walkthrough<VersioningSettings> = {
       nodes: ['c1'],
       holds: [(now) => rejectedBy(now, 'c1') === 0],
       question: {
+        premise: {
+          en: 'A topic holds old orders that have a price but no currency. The current schema, which @c1 uses, has a currency field whose default value is EUR.',
+          fr: 'Un topic contient d’anciennes commandes, qui ont un prix mais pas de devise. Le schéma actuel, qu’utilise @c1, a un champ pour la devise, dont la valeur par défaut est EUR.',
+        },
         asks: {
           en: 'Suppose that @p2 has always priced its orders in dollars. One of its old messages has a price of 20. What does @c1 record?',
           fr: 'Supposons que @p2 ait toujours compté en dollars. L’un de ses anciens messages indique un prix de 20. Qu’enregistre @c1 ?',

@@ -83,6 +83,10 @@ export const shopThatGrew: Walkthrough<ShopSettings> = {
         fr: 'La plupart répondent 40, puisqu’il y a deux fois plus de machines. Demandez ensuite ce que fait le service utilisateurs la plupart du temps.',
       },
       question: {
+        premise: {
+          en: 'A shop runs as a monolith. Each page needs 10 ms in the user module and 40 ms in the product module. A machine works on one page at a time, so the shop can serve 20 pages per second.',
+          fr: 'Une boutique est un monolithe. Chaque page passe 10 ms dans le module utilisateurs et 40 ms dans le module produits. Une machine traite une page à la fois : la boutique peut donc servir 20 pages par seconde.',
+        },
         asks: {
           en: 'Suppose we split the monolith into a user service and a product service, each on its own machine. What is the maximum throughput?',
           fr: 'Découpons le monolithe en un service utilisateurs et un service produits, chacun sur sa machine. Quel est le débit maximal ?',
@@ -120,6 +124,10 @@ export const shopThatGrew: Walkthrough<ShopSettings> = {
       },
       holds: [(now) => queueLength(now, 'products') > 30 && queueLength(now, 'users') === 0],
       question: {
+        premise: {
+          en: 'Each page of a shop needs 10 ms from a user service and 40 ms from a product service. Each service has one instance, which handles one request at a time. The shop serves at most {served} pages per second.',
+          fr: 'Chaque page d’une boutique occupe un service utilisateurs pendant 10 ms, et un service produits pendant 40 ms. Chaque service a une seule instance, qui traite une requête à la fois. La boutique sert au plus {served} pages par seconde.',
+        },
         asks: {
           en: 'Suppose we run five copies, or replicas, of the product service, and share the requests among them. What is the maximum throughput now?',
           fr: 'Lançons cinq copies, ou réplicas, du service produits, qui se partagent les requêtes. Quel est maintenant le débit maximal ?',
@@ -154,6 +162,10 @@ export const shopThatGrew: Walkthrough<ShopSettings> = {
       },
       holds: [(now) => queueLength(now, 'users') > 30 && queueLength(now, 'p1') === 0],
       question: {
+        premise: {
+          en: 'A shop’s monolith has been split into a user service and a product service, on separate machines behind a gateway. Each page calls one and then the other, and needs the same 50 ms of work as before.',
+          fr: 'Le monolithe d’une boutique a été découpé en un service utilisateurs et un service produits, sur des machines distinctes, derrière une passerelle. Chaque page appelle l’un puis l’autre, et demande toujours 50 ms de travail.',
+        },
         asks: {
           en: 'On a quiet day, no request waits in a queue. The monolith then served a page in 60 ms. How long do two microservices take?',
           fr: 'Un jour calme, aucune requête n’attend dans une file. Le monolithe servait alors une page en 60 ms. Combien de temps mettent deux microservices ?',
@@ -223,6 +235,10 @@ export const shopThatGrew: Walkthrough<ShopSettings> = {
       },
       holds: [(now) => served(now) === 500 && now.metrics.failed === 0],
       question: {
+        premise: {
+          en: 'A shop’s monolith could serve 20 pages per second. It was split into microservices, and a cache was then put in front of them. Four requests out of five are for the same public page, which the cache serves almost instantly.',
+          fr: 'Le monolithe d’une boutique pouvait servir 20 pages par seconde. On l’a découpé en microservices, puis on a placé un cache devant eux. Quatre requêtes sur cinq visent la même page publique, que le cache sert presque instantanément.',
+        },
         asks: {
           en: 'Suppose we had kept the monolith and added only this cache. What would the maximum throughput be?',
           fr: 'Et si nous avions gardé le monolithe en lui ajoutant seulement ce cache ? Quel serait le débit maximal ?',

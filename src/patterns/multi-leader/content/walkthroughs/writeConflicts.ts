@@ -66,6 +66,10 @@ export const writeConflicts: Walkthrough<MultiLeaderSettings> = {
       },
       nodes: ['lyon', 'oslo'],
       question: {
+        premise: {
+          en: 'Two sites, @lyon and @oslo, each have a leader and an accurate clock. During a network partition, a user in @lyon renames a product “Red shoes”, with the timestamp 4 s. A user in @oslo renames it “Warm shoes”, with the timestamp 6 s. Both get a confirmation.',
+          fr: 'Deux sites, @lyon et @oslo, ont chacun un leader et une horloge juste. Pendant une partition réseau, un utilisateur de @lyon renomme un produit « Red shoes », avec l’horodatage 4 s. Un utilisateur d’@oslo le renomme « Warm shoes », avec l’horodatage 6 s. Tous deux reçoivent une confirmation.',
+        },
         asks: {
           en: 'The sites settle conflicts by comparing the timestamps shown on the writes. Once the network has healed, what does the user in @lyon see?',
           fr: 'Les sites règlent les conflits en comparant les horodatages des écritures. Une fois le réseau rétabli, que voit l’utilisateur de @lyon ?',
@@ -120,6 +124,10 @@ export const writeConflicts: Walkthrough<MultiLeaderSettings> = {
       },
       parts: ['discarded'],
       question: {
+        premise: {
+          en: 'Two sites, @lyon and @oslo, settle conflicts by last write wins. During a network partition, @lyon renamed a product “Red shoes” at 4 s, and @oslo renamed it “Warm shoes” at 6 s. With accurate clocks, both sites ended up with “Warm shoes”.',
+          fr: 'Deux sites, @lyon et @oslo, règlent les conflits par last write wins. Pendant une partition réseau, @lyon a renommé un produit « Red shoes » à 4 s, et @oslo l’a renommé « Warm shoes » à 6 s. Avec des horloges justes, les deux sites ont fini par garder « Warm shoes ».',
+        },
         asks: {
           en: 'Now suppose that @lyon’s clock is 5 s ahead. The users rename the product at the same moments as before. Which name do the sites end up with?',
           fr: 'Supposons maintenant que l’horloge de @lyon avance de 5 s. Les utilisateurs renomment le produit aux mêmes instants qu’avant. Quel nom les sites gardent-ils ?',
@@ -225,6 +233,10 @@ export const writeConflicts: Walkthrough<MultiLeaderSettings> = {
       parts: ['likes-lyon', 'likes-oslo'],
       holds: [(now) => likesAt(now, 'lyon') === 7 && likesAt(now, 'oslo') === 8],
       question: {
+        premise: {
+          en: 'Two sites, @lyon and @oslo, each have a leader and an accurate clock. They store a product’s likes as a single number, which was 5 when a network partition began. @lyon then received 2 more likes, and shows 7. Later, @oslo received 3 more, and shows 8.',
+          fr: 'Deux sites, @lyon et @oslo, ont chacun un leader et une horloge juste. Ils stockent les « j’aime » d’un produit sous la forme d’un simple nombre, qui valait 5 au début d’une partition réseau. @lyon en a ensuite reçu 2, et en affiche 7. Plus tard, @oslo en a reçu 3, et en affiche 8.',
+        },
         asks: {
           en: 'The sites use last write wins again. How many likes will they show once the network heals?',
           fr: 'Les sites appliquent de nouveau la règle last write wins. Combien de « j’aime » afficheront-ils une fois le réseau rétabli ?',

@@ -75,6 +75,10 @@ export const collectingPermissions: Walkthrough<MutexSettings> = {
       nodes: ['n2'],
       holds: [areInside('n2')],
       question: {
+        premise: {
+          en: 'Five peers use Ricart and Agrawala’s algorithm for mutual exclusion. To enter the critical section, a peer sends a request to all the others, and waits for their replies. So far, the requests have come one after another.',
+          fr: 'Cinq pairs appliquent l’algorithme d’exclusion mutuelle de Ricart et Agrawala. Pour entrer en section critique, un pair envoie une requête à tous les autres, et attend leurs réponses. Jusqu’ici, les requêtes sont venues l’une après l’autre.',
+        },
         asks: {
           en: 'Now @n2 and @n4 ask at the same instant, and their requests cross. What happens?',
           fr: 'Cette fois, @n2 et @n4 demandent au même instant, et leurs requêtes se croisent. Que se passe-t-il ?',
@@ -128,6 +132,10 @@ export const collectingPermissions: Walkthrough<MutexSettings> = {
       nodes: ['n2', 'n4'],
       holds: [areInside('n2'), lacksOnly('n4', 'n2')],
       question: {
+        premise: {
+          en: 'Five peers, n1 to n5, use Ricart and Agrawala’s algorithm for mutual exclusion, with no failure detector. No peer is in the critical section, or waiting to enter it.',
+          fr: 'Cinq pairs, de n1 à n5, appliquent l’algorithme d’exclusion mutuelle de Ricart et Agrawala, sans détecteur de pannes. Aucun n’est en section critique, ni n’attend d’y entrer.',
+        },
         asks: {
           en: 'Suppose that @n5, which wants nothing, crashes. @n3 then asks to enter. Does it get in?',
           fr: 'Supposons que @n5, qui ne demande rien, plante. @n3 demande ensuite à entrer. Y parvient-il ?',

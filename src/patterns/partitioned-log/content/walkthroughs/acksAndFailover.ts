@@ -78,6 +78,10 @@ export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
         fr: 'On vous objectera peut-être que @b1 pourrait avoir B sur son disque. Cela ne changerait rien. Quand @b1 revient comme follower, il supprime tout message que le nouveau leader n’a pas.',
       },
       question: {
+        premise: {
+          en: 'A Kafka partition has three replicas, and @b1 is its leader. The links to both followers have just been cut, but they still count as in sync. The producer, with acks=1, has since sent record B and received an acknowledgement. A failover takes about 2 s.',
+          fr: 'Une partition Kafka a trois réplicas, et @b1 en est le leader. Les liens vers les deux followers viennent d’être coupés, mais ceux-ci comptent encore comme synchronisés. Depuis, le producteur, avec acks=1, a envoyé le message B et reçu un acquittement. Un failover prend environ 2 s.',
+        },
         asks: {
           en: '@b1 is about to crash. Will record B survive?',
           fr: '@b1 va planter. Le message B survivra-t-il ?',
@@ -130,6 +134,10 @@ export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
       nodes: ['b2'],
       parts: ['lost'],
       question: {
+        premise: {
+          en: '@b1, the leader of a Kafka partition, acknowledged records A and B with acks=1, and then crashed. @b2 is the new leader. It had copied A, but never received B.',
+          fr: '@b1, leader d’une partition Kafka, a acquitté les messages A et B avec acks=1, puis a planté. @b2 est le nouveau leader. Il avait copié A, mais n’a jamais reçu B.',
+        },
         asks: {
           en: 'A record’s position in the log is its **offset**: A has 0, and B had 1. The producer now sends record C. Which offset does C get?',
           fr: 'La position d’un message dans le journal est son **offset** : 0 pour A, 1 pour B. Le producteur envoie maintenant le message C. Quel sera l’offset de C ?',
@@ -224,6 +232,10 @@ export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
       },
       shows: 'picture',
       question: {
+        premise: {
+          en: 'With acks=1, a Kafka leader crashed, and record B was lost because no follower had copied it. We replay this with acks=all, and the producer’s usual retries. The leader, @b1, appends B, but the links to its two in-sync followers are cut.',
+          fr: 'Avec acks=1, un leader Kafka a planté, et le message B a été perdu, car aucun follower ne l’avait copié. On rejoue la scène avec acks=all, et les retries habituels du producteur. Le leader, @b1, ajoute B à son journal, mais les liens vers ses deux followers synchronisés sont coupés.',
+        },
         asks: {
           en: 'Once again, only @b1 has B, and it is about to crash. What will happen to B this time?',
           fr: 'Cette fois encore, seul @b1 possède B, et il va planter. Que deviendra B ?',

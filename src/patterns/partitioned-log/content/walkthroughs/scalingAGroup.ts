@@ -77,6 +77,10 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
       hides: ['c2', 'c3', 'c4'],
       holds: [hasRateOf(1)],
       question: {
+        premise: {
+          en: '@c1 is alone in its Kafka consumer group, so it reads all three partitions, and it cannot keep up. The group uses the range assignor, with the original (eager) rebalance protocol.',
+          fr: '@c1 est seul dans son groupe de consommateurs Kafka : il lit donc les trois partitions, et n’arrive pas à suivre. Le groupe utilise l’attribution « range », avec le protocole de rééquilibrage d’origine (« eager »).',
+        },
         asks: {
           en: '@c2 joins the group to help, so the partitions must be reassigned. What does @c1 do in the meantime?',
           fr: 'Le @c2 rejoint le groupe en renfort, et il faut donc réattribuer les partitions. Que fait le @c1 pendant ce temps ?',
@@ -170,6 +174,10 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
         fr: 'Beaucoup d’étudiants s’attendent à un petit gain. Demandez-leur quelle partition lirait le quatrième consommateur.',
       },
       question: {
+        premise: {
+          en: 'A Kafka topic has three partitions, and receives about 60 records per second. A consumer group of three consumers reads it, and processes only {processed} records per second.',
+          fr: 'Un topic Kafka a trois partitions, et reçoit environ 60 messages par seconde. Un groupe de trois consommateurs le lit, et ne traite que {processed} messages par seconde.',
+        },
         asks: { en: 'How much will a fourth consumer help?', fr: 'Qu’apportera un quatrième consommateur ?' },
         answers: [
           {
@@ -223,6 +231,10 @@ export const scalingAGroup: Walkthrough<LogSettings> = {
       shows: 'picture',
       holds: [hasRateOf(3)],
       question: {
+        premise: {
+          en: 'A Kafka consumer group has four equally fast consumers, for a topic with three partitions. The group cannot keep up with the producer. Its session timeout is 2 s.',
+          fr: 'Un groupe de consommateurs Kafka compte quatre consommateurs de même vitesse, pour un topic à trois partitions. Le groupe n’arrive pas à suivre le producteur. Son timeout de session est de 2 s.',
+        },
         asks: {
           en: '@c2 is about to crash, and will not restart. How fast will the group be five seconds later?',
           fr: 'Le @c2 va planter, et ne redémarrera pas. Quel sera le débit du groupe cinq secondes plus tard ?',

@@ -93,6 +93,10 @@ export const topicsAndOffsets: Walkthrough<LogSettings> = {
         fr: 'Les étudiants qui connaissent les files de messages s’attendent à ce qu’un message lu soit supprimé. Faites-les voter, car c’est la principale différence entre une file et un journal.',
       },
       question: {
+        premise: {
+          en: 'A Kafka topic has three partitions. A producer appends each record to the end of one of them, and the record’s position there is its offset.',
+          fr: 'Un topic Kafka a trois partitions. Un producteur ajoute chaque message à la fin de l’une d’elles, et la position du message y est son offset.',
+        },
         asks: {
           en: 'Two applications are about to read the topic, starting with @c1. What happens to a record once it has been read?',
           fr: 'Deux applications vont lire le topic, en commençant par le @c1. Que devient un message une fois qu’il a été lu ?',
@@ -188,6 +192,10 @@ export const topicsAndOffsets: Walkthrough<LogSettings> = {
       shows: 'picture',
       holds: [(now) => rateAt(now, 'g1') < rateAt(now, PRODUCERS)],
       question: {
+        premise: {
+          en: 'A Kafka producer sends {sent} records per second to a partition. The only consumer processes {processed} per second, and is already {lag} records behind.',
+          fr: 'Un producteur Kafka envoie {sent} messages par seconde à une partition. L’unique consommateur en traite {processed} par seconde, et a déjà {lag} messages de retard.',
+        },
         asks: {
           en: 'The consumer is about to crash. How will that affect the producer?',
           fr: 'Le consommateur va planter. Quel sera l’effet sur le producteur ?',
@@ -244,6 +252,10 @@ export const topicsAndOffsets: Walkthrough<LogSettings> = {
         fr: 'Un consommateur ne valide son offset qu’à intervalles réguliers : ce décalage est donc courant. Quelqu’un proposera peut-être de valider l’offset avant de traiter le message. Faites remarquer qu’un crash entre ces deux étapes ferait alors sauter le message.',
       },
       question: {
+        premise: {
+          en: 'A Kafka consumer processes one record at a time, and then commits its offset. It crashed between these two steps, after processing record {offset}. The producer has kept sending records since then.',
+          fr: 'Un consommateur Kafka traite un message à la fois, puis valide son offset. Il a planté entre ces deux étapes, après avoir traité le message {offset}. Depuis, le producteur a continué ses envois.',
+        },
         asks: {
           en: 'The consumer restarts. Which record does it process first?',
           fr: 'Le consommateur redémarre. Quel message traite-t-il en premier ?',

@@ -97,6 +97,10 @@ export const choosingAValue: Walkthrough<PaxosSettings> = {
       },
       holds: [hasLearned('A'), hasReturned('p1', 'A')],
       question: {
+        premise: {
+          en: 'In single-decree Paxos with three acceptors, @p1 has run ballot 11 with the value A. @a1 and @a2 have voted for it, so A is chosen. @a3 missed the Accept message.',
+          fr: 'Dans Paxos, avec trois accepteurs et une seule valeur à choisir, @p1 a mené le scrutin 11 pour la valeur A. @a1 et @a2 ont voté pour elle : A est choisie. @a3 a manqué le message Accept.',
+        },
         asks: {
           en: 'Next, @a1 crashes, and a second proposer starts ballot 12. How will @a2 respond to its Prepare message?',
           fr: '@a1 va planter, puis un second proposant lancera le scrutin 12. Comment @a2 répondra-t-il à son message Prepare ?',
@@ -150,6 +154,10 @@ export const choosingAValue: Walkthrough<PaxosSettings> = {
       hides: ['learner'],
       holds: [hasPromised('a2', 12), hasPromised('a3', 12)],
       question: {
+        premise: {
+          en: 'In Paxos with three acceptors, @p2 wants to propose B, and has started ballot 12. @a1 is down. The promise from @a2 reports that it accepted A in ballot 11, and the promise from @a3 reports no value.',
+          fr: 'Dans Paxos, avec trois accepteurs, @p2 veut proposer B, et a lancé le scrutin 12. @a1 est en panne. La promesse de @a2 signale qu’il a accepté A au scrutin 11, et celle de @a3 ne signale aucune valeur.',
+        },
         asks: {
           en: '@p2 is about to receive these two promises. What will it send in phase 2?',
           fr: '@p2 va recevoir ces deux promesses. Qu’enverra-t-il en phase 2 ?',

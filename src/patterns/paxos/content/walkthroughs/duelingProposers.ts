@@ -102,6 +102,10 @@ export const duelingProposers: Walkthrough<PaxosSettings, PaxosTrace> = {
       },
       holds: [hasPromised('a1', 21)],
       question: {
+        premise: {
+          en: 'In Paxos, @p1 wants A and @p2 wants B. Each ballot needs both of the running acceptors. Ballot 11, for A, was rejected because ballot 12 had begun. Ballot 12, for B, has just been rejected because @p1 had begun ballot 21.',
+          fr: 'Dans Paxos, @p1 veut A et @p2 veut B. Chaque scrutin a besoin des deux accepteurs en service. Le scrutin 11, pour A, a été refusé parce que le 12 avait commencé. Le scrutin 12, pour B, vient d’être refusé parce que @p1 avait lancé le 21.',
+        },
         asks: {
           en: 'The proposers always retry immediately, and the network delays never change. Which value will have been chosen in five seconds?',
           fr: 'Les proposants réessaient dès qu’ils échouent, et la latence ne varie pas. Quelle valeur aura été choisie dans cinq secondes ?',

@@ -32,6 +32,10 @@ export const proposerCrash: Walkthrough<PaxosSettings> = {
       hides: ['learner'],
       holds: [hasChosen(0)],
       question: {
+        premise: {
+          en: 'In Paxos with three acceptors, @p1 gets all three promises for ballot 11, and asks the acceptors to accept A. Two of its messages are lost, and it crashes. Only @a1 has accepted A, so no value is chosen yet.',
+          fr: 'Dans Paxos, avec trois accepteurs, @p1 obtient les trois promesses pour le scrutin 11, puis demande aux accepteurs d’accepter A. Deux de ses messages se perdent, et il plante. Seul @a1 a accepté A : aucune valeur n’est encore choisie.',
+        },
         asks: {
           en: 'Next, @a3 crashes too, and @p2 proposes B. Which value will be chosen in the end?',
           fr: '@a3 va planter à son tour, puis @p2 proposera B. Quelle valeur sera finalement choisie ?',
@@ -106,6 +110,10 @@ export const proposerCrash: Walkthrough<PaxosSettings> = {
       hides: ['learner'],
       holds: [hasReturned('p2', 'A'), hasLearned('A')],
       question: {
+        premise: {
+          en: 'In Paxos with three acceptors, only @a1 accepted A in ballot 11, whose proposer crashed. Then @a3 crashed. @p2, which wanted B, ran ballot 12 with the other two acceptors, and A was chosen.',
+          fr: 'Dans Paxos, avec trois accepteurs, seul @a1 a accepté A au scrutin 11, dont le proposant a planté. Puis @a3 a planté. @p2, qui voulait B, a mené le scrutin 12 avec les deux autres accepteurs, et A a été choisie.',
+        },
         asks: {
           en: 'Suppose that @a1 had crashed instead of @a3. Which value would ballot 12 choose?',
           fr: 'Supposons que @a1 ait planté à la place de @a3. Quelle valeur serait choisie au scrutin 12 ?',

@@ -103,6 +103,10 @@ export const spreadingAnUpdate: Walkthrough<GossipSettings> = {
       },
       numbers: counts,
       question: {
+        premise: {
+          en: 'In a gossip protocol, 40 nodes have about six neighbours each. In the push form, every informed node calls one random neighbour per round. An update took {rounds} rounds to reach all the nodes that way.',
+          fr: 'Dans un protocole de gossip, 40 nœuds ont chacun environ six voisins. En mode push, chaque nœud informé appelle un voisin au hasard à chaque tour. Une mise à jour a ainsi mis {rounds} tours à atteindre tous les nœuds.',
+        },
         asks: {
           en: 'Let’s start again with **pull**: every node asks a random neighbour for updates. Only @n1 has the update, and it has five neighbours. How many nodes will get it in the first round?',
           fr: 'Recommençons en mode **pull** : chaque nœud demande les mises à jour à un voisin au hasard. Seul @n1 est informé, et il a cinq voisins. Combien de nœuds recevront la mise à jour au premier tour ?',
@@ -233,6 +237,10 @@ export const spreadingAnUpdate: Walkthrough<GossipSettings> = {
       },
       numbers: counts,
       question: {
+        premise: {
+          en: 'In a gossip protocol, each of 40 nodes calls a random neighbour in every round, and the rounds never stop. A call can push an update to that neighbour, or pull one from it. At first, only one node has the update.',
+          fr: 'Dans un protocole de gossip, chacun des 40 nœuds appelle un voisin au hasard à chaque tour, et les tours ne cessent jamais. Un appel peut transmettre une mise à jour à ce voisin (push), ou la lui demander (pull). Au départ, un seul nœud est informé.',
+        },
         asks: {
           en: 'With **push-pull**, every call both pushes and pulls. Suppose the network loses a third of the messages, and they are never retried. How many of the 40 nodes will end up with the update?',
           fr: 'En mode **push-pull**, chaque appel combine push et pull. Supposons que le réseau perde un tiers des messages, qui ne sont jamais renvoyés. Combien des 40 nœuds finiront par être informés ?',
@@ -285,6 +293,10 @@ export const spreadingAnUpdate: Walkthrough<GossipSettings> = {
       },
       numbers: counts,
       question: {
+        premise: {
+          en: 'In push-pull gossip, every node calls a random neighbour in each round, and the two exchange their updates. With 40 nodes, and a third of the messages lost, an update from one node reached them all in {rounds} rounds.',
+          fr: 'En gossip push-pull, chaque nœud appelle un voisin au hasard à chaque tour, et tous deux échangent leurs mises à jour. Avec 40 nœuds et un tiers des messages perdus, la mise à jour d’un nœud les a tous atteints en {rounds} tours.',
+        },
         asks: {
           en: 'Now take a reliable network with 200 nodes, five times as many. How many rounds will push-pull need?',
           fr: 'Prenons maintenant un réseau fiable de 200 nœuds, soit cinq fois plus. Combien de tours faudra-t-il au push-pull ?',

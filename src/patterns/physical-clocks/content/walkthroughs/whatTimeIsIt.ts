@@ -34,6 +34,10 @@ export const whatTimeIsIt: Walkthrough<ClockSettings> = {
       },
       numbers: (now) => ({ ahead: errorOf(now), behind: -errorOf(now, 'n2') }),
       question: {
+        premise: {
+          en: 'A client’s clock drifts, so it must be set over the network. The client can measure a round trip, but not how long each direction takes.',
+          fr: 'L’horloge d’un client dérive : il faut donc la régler par le réseau. Le client peut mesurer un aller-retour, mais pas la durée de chaque trajet.',
+        },
         asks: {
           en: 'A client asks a time server, whose reply says 1,000 ms. The request and the reply spent 160 ms travelling in all. What is the best guess for the time when the reply arrives?',
           fr: 'Un client interroge un serveur de temps, dont la réponse indique 1 000 ms. La requête et la réponse ont voyagé 160 ms en tout. Quelle est la meilleure estimation de l’heure à l’arrivée de la réponse ?',
@@ -104,6 +108,11 @@ export const whatTimeIsIt: Walkthrough<ClockSettings> = {
       },
       holds: [(now) => !isViolated(now, 'bounded-error')],
       question: {
+        premise: {
+          en: 'An NTP client’s clock drifts between two replies from its time server. In the picture, the bead is that clock, and the bar is the error bound that the client computes from the maximum drift rate. So far, the bar has always reached true time.',
+          fr: 'L’horloge d’un client NTP dérive entre deux réponses de son serveur de temps. Sur le schéma, la perle est cette horloge, et la barre est la borne d’erreur que le client calcule d’après la dérive maximale. Jusqu’ici, la barre a toujours atteint l’heure exacte.',
+        },
+        needsPicture: true,
         asks: {
           en: 'The link to @server is about to be cut for 4 s. What will happen to the bar?',
           fr: 'Le lien vers @server va être coupé pendant 4 s. Que deviendra la barre ?',
@@ -171,6 +180,10 @@ export const whatTimeIsIt: Walkthrough<ClockSettings> = {
       },
       holds: [(now) => isViolated(now, 'monotonic-time')],
       question: {
+        premise: {
+          en: 'A client sets its clock with NTP, from a time server whose clock is exact. So far, requests and replies have taken equally long to travel.',
+          fr: 'Un client règle son horloge par NTP, sur un serveur de temps dont l’horloge est exacte. Jusqu’ici, les requêtes et les réponses mettaient autant de temps à voyager.',
+        },
         asks: {
           en: 'Now every reply will take 300 ms longer than its request. The clock barely drifts. Where will it settle after several replies?',
           fr: 'Chaque réponse va maintenant mettre 300 ms de plus que sa requête. L’horloge dérive à peine. Où se calera-t-elle après plusieurs réponses ?',

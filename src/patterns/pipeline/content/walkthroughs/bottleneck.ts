@@ -66,6 +66,10 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
       },
       hides: ['spare'],
       question: {
+        premise: {
+          en: 'Ten orders per second enter a pipeline of three stages, each with a queue and one worker. The address worker can process about 12 orders per second, the pricing worker 4, and the invoice worker about 17.',
+          fr: 'Dix commandes par seconde entrent dans un pipeline à trois étapes, qui ont chacune une file et un worker. Celui de l’adresse peut traiter environ 12 commandes par seconde, celui du prix 4, et celui de la facture environ 17.',
+        },
         asks: {
           en: 'Suppose we triple the first stage, with two more address workers. How many orders will the pipeline complete?',
           fr: 'Supposons que l’on triple la première étape, avec deux workers de plus pour l’adresse. Combien de commandes le pipeline terminera-t-il ?',
@@ -130,6 +134,10 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
       hides: ['spare'],
       holds: [(now) => waiting(now) === 0],
       question: {
+        premise: {
+          en: 'Ten orders per second enter a pipeline, whose bottleneck is its pricing stage. That stage has one worker, and two more are available. Each processes 4 orders per second. The other stages are fast enough.',
+          fr: 'Dix commandes par seconde entrent dans un pipeline, dont le goulot d’étranglement est l’étape du prix. Cette étape a un worker, et deux autres sont disponibles. Chacun traite 4 commandes par seconde. Les autres étapes sont assez rapides.',
+        },
         asks: {
           en: 'Suppose we only add the two pricing workers after 10 seconds, when about 60 orders are waiting. How long will the backlog take to clear?',
           fr: 'Supposons que l’on n’ajoute ces deux workers à l’étape du prix qu’au bout de 10 secondes, quand une soixantaine de commandes attendent. En combien de temps le backlog sera-t-il résorbé ?',
@@ -210,6 +218,10 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
       hides: ['spare'],
       holds: [(now) => now.metrics.fallen === 0],
       question: {
+        premise: {
+          en: 'Three pricing workers take orders from a queue, which redelivers any order that is not confirmed within a second. One worker crashed while processing an order, and another took over. In this system, a lock never expires, and a worker waits for any lock that it needs.',
+          fr: 'Trois workers calculent le prix de commandes prises dans une file, qui relivre toute commande non confirmée en une seconde. L’un a planté en traitant une commande, et un autre a pris le relais. Dans ce système, un verrou n’expire jamais, et un worker attend celui dont il a besoin.',
+        },
         asks: {
           en: 'Now suppose that a worker locks each order in a central store while it processes it. After the same crash, how many of the other two pricing workers keep working?',
           fr: 'Supposons maintenant qu’un worker verrouille chaque commande dans un stockage central pendant qu’il la traite. Après le même crash, il reste deux workers à l’étape du prix. Combien continuent de travailler ?',

@@ -76,6 +76,10 @@ export const oneHandlerFails: Walkthrough<PubSubSettings> = {
         fr: 'Écrivez les trois appels au tableau, l’un sous l’autre. Demandez ce que deviennent les deux derniers si le premier lève une exception.',
       },
       question: {
+        premise: {
+          en: 'Whenever someone signs up, @users publishes an event on a bus, for three services: Email, Analytics and Gifts. The alternative is plain sequential code, in which a failed call raises an exception that nothing catches.',
+          fr: 'À chaque inscription, @users publie un événement sur un bus, pour trois services : E-mail, Statistiques et Cadeaux. L’autre solution est un simple code séquentiel, où un appel qui échoue lève une exception que rien n’intercepte.',
+        },
         asks: {
           en: 'Without a bus, @users would call the three services in turn, starting with @[email]. While @[email] is down, five people sign up. How many sign-ups reach @[analytics]?',
           fr: 'Sans bus, @users appellerait les trois autres tour à tour, @[email] en premier. Si @[email] manque cinq inscriptions, combien parviennent à @analytics ?',
@@ -152,6 +156,10 @@ export const oneHandlerFails: Walkthrough<PubSubSettings> = {
       nodes: ['email'],
       holds: [(now) => received(now, 'email') === 5, (now) => received(withDirectCalls(now), 'email') === 0],
       question: {
+        premise: {
+          en: 'An event bus delivers each sign-up to @email, with at-least-once delivery. That service sends a welcome email when it receives an event, and keeps no record of it.',
+          fr: 'Un bus d’événements livre chaque inscription à @email, avec une livraison au moins une fois. Ce service envoie un message de bienvenue quand il reçoit un événement, et n’en garde aucune trace.',
+        },
         asks: {
           en: 'A service confirms each event with an **acknowledgement** (ack). Suppose @email welcomes a new user, but its ack is lost. How many emails does that user get?',
           fr: 'Un service confirme chaque événement par un **acquittement** (ack). Supposons que @email écrive à un nouvel inscrit, mais que son ack se perde. Combien d’e-mails l’utilisateur reçoit-il ?',

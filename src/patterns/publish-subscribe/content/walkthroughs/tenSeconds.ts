@@ -109,6 +109,10 @@ export const tenSeconds: Walkthrough<PubSubSettings> = {
       hides: ['sub4', 'queues'],
       holds: [(now) => handled(now) === 9],
       question: {
+        premise: {
+          en: 'Three subscribers follow the same topic on an MQTT broker. So far, each of them has received every message that was published.',
+          fr: 'Trois abonnés suivent le même topic sur un broker MQTT. Jusqu’ici, chacun a reçu tous les messages publiés.',
+        },
         asks: {
           en: '@sub2 and @sub3 now lose their connection, and five more messages are published. How many reach @sub1 during the outage?',
           fr: '@sub2 et @sub3 perdent maintenant leur connexion, et cinq autres messages sont publiés. Combien parviennent à @sub1 pendant la coupure ?',
@@ -212,6 +216,10 @@ export const tenSeconds: Walkthrough<PubSubSettings> = {
       parts: ['retained'],
       holds: [({ nodes }) => subscriberFields.of(nodes.sub4).value === 3 && subscriberFields.of(nodes.sub4).got === 1],
       question: {
+        premise: {
+          en: 'An MQTT broker delivers a topic’s messages to its subscribers at QoS 1. A subscriber processes every message that it receives, and keeps no record of them.',
+          fr: 'Un broker MQTT livre les messages d’un topic à ses abonnés en QoS 1. Un abonné traite chaque message qu’il reçoit, et n’en garde aucune trace.',
+        },
         asks: {
           en: 'Subscribers confirm each message with an **acknowledgement** (ack). Suppose @sub1 receives message 3, but the network loses its ack. How many times does it process that message?',
           fr: 'Les abonnés confirment chaque message par un **acquittement** (ack). Cette fois, @sub1 reçoit le message 3, mais le réseau perd son ack. Combien de fois traite-t-il ce message ?',
@@ -261,6 +269,10 @@ export const tenSeconds: Walkthrough<PubSubSettings> = {
         fr: 'Les étudiants croient souvent que la QoS de l’éditeur s’applique jusqu’à l’abonné. Faites remarquer que chaque message emprunte deux connexions distinctes.',
       },
       question: {
+        premise: {
+          en: 'An MQTT broker relays a topic’s messages from a publisher to subscribers. Each of them chooses a quality of service (QoS): 0 for at most once, 1 for at least once, or 2 for exactly once.',
+          fr: 'Un broker MQTT relaie les messages d’un topic, d’un éditeur vers des abonnés. Chacun d’eux choisit une qualité de service (QoS) : 0 pour « au plus une fois », 1 pour « au moins une fois », 2 pour « exactement une fois ».',
+        },
         asks: {
           en: 'The publisher now uses QoS 2, but the subscribers ask for QoS 0. @sub1 is briefly disconnected. Does it receive the messages that it missed?',
           fr: 'L’éditeur publie maintenant en QoS 2, mais les abonnés demandent la QoS 0. @sub1 est brièvement déconnecté. Reçoit-il les messages qu’il a manqués ?',

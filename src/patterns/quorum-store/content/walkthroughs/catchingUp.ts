@@ -137,6 +137,10 @@ export const catchingUp: Walkthrough<QuorumSettings> = {
         fr: 'Les étudiants supposent souvent qu’un réplica est à jour dès son redémarrage. Rappelez qu’un health check prouve seulement que le processus tourne. Il ne dit rien des données.',
       },
       question: {
+        premise: {
+          en: 'A key x has three replicas, which stored x = 5 on disk. @r3 then crashed, and missed the write x = 7. @r2 has saved a hint for it, and tries to deliver its hints at regular intervals.',
+          fr: 'Une clé x a trois réplicas, qui ont enregistré x = 5 sur disque. @r3 a ensuite planté, et manqué l’écriture x = 7. @r2 a gardé un hint pour lui, et tente de remettre ses hints à intervalles réguliers.',
+        },
         asks: {
           en: '@r3 is about to restart. What value will it have for x immediately afterwards?',
           fr: '@r3 va redémarrer. Que vaudra sa copie de x juste après le redémarrage ?',
@@ -208,6 +212,10 @@ export const catchingUp: Walkthrough<QuorumSettings> = {
       hides: BEFORE_THE_FIRST_READ,
       holds: [(now) => countCopies(now, 7) === 3],
       question: {
+        premise: {
+          en: 'Three replicas hold x = 5, and @r3 crashes. Hinted handoff is the only repair that runs, and delivery is tried twice a second. Hints are created only at the start of an outage, during the hint window.',
+          fr: 'Trois réplicas contiennent x = 5, et @r3 plante. Le hinted handoff est la seule réparation à l’œuvre, et la remise est tentée deux fois par seconde. Les hints ne sont créés qu’au début d’une panne, pendant la fenêtre de création des hints.',
+        },
         asks: {
           en: 'Suppose the outage lasts longer. @r3 misses x = 7 during the hint window, and x = 9 after it has ended. What value does it have one second after it restarts?',
           fr: 'Supposons que la panne dure plus longtemps. @r3 manque x = 7 pendant la fenêtre, puis x = 9 une fois celle-ci terminée. Quelle valeur a-t-il une seconde après son redémarrage ?',
@@ -260,6 +268,10 @@ export const catchingUp: Walkthrough<QuorumSettings> = {
       hides: BEFORE_THE_FIRST_READ,
       holds: [(now) => countCopies(now, 9) === 2 && valueOn(now, 'r3') === 7],
       question: {
+        premise: {
+          en: 'A leaderless store works like Cassandra, with quorum reads. @r3 missed a write during an outage, and no hint was saved for it. It holds x = 7, while the other two replicas hold the newer x = 9.',
+          fr: 'Un stockage sans leader fonctionne comme Cassandra, avec des lectures par quorum. @r3 a manqué une écriture pendant une panne, et aucun hint n’a été créé pour elle. Il contient x = 7, alors que les deux autres réplicas ont x = 9, plus récent.',
+        },
         asks: {
           en: 'A client now reads x through @r2, which also asks @r3 for its copy. What will @r3 hold after this read?',
           fr: 'Un client lit maintenant x auprès de @r2, qui demande aussi sa copie à @r3. Que contiendra @r3 après cette lecture ?',

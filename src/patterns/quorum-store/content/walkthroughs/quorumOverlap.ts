@@ -63,6 +63,10 @@ export const quorumOverlap: Walkthrough<QuorumSettings> = {
       hides: ['read'],
       holds: [(now) => valueOn(now, 'r3') === 5 && countCopies(now, 7) === 2],
       question: {
+        premise: {
+          en: 'In a leaderless store, a key x has N = 3 replicas, which all held 5. A later write, x = 7, succeeded with W = 2 acknowledgements, but never reached @r3. Each value carries a timestamp.',
+          fr: 'Dans un stockage sans leader, une clé x a N = 3 réplicas, qui contenaient tous 5. Une écriture ultérieure, x = 7, a réussi avec W = 2 acquittements, mais n’a jamais atteint @r3. Chaque valeur porte un horodatage.',
+        },
         asks: {
           en: 'A read waits for responses from R = 2 replicas. @client sends a read to @r3. What does the read return?',
           fr: 'Une lecture attend les réponses de R = 2 réplicas. @client envoie une lecture à @r3. Que renvoie-t-elle ?',
@@ -119,6 +123,10 @@ export const quorumOverlap: Walkthrough<QuorumSettings> = {
         fr: 'Dessinez trois cases au tableau, et cochez-en deux pour l’écriture. Demandez à un étudiant de choisir deux cases pour la lecture en évitant les cases cochées. C’est impossible.',
       },
       question: {
+        premise: {
+          en: 'A key x has three replicas, which all held 5. A write of x = 7 then reached all but @r3. With W = 2 and R = 2, a read sent to @r3 returned 7. A replica counts its own response towards the quorum.',
+          fr: 'Une clé x a trois réplicas, qui contenaient tous 5. L’écriture x = 7 les a ensuite tous atteints, sauf @r3. Avec W = 2 et R = 2, une lecture envoyée à @r3 a renvoyé 7. Un réplica compte sa propre réponse dans le quorum.',
+        },
         asks: {
           en: 'To respond faster, we set W = 1 and R = 1, and replay the same requests. What does the read sent to @r3 return now?',
           fr: 'Pour répondre plus vite, passons à W = 1 et R = 1, puis rejouons les mêmes requêtes. Que renvoie maintenant la lecture envoyée à @r3 ?',
@@ -172,6 +180,10 @@ export const quorumOverlap: Walkthrough<QuorumSettings> = {
       parts: ['write', 'read'],
       holds: [(now) => lastRead(now) === 5],
       question: {
+        premise: {
+          en: 'A leaderless store has three replicas for a key, which clients keep writing and reading. Nothing repairs the replicas in the background. A read is stale if it misses the latest completed write.',
+          fr: 'Un stockage sans leader a trois réplicas pour une clé, que des clients écrivent et lisent sans cesse. Rien ne répare les réplicas en arrière-plan. Une lecture est obsolète si elle manque la dernière écriture terminée.',
+        },
         asks: {
           en: 'Suppose each write is stored on only one replica, chosen at random. Each read also uses one random replica. How many reads will be stale?',
           fr: 'Supposons que chaque écriture ne soit enregistrée que sur un réplica tiré au sort. Chaque lecture consulte aussi un seul réplica, au hasard. Combien de lectures seront obsolètes ?',
@@ -225,6 +237,10 @@ export const quorumOverlap: Walkthrough<QuorumSettings> = {
       },
       numbers: (now) => ({ percent: stalePercent(now) }),
       question: {
+        premise: {
+          en: 'A leaderless store has three replicas for a key. Message delays vary, but are usually shorter than the time between a write and the next read. When each write was stored on just one random replica, and each read used one, {percent}% of the reads were stale.',
+          fr: 'Un stockage sans leader a trois réplicas pour une clé. La latence des messages varie, mais reste en général inférieure au temps qui sépare une écriture de la lecture suivante. Quand chaque écriture et chaque lecture n’utilisaient qu’un réplica tiré au sort, {percent} % des lectures étaient obsolètes.',
+        },
         asks: {
           en: 'Real databases send each write to all three replicas, even if they wait for only one acknowledgement. With R = W = 1, how many reads will be stale then?',
           fr: 'Les vraies bases de données envoient chaque écriture aux trois réplicas, même si elles n’attendent qu’un acquittement. Avec R = W = 1, combien de lectures seront alors obsolètes ?',

@@ -62,6 +62,10 @@ export const twiceTheLimit: Walkthrough<RateLimiterSettings> = {
       hides: ['admitted', 'rejected'],
       holds: [(now) => admitted(now) === 2],
       question: {
+        premise: {
+          en: 'A rate limiter protects a service with a token bucket. The bucket holds up to 6 tokens, gains 2 per second, and is almost full. Each request must take a token, or it is rejected.',
+          fr: 'Un limiteur de débit protège un service à l’aide d’un seau à jetons. Ce seau contient 6 jetons au plus, en gagne 2 par seconde, et il est presque plein. Chaque requête doit prendre un jeton, sans quoi elle est rejetée.',
+        },
         asks: {
           en: 'A runaway script is about to send 7 requests per second. What will the limiter admit?',
           fr: 'Un script va s’emballer et envoyer 7 requêtes par seconde. Qu’admettra le limiteur ?',
@@ -125,6 +129,10 @@ export const twiceTheLimit: Walkthrough<RateLimiterSettings> = {
         fr: 'Les étudiants proposent souvent d’allonger la file. Faites-leur calculer l’attente en bout de file, quand il arrive chaque seconde près de 4 requêtes de plus que le service n’en traite.',
       },
       question: {
+        premise: {
+          en: 'A service can process about 3 requests per second, and its queue has room for 20. A runaway script keeps sending it 7 per second. For now, a rate limiter admits 2 per second and rejects the rest.',
+          fr: 'Un service peut traiter environ 3 requêtes par seconde, et sa file a 20 places. Un script qui s’est emballé lui en envoie 7 par seconde, sans arrêt. Pour l’instant, un limiteur de débit en admet 2 par seconde et rejette les autres.',
+        },
         asks: {
           en: 'Suppose we remove the limiter, and let the requests wait in the service’s queue instead. What happens to that queue?',
           fr: 'Retirons le limiteur, et laissons les requêtes attendre dans la file du service. Que devient cette file ?',
@@ -193,6 +201,10 @@ export const twiceTheLimit: Walkthrough<RateLimiterSettings> = {
       parts: ['gauge', 'rejected'],
       holds: [(now) => admitted(now) === 10 && rejected(now) === 2],
       question: {
+        premise: {
+          en: 'A fixed-window rate limiter admits up to 10 requests per window. Each window lasts one second, and the first starts at 0 s. In a first run, it rejected 2 requests out of a burst of 12. The requests of a burst are evenly spaced.',
+          fr: 'Un limiteur à fenêtre fixe admet jusqu’à 10 requêtes par fenêtre. Chaque fenêtre dure une seconde, et la première commence à 0 s. Dans une première exécution, il a rejeté 2 requêtes sur une rafale de 12. Les requêtes d’une rafale sont régulièrement espacées.',
+        },
         asks: {
           en: 'We start again. This time, 20 requests arrive between 0.8 s and 1.2 s. How many will the fixed window admit?',
           fr: 'Recommençons. Cette fois, 20 requêtes arrivent entre 0,8 s et 1,2 s. Combien la fenêtre fixe en admettra-t-elle ?',

@@ -92,6 +92,10 @@ export const retryStorm: Walkthrough<RetrySettings> = {
         fr: 'La plupart répondent « dans 20 secondes ». Faites-leur poser le calcul : 8 nouvelles requêtes par seconde, trois tentatives chacune, pour une capacité de 20.',
       },
       question: {
+        premise: {
+          en: 'A service can handle 20 attempts per second. A traffic spike has filled its queue with {wait} seconds of work, which it processes in order, even for clients that have left. Clients time out after 0.75 s and retry immediately, making up to three attempts per request.',
+          fr: 'Un service peut traiter 20 tentatives par seconde. Un pic de trafic a rempli sa file de {wait} secondes de travail, qu’il traite dans l’ordre, même si le client est parti. Après un timeout de 0,75 s, les clients réessaient aussitôt, jusqu’à trois tentatives par requête.',
+        },
         asks: {
           en: 'The spike ends now, and new requests will drop back to 8 per second. When will requests succeed again?',
           fr: 'Le pic se termine, et les nouvelles requêtes vont retomber à 8 par seconde. Quand les requêtes aboutiront-elles à nouveau ?',
@@ -147,6 +151,10 @@ export const retryStorm: Walkthrough<RetrySettings> = {
       numbers: (now) => ({ attempts: attemptsPerSecond(now) }),
       holds: [isDown],
       question: {
+        premise: {
+          en: 'A service can handle 20 attempts per second, and 8 new requests arrive per second. Ever since a traffic spike, its queue has held about 13 seconds of work. Every attempt times out after 0.75 s, and clients retry immediately, making three attempts per request.',
+          fr: 'Un service peut traiter 20 tentatives par seconde, et 8 nouvelles requêtes arrivent par seconde. Depuis un pic de trafic, sa file contient environ 13 secondes de travail. Chaque tentative expire après 0,75 s, et les clients réessaient aussitôt, à raison de trois tentatives par requête.',
+        },
         asks: {
           en: 'Suppose clients waited one second before their first retry and two seconds before the next. Would the service recover?',
           fr: 'Supposons que les clients attendent une seconde avant le premier retry, puis deux avant le suivant. Le service se rétablirait-il ?',
@@ -214,6 +222,10 @@ export const retryStorm: Walkthrough<RetrySettings> = {
       numbers: (now) => ({ recovery: recoveredAtS(now) - SPIKE_END_S }),
       holds: [(now) => successesIn(now, 2) >= 15, (now) => now.twin !== undefined && isDown(now.twin)],
       question: {
+        premise: {
+          en: 'A service can handle 20 attempts per second, and receives 8 new requests per second. A spike leaves 13 seconds of work in its queue. Clients time out after 0.75 s, and retry twice. With a retry budget, the service recovers in {recovery} seconds. Without one, it stays overloaded.',
+          fr: 'Un service peut traiter 20 tentatives par seconde, et reçoit 8 nouvelles requêtes par seconde. Un pic laisse 13 secondes de travail dans sa file. Les clients ont un timeout de 0,75 s, et réessaient deux fois. Avec un budget de retries, le service se rétablit en {recovery} secondes. Sans budget, il reste surchargé.',
+        },
         asks: {
           en: 'Suppose we remove the budget, but the service drops attempts that have already timed out. How soon will it recover?',
           fr: 'Retirons le budget, mais laissons le service écarter les tentatives déjà expirées. En combien de temps se rétablira-t-il ?',

@@ -75,6 +75,10 @@ export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
         fr: 'Les étudiants habitués à une base unique s’attendent à un rollback. Demandez-leur quelle base pourrait l’effectuer, puisque chaque service a déjà validé sa transaction.',
       },
       question: {
+        premise: {
+          en: 'An orchestrator runs a purchase as a saga, across services that each have their own database. @order has committed the order, and @stock has committed a reservation of items. @payment then rejects the card.',
+          fr: 'Un orchestrateur traite un achat par une saga, entre des services qui ont chacun leur base. @order a validé la commande, et @stock une réservation d’articles. @payment refuse alors la carte.',
+        },
         asks: { en: 'What happens to the reserved items?', fr: 'Que deviennent les articles réservés ?' },
         answers: [
           {
@@ -125,6 +129,10 @@ export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
       },
       holds: [(now) => secondOrderAt('stock', now)?.state === 'undone'],
       question: {
+        premise: {
+          en: 'A saga has four steps: create the order, reserve the items, take the payment and book the delivery. The payment has been rejected. The orchestrator has started to compensate, beginning with the reservation.',
+          fr: 'Une saga a quatre étapes : créer la commande, réserver les articles, encaisser le paiement et prévoir la livraison. Le paiement a été refusé. L’orchestrateur a commencé à compenser, en partant de la réservation.',
+        },
         asks: {
           en: 'The items are released. Which other steps will be compensated?',
           fr: 'Les articles sont libérés. Quelles autres étapes seront compensées ?',
@@ -175,6 +183,10 @@ export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
       },
       holds: [({ metrics }) => metrics.stepsUndone === 2],
       question: {
+        premise: {
+          en: 'In a saga, an order was created and its items were reserved, but the card was rejected. The orchestrator compensates strictly in reverse order: @stock must release the items, and then the order must be cancelled.',
+          fr: 'Dans une saga, une commande a été créée et ses articles réservés, mais la carte a été refusée. L’orchestrateur compense strictement dans l’ordre inverse : @stock doit libérer les articles, puis la commande doit être annulée.',
+        },
         asks: {
           en: 'Suppose @stock crashes just before it can release the items. What does the orchestrator do?',
           fr: 'Supposons que @stock plante juste avant de libérer les articles. Que fait l’orchestrateur ?',

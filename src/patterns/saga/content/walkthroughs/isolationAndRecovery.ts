@@ -124,6 +124,10 @@ export const isolationAndRecovery: Walkthrough<SagaSettings, SagaTrace> = {
         fr: 'Si un étudiant propose d’abandonner, demandez-lui qui libérerait les articles. Seul l’orchestrateur sait que la réservation est devenue inutile.',
       },
       question: {
+        premise: {
+          en: 'In a saga, an order was created and its items were reserved, but the payment was rejected. The orchestrator must have the items released, and only then cancel the order. @stock is faulty, and the first {errors} attempts to release them have failed.',
+          fr: 'Dans une saga, une commande a été créée et ses articles réservés, mais le paiement a été refusé. L’orchestrateur doit faire libérer les articles, et seulement ensuite annuler la commande. @stock est défaillant, et les {errors} premières tentatives de libération ont échoué.',
+        },
         asks: {
           en: 'Endless retries would hide a bug, so the orchestrator makes at most four attempts. What should it do if they all fail?',
           fr: 'Réessayer sans fin masquerait un bug : l’orchestrateur se limite donc à quatre tentatives. Que doit-il faire si toutes échouent ?',
@@ -194,6 +198,10 @@ export const isolationAndRecovery: Walkthrough<SagaSettings, SagaTrace> = {
       },
       holds: [({ metrics }) => metrics.compensated === 1 && metrics.technicalErrors === 4],
       question: {
+        premise: {
+          en: 'In a saga, an order was created and its items were reserved, but the card was rejected. The orchestrator compensates in reverse order. It asks @stock to release the items, waits for the reply, and then has the order cancelled.',
+          fr: 'Dans une saga, une commande a été créée et ses articles réservés, mais la carte a été refusée. L’orchestrateur compense dans l’ordre inverse. Il demande à @stock de libérer les articles, attend la réponse, puis fait annuler la commande.',
+        },
         asks: {
           en: 'The orchestrator notes each command on disk before sending it. Suppose it crashes while the items are being released. What does it ask for after its restart?',
           fr: 'L’orchestrateur note chaque requête sur disque avant de l’envoyer. Supposons qu’il plante pendant la libération des articles. Que demande-t-il à son redémarrage ?',

@@ -107,6 +107,10 @@ export const slowestDecides: Walkthrough<ScatterGatherSettings, ScatterGatherTra
         fr: 'Faites l’expérience avec des dés : quelle est la probabilité d’obtenir au moins un six avec un dé, puis avec dix ?',
       },
       question: {
+        premise: {
+          en: 'A root server sends each search to 100 leaf servers in parallel, and responds once it has all 100 results. When every leaf is fast, the response takes {ms} ms.',
+          fr: 'Un serveur racine envoie chaque recherche à 100 feuilles en parallèle, et répond une fois qu’il a les 100 résultats. Quand toutes les feuilles sont rapides, la réponse prend {ms} ms.',
+        },
         asks: {
           en: 'Now suppose that on each leaf, one call in 100 takes a full second. What share of the responses will be slow?',
           fr: 'Désormais, sur chaque feuille, un appel sur 100 prend une seconde. Quelle proportion des réponses sera lente ?',
@@ -211,6 +215,10 @@ export const slowestDecides: Walkthrough<ScatterGatherSettings, ScatterGatherTra
       parts: ['latency'],
       shows: 'picture',
       question: {
+        premise: {
+          en: 'A root server sends a search to 100 leaf servers in parallel. Each returns one part, normally in about 10 ms, and has a copy of another leaf’s data. This time, one leaf takes a full second.',
+          fr: 'Un serveur racine envoie une recherche à 100 feuilles en parallèle. Chacune renvoie une partie, normalement en 10 ms environ, et possède une copie des données d’une autre feuille. Cette fois, l’une d’elles met une seconde entière.',
+        },
         asks: {
           en: 'Suppose we need all 100 parts. After 20 ms, the root also requests the missing part from another leaf. How long does the response take?',
           fr: 'Supposons qu’il faille les 100 parties. Après 20 ms, la racine demande aussi la partie manquante à une autre feuille. Combien de temps prend la réponse ?',
@@ -271,6 +279,10 @@ export const slowestDecides: Walkthrough<ScatterGatherSettings, ScatterGatherTra
         (now) => clientFields.of(now.twin?.nodes.client).done === 0,
       ],
       question: {
+        premise: {
+          en: 'A root server requests 100 parts from 100 leaf servers in parallel. If a part has not arrived after 20 ms, it sends one hedged request to another leaf. It has no budget for these. With a single slow leaf, the response took {ms} ms instead of a second.',
+          fr: 'Un serveur racine demande 100 parties à 100 feuilles, en parallèle. Si une partie n’est pas arrivée après 20 ms, il envoie une hedged request à une autre feuille. Aucun budget n’en limite le nombre. Avec une seule feuille lente, la réponse a pris {ms} ms au lieu d’une seconde.',
+        },
         asks: {
           en: 'That cost only one extra call. Now suppose every leaf is busy and takes 25 ms. How many calls does the root make for one request?',
           fr: 'Cela n’a coûté qu’un appel de plus. Supposons maintenant que toutes les feuilles soient chargées et mettent 25 ms. Combien d’appels la racine fait-elle pour une requête ?',

@@ -82,6 +82,10 @@ export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
       },
       hides: ['failures', 's4'],
       question: {
+        premise: {
+          en: 'Three instances of a service renew their leases in a registry by sending heartbeats. A client fetches the list of instances every 2 s, and sends its requests to each one in turn. It relies on that list alone.',
+          fr: 'Trois instances d’un service renouvellent leur bail auprès d’un registre en envoyant des heartbeats. Un client récupère la liste des instances toutes les 2 s, et envoie ses requêtes à chacune à tour de rôle. Il ne se fie qu’à cette liste.',
+        },
         asks: {
           en: '@s3 is about to crash. When will the client stop sending it requests?',
           fr: '@s3 va planter. Quand le client cessera-t-il de lui envoyer des requêtes ?',
@@ -134,6 +138,10 @@ export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
       hides: ['s4'],
       holds: [(now) => isEvicted(now, 's3') && !cached(now).includes('s3')],
       question: {
+        premise: {
+          en: 'A service registry lists three instances, which a client calls directly. Each instance renews its 4-second lease with a heartbeat every second. Self-preservation is off. In a first run, an instance crashed and was evicted.',
+          fr: 'Un registre de services liste trois instances, qu’un client appelle directement. Chacune renouvelle son bail de 4 secondes par un heartbeat, chaque seconde. L’autopréservation est désactivée. Dans une première exécution, une instance a planté et a été évincée.',
+        },
         asks: {
           en: 'Let’s start again. This time all three instances are healthy and keep serving the client, but two lose their link to the registry. What will it do?',
           fr: 'Recommençons. Cette fois, les trois instances sont saines et continuent de servir le client, mais deux perdent leur lien avec le registre. Que va-t-il faire ?',
@@ -204,6 +212,10 @@ export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
         ({ twin }) => twin !== undefined && listed(twin).length === 3 && failedRequests(twin) === 0,
       ],
       question: {
+        premise: {
+          en: 'A registry lists three instances, which renew their leases with heartbeats. It normally evicts an instance whose lease expires. With self-preservation, it evicts none while 15% or more of the expected heartbeats are missing. That has just protected two instances during a network partition.',
+          fr: 'Un registre liste trois instances, qui renouvellent leur bail par des heartbeats. Il évince normalement celle dont le bail expire. Avec l’autopréservation, il n’en évince aucune tant qu’il manque au moins 15 % des heartbeats attendus. Cela vient de protéger deux instances pendant une partition réseau.',
+        },
         asks: {
           en: 'We keep self-preservation on and repair the network. This time, @s3 really does crash. When will it be evicted?',
           fr: 'Gardons l’autopréservation et réparons le réseau. Cette fois, @s3 plante vraiment. Quand sera-t-elle évincée ?',
@@ -250,6 +262,10 @@ export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
       hides: ['s4'],
       holds: [(now) => !isEvicted(now, 's3')],
       question: {
+        premise: {
+          en: 'A registry lists three instances of a service. A client uses client-side discovery: it asks the registry for that list every 2 s, and sends its requests to the instances of the latest list that it has received.',
+          fr: 'Un registre liste trois instances d’un service. Un client pratique la découverte côté client : il demande cette liste au registre toutes les 2 s, et envoie ses requêtes aux instances de la dernière liste reçue.',
+        },
         asks: {
           en: 'Finally, suppose every instance is healthy but the registry itself crashes. How many requests will fail?',
           fr: 'Supposons enfin que toutes les instances soient saines, mais que le registre lui-même plante. Combien de requêtes vont échouer ?',

@@ -55,6 +55,10 @@ export const addingAShard: Walkthrough<ShardingSettings> = {
         fr: 'Avec le **hachage modulo N**, le reste de la division du hash désigne le **shard** de la clé.',
       },
       question: {
+        premise: {
+          en: 'A store splits 50 keys across four shards, without replication. A router finds a key’s shard by hash mod N, and N = 4 is set in its configuration.',
+          fr: 'Un stockage répartit 50 clés sur quatre shards, sans réplication. Un routeur trouve le shard d’une clé par hachage modulo N, et N = 4 est fixé dans sa configuration.',
+        },
         asks: {
           en: 'Suppose @shard2 crashes. Which requests fail?',
           fr: 'Supposons que @shard2 plante. Quelles requêtes échouent ?',
@@ -116,6 +120,10 @@ export const addingAShard: Walkthrough<ShardingSettings> = {
       }),
       holds: [({ metrics }) => Number(metrics.unknown) > 1 && metrics.failed === 0],
       question: {
+        premise: {
+          en: 'A router spreads 50 keys over four shards: it divides a key’s hash by 4, and the remainder selects the shard. @shard2 has been down for a while.',
+          fr: 'Un routeur répartit 50 clés sur quatre shards : il divise le hash d’une clé par 4, et le reste désigne le shard. @shard2 est en panne depuis un moment.',
+        },
         asks: {
           en: '@shard2 restarts. We then add a fifth shard, so hashes are now divided by 5. How many of the 50 keys must move?',
           fr: '@shard2 redémarre. On ajoute ensuite un cinquième shard : les hash sont désormais divisés par 5. Sur les 50 clés, combien faut-il en déplacer ?',
@@ -220,6 +228,10 @@ export const addingAShard: Walkthrough<ShardingSettings> = {
       numbers: (now) => ({ moved: moved(now), ring: now.twin ? moved(now.twin) : 0 }),
       holds: [({ twin }) => twin !== undefined && moved(twin) === keysOf(twin, 'shard5')],
       question: {
+        premise: {
+          en: 'A shard is added to a store, and some keys must move to it, one at a time. The router immediately sends every request to the key’s new shard. A shard knows only the keys that it holds.',
+          fr: 'On ajoute un shard à un stockage, et certaines clés doivent y être déplacées, une à une. Le routeur envoie aussitôt chaque requête au nouveau shard de la clé. Un shard ne connaît que les clés qu’il détient.',
+        },
         asks: {
           en: 'Rebalancing takes time. What if a client looks for a key on its new shard before the key has arrived?',
           fr: 'Un rééquilibrage prend du temps. Que se passe-t-il si un client cherche une clé sur son nouveau shard avant qu’elle y soit ?',

@@ -91,6 +91,10 @@ export const sharedFate: Walkthrough<SidecarSettings> = {
         fr: 'La plupart pensent que les commandes continueront d’aboutir. Demandez ensuite ce que font leurs propres programmes quand l’écriture d’un log échoue.',
       },
       question: {
+        premise: {
+          en: 'As a required step of each order, an app writes a log line to a volume that it shares with a sidecar. The sidecar moves these lines to a central collector, but its link to the collector is cut. The volume is half full.',
+          fr: 'Pour chaque commande, une application doit écrire une ligne de log sur un volume qu’elle partage avec un sidecar. Le sidecar transfère ces lignes à un collecteur central, mais son lien vers celui-ci est coupé. Le volume est à moitié plein.',
+        },
         asks: {
           en: 'No log line is ever deleted before it has been shipped. What happens to new orders once the volume is full?',
           fr: 'Aucune ligne de log n’est supprimée avant d’avoir été envoyée. Que deviennent les nouvelles commandes une fois le volume plein ?',
@@ -181,6 +185,10 @@ export const sharedFate: Walkthrough<SidecarSettings> = {
         ({ twin }) => twin !== undefined && lostLines(twin) > 20,
       ],
       question: {
+        premise: {
+          en: 'A pod has two containers, an app and a sidecar, which share a volume. The app writes its log lines there, and the sidecar ships them to a central collector every 2 s. A container that crashes is restarted in the same pod.',
+          fr: 'Un pod a deux conteneurs, une application et un sidecar, qui partagent un volume. L’application y écrit ses lignes de log, et le sidecar les envoie à un collecteur central toutes les 2 s. Un conteneur qui plante redémarre dans le même pod.',
+        },
         asks: {
           en: 'Now suppose that the collector is reachable, but both containers crash. What happens to the lines that have not been shipped yet?',
           fr: 'Supposons maintenant que le collecteur soit joignable, mais que les deux conteneurs plantent. Que deviennent les lignes qui n’ont pas encore été envoyées ?',
@@ -250,6 +258,10 @@ export const sharedFate: Walkthrough<SidecarSettings> = {
       },
       holds: [(now) => failedOrders(now) === 0],
       question: {
+        premise: {
+          en: 'A pod has two containers: an app, which starts immediately, and a sidecar proxy. Each order needs a call to another service, and every call goes through that proxy. Retries are the proxy’s job, so the app makes none.',
+          fr: 'Un pod a deux conteneurs : une application, qui démarre immédiatement, et un proxy en sidecar. Chaque commande demande un appel à un autre service, et tout appel traverse ce proxy. Les retries sont l’affaire du proxy : l’application n’en fait aucun.',
+        },
         asks: {
           en: 'Suppose that both containers are launched at the same time, but the sidecar takes 3 seconds to start. What happens to the first orders?',
           fr: 'Supposons que les deux conteneurs soient lancés en même temps, mais que le sidecar mette 3 secondes à démarrer. Que deviennent les premières commandes ?',

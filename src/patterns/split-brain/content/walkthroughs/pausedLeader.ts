@@ -74,6 +74,10 @@ export const pausedLeader: Walkthrough<SplitBrainSettings> = {
         fr: 'La plupart des étudiants répondent 4. Rappelez que le leader garde le total dans sa propre mémoire, et demandez ce qu’elle contient après la pause.',
       },
       question: {
+        premise: {
+          en: '@n1, the leader with token 33, sold a ticket and stored a count of 1. It paused during its second sale, before writing the new count, which it computes from memory. Its lease expired, and @n2 took over with token {token} and raised the count to {sold}.',
+          fr: '@n1, leader avec le jeton 33, a vendu un billet et stocké un total de 1. Il s’est figé pendant sa deuxième vente, avant d’écrire le nouveau total, qu’il calcule en mémoire. Son bail a expiré : @n2 a pris le relais avec le jeton {token}, et porté le total à {sold}.',
+        },
         asks: {
           en: '@n1 resumes and finishes its sale. Suppose the storage accepts every write, whatever its token. What count will the storage show?',
           fr: '@n1 reprend et termine sa vente. Supposons que le stockage accepte toutes les écritures, quel que soit leur jeton. Quel total affichera-t-il ?',
@@ -132,6 +136,10 @@ export const pausedLeader: Walkthrough<SplitBrainSettings> = {
         fr: 'Les programmeurs choisissent souvent la première réponse. Demandez-leur où ils placeraient la vérification dans le code. Faites ensuite remarquer que la pause peut survenir à la ligne suivante.',
       },
       question: {
+        premise: {
+          en: '@n1 held a lease, with token 33, and paused just before writing a ticket count to the storage. The lease expired, and @n2, with token 34, recorded {forgotten} sales. @n1 then resumed, and overwrote them.',
+          fr: '@n1 détenait un bail, avec le jeton 33, et s’est figé juste avant d’écrire un total de billets dans le stockage. Le bail a expiré, et @n2, avec le jeton 34, a enregistré {forgotten} ventes. @n1 a ensuite repris, et les a écrasées.',
+        },
         asks: {
           en: 'Which measure would reliably prevent these sales from being lost?',
           fr: 'Quelle mesure empêcherait à coup sûr la perte de ces ventes ?',
@@ -216,6 +224,10 @@ export const pausedLeader: Walkthrough<SplitBrainSettings> = {
         (now) => now.metrics.writesRefused === 0 && sold(now) === 0,
       ],
       question: {
+        premise: {
+          en: '@n1 is the leader, and writes to a storage that checks fencing tokens. The tokens number the successive leaders, and every server knows the current one. So far, a lock service has chosen each leader.',
+          fr: '@n1 est leader, et écrit dans un stockage qui vérifie les fencing tokens. Ces jetons numérotent les leaders successifs, et chaque serveur connaît le jeton en cours. Jusqu’ici, un service de verrous désignait chaque leader.',
+        },
         asks: {
           en: 'Now there is no lock service: a server appoints itself if the leader falls silent. @n1 is cut off from the other servers, but not from the storage. Whose writes will be accepted?',
           fr: 'Supprimons le service de verrous : un serveur se proclame leader si le leader se tait. @n1 est coupé des autres serveurs, mais pas du stockage. Quelles écritures seront acceptées ?',

@@ -54,6 +54,10 @@ export const whenToStopWaiting: Walkthrough<WindowSettings> = {
       },
       holds: [(now) => countAt(now, 4) === 4],
       question: {
+        premise: {
+          en: 'A stream operator counts events in 2 s windows of event time. When the watermark passes the end of a window, the window fires: its count goes to the sink. The window 4–6 s had a count of 4. Its allowed lateness has not run out.',
+          fr: 'Un opérateur de flux compte des événements par fenêtres de 2 s, en temps d’événement. Quand le watermark dépasse la fin d’une fenêtre, celle-ci se déclenche : son décompte part vers le collecteur. Celui de la fenêtre 4–6 s valait 4. Son retard toléré n’est pas écoulé.',
+        },
         asks: {
           en: 'The window 4–6 s has fired, and stays in memory for now. An event stamped 4.8 s is about to arrive. What should @sink end up with?',
           fr: 'La fenêtre 4–6 s s’est déclenchée, et reste pour l’instant en mémoire. Un événement daté de 4,8 s va arriver. Que devrait obtenir @sink ?',
@@ -125,6 +129,10 @@ export const whenToStopWaiting: Walkthrough<WindowSettings> = {
       },
       holds: [(now) => discardedIn(now) === 1 && countAt(now, 0) === 4],
       question: {
+        premise: {
+          en: 'A stream operator counts the events of two sources in event-time windows. So far, it has two rules. Its watermark is the lower of the sources’ watermarks, each of which follows that source’s latest timestamp. A window fires when this watermark passes its end.',
+          fr: 'Un opérateur de flux compte les événements de deux sources, par fenêtres en temps d’événement. Jusqu’ici, il a deux règles. Son watermark est le plus petit de ceux des sources, dont chacun suit le plus grand horodatage reçu de sa source. Une fenêtre se déclenche quand ce watermark dépasse sa fin.',
+        },
         asks: {
           en: 'In a new run, @s2 crashes at 5 s, while @s1 keeps sending. With only the rules so far, what happens to the next windows?',
           fr: 'Dans une nouvelle exécution, @s2 tombe en panne à 5 s, tandis que @s1 continue d’émettre. Avec les seules règles vues jusqu’ici, que deviennent les fenêtres suivantes ?',

@@ -34,6 +34,10 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       },
       holds: [(now) => serversHolding(now, 1) === 3],
       question: {
+        premise: {
+          en: 'A client calls a shop, which calls a payment service, which calls a bank. Each server has a single worker thread, which stays busy until its response comes back. A server that crashes forgets its calls, and its caller is not notified.',
+          fr: 'Un client appelle une boutique, qui appelle un service de paiement, qui appelle une banque. Chaque serveur n’a qu’un thread, occupé jusqu’au retour de sa réponse. Un serveur qui plante oublie ses appels, et son appelant n’en est pas averti.',
+        },
         asks: {
           en: 'The client makes one call per second, and callers wait for as long as it takes. During the next call, the bank will crash and restart. When will calls succeed again?',
           fr: 'Le client fait un appel par seconde, et les appelants attendent sans limite. Pendant le prochain appel, la banque va tomber en panne, puis redémarrer. Quand les appels aboutiront-ils à nouveau ?',
@@ -82,6 +86,10 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       nodes: ['shop', 'payment', 'bank'],
       holds: [(now) => serversHolding(now, 2) === 2],
       question: {
+        premise: {
+          en: 'A client makes numbered calls to a shop, which calls a payment service, which calls a bank. The only messages are requests and responses, and no deadline travels with them.',
+          fr: 'Un client envoie des appels numérotés à une boutique, qui appelle un service de paiement, qui appelle une banque. Les seuls messages sont les requêtes et les réponses, et aucune deadline ne les accompagne.',
+        },
         asks: {
           en: 'Let’s give the client a 1 s timeout, and the servers 3 s. This time the bank takes 2.5 s for call 2. What do the servers do when the client times out?',
           fr: 'Fixons un timeout de 1 s pour le client et de 3 s pour les serveurs. Cette fois, la banque met 2,5 s à traiter l’appel 2. Que font les serveurs quand le client abandonne ?',
@@ -128,6 +136,10 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
         fr: 'La plupart répondent « un ». Montrez l’appel 3 dans la file de la boutique, et demandez ce qu’il restera de son timeout quand son tour viendra.',
       },
       question: {
+        premise: {
+          en: 'A client calls a shop once per second, with a 1 s timeout. The shop handles one call at a time, in order, and waits for a bank even if the client has given up. The bank normally takes 0.3 s, but takes 2.5 s for one call.',
+          fr: 'Un client appelle une boutique une fois par seconde, avec un timeout de 1 s. La boutique traite un appel à la fois, dans l’ordre, et attend une banque même si le client a abandonné. La banque met normalement 0,3 s, mais 2,5 s pour l’un des appels.',
+        },
         asks: {
           en: 'The bank is slow for this one call only. How many calls will time out in total?',
           fr: 'La banque n’est lente que pour cet appel. Combien d’appels vont expirer en tout ?',
@@ -177,6 +189,10 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       },
       numbers: (now) => ({ count: timedOut(now) }),
       question: {
+        premise: {
+          en: 'Once per second, a client calls a chain of servers, with a 1 s timeout. They handle one call at a time, normally in 0.3 s. The last server, a bank, took 2.5 s for one call. The next calls queued behind it, and {count} timed out in all.',
+          fr: 'Une fois par seconde, un client appelle une chaîne de serveurs, avec un timeout de 1 s. Ils traitent un appel à la fois, normalement en 0,3 s. Le dernier, une banque, a mis 2,5 s pour l’un des appels. Les suivants ont attendu derrière lui, et {count} appels ont expiré en tout.',
+        },
         asks: {
           en: 'Suppose each call says how much longer the client will wait, and servers cancel the call when that time is up. The bank is just as slow. How many calls will time out?',
           fr: 'Supposons que chaque appel indique combien de temps le client attendra encore, et que les serveurs annulent l’appel une fois ce délai écoulé. La banque est toujours aussi lente. Combien d’appels vont expirer ?',
@@ -254,6 +270,10 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       },
       holds: [(now) => serversHolding(now, 1) === 3],
       question: {
+        premise: {
+          en: 'A client calls a shop, which calls a payment service, which calls a bank. The response returns along the same three hops. The client’s deadline travels with the call, and each server cancels its unfinished work when it expires.',
+          fr: 'Un client appelle une boutique, qui appelle un service de paiement, qui appelle une banque. La réponse revient par les trois mêmes trajets. La deadline du client accompagne l’appel, et chaque serveur annule son travail inachevé quand elle expire.',
+        },
         asks: {
           en: 'Now each hop takes 60 ms, and the bank completes a transfer 150 ms before the client’s deadline. How does the call end?',
           fr: 'Chaque trajet prend maintenant 60 ms, et la banque termine un virement 150 ms avant la deadline du client. Comment l’appel se termine-t-il ?',

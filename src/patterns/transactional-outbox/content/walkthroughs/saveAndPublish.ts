@@ -59,6 +59,10 @@ export const saveAndPublish: Walkthrough<OutboxSettings> = {
       parts: ['order-A', 'event-A', 'parcel-A'],
       holds: [committed('A'), shipped('A')],
       question: {
+        premise: {
+          en: 'A service commits each order in its database, and then publishes an event to a message broker. It has no outbox. A warehouse ships an order when it receives its event. Order A went through normally.',
+          fr: 'Un service enregistre chaque commande dans sa base, puis publie un événement sur un broker de messages. Il n’a pas d’outbox. Un entrepôt expédie une commande quand il reçoit son événement. La commande A s’est déroulée normalement.',
+        },
         asks: {
           en: 'The database commits the next order, B, but the service crashes before it publishes the event. What happens to order B?',
           fr: 'Le service enregistre la commande suivante, B, et la base valide la transaction (commit). Mais le service plante avant de publier l’événement. Que devient la commande B ?',
@@ -198,6 +202,10 @@ export const saveAndPublish: Walkthrough<OutboxSettings> = {
       parts: ['order-B', 'outbox-B', 'order-C', 'outbox-C', 'event-C', 'parcel-C'],
       holds: [committed('A', 'C'), shipped('A', 'C')],
       question: {
+        premise: {
+          en: 'A service saves each order’s event in an outbox table. A relay polls that table for unsent events, publishes each to a broker, and marks it as sent once the broker confirms. Each event has an id, which only its consumer reads.',
+          fr: 'Un service enregistre l’événement de chaque commande dans une table outbox. Un relais y cherche régulièrement les événements non envoyés, publie chacun sur un broker, et le marque comme envoyé après la confirmation du broker. Chaque événement a un identifiant, que seul son consommateur lit.',
+        },
         asks: {
           en: 'The broker stores the event of the next order, D, but the relay crashes at that very moment. Once the relay has restarted, how many copies of this event will the broker have?',
           fr: 'Le broker enregistre l’événement de la commande suivante, D, mais le relais plante au même instant. Une fois le relais redémarré, combien de copies de cet événement le broker aura-t-il ?',

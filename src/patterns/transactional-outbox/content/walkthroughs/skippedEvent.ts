@@ -67,6 +67,10 @@ export const skippedEvent: Walkthrough<OutboxSettings> = {
       parts: ['offset', 'order-B', 'outbox-B', 'outbox-C'],
       holds: [committed('A', 'C'), published('A', 'C')],
       question: {
+        premise: {
+          en: 'A relay polls an outbox table for committed events whose sequence number is higher than the last one that it published. Order B’s event got number 2, but its transaction is slow. Order C’s event got number 3, was committed, and has been published.',
+          fr: 'Un relais cherche régulièrement, dans une table outbox, les événements validés dont le numéro dépasse le dernier qu’il a publié. L’événement de la commande B a reçu le n° 2, mais sa transaction est lente. Celui de la commande C a reçu le n° 3, a été validé, puis publié.',
+        },
         asks: {
           en: 'The transaction for order B is about to commit. When will the relay publish B’s event?',
           fr: 'La transaction de la commande B va être validée. Quand le relais publiera-t-il l’événement de B ?',
@@ -142,6 +146,10 @@ export const skippedEvent: Walkthrough<OutboxSettings> = {
       parts: ['order-B', 'outbox-B', 'event-B', 'parcel-B'],
       holds: [published('A', 'C', 'B'), unsent()],
       question: {
+        premise: {
+          en: 'Each order’s transaction writes an event to an outbox table. A first relay polled by sequence number, and skipped the event of order B, which committed after order C. A second relay avoided this by marking each event as sent.',
+          fr: 'La transaction de chaque commande écrit un événement dans une table outbox. Un premier relais se fiait aux numéros, et a sauté l’événement de la commande B, validée après la commande C. Un deuxième relais l’a évité en marquant chaque événement comme envoyé.',
+        },
         asks: {
           en: 'A third relay marks nothing. It reads the database’s transaction log, and only remembers how far it has read. B starts before C and commits after it, as before. What happens to B’s event?',
           fr: 'Un troisième relais ne marque rien. Il lit le journal des transactions de la base, et retient seulement jusqu’où il a lu. B commence toujours avant C, et se termine après. Que devient son événement ?',

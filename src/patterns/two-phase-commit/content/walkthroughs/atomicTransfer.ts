@@ -73,6 +73,10 @@ export const atomicTransfer: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
         fr: 'Beaucoup choisissent la première réponse. Demandez de quoi le coordinateur se souviendrait s’il plantait à cet instant.',
       },
       question: {
+        premise: {
+          en: 'A transfer between two banks uses two-phase commit. The coordinator has asked both banks to prepare. Each has locked its account, saved the pending change on disk and voted yes.',
+          fr: 'Un virement entre deux banques passe par une validation en deux phases (2PC). Le coordinateur leur a demandé de se préparer. Chacune a verrouillé son compte, noté sur disque la modification prévue et voté oui.',
+        },
         asks: {
           en: 'From what moment is the transfer certain to be made, even if a node crashes and restarts?',
           fr: 'À partir de quand le virement est-il certain, même si un nœud plante et redémarre ?',

@@ -65,6 +65,10 @@ export const coordinatorCrash: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
         fr: 'Avant que les étudiants répondent, demandez de quelles banques chaque virement a besoin, et lesquelles sont encore libres.',
       },
       question: {
+        premise: {
+          en: 'Four banks, A to D, hold one account each and use two-phase commit. On PREPARE, a bank locks its account and votes, or waits if the account is already locked. A and B have voted yes to transfer t1, but the coordinator has not decided yet.',
+          fr: 'Quatre banques, de A à D, tiennent chacune un compte et appliquent le 2PC. À la réception de PREPARE, une banque verrouille son compte et vote, ou attend s’il est déjà verrouillé. A et B ont voté oui au virement t1, mais le coordinateur n’a pas encore décidé.',
+        },
         asks: {
           en: 'Two more transfers are arriving: t2 from B to C, and t3 from C to D. The coordinator sends PREPARE for both, then crashes. Which banks will stay locked?',
           fr: 'Deux autres virements arrivent : t2 de B vers C, et t3 de C vers D. Le coordinateur envoie PREPARE pour chacun, puis plante. Quelles banques resteront verrouillées ?',
@@ -112,6 +116,10 @@ export const coordinatorCrash: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
       },
       holds: [areLocked('abcd')],
       question: {
+        premise: {
+          en: 'In two-phase commit, the coordinator has crashed without deciding, and there is a padlock on each of four banks. A and B have voted yes to transfer t1. Transfer t2 has locked C, and waits for B’s lock. Transfer t3 has locked D, and waits for C’s lock.',
+          fr: 'En 2PC, le coordinateur a planté sans avoir décidé, et chacune des quatre banques porte un cadenas. A et B ont voté oui au virement t1. Le virement t2 a verrouillé C, et attend le verrou de B. Le virement t3 a verrouillé D, et attend le verrou de C.',
+        },
         asks: {
           en: 'Suppose the banks can ask each other for the decision. A bank that hasn’t voted on a transfer is still free to abort it. Which padlocks will open?',
           fr: 'Supposons que les banques puissent se consulter pour connaître la décision. Une banque qui n’a pas encore voté sur un virement reste libre de l’annuler. Quels cadenas vont s’ouvrir ?',
@@ -168,6 +176,10 @@ export const coordinatorCrash: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
         fr: 'Beaucoup s’attendent à un commit, puisque les deux banques ont voté oui. Rappelez que les votes n’étaient que dans la mémoire du coordinateur.',
       },
       question: {
+        premise: {
+          en: 'Transfer t1, between two banks, uses two-phase commit. The coordinator sent PREPARE, and crashed before it had logged any decision. Both banks are still waiting, with their accounts locked.',
+          fr: 'Le virement t1, entre deux banques, passe par un 2PC. Le coordinateur a envoyé PREPARE, puis a planté avant d’écrire la moindre décision dans son journal. Les deux banques attendent toujours, et leurs comptes restent verrouillés.',
+        },
         asks: {
           en: 'Both banks voted yes to t1. What will the coordinator tell them when it restarts?',
           fr: 'Les deux banques ont voté oui à t1. Que leur dira le coordinateur à son redémarrage ?',

@@ -76,6 +76,10 @@ export const cycleAcrossSites: Walkthrough<LockingSettings, LockingTrace> = {
       nodes: ['b', 'c'],
       holds: [(now) => countWaits(now) === 2 && !hasDeadlocked(now)],
       question: {
+        premise: {
+          en: 'Three transactions use two-phase locking, with one lock at each of three sites. T1 holds the lock at @a, T2 at @b, and T3 at @c. T1 is waiting at @b, and T2 at @c.',
+          fr: 'Trois transactions appliquent le verrouillage à deux phases, avec un verrou sur chacun des trois sites. T1 détient celui de @a, T2 celui de @b, et T3 celui de @c. T1 attend sur @b, et T2 sur @c.',
+        },
         asks: {
           en: 'T3 is about to request the lock at @a. Which site will be able to tell, from its own lock table, that something is wrong?',
           fr: 'T3 va demander le verrou sur @a. Quel site pourra voir, dans sa propre table de verrous, que quelque chose ne va pas ?',
@@ -142,6 +146,10 @@ export const cycleAcrossSites: Walkthrough<LockingSettings, LockingTrace> = {
       nodes: ['c'],
       holds: [(now) => countWaits(now) === 3 && victimsOf(now) === ''],
       question: {
+        premise: {
+          en: 'Three transactions use two-phase locking across three sites. T1 waits for a lock that T2 holds, T2 waits for T3, and T3 for T1. A probe has followed these waits from site to site, and has come back to its start.',
+          fr: 'Trois transactions appliquent le verrouillage à deux phases sur trois sites. T1 attend un verrou que détient T2, T2 attend T3, et T3 attend T1. Une sonde a suivi ces attentes de site en site, et elle est revenue à son point de départ.',
+        },
         asks: {
           en: 'The probe will go round once more, to check that these waits still exist. How many transactions must then be aborted?',
           fr: 'La sonde va refaire un tour, pour vérifier que ces attentes existent toujours. Combien de transactions faudra-t-il alors annuler ?',

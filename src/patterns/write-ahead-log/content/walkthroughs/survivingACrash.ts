@@ -62,6 +62,10 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
         fr: 'Beaucoup d’étudiants croient qu’écrire dans un fichier suffit à mettre les données sur le disque. Expliquez que le système d’exploitation les garde un moment en mémoire, sauf si le programme appelle fsync.',
       },
       question: {
+        premise: {
+          en: 'A database appends each write to a log, and calls fsync before replying. It starts at 0 ms, and receives four writes, evenly spaced from 155 ms to 245 ms. Its machine crashes at 280 ms, and all four writes survive.',
+          fr: 'Une base ajoute chaque écriture à un journal, et appelle fsync avant de répondre. Elle démarre à 0 ms, et reçoit quatre écritures, régulièrement espacées de 155 ms à 245 ms. Sa machine plante à 280 ms, et les quatre écritures survivent.',
+        },
         asks: {
           en: 'An fsync is slow. Suppose the database still appends each write to its log, but replies immediately and calls fsync only every 200 ms. Which writes survive the same crash?',
           fr: 'Un fsync est lent. Supposons que la base ajoute toujours chaque écriture à son journal, mais réponde immédiatement et n’appelle fsync que toutes les 200 ms. Quelles écritures survivent au même crash ?',
@@ -133,6 +137,10 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
       parts: ['lost', 'acknowledged'],
       holds: [(now) => atRisk(now) === 2],
       question: {
+        premise: {
+          en: 'A database has acknowledged four writes: a=5, b=2, c=8 and a=6. It calls fsync on its log only periodically, and its machine crashed when just the first two had reached the disk.',
+          fr: 'Une base a acquitté quatre écritures : a=5, b=2, c=8 et a=6. Elle n’appelle fsync sur son journal que périodiquement, et sa machine a planté alors que seules les deux premières avaient atteint le disque.',
+        },
         asks: {
           en: 'After the restart, the client reads the key “a”. What does the database return?',
           fr: 'Après le redémarrage, le client lit la clé « a ». Que renvoie la base ?',
@@ -187,6 +195,10 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
       parts: ['lost'],
       holds: [(now) => now.claims['acked-survives-crash']?.verdict === 'violated'],
       question: {
+        premise: {
+          en: 'A database appends a record to its log for each write. It can call fsync after each record, or only periodically. A client sends it four writes. The disk guarantees nothing about data until its fsync has completed.',
+          fr: 'Une base ajoute un enregistrement à son journal pour chaque écriture. Elle peut appeler fsync après chacun, ou seulement périodiquement. Un client lui envoie quatre écritures. Le disque ne garantit rien sur des données tant que leur fsync n’est pas terminé.',
+        },
         asks: {
           en: 'Let’s go back to one fsync per write. This time, the database crashes in the middle of the fourth fsync. What will be at the end of the log?',
           fr: 'Revenons à un fsync par écriture. Cette fois, la base plante au milieu du quatrième fsync. Que trouvera-t-on à la fin du journal ?',
@@ -232,6 +244,10 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
       parts: ['torn', 'acknowledged'],
       holds: [(now) => atRisk(now) === 0, (now) => saved(now) === 3],
       question: {
+        premise: {
+          en: 'A database appends each write to its log, and acknowledges it only once it is on disk. The disk performs one fsync at a time.',
+          fr: 'Une base ajoute chaque écriture à son journal, et ne l’acquitte qu’une fois qu’elle est sur disque. Le disque effectue un seul fsync à la fois.',
+        },
         asks: {
           en: 'An fsync takes 10 ms, and the client now sends 150 writes per second. At best, how many writes per second can the database make durable?',
           fr: 'Un fsync dure 10 ms, et le client envoie maintenant 150 écritures par seconde. Au mieux, combien d’écritures la base peut-elle rendre durables chaque seconde ?',
