@@ -190,7 +190,7 @@ export const wastedWork: Walkthrough<TimeoutSettings> = {
       numbers: (now) => ({ count: timedOut(now) }),
       question: {
         premise: {
-          en: 'Once per second, a client calls a chain of servers, with a 1 s timeout. They handle one call at a time, normally in 0.3 s. The last server, a bank, took 2.5 s for one call. The next calls queued behind it, and {count} timed out in all.',
+          en: 'Once per second, a client calls a chain of servers, with a 1 s timeout. They handle one call at a time, normally in 0.3 s. The last server, a bank, took 2.5 s for one call. Others queued behind it, and {count} calls timed out in all.',
           fr: 'Une fois par seconde, un client appelle une chaîne de serveurs, avec un timeout de 1 s. Ils traitent un appel à la fois, normalement en 0,3 s. Le dernier, une banque, a mis 2,5 s pour l’un des appels. Les suivants ont attendu derrière lui, et {count} appels ont expiré en tout.',
         },
         asks: {
