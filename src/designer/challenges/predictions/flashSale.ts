@@ -22,6 +22,10 @@ export const flashSale: readonly Step[] = [
       fr: 'La base peut écrire 20 commandes par seconde, et un client attend au plus 3 s.',
     },
     question: {
+      premise: {
+        en: 'An API confirms an order once the database has written it. The database can write 20 orders per second, and 8 arrive on average. A client waits at most 3 s. The API queues the orders, and handles them in order, even if their clients have left.',
+        fr: 'Une API confirme une commande une fois que la base l’a écrite. La base peut en écrire 20 par seconde, et il en arrive 8 en moyenne. Un client attend au plus 3 s. L’API met les commandes en file et les traite dans l’ordre, même si leurs clients sont partis.',
+      },
       asks: {
         en: 'A sale is about to bring 80 orders per second, for 5 seconds. How many of them will be confirmed?',
         fr: 'Une promotion va amener 80 commandes par seconde, pendant 5 secondes. Combien seront confirmées ?',
@@ -70,8 +74,8 @@ export const flashSale: readonly Step[] = [
     },
     question: {
       premise: {
-        en: 'An API confirms an order once the database has written it, and a client waits at most 3 s. A sale has filled the API’s queue with about 100 orders. The API handles them in order, even if their clients have left.',
-        fr: 'Une API confirme une commande une fois que la base l’a écrite, et un client attend au plus 3 s. Une promotion a rempli la file de l’API d’une centaine de commandes. L’API les traite dans l’ordre, même si leurs clients sont partis.',
+        en: 'An API confirms an order once the database has written it, and a client waits at most 3 s. For several seconds, a sale has kept the API’s queue full, with about 100 orders. The API handles them in order, even if their clients have left.',
+        fr: 'Une API confirme une commande une fois que la base l’a écrite, et un client attend au plus 3 s. Depuis plusieurs secondes, une promotion maintient la file de l’API pleine, avec une centaine de commandes. L’API les traite dans l’ordre, même si leurs clients sont partis.',
       },
       asks: {
         en: 'The sale ends now, and the database keeps writing 20 orders per second. How many customers will get a confirmation in the next 3 seconds?',

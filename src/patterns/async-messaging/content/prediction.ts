@@ -109,6 +109,10 @@ export const outagePrediction: readonly Step<MessagingSettings>[] = [
       fr: 'La base suit le rythme des commandes : la file est presque vide.',
     },
     question: {
+      premise: {
+        en: 'A shop sends its orders to a database through a queue. The database keeps up with them, so the queue is almost empty.',
+        fr: 'Une boutique envoie ses commandes à une base de données en passant par une file. La base suit le rythme : la file est presque vide.',
+      },
       asks: {
         en: 'The database is about to slow down to about 1.5 orders per second, while 2 arrive. How large will the backlog be 10 seconds later?',
         fr: 'La base va ralentir à environ 1,5 commande par seconde, alors qu’il en arrive 2. Quel sera le backlog 10 secondes plus tard ?',

@@ -24,6 +24,10 @@ export const permitsPrediction: readonly Step<BulkheadSettings>[] = [
       fr: 'La boutique a 10 permis, et appelle le service Recherche 6 fois par seconde.',
     },
     question: {
+      premise: {
+        en: 'A shop has 10 permits for all its calls, and each call holds one until its response arrives. It calls the Search service 6 times per second, and each call takes about 50 ms.',
+        fr: 'Une boutique a 10 permis pour tous ses appels, et chaque appel en occupe un jusqu’à sa réponse. Elle appelle le service Recherche 6 fois par seconde, et chaque appel dure environ 50 ms.',
+      },
       asks: {
         en: 'The Search service is about to become ten times slower: 500 ms per call. How many permits will its calls hold?',
         fr: 'Le service Recherche va devenir dix fois plus lent : 500 ms par appel. Combien de permis ses appels occuperont-ils ?',

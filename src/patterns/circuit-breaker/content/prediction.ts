@@ -27,6 +27,10 @@ export const recoveryPrediction: readonly Step<BreakerSettings>[] = [
       fr: 'Le disjoncteur s’est ouvert à 1,4 s. Il attend 5 s avant chaque série de 5 appels de test.',
     },
     question: {
+      premise: {
+        en: 'A circuit breaker protects a service that has been failing since 1 s, and it opened at about 1.4 s. Each time it opens, it waits 5 s and then sends 5 probes to the service.',
+        fr: 'Un disjoncteur protège un service qui est en panne depuis 1 s, et il s’est ouvert vers 1,4 s. À chaque ouverture, il attend 5 s, puis envoie 5 appels de test au service.',
+      },
       asks: {
         en: 'The service will recover at 7 s. When will the breaker close?',
         fr: 'Le service va se rétablir à 7 s. Quand le disjoncteur se refermera-t-il ?',

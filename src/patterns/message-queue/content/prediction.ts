@@ -32,6 +32,10 @@ export const leasePrediction: readonly Step<QueueSettings>[] = [
       fr: 'Le paiement a commencé à 1 s et demande 40 s. Le délai de visibilité est de 60 s.',
     },
     question: {
+      premise: {
+        en: 'Several workers take payment messages from a queue, whose visibility timeout is 60 s. A payment takes 40 s, and Worker 1 took one at 1 s. The other workers are idle.',
+        fr: 'Plusieurs workers prennent des paiements dans une file, dont le délai de visibilité est de 60 s. Un paiement demande 40 s, et le worker 1 en a pris un à 1 s. Les autres workers sont libres.',
+      },
       asks: {
         en: 'Worker 1 is about to crash, at 10 s. When will the payment be made?',
         fr: 'Le worker 1 va planter, à 10 s. Quand le paiement aboutira-t-il ?',

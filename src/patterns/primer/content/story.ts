@@ -215,8 +215,8 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
       holds: [(now) => lastStock(now)?.ticket === 1 && ticketsAt(now, 'db') === 4],
       question: {
         premise: {
-          en: 'The servers of a ticket shop share one database, which started with four tickets and has sold one. A purchase request says only “buy a ticket”, and carries no identifier.',
-          fr: 'Les serveurs d’une billetterie partagent une base de données, qui avait quatre billets et en a vendu un. Une requête d’achat dit seulement « acheter un billet », et ne porte aucun identifiant.',
+          en: 'The servers of a ticket shop share one database, which has four tickets left. A purchase request says only “buy a ticket”, and carries no identifier.',
+          fr: 'Les serveurs d’une billetterie partagent une base de données, où il reste quatre billets. Une requête d’achat dit seulement « acheter un billet », et ne porte aucun identifiant.',
         },
         asks: {
           en: 'During the next purchase, the network loses the response. The client waits, then sends its request again. How many of the four tickets will be left?',

@@ -206,8 +206,8 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
       numbers: (now) => ({ s: toSeconds(latencyMs(now)) }),
       question: {
         premise: {
-          en: 'A composer in a data centre builds an order page. It calls @order and then @customer, and each fills its own section of the page. A change to the data is about to be made between these two calls.',
-          fr: 'Dans un datacenter, un composeur construit la page d’une commande. Il appelle @order, puis @customer, et chacun remplit sa section de la page. Les données vont être modifiées entre ces deux appels.',
+          en: 'An order page was composed on a phone, which was slow, so a composer in the data centre builds it again. It calls @order and then @customer. A change to the data is about to be made between these two calls.',
+          fr: 'La page d’une commande était composée sur un téléphone, ce qui était lent : un composeur la construit donc de nouveau dans le datacenter. Il appelle @order, puis @customer. Les données vont être modifiées entre ces deux appels.',
         },
         asks: {
           en: 'Back in the data centre, @order and @customer both store the customer’s name. Anna Berg becomes Anna Holm while her page is being composed. Which name will it show?',

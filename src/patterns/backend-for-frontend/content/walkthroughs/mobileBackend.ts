@@ -53,8 +53,8 @@ export const mobileBackend: Walkthrough<BffSettings> = {
       },
       question: {
         premise: {
-          en: 'A shop’s web app loads a product list from a general-purpose API, and shows {fields} fields for each product. The API was designed for that page, and its requests have no options.',
-          fr: 'L’appli web d’une boutique charge une liste de produits depuis une API généraliste, et affiche {fields} champs par produit. L’API a été conçue pour cette page, et ses requêtes n’ont pas d’options.',
+          en: 'A shop’s web app loads a product list from a general-purpose REST API, with the request GET /products. It shows {fields} fields for each product. The shop’s mobile app sends exactly the same request.',
+          fr: 'L’appli web d’une boutique charge une liste de produits depuis une API REST généraliste, par la requête GET /products. Elle affiche {fields} champs par produit. L’appli mobile de la boutique envoie exactement la même requête.',
         },
         asks: {
           en: 'The mobile app calls the same API, but it only has room for 6 fields per product. What does it receive?',

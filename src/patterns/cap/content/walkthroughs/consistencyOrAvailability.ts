@@ -248,8 +248,8 @@ export const consistencyOrAvailability: Walkthrough<CapSettings> = {
       },
       question: {
         premise: {
-          en: 'Cash machines (ATMs) in @a and @b each hold a replica of an account with €100. They can put either consistency or availability first. A message between them takes 50 ms.',
-          fr: 'Des distributeurs, à @a et à @b, ont chacun un réplica d’un compte qui contient 100 €. Ils peuvent privilégier la cohérence ou la disponibilité. Un message met 50 ms de l’un à l’autre.',
+          en: 'Cash machines (ATMs) each hold a replica of an account with €100. We have tried two of them, in @a and @b, and then five. They can put either consistency or availability first. A message between them takes 50 ms.',
+          fr: 'Des distributeurs ont chacun un réplica d’un compte qui contient 100 €. Nous en avons essayé deux, à @a et à @b, puis cinq. Ils peuvent privilégier la cohérence ou la disponibilité. Un message met 50 ms de l’un à l’autre.',
         },
         asks: {
           en: 'Go back to two ATMs that put availability first, with no partition. @a pays out the €100. A customer in @b asks for the balance 20 ms later. What do they see?',

@@ -114,8 +114,8 @@ export const isolationLevels: Walkthrough<ConsistencySettings> = {
       holds: [(now) => balances(now).x === 60],
       question: {
         premise: {
-          en: 'A store holds two accounts, x and y, and runs its transactions under snapshot isolation. A withdrawal reads both balances, and then writes the account that it takes the money from.',
-          fr: 'Un stockage tient deux comptes, x et y, et exécute ses transactions en snapshot isolation. Un retrait lit les deux soldes, puis écrit le compte qu’il débite.',
+          en: 'A store holds two accounts, x and y, and runs its transactions under snapshot isolation. A first run tested deposits. A withdrawal reads both balances, and then writes the account that it takes the money from.',
+          fr: 'Un stockage tient deux comptes, x et y, et exécute ses transactions en snapshot isolation. Une première exécution a testé des dépôts. Un retrait lit les deux soldes, puis écrit le compte qu’il débite.',
         },
         asks: {
           en: 'Start again with €50 in each account. A withdrawal is allowed if the total covers it. At the same time, @ben takes €80 from x and @cleo takes €80 from y. Who gets the money?',

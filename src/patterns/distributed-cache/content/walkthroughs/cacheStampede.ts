@@ -95,6 +95,10 @@ export const cacheStampede: Walkthrough<CacheSettings> = {
       parts: ['queries'],
       holds: [(now) => queries(now) > 80],
       question: {
+        premise: {
+          en: 'Many readers get the same price from a cache, whose entry has just expired. Until a first query to the database returns, every read misses and starts its own query. The database has received {count} of them, which is a cache stampede.',
+          fr: 'De nombreux lecteurs lisent le même prix dans un cache, dont l’entrée vient d’expirer. Tant qu’une première requête à la base n’a pas abouti, chaque lecture rate le cache et lance la sienne. La base en a reçu {count} : c’est un cache stampede.',
+        },
         asks: {
           en: 'Which change would best protect the database when this entry expires?',
           fr: 'Quel changement protégerait le mieux la base à l’expiration de cette entrée ?',

@@ -99,8 +99,8 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
       numbers: (now) => ({ silence: silenceSeconds(now, 'n2'), detection: secondsSince(CRASH_MS, now) }),
       question: {
         premise: {
-          en: 'Each server sends a monitor one heartbeat per second. The monitor’s timeout is 2 s, counted from the last heartbeat that it received. In a first run, it detected a crash in this way.',
-          fr: 'Chaque serveur envoie à un moniteur un heartbeat par seconde. Le timeout du moniteur est de 2 s, comptées depuis le dernier heartbeat reçu. Dans une première exécution, il a ainsi détecté un crash.',
+          en: 'Each server sends a monitor one heartbeat per second. The monitor’s timeout is 2 s, counted from the last heartbeat that it received. In a first run, it detected a crash. In the next, a delay will begin suddenly, after several punctual heartbeats.',
+          fr: 'Chaque serveur envoie à un moniteur un heartbeat par seconde. Le timeout du moniteur est de 2 s, comptées depuis le dernier heartbeat reçu. Dans une première exécution, il a détecté un crash. Dans la suivante, un retard apparaîtra d’un coup, après plusieurs heartbeats ponctuels.',
         },
         asks: {
           en: 'Let’s start again. This time no server crashes, but the network delays the heartbeats of @n3 by an extra 1.2 s. None is lost. What will the monitor do?',
@@ -223,8 +223,8 @@ export const deadOrSlow: Walkthrough<HeartbeatSettings> = {
       ],
       question: {
         premise: {
-          en: 'Three servers each send a monitor one heartbeat per second. The monitor has a timeout for each server, which restarts when it reads that server’s heartbeat. It cannot detect its own pauses, and it handles its timers before its waiting messages.',
-          fr: 'Trois serveurs envoient chacun à un moniteur un heartbeat par seconde. Le moniteur a un timeout par serveur, qui repart quand il lit un heartbeat de celui-ci. Il ne sait pas détecter ses propres pauses, et traite ses temporisateurs avant ses messages en attente.',
+          en: 'Three servers each send a monitor one heartbeat per second. We have tried timeouts of 2 s and 5 s. A server’s timeout restarts when the monitor reads its heartbeat. The monitor cannot detect its own pauses, and it handles its timers before its waiting messages.',
+          fr: 'Trois serveurs envoient chacun à un moniteur un heartbeat par seconde. Nous avons essayé des timeouts de 2 s et de 5 s. Celui d’un serveur repart quand le moniteur lit son heartbeat. Le moniteur ne sait pas détecter ses propres pauses, et traite ses temporisateurs avant ses messages en attente.',
         },
         asks: {
           en: 'Back to the 2 s timeout, with all servers healthy. The monitor itself now freezes for 5 s. The heartbeats keep arriving. Which servers will it declare dead when it resumes?',

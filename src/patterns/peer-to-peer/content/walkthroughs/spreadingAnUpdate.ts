@@ -182,6 +182,10 @@ export const spreadingAnUpdate: Walkthrough<GossipSettings> = {
       numbers: counts,
       holds: [(now) => uninformedNodes(now).length === 4],
       question: {
+        premise: {
+          en: 'Forty nodes spread an update by gossip, in rounds. With push, each node that has it calls a random neighbour. With pull, each node asks a random neighbour for it. After seven rounds of pull, {informed} nodes have the update, and {uninformed} do not.',
+          fr: 'Quarante nœuds propagent une mise à jour par gossip, tour après tour. En push, chaque nœud qui l’a appelle un voisin au hasard. En pull, chaque nœud la demande à un voisin au hasard. Après sept tours de pull, {informed} nœuds l’ont, et {uninformed} ne l’ont pas.',
+        },
         asks: {
           en: 'Push needed four more rounds to reach its last four nodes. With pull, how many of these four will get the update in the very next round?',
           fr: 'Le push avait mis quatre tours à atteindre ses quatre derniers nœuds. En mode pull, combien de ces quatre nœuds seront informés dès le prochain tour ?',

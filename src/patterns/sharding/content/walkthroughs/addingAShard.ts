@@ -301,6 +301,10 @@ export const addingAShard: Walkthrough<ShardingSettings> = {
       parts: ['failures'],
       nodes: ['shard2'],
       question: {
+        premise: {
+          en: 'A store spreads its keys over four shards. Most requests are for one key, such as a celebrity’s profile. This hot key overloads @shard2, while the other shards are nearly idle, and {failed} requests have failed in 3 seconds.',
+          fr: 'Un stockage répartit ses clés sur quatre shards. La plupart des requêtes portent sur une seule clé, par exemple le profil d’une célébrité. Cette clé chaude surcharge @shard2, alors que les autres shards sont presque inactifs, et {failed} requêtes ont échoué en 3 secondes.',
+        },
         asks: {
           en: 'We add a fifth shard, which takes over a fifth of the keys. What happens to the failures?',
           fr: 'On ajoute un cinquième shard, qui reprend un cinquième des clés. Que deviennent les échecs ?',

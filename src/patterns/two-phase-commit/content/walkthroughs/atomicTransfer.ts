@@ -196,6 +196,10 @@ export const atomicTransfer: Walkthrough<TwoPhaseSettings, TwoPhaseTrace> = {
         fr: 'Quelqu’un proposera que les banques annulent après un timeout. Faites remarquer qu’aucune ne sait si l’autre a déjà validé.',
       },
       question: {
+        premise: {
+          en: 'Two banks use two-phase commit, and both vote yes to a transfer of €200. The coordinator logs its decision to commit, but its messages are lost and it crashes. The banks keep their accounts locked.',
+          fr: 'Deux banques utilisent le commit en deux phases, et votent toutes deux oui à un virement de 200 €. Le coordinateur note dans son journal sa décision de valider, mais ses messages se perdent, puis il plante. Les banques gardent leurs comptes verrouillés.',
+        },
         asks: {
           en: 'The coordinator is about to restart. Neither bank has received its decision. What will it send them?',
           fr: 'Le coordinateur va redémarrer. Aucune banque n’a reçu sa décision. Que va-t-il leur envoyer ?',

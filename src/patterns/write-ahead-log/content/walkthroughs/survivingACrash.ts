@@ -196,8 +196,8 @@ export const survivingACrash: Walkthrough<WalSettings, WalTrace> = {
       holds: [(now) => now.claims['acked-survives-crash']?.verdict === 'violated'],
       question: {
         premise: {
-          en: 'A database appends a record to its log for each write. It can call fsync after each record, or only periodically. A client sends it four writes. The disk guarantees nothing about data until its fsync has completed.',
-          fr: 'Une base ajoute un enregistrement à son journal pour chaque écriture. Elle peut appeler fsync après chacun, ou seulement périodiquement. Un client lui envoie quatre écritures. Le disque ne garantit rien sur des données tant que leur fsync n’est pas terminé.',
+          en: 'A database appends a record to its log for each of four writes. We have tried calling fsync after each record, and then only periodically. During an fsync, the disk stores the record’s bytes gradually, from first to last.',
+          fr: 'Une base ajoute un enregistrement à son journal pour chacune de quatre écritures. Nous avons essayé d’appeler fsync après chacun, puis seulement périodiquement. Pendant un fsync, le disque écrit peu à peu les octets de l’enregistrement, du premier au dernier.',
         },
         asks: {
           en: 'Let’s go back to one fsync per write. This time, the database crashes in the middle of the fourth fsync. What will be at the end of the log?',
