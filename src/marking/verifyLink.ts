@@ -108,12 +108,15 @@ function isUntouched(run: Run, pattern: Pattern): boolean {
   return run.interventions.every((intervention) => imposed.includes(printIntervention(intervention)))
 }
 
-/** A task has a handful of answers, and so has a challenge that falls to one fault, added before the run has started. */
+/**
+ * A task has a handful of answers. So have a single fault, since the tools round its time and offer few values, and faults that
+ * are all added before the run has started.
+ */
 function isCommon(run: Run, pattern: Pattern): boolean {
   const challenge = findChallenge(pattern, run.challenge)
   if (challenge?.limits.settings) return true
   const added = challenge ? addedInterventions(challenge, pattern, run) : run.interventions
-  return added.length === 1 && added.every((fault) => startTime(fault) === 0 && !('from' in fault && fault.to))
+  return added.length === 1 || added.every((fault) => startTime(fault) === 0)
 }
 
 /** Only the program counts, not the run around it. It is graded separately, on a thread that can be stopped. */

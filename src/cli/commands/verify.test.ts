@@ -15,6 +15,14 @@ const PARTITION = 'do=partition+n1,n2+%7C+n3,n4,n5+at+1s'
 const attemptLink = (query: string, engine = ENGINE) => `${CHALLENGE_LINK}&engine=${engine}&${query}&end`
 const SOLUTION = attemptLink(PARTITION)
 const OTHER_CHALLENGE = '#/leader-election?challenge=tenth-term&do=cut+n5--*+from+0s+to+3s&end'
+const OWN_WRITE = 'leader-follower/miss-your-own-write'
+const NEVER_TOLD = 'saga/committed-never-told'
+const TWO_FAULTS = 'scatter-gather/beat-the-hedge'
+
+function linkTo(item: string, ...lines: readonly string[]): string {
+  const query = lines.map((line) => `do=${encodeURIComponent(line)}`).join('&')
+  return `#/${item.replace('/', '?challenge=')}&engine=${ENGINE}&${query}&end`
+}
 
 async function verifyAsJson(file: string | Uint8Array, options = `--challenge ${ASSIGNED}`): Promise<VerifyReport> {
   return JSON.parse((await runCommand(`verify links.txt --json ${options}`.trim(), { 'links.txt': file })).out)
@@ -158,15 +166,43 @@ test('the output names the columns that were read, and the JSON report includes 
 })
 
 test('detects identical solutions that are written differently, but does not flag two rows from the same student', async () => {
-  const disguised = attemptLink(`${PARTITION.replace('1s', '1000ms')}&until=9s&at=2s`)
-  const different = SOLUTION.replace('1s', '1100ms')
-  const { identical } = await verifyAsJson(`Ada ${SOLUTION}\nBob ${different}\nEve ${disguised}\nBob ${different}`)
-  expect(identical).toEqual([{ challenge: ASSIGNED, rows: [1, 3] }])
+  const item = 'leader-follower/semi-sync-gives-up'
+  const original = linkTo(item, 'partition leader | f1,f2 at 1s', 'crash leader at 5s')
+  const disguised = linkTo(item, 'crash leader at 5000ms', 'partition leader | f1,f2 at 1000ms').replace(
+    '&end',
+    '&until=19s&at=2s&end',
+  )
+  const different = original.replace('5s', '5100ms')
+  const rows = `Ada ${original}\nBob ${different}\nEve ${disguised}\nBob ${different}`
+  const { students, identical } = await verifyAsJson(rows, `--challenge ${item}`)
+  expect(students.map(({ solved }) => solved)).toEqual(Array(4).fill([item]))
+  expect(identical).toEqual([{ challenge: item, rows: [1, 3] }])
 })
 
 test.each([
   ['a task', 'message-queue/charge-once', '#/message-queue?challenge=charge-once&extendLease=on&end'],
   ['one fault from the start', ASSIGNED, attemptLink(PARTITION.replace('1s', '0s'))],
+  ['one fault during the run', ASSIGNED, SOLUTION],
+  [
+    'one fault that ends by itself',
+    OWN_WRITE,
+    linkTo(
+      OWN_WRITE,
+      'ask client put x=1 at 1s',
+      'ask client get key=x by=f1 at 2s',
+      'delay +2s on leader--f1 from 0s to 2s',
+    ),
+  ],
+  [
+    'one fault and its repair',
+    NEVER_TOLD,
+    linkTo(NEVER_TOLD, 'ask client product at 1s', 'crash product at 1090ms', 'restart product at 2s'),
+  ],
+  [
+    'several faults from the start',
+    TWO_FAULTS,
+    linkTo(TWO_FAULTS, 'ask client request at 1s', 'crash w1 at 0s', 'crash w5 at 0s'),
+  ],
 ])('does not flag the answers that honest students share, to %s', async (_, item, link) => {
   const { students, identical } = await verifyAsJson(`Ada ${link}\nBob ${link}`, `--challenge ${item}`)
   expect(students.map(({ solved }) => solved)).toEqual([[item], [item]])

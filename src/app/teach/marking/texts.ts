@@ -100,7 +100,7 @@ const en = {
   sameSolution: (names: readonly string[]) => `Same solution as ${namesEn(names)}`,
   sameExplanation: (names: readonly string[]) => `Same explanation as ${namesEn(names)}`,
   twinsHelp:
-    'Identical answers are noted in their rows, unless they are bound to match, like the settings of a task. Others can still match by chance.',
+    'Identical answers are noted in their rows, unless they are bound to match, like a single fault or the settings of a task. Others can still match by chance.',
   rowNumber: (row: number) => `Row ${row}`,
   markByHand: 'Mark by hand',
   unchanged: 'Unchanged',
@@ -204,7 +204,7 @@ const fr: typeof en = {
   sameSolution: (names) => `Solution identique\u202f: ${namesFr(names)}`,
   sameExplanation: (names) => `Explication identique\u202f: ${namesFr(names)}`,
   twinsHelp:
-    'Les réponses identiques sont signalées dans leur ligne, sauf si la coïncidence est inévitable, comme pour les réglages d’une tâche. Les autres peuvent aussi coïncider par hasard.',
+    'Les réponses identiques sont signalées dans leur ligne, sauf si la coïncidence est inévitable, comme pour une panne unique ou les réglages d’une tâche. Les autres peuvent aussi coïncider par hasard.',
   rowNumber: (row) => `Ligne ${row}`,
   markByHand: 'À corriger à la main',
   unchanged: 'Inchangée',
