@@ -54,6 +54,21 @@ test('reads a time with its sign and its unit', () => {
   expect(values).toEqual([-120, -120, 120, 120].map((value) => ({ value })))
 })
 
+test.for([
+  '+/-90',
+  '+/− 90 ms',
+  '+ / - 90',
+  '+-90',
+  '-/+90',
+  '⁺/₋90',
+  '∓90',
+  '+ ou - 90',
+  'plus or minus 90 milliseconds',
+  'Plus ou moins 90 millisecondes.',
+])('reads “%s” like “±90”', (text) => {
+  expect(readValue(TIME, text)).toEqual({ value: 90 })
+})
+
 test('puts the chosen options in their own order', () => {
   expect(readValue(SEVERAL, ['s3', 's1'])).toEqual({ value: ['s1', 's3'] })
 })
@@ -64,6 +79,8 @@ test.for<[Field, string, string]>([
   [NUMBER, '4.5', '“4.5” cannot be read'],
   [NUMBER, '-1', '“-1” cannot be read'],
   [TIME, '12 s', 'a single whole number'],
+  [TIME, '30 +/- 90', 'a single whole number'],
+  [TIME, '±-90', 'a single whole number'],
   [TIME, '12,5', 'a single whole number'],
   [VECTOR, '3, -1, 4', '“-1” cannot be read'],
   [VECTOR, '314', 'Type 3 numbers'],

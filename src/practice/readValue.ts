@@ -12,7 +12,8 @@ const NOTHING = /^(?:none|nothing|empty|aucune?|rien|vide|[-∅ø]|\(\s*\)|\[\s*
 const SEPARATORS = /(?:[\s,;|/()[\]{}<>⟨⟩→&]|\b(?:and|then|et|puis)\b)+/
 /** A number may keep the sign or the letter that it often has in writing: #3, n°3, C3, m3, n3 or T3. */
 const ITEM = /^(?:#|n°|[cmnt])?(\d{1,6})$/
-const TIME = /^(?:[+±]|(-))? ?(\d{1,6}) ?(?:ms)?$/
+const PLUS_OR_MINUS = /^(?:[±∓]|\+ ?(?:\/|or|ou)? ?-|- ?\/ ?\+|plus or minus|plus ou moins)/
+const TIME = /^(?:\+|(-))? ?(\d{1,6}) ?(?:ms|msec|milliseconde?s?)?$/
 const SPAN = /^(\d{1,3})-(\d{1,3})$/
 
 export function readValue(field: Field, entry: Entry): Reading<Value> {
@@ -44,7 +45,7 @@ function normalize(text: string): string {
 }
 
 function readTime(text: string): Reading<number> {
-  const [, minus, digits] = TIME.exec(text) ?? []
+  const [, minus, digits] = TIME.exec(text.replace(PLUS_OR_MINUS, '+')) ?? []
   return digits ? { value: minus ? -Number(digits) : Number(digits) } : { why: ONE_NUMBER }
 }
 

@@ -12,6 +12,7 @@ import { formatValue, labelText, toTable } from '../../src/practice/wording.ts'
 import { clipOf, resolveFigure, UNTOUCHED } from '../../src/runs/figures/figure.ts'
 import { parseFigureSpec } from '../../src/runs/figures/figureSpec.ts'
 import { fullTrace } from '../../src/runs/fullTrace.ts'
+import { digest } from '../../src/runs/plans/digest.ts'
 import type { Language } from '../../src/text/localizedText.ts'
 import { sampleSize } from '../tools/level.ts'
 import { solve } from './solvers.ts'
@@ -140,6 +141,14 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
         )
         expect([...new Map(records).values()], JSON.stringify(question.given)).not.toContain('prepared')
       }
+    })
+
+  if (card.id === 'decisions')
+    test('the cases of 1.3.0 ask the same questions, which a saved quiz knows only by their seed', async () => {
+      const asked = []
+      for (const { id } of card.cases.slice(0, 6))
+        for (const seed of range(1, 4)) asked.push(await findQuestion(practice, id, seed))
+      expect(digest(JSON.stringify(asked.map(({ given, key }) => [given, key])))).toBe('1g0vjre')
     })
 
   if (card.id === 'timestamps')

@@ -7,6 +7,7 @@ import { drawDiagram } from '../../src/practice/diagram.ts'
 import { findQuestion, listDraws, loadPractice, type Practice } from '../../src/practice/findQuestion.ts'
 import { range } from '../../src/practice/numbers.ts'
 import type { Answer, Question } from '../../src/practice/question.ts'
+import { labelText } from '../../src/practice/wording.ts'
 import type { Language } from '../../src/text/localizedText.ts'
 import { sampleSize } from '../tools/level.ts'
 import { findEmoticons } from '../tools/moodleEmoticons.ts'
@@ -70,13 +71,15 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
           const [printed = ''] = /[−+]\d+\sms/.exec(question.working.map((step) => step[lang]).join()) ?? []
           for (const typed of [printed, printed.slice(0, -3), `${offset}ms`, String(offset).replace('-', '– ')])
             expect(grade(cloze, [typed, `±${bound}`]), typed).toBe(1)
+          for (const typed of [`+/-${bound}`, `+/- ${bound} ms`, `+-${bound}`])
+            expect(grade(cloze, [String(offset), typed]), typed).toBe(1)
           for (const typed of [String(-offset), `${offset}0`, ''])
             expect(grade(cloze, [typed, String(bound)]), typed).toBe(0.5)
         }
       },
     )
 
-  // docs/teaching.md tells teachers that guessing or copying earns up to about 60%. A small bank can stray from that.
+  // docs/teaching.md tells teachers that guessing or copying earns less than two thirds of the marks.
   test('guessing or copying earns no more than teachers are told', () => {
     const bank = exportBank('en')
     const means = rollup(
@@ -90,6 +93,16 @@ describe.for(practiceCards)('$id', { tags: ['long'] }, (card) => {
     means.set('the best constant', bestConstantMark(clozes)).set('the best rule of thumb', bestRuleMark(clozes))
     for (const [name, mark] of means) expect(mark, name).toBeLessThan(2 / 3)
   })
+
+  if (card.id === 'decisions')
+    test('the coordinator commits in a fair share of the questions that ask about it', () => {
+      const answers = questions.flatMap(({ fields, key }) =>
+        fields.flatMap((field, at) =>
+          !field.isCopied && labelText(field.label, 'en').startsWith('Coordinator') ? [key[at]] : [],
+        ),
+      )
+      expect(mean(answers, (answer) => Number(answer === 'commit'))).toBeGreaterThan(0.25)
+    })
 
   test('every category has one question of each version, and no mark is negative', () => {
     const bank = exportBank('en')

@@ -82,6 +82,7 @@ export function bestRuleMark(bank: readonly Cloze[]): number {
 interface Printed {
   readonly text: string
   readonly rows: readonly (readonly string[])[]
+  readonly labels: readonly string[]
 }
 
 type Recipes = Readonly<Record<string, (printed: Printed) => Answer>>
@@ -198,6 +199,14 @@ function countDownFromRejection({ rows }: Printed): Answer {
 }
 
 /** The recipes that copy a whole answer, by kind. */
+/** `otherwise` answers the other blanks. The coordinator is only asked about after its outage if it has not decided. */
+function waitDuringOutage({ labels }: Printed, otherwise: (label: string) => string): Answer {
+  return labels.map((label) => {
+    if (/^Bank.*during/.test(label)) return 'wait'
+    return /^Coordinator.*after/.test(label) ? 'abort' : otherwise(label)
+  })
+}
+
 const RECIPES: Readonly<Record<string, Recipes>> = {
   timestamps: { 'ignore every message': ignoreMessages },
   bucket: { 'reject all beyond the capacity': ({ text }) => [range((numbersIn(text)[0] ?? 0) + 1, 10)] },
@@ -293,6 +302,12 @@ const RECIPES: Readonly<Record<string, Recipes>> = {
   },
   decisions: {
     'copy the coordinator’s log, or abort': ({ rows }) => Array(4).fill(rows[0]?.[1] === 'commit' ? 'commit' : 'abort'),
+    'the same, but a bank waits during an outage': (printed) =>
+      waitDuringOutage(printed, () => (printed.rows[0]?.[1] === 'commit' ? 'commit' : 'abort')),
+    'a bank waits during an outage, and the rest commit unless there is an outage and an abort': (printed) =>
+      waitDuringOutage(printed, (label) =>
+        label.includes('outage') && printed.rows.some(([, log]) => log?.includes('abort')) ? 'abort' : 'commit',
+      ),
   },
   quorums: {
     'the last value, and the quorums themselves': ({ text, rows }) => [
@@ -313,8 +328,12 @@ const RECIPES: Readonly<Record<string, Recipes>> = {
 }
 
 /** Returns each recipe's answer, by the recipe's name. */
-export function followRecipes(kind: string, { prompt, setting, given }: Statement): [string, Answer][] {
+export function followRecipes(kind: string, { prompt, setting, given, fields }: Statement): [string, Answer][] {
   const rows = toTable(given).rows.map((row) => row.map((cell) => labelText(cell, 'en')))
-  const printed = { text: `${prompt.en} ${setting.en}`, rows }
+  const printed = {
+    text: `${prompt.en} ${setting.en}`,
+    rows,
+    labels: fields.map(({ label }) => labelText(label, 'en')),
+  }
   return Object.entries(RECIPES[kind] ?? {}).map(([name, recipe]) => [name, recipe(printed)])
 }

@@ -264,7 +264,9 @@ function locks(printed: Printed): Answer {
 
 /** There is one outcome, which only the coordinator's log can make a commit. A node follows it if it can find it out. */
 function decisions({ text, rows, labels }: Printed): Answer {
-  const outcome = rows[0]?.[1] === 'commit' ? 'commit' : 'abort'
+  const [[, decision, fate] = [], ...banks] = rows
+  const isUnanimous = fate?.includes('every vote') && banks.every(([, log]) => log === 'prepared')
+  const outcome = decision === 'commit' || isUnanimous ? 'commit' : 'abort'
   const knows = ([, log, next]: readonly string[]) => log !== 'prepared' && !next?.includes('long outage')
   return labels.map((label) => {
     const asked = rows.filter(

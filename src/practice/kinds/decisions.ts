@@ -24,6 +24,8 @@ interface Node {
 
 interface Facts {
   readonly isCooperative: boolean
+  /** True if the coordinator has received every vote, and is about to decide. */
+  readonly hasVotes: boolean
   readonly coordinator: Node
   readonly banks: readonly Node[]
 }
@@ -36,6 +38,9 @@ type MistakeId =
   | 'ignoresPeers'
   | 'unvotedIsUnsure'
   | 'seesEveryLog'
+  | 'crashCancelsVote'
+  | 'waitsForBank'
+  | 'majorityDecides'
 
 type Trace = readonly TraceEvent<TwoPhaseTrace>[]
 
@@ -44,6 +49,7 @@ const BANKS = ['p1', 'p2', 'p3']
 // PREPARE is sent at 120 ms, the votes at 145 ms and the decision at 170 ms. The banks ask for it at 545 and 945 ms.
 // One that restarts immediately asks at 300, 700 and 1,100 ms.
 const CRASH_MS = 200
+const CRASH_BEFORE_DECISION_ARRIVES_MS = 180
 const RESTART_MS = 300
 const RECOVERY_MS = 800
 const END_MS = 1200
@@ -59,7 +65,25 @@ const BANK_LOGS: Readonly<Record<Decision | 'none', readonly Node['log'][]>> = {
   none: [['prepared'], [], ['abort']],
 }
 
+/** The coordinator keeps running, and a bank that has voted yes crashes. */
+function drawCompleteVote(random: Random, fate: Node['fate'], lastLog: Node['log']): Facts {
+  const banks = shuffle<Omit<Node, 'id'>>(random, [
+    { log: ['prepared'], fate },
+    { log: ['prepared'], fate: 'runs' },
+    { log: lastLog, fate: 'runs' },
+  ])
+  return {
+    isCooperative: random.chance(40),
+    hasVotes: true,
+    coordinator: { id: COORDINATOR, log: [], fate: 'runs' },
+    banks: banks.map((bank, at) => ({ ...bank, id: BANKS[at] ?? '' })),
+  }
+}
+
 function drawFacts(random: Random, caseId: string): Facts {
+  if (caseId === 'all-yes') return drawCompleteVote(random, 'restarts', ['prepared'])
+  if (caseId === 'voter-down') return drawCompleteVote(random, 'down', ['prepared'])
+  if (caseId === 'one-no') return drawCompleteVote(random, 'down', ['abort'])
   const isUndecided = ['no-decision', 'missing-vote', 'not-voted'].includes(caseId)
   const decision = isUndecided ? 'none' : pick(random, ['commit', 'commit', 'commit', 'abort', 'none'] as const)
   const runs = caseId === 'missing-vote' || (caseId === 'restart' && decision !== 'none' && random.chance(30))
@@ -74,17 +98,19 @@ function drawFacts(random: Random, caseId: string): Facts {
   const fates = shuffle<Node['fate']>(random, ['runs', 'runs', crash])
   return {
     isCooperative: ['peer-knows', 'not-voted'].includes(caseId) || random.chance(40),
+    hasVotes: false,
     coordinator: { id: COORDINATOR, log: decision === 'none' ? [] : [decision], fate: runs ? 'runs' : 'down' },
     banks: BANKS.map((id, at) => ({ id, log: logs[at] ?? [], fate: fates[at] ?? 'runs' })),
   }
 }
 
 /** Loses the messages that would take a node beyond its log. */
-function toInterventions({ coordinator, banks }: Facts): string[] {
+function toInterventions({ hasVotes, coordinator, banks }: Facts): string[] {
   const isDecided = coordinator.log.length > 0
-  const losesVote = !isDecided && !isDown(coordinator) && banks.every(isInDoubt)
+  const losesVote = !hasVotes && !isDecided && !isDown(coordinator) && banks.every(isInDoubt)
   const lostVoter = banks.find(({ fate }) => fate !== 'runs') ?? banks[0]
   const crashes = [coordinator, ...banks].filter(({ fate }) => fate !== 'runs')
+  const crashMs = hasVotes ? CRASH_BEFORE_DECISION_ARRIVES_MS : CRASH_MS
   return [
     ...banks.flatMap(({ id, log }) => (log[0] === 'abort' ? [`do ${id} voteAbort at 50ms`] : [])),
     'ask client transfer from=a to=b,c amount=100 at 100ms',
@@ -92,7 +118,7 @@ function toInterventions({ coordinator, banks }: Facts): string[] {
     ...(losesVote ? [`cut ${lostVoter?.id}->${COORDINATOR} from 140ms to 160ms`] : []),
     ...(isDecided ? banks.filter(isInDoubt).map(({ id }) => `cut ${COORDINATOR}->${id} from 160ms to 180ms`) : []),
     ...crashes.flatMap((node) => [
-      `crash ${node.id} at ${node === coordinator && !isDecided ? 160 : CRASH_MS}ms`,
+      `crash ${node.id} at ${node === coordinator && !isDecided ? 160 : crashMs}ms`,
       `restart ${node.id} at ${isDown(node) ? RECOVERY_MS : RESTART_MS}ms`,
     ]),
   ]
@@ -126,7 +152,7 @@ function readAction(trace: Trace, node: Node): Action | undefined {
     events.some(
       (event) =>
         event.type === 'message.sent' &&
-        event.t > CRASH_MS * US_PER_MS &&
+        (!isDown(node) || event.t > CRASH_MS * US_PER_MS) &&
         event.from === COORDINATOR &&
         event.message.type === type,
     )
@@ -135,7 +161,11 @@ function readAction(trace: Trace, node: Node): Action | undefined {
   return sends('GLOBAL_ABORT') || isDown(node) ? 'abort' : 'wait'
 }
 
-function coordinatorAction({ coordinator, banks }: Facts, mistake?: MistakeId): Action {
+function coordinatorAction({ hasVotes, coordinator, banks }: Facts, mistake?: MistakeId): Action {
+  if (hasVotes) {
+    const isYes = mistake === 'majorityDecides' || banks.every(isInDoubt)
+    return isYes && mistake !== 'crashCancelsVote' ? 'commit' : 'abort'
+  }
   if (mistake === 'waitsForVote' && !isDown(coordinator)) return decisionOf(coordinator) ?? 'wait'
   return decisionOf(coordinator) ?? (mistake === 'votesDecide' && banks.every(isInDoubt) ? 'commit' : 'abort')
 }
@@ -148,6 +178,7 @@ function findInformant({ isCooperative, banks }: Facts, mistake?: MistakeId): No
 
 function actionOf(node: Node, facts: Facts, mistake?: MistakeId): Action {
   const { coordinator, banks } = facts
+  if (mistake === 'waitsForBank' && facts.hasVotes && banks.some(isDown) && !isDown(node)) return 'wait'
   if (node === coordinator) return coordinatorAction(facts, mistake)
   if (!isInDoubt(node)) return 'abort'
   if (mistake === (node.fate === 'runs' ? 'abortsOnTimeout' : 'abortsOnRestart')) return 'abort'
@@ -166,11 +197,17 @@ function nameOf({ id }: Node): LocalizedText {
 
 const titleOf = (node: Node) => inBoth((lang) => capitalize(nameOf(node)[lang].replace(/^(the|le|la) /, '')))
 
-function describeFate(node: Node): LocalizedText {
+const KEEPS_RUNNING = { en: 'Keeps running', fr: 'Reste en marche' }
+
+function describeFate(node: Node, { hasVotes }: Facts): LocalizedText {
   if (isDown(node)) return { en: 'Has a long outage', fr: 'Subit une longue panne' }
   if (node.fate === 'restarts') return { en: 'Crashes, and restarts immediately', fr: 'Plante, et redémarre aussitôt' }
+  if (hasVotes)
+    return node.id === COORDINATOR
+      ? { en: 'Has received every vote, and keeps running', fr: 'A reçu tous les votes, et reste en marche' }
+      : KEEPS_RUNNING
   if (isInDoubt(node)) return { en: 'Times out waiting for the decision', fr: 'Timeout en attendant la décision' }
-  if (decisionOf(node)) return { en: 'Keeps running', fr: 'Reste en marche' }
+  if (decisionOf(node)) return KEEPS_RUNNING
   return node.id === COORDINATOR
     ? { en: 'Times out waiting for a vote', fr: 'Timeout en attendant un vote' }
     : { en: 'Times out waiting for PREPARE', fr: 'Timeout en attendant PREPARE' }
@@ -192,7 +229,17 @@ const ACTIONS: readonly Option[] = [
 
 const VERBS = { commit: { en: 'commits', fr: 'valide' }, abort: { en: 'aborts', fr: 'annule' } }
 
-function explainCoordinator({ coordinator }: Facts): LocalizedText {
+function explainCoordinator({ hasVotes, coordinator, banks }: Facts): LocalizedText {
+  if (hasVotes)
+    return banks.every(isInDoubt)
+      ? {
+          en: 'Every bank has voted yes, so the coordinator logs “commit”. It resends that decision until the bank that crashed acknowledges it.',
+          fr: 'Toutes les banques ont voté oui : le coordinateur journalise donc « commit ». Il renvoie cette décision jusqu’à ce que la banque qui a planté l’acquitte.',
+        }
+      : {
+          en: 'The bank that has logged “abort” voted no, so the coordinator aborts.',
+          fr: 'La banque qui a journalisé « abort » a voté non : le coordinateur annule donc.',
+        }
   const decision = decisionOf(coordinator)
   if (decision)
     return {
@@ -270,6 +317,9 @@ export const decisions: Kind<Facts, MistakeId> = {
     'missing-vote': { catches: 'waitsForVote' },
     'peer-knows': { catches: 'ignoresPeers', fits: ({ banks }) => banks.every(({ log }) => log.length > 0) },
     'not-voted': { catches: 'unvotedIsUnsure' },
+    'all-yes': { catches: 'crashCancelsVote' },
+    'voter-down': { catches: 'waitsForBank' },
+    'one-no': { catches: 'majorityDecides' },
   },
   corrections: {
     abortsOnTimeout: {
@@ -299,6 +349,18 @@ export const decisions: Kind<Facts, MistakeId> = {
     seesEveryLog: {
       en: 'A bank cannot read the other logs. It knows only what the nodes that it can ask tell it.',
       fr: 'Une banque ne lit pas les autres journaux. Elle ne sait que ce que lui disent les nœuds qu’elle peut interroger.',
+    },
+    crashCancelsVote: {
+      en: 'A crash does not withdraw a yes vote. The bank has logged it, and can still commit after it restarts.',
+      fr: 'Un crash ne retire pas un vote oui. La banque l’a journalisé, et pourra encore valider après son redémarrage.',
+    },
+    waitsForBank: {
+      en: 'Once the coordinator has every vote, it decides without waiting for a bank that is down.',
+      fr: 'Dès qu’il a tous les votes, le coordinateur décide sans attendre une banque en panne.',
+    },
+    majorityDecides: {
+      en: 'A majority is not enough. A single no aborts the transaction.',
+      fr: 'Une majorité ne suffit pas. Un seul non annule la transaction.',
     },
   },
   figure: 'speed=0.07&height=400,520&hide=queues',
@@ -343,7 +405,7 @@ export const decisions: Kind<Facts, MistakeId> = {
       rows: [facts.coordinator, ...facts.banks].map((node) => [
         titleOf(node),
         node.log.join(', ') || { en: 'empty', fr: 'vide' },
-        describeFate(node),
+        describeFate(node, facts),
       ]),
     },
     convention: {

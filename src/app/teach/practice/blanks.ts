@@ -80,7 +80,7 @@ function toLine(field: Field, value: Value, lang: Language): Line {
 
 /** Moodle's numbers have no “−” or “±”, and no unit. Students copy these from our feedback, or get them from their keyboard. */
 function spellTime(ms: number): string[] {
-  const signs = (ms < 0 ? ['-', '−', '–'] : ['+', '±']).flatMap((sign) => [sign, `${sign} `])
+  const signs = (ms < 0 ? ['-', '−', '–'] : ['+', '±', '+/-', '+/−', '+-', '-/+']).flatMap((sign) => [sign, `${sign} `])
   return [...(ms < 0 ? [] : ['']), ...signs].flatMap((sign) =>
     ['', 'ms', ' ms', '\u00a0ms'].map((unit) => `${sign}${Math.abs(ms)}${unit}`),
   )

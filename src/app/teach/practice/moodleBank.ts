@@ -109,7 +109,7 @@ function writeTable({ head, rows }: Table, lang: Language): string {
 
 /** Moodle makes a box as wide as its longest alternative. These wrong ones hide the answer's sign and length. */
 const FILLER = '-9999'
-const TIME_FILLER = '- 9999 ms'
+const TIME_FILLER = '+/- 9999 ms'
 
 function writeBlank({ options, response, spellings, caption }: Blank, weight: number): string {
   if (spellings) return `{${weight}:SHORTANSWER:=${spellings.join('~=')}~${TIME_FILLER}}`
