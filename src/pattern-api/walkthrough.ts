@@ -118,6 +118,11 @@ export interface Step<S extends Settings = Settings, T extends TraceTypes = Trac
   /** What to draw: the network (the default), the pattern's picture, or the picture above the network. */
   readonly shows?: 'topology' | 'picture' | 'both'
   readonly question?: Question<T>
+  /**
+   * Lets the reader cause the crash with which this step starts, by pressing the node in the picture of the step before.
+   * `label` names that action, and `prompt` says where to press.
+   */
+  readonly readerCrash?: { readonly node: string; readonly label: LocalizedText; readonly prompt: LocalizedText }
   /** Speaker notes: what to ask the audience, and common objections. Shown only in the speaker window. */
   readonly advice?: LocalizedText
   /** Conditions that the tests check at the end of the step. */

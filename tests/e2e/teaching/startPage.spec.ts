@@ -1,5 +1,5 @@
 // The start page, which new visitors see first and the logo links to.
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { sample } from '../../tools/level.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -89,6 +89,45 @@ test('the primer’s walkthrough opens from its lesson, and resumes after a visi
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Introduction to distributed systems')
   await page.getByRole('button', { name: labels.walkthrough.resume }).click()
   await expect(walkthroughPanel).toContainText('each server in turn')
+})
+
+test.describe('the reader causes the primer’s first crash', () => {
+  test.use({ hasTouch: true })
+
+  const crashIn = (scope: Page | Locator) => scope.getByRole('button', { name: 'Crash the server' })
+  const panelOf = (page: Page) => page.getByRole('region', { name: 'Story', exact: true })
+  const OVERLOAD = './#/primer?story=one-server-or-many&step=overload'
+
+  test('with a click, a tap or a key, or else presses Next', async ({ page }) => {
+    const panel = panelOf(page)
+    const next = panel.getByRole('button', { name: 'Next', exact: true })
+    const server = crashIn(page.getByRole('main'))
+    await page.goto(OVERLOAD)
+    for (const act of [
+      () => server.click(),
+      () => server.tap(),
+      () => crashIn(panel).press('Enter'),
+      () => next.click(),
+    ]) {
+      await expect(panel).toContainText('Click or tap the server to crash it.')
+      await act()
+      await expect(panel).toContainText('The server has crashed')
+      await expect(page).toHaveURL(/step=single-point-of-failure$/)
+      await expect(next).toBeFocused()
+      await expect(crashIn(page)).toHaveCount(0)
+      await panel.getByRole('button', { name: 'Back' }).click()
+    }
+  })
+
+  test('but not on the projector, where the remote moves on', async ({ page }) => {
+    await page.goto(OVERLOAD)
+    await expect(crashIn(page)).toHaveCount(2)
+    await page.keyboard.press('p')
+    await expect(page.getByText('so they queue up')).toBeVisible()
+    await expect(crashIn(page)).toHaveCount(0)
+    await page.keyboard.press('PageDown')
+    await expect(page.getByText('The only server crashes')).toBeVisible()
+  })
 })
 
 test('the simulation arrives after the page, moves nothing, and recovers from a crash', async ({ page }) => {

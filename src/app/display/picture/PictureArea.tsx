@@ -1,11 +1,14 @@
 // Shows a pattern's picture in a story or on the projector.
 
+import type { ReactNode } from 'react'
 import type { Side } from '../../../session/side.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import css from './PictureArea.module.css'
-import { SidePicture } from './SidePicture.tsx'
+import { type DrawnPicture, SidePicture } from './SidePicture.tsx'
 import { usePicture } from './usePicture.ts'
+
+export type LayerRenderer = (drawn: DrawnPicture) => ReactNode
 
 interface Props {
   readonly side: Side
@@ -13,9 +16,11 @@ interface Props {
   readonly highlighted?: readonly string[]
   /** The ids of the nodes and parts to leave out. */
   readonly hidden?: readonly string[] | undefined
+  /** Renders a layer on top of the picture. */
+  readonly renderLayer?: LayerRenderer | undefined
 }
 
-export function PictureArea({ side, highlighted = [], hidden }: Props) {
+export function PictureArea({ side, highlighted = [], hidden, renderLayer }: Props) {
   const picture = usePicture(side)
   const isProjected = useScreenHas('slides')
   return (
@@ -29,7 +34,9 @@ export function PictureArea({ side, highlighted = [], hidden }: Props) {
           highlighted={highlighted}
           hidden={hidden}
           selectedPart={highlighted[0]}
-        />
+        >
+          {(drawn) => renderLayer?.(drawn)}
+        </SidePicture>
       )}
     </div>
   )

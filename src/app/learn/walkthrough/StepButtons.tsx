@@ -6,13 +6,14 @@ import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
-import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { challengeTexts } from '../challenges/texts.ts'
 import { roleInReview, useQuestionReview } from '../progress/review.ts'
 import { progressTexts } from '../progress/texts.ts'
 import { continueAfterEnding } from './exit.ts'
 import { outageTexts } from './outageTexts.ts'
+import { MAIN_BUTTON_ID, pressCrash, useReaderCrash } from './readerCrash.ts'
 import css from './StepButtons.module.css'
 import { goBack, goForward, replayStep, useWalkthroughStore } from './walkthroughStore.ts'
 
@@ -23,6 +24,8 @@ interface Props {
 
 export function StepButtons({ walkthrough, stepRef }: Props) {
   const m = useMessages()
+  const text = useText()
+  const crash = useReaderCrash(walkthrough, stepRef)
   const phase = useWalkthroughStore((state) => state.phase)
   const texts = useTexts(progressTexts)
   const isLastInReview = useQuestionReview(({ questions }) => questions.length === 1)
@@ -42,9 +45,15 @@ export function StepButtons({ walkthrough, stepRef }: Props) {
     ended: offersFix ? fixIt : hasWhatIf ? m.walkthrough.whatIf : m.walkthrough.tryInLab,
   }[phase]
   // At any other ending, the main action is the link to what comes next.
-  const isMainAction = offersFix || phase === 'explaining' || phase === 'asking'
+  const isMainAction = offersFix || (phase === 'explaining' && !crash) || phase === 'asking'
   return (
     <div className={css.stepButtons}>
+      {crash && (
+        <button type="button" className={`${controls.button} ${css.crash}`} onClick={pressCrash}>
+          <Icon name="crash" size={20} />
+          <span>{text(crash.label)}</span>
+        </button>
+      )}
       <button
         type="button"
         className={`${controls.button} ${css.small}`}
@@ -70,6 +79,7 @@ export function StepButtons({ walkthrough, stepRef }: Props) {
         <Icon name="restart" />
       </button>
       <button
+        id={MAIN_BUTTON_ID}
         type="button"
         className={`${isMainAction ? controls.primary : controls.button} ${css.next}`}
         aria-keyshortcuts="Space ArrowRight"

@@ -2,7 +2,7 @@
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Step, Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { Side } from '../../../session/side.ts'
-import { PictureArea } from '../../display/picture/PictureArea.tsx'
+import { type LayerRenderer, PictureArea } from '../../display/picture/PictureArea.tsx'
 import { StepStage } from './StepStage.tsx'
 import css from './StepView.module.css'
 
@@ -19,14 +19,31 @@ export interface DrawingOptions {
 interface Props extends DrawingOptions {
   readonly pattern: Pattern
   readonly side: Side
+  /** Renders a layer on top of the picture. */
+  readonly renderLayer?: LayerRenderer
 }
 
-export function StepDrawing({ pattern, side, shows = 'topology', places, fields, nodes, parts, hides }: Props) {
+export function StepDrawing({
+  pattern,
+  side,
+  shows = 'topology',
+  places,
+  fields,
+  nodes,
+  parts,
+  hides,
+  renderLayer,
+}: Props) {
   return (
     <div className={css.drawings} data-shows={shows}>
       {shows !== 'topology' && (
         <div className={css.picture}>
-          <PictureArea side={side} highlighted={[...(nodes ?? []), ...(parts ?? [])]} hidden={hides} />
+          <PictureArea
+            side={side}
+            highlighted={[...(nodes ?? []), ...(parts ?? [])]}
+            hidden={hides}
+            renderLayer={renderLayer}
+          />
         </div>
       )}
       {shows !== 'picture' && (

@@ -3,6 +3,9 @@ import { useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
+import { PartButtons } from '../../display/picture/PartButtons.tsx'
+import { useText } from '../../ui/i18n/messages.ts'
+import { pressCrash, useReaderCrash } from './readerCrash.ts'
 import { StepDrawing } from './StepDrawing.tsx'
 import { StepSides } from './StepSides.tsx'
 import css from './StepView.module.css'
@@ -21,6 +24,8 @@ export function StepView({ pattern, walkthrough, stepRef }: Props) {
   const captioned = useWalkthroughStore(({ phase }) => captionedStep(walkthrough, stepRef.step, phase))
   const step = walkthrough.steps[stepRef.step]
   const { shows, fields, hides } = step ?? {}
+  const text = useText()
+  const crash = useReaderCrash(walkthrough, stepRef)
   const view = useRef<HTMLDivElement>(null)
   useCrossFade(view)
   return (
@@ -35,8 +40,18 @@ export function StepView({ pattern, walkthrough, stepRef }: Props) {
               fields={fields}
               hides={hides}
               places={walkthrough.places}
-              nodes={captioned?.nodes}
+              nodes={crash ? [crash.node] : captioned?.nodes}
               parts={captioned?.parts}
+              renderLayer={({ marks }) =>
+                crash && (
+                  <PartButtons
+                    marks={marks}
+                    parts={[{ id: crash.node, label: text(crash.label) }]}
+                    selected={undefined}
+                    onSelect={pressCrash}
+                  />
+                )
+              }
             />
           )}
         </StepSides>

@@ -2,17 +2,19 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadPattern } from '../../../patterns/loadPattern.ts'
 import { situationOf } from '../../../runs/situationOf.ts'
-import { playhead, usePlayback } from '../../../session/playback/playback.ts'
+import { frames, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { createFakeWorkers } from '../../../worker/fakeWorkers.ts'
 import { continueAfterEnding } from './exit.ts'
 import {
+  causeCrash,
   driveWalkthrough,
   goBack,
   goForward,
   recordAnswer,
   replayStep,
   useWalkthroughStore,
+  walkthroughOf,
 } from './walkthroughStore.ts'
 import { endWhatIf, startWhatIf } from './whatIf.ts'
 
@@ -67,6 +69,19 @@ test('after the primer, the lab opens on “Your turn”', async () => {
   await settle()
   const { run, pattern, walkthrough } = useSession.getState()
   expect([walkthrough, run && pattern && situationOf(run, pattern)?.id]).toEqual([null, 'your-turn'])
+})
+
+test.for([
+  ['the reader crashes the primer’s server, it is down', causeCrash, 'crashed'],
+  ['the reader presses Next, the lead-in is still being read', goForward, 'up'],
+] as const)('half a second after %s', async ([, press, status]) => {
+  await openAndSettle('primer', 'one-server-or-many', 1)
+  press()
+  for (let round = 0; round < 5; round++) await workers.settle()
+  advanceMs(500)
+  const { walkthrough, pattern } = useSession.getState()
+  const node = walkthroughOf(pattern, walkthrough)?.steps[walkthrough?.step ?? 0]?.readerCrash?.node ?? ''
+  expect([phase(), frames.current().snapshot.nodes[node]?.status]).toEqual(['playing', status])
 })
 
 test('going back during a step returns to the end of the previous step and stays paused', async () => {

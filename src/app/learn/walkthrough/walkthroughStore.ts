@@ -66,6 +66,8 @@ interface ActiveStep {
   readonly stepRef: StepRef
   /** True to jump straight to the end of the step. */
   skipsPlayback: boolean
+  /** True if the reader has caused what the step starts with, so it plays without waiting for its lead-in to be read. */
+  readonly isCausedByReader: boolean
   /** The time range of the run that the step plays. Null until enough of the run is simulated to determine it. */
   span: StepSpan | null
   /** Set while playback waits for the user to read the lead-in. */
@@ -83,8 +85,9 @@ let activeStep: ActiveStep | null = null
  * returns to any step but the first.
  */
 let walkthroughInStore: Walkthrough | null = null
-/** Set to make the next step that opens jump straight to its end. */
-let skipsNextPlayback = false
+/** How the next step that opens starts: after its lead-in, immediately, or at its end. */
+type Start = 'afterLeadIn' | 'immediately' | 'atEnd'
+let nextStart: Start = 'afterLeadIn'
 /** Set to make the next step that opens go back to the phase in which it was left. */
 let resumesNextStep = false
 
@@ -120,12 +123,17 @@ function enterStep(stepRef: StepRef, walkthrough: Walkthrough, reducedMotion: bo
   const keepsState =
     resumesNextStep || (walkthroughInStore === walkthrough && (activeStep !== null || stepRef.step > 0))
   const { phase } = useWalkthroughStore.getState()
-  const jumpsToEnd = resumesNextStep ? phase !== 'playing' : skipsNextPlayback || isDirectEntry
+  const jumpsToEnd = resumesNextStep ? phase !== 'playing' : nextStart === 'atEnd' || isDirectEntry
   walkthroughInStore = walkthrough
   cancelStart()
-  activeStep = { stepRef, skipsPlayback: reducedMotion || jumpsToEnd, span: null }
+  activeStep = {
+    stepRef,
+    skipsPlayback: reducedMotion || jumpsToEnd,
+    isCausedByReader: nextStart === 'immediately',
+    span: null,
+  }
   if (resumesNextStep && jumpsToEnd) activeStep.phaseAfterReplay = phase
-  skipsNextPlayback = false
+  nextStart = 'afterLeadIn'
   resumesNextStep = false
   useWalkthroughStore.setState({
     ...(keepsState ? {} : INITIAL_STATE),
@@ -147,7 +155,7 @@ function startPlayback(walkthrough: Walkthrough, active: ActiveStep): void {
   active.span = span
   // Even a step that is not played needs its speed, which decides how its messages are drawn.
   applyStepSpeed(active)
-  const leadIn = walkthrough.steps[stepRef.step]?.leadIn
+  const leadIn = !active.isCausedByReader && walkthrough.steps[stepRef.step]?.leadIn
   if (skipsPlayback) usePlayback.getState().seek(span.to)
   else playAfter(leadIn ? leadInDelayMs(leadIn, usePreferences.getState().lang) : 0, active, span)
   useWalkthroughStore.setState({ isReady: true, animatedSpan: skipsPlayback ? null : span })
@@ -241,9 +249,15 @@ export function goForward(): void {
   } else if (roleInReview(stepRef) === 'answers') reviewNextQuestion()
   else if (phase === 'explaining' && narration?.outcomes && walkthrough.steps[stepRef.step]?.question) {
     useWalkthroughStore.setState({ phase: 'asking' })
-  } else if (stepRef.step + 1 < walkthrough.steps.length) goToStep(stepRef.step + 1, false)
+  } else if (stepRef.step + 1 < walkthrough.steps.length) goToStep(stepRef.step + 1, 'afterLeadIn')
   else if (activityId && screenHas('navigation')) startActivity(pattern, stepRef, activityId)
   else useWalkthroughStore.setState({ phase: 'ended' })
+}
+
+/** The crash is already in the next step's run, so the reader only starts that step. */
+export function causeCrash(): void {
+  const { walkthrough: stepRef } = useSession.getState()
+  if (stepRef && useWalkthroughStore.getState().isReady) goToStep(stepRef.step + 1, 'immediately')
 }
 
 /**
@@ -256,7 +270,7 @@ export function goBack(): void {
   if (!stepRef) return
   if (phase === 'ended' || (phase === 'asking' && narration?.outcomes))
     useWalkthroughStore.setState({ phase: 'explaining' })
-  else if (stepRef.step > 0) goToStep(stepRef.step - 1, true)
+  else if (stepRef.step > 0) goToStep(stepRef.step - 1, 'atEnd')
 }
 
 /** Opens the step that was left for a “what if?”, with its question and the answers so far. */
@@ -266,10 +280,10 @@ export async function resumeStep(patternId: string, stepRef: StepRef): Promise<v
   if (!useSession.getState().walkthrough) resumesNextStep = false
 }
 
-function goToStep(step: number, skipsPlayback: boolean): void {
+function goToStep(step: number, start: Start): void {
   const { walkthrough: stepRef, pattern, openWalkthrough } = useSession.getState()
   if (!stepRef || !pattern) return
-  skipsNextPlayback = skipsPlayback
+  nextStart = start
   useWalkthroughStore.setState({ isReady: false })
   void openWalkthrough(pattern.card.id, { ...stepRef, step }).then((problems) => {
     // The current step stays open.

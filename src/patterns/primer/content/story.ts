@@ -98,6 +98,14 @@ export const story: Walkthrough<PrimerSettings, PrimerTrace> = {
       id: 'single-point-of-failure',
       until: 2150,
       speed: 0.16,
+      readerCrash: {
+        node: 's1',
+        label: { en: 'Crash the server', fr: 'Faire planter le serveur' },
+        prompt: {
+          en: 'It can get worse. Click or tap the server to crash it.',
+          fr: 'Il y a pire. Cliquez ou appuyez sur le serveur pour le faire planter.',
+        },
+      },
       leadIn: {
         en: 'Sooner or later, every machine breaks down. Watch what the clients get.',
         fr: 'Tôt ou tard, toute machine tombe en panne. Regardez ce que reçoivent les clients.',

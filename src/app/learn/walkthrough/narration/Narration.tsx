@@ -6,6 +6,7 @@ import type { StepRef } from '../../../../runs/links/walkthroughLink.ts'
 import { useText, useTexts } from '../../../ui/i18n/messages.ts'
 import { orderChoices, useQuestionReview } from '../../progress/review.ts'
 import { progressTexts } from '../../progress/texts.ts'
+import { useReaderCrash } from '../readerCrash.ts'
 import { captionedStep, shownQuestion } from '../slide.ts'
 import { recordAnswer, useWalkthroughStore } from '../walkthroughStore.ts'
 import { Ending } from './Ending.tsx'
@@ -32,6 +33,7 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
   }, [phase])
   const step = captionedStep(walkthrough, stepRef.step, phase)
   const shown = shownQuestion(walkthrough, stepRef.step, { phase, narration })
+  const crash = useReaderCrash(walkthrough, stepRef)
   const patternId = pattern.card.id
   return (
     <div ref={scroller} className={css.narration}>
@@ -49,6 +51,7 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
           nodes={step?.nodes}
         />
       )}
+      {crash && <p className={css.prompt}>{text(crash.prompt)}</p>}
       {shown &&
         (shown.outcomes ? (
           <Verdict
