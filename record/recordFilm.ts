@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { openingStory } from '../src/app/learn/course/openingStory.ts'
 import { planTexts } from '../src/app/teach/plans/texts.ts'
 import { loadBrief } from '../src/app/teach/projector/brief.ts'
+import { FOR_TEACHERS } from '../src/app/ui/i18n/forTeachers.ts'
 import { challengeAfterStory, findStory } from '../src/pattern-api/prediction.ts'
 import type { Question, Step } from '../src/pattern-api/walkthrough.ts'
 import type { PlanPart, StoryPart } from '../src/runs/plans/plan.ts'
@@ -118,6 +119,9 @@ export async function recordFilm(page: Page, film: Film, options: FilmOptions): 
 }
 
 async function showCover({ page, camera, lang }: Studio): Promise<void> {
+  const fold = page.getByRole('dialog').getByText(FOR_TEACHERS[lang], { exact: true })
+  await camera.waitFor(fold)
+  await fold.press('Enter')
   const project = page.getByRole('dialog').getByRole('button', { name: planTexts[lang].project, exact: true })
   await camera.waitFor(project)
   await addFilmStyle(page)

@@ -9,7 +9,7 @@ import { instantAt } from '../../src/runs/walkthroughs/evaluateStep.ts'
 import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
 import type { Language } from '../../src/text/localizedText.ts'
 
-const QUESTIONS_HEADING = { en: 'Check yourself', fr: 'Testez-vous' }
+const QUESTIONS_HEADING = { en: 'Check yourself', fr: 'Faites le point' }
 const QUESTION_COUNT = 3
 const EXAM_QUESTION = { en: '*Exam question.*', fr: '*Question d’examen.*' }
 /** Five lines of the column, which leave the first figure on the first screen. */

@@ -7,6 +7,7 @@ import { clipTexts } from '../../../src/app/lab/exports/clip/texts.ts'
 import { exportTexts } from '../../../src/app/lab/exports/texts.ts'
 import { whyTexts } from '../../../src/app/lab/why/texts.ts'
 import { figureTexts } from '../../../src/app/learn/figure/texts.ts'
+import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
@@ -172,7 +173,7 @@ test('a step, a figure and an explanation each have their own text @exhaustive',
   }
 
   await page.goto('./#/load-balancing?story=equal-turns')
-  await page.getByRole('button', { name: labOf(page).labels.walkthrough.presentOrExport }).click()
+  await page.getByRole('button', { name: FOR_TEACHERS.en }).click()
   await expectClip('Export this step as a clip', 'A load balancer forwards each request')
   await page.goto('./#/lesson/load-balancing')
   await expectClip(figureTexts.en.exportClip, 'Load balancing · Servers: 1')

@@ -7,6 +7,7 @@ import { timelineTexts } from '../../../src/view/timeline/texts.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
+import { unfoldForTeachers } from '../teaching/unfoldForTeachers.ts'
 
 /** Goes from the Share dialog of a run to the one that makes its embed. */
 async function openExcerptDialog(page: Page): Promise<void> {
@@ -233,6 +234,7 @@ test('printing a walkthrough shows only its handout and QR code', async ({ page 
   })
   await lab.open('#/leader-election?variant=raft&seed=7')
   await page.getByRole('button', { name: labels.topBar.share, exact: true }).click()
+  await unfoldForTeachers(dialog)
   await dialog.getByRole('button', { name: labels.worksheet.print('Who leads when the network splits?') }).click()
   await page.emulateMedia({ media: 'print' })
   const handout = page.getByRole('article').filter({ hasText: labels.worksheet.limits })

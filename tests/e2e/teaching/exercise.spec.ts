@@ -11,6 +11,7 @@ import { editorOf } from '../support/editor.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 import { skipToTimeLimit } from '../support/timeLimit.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 const LINK = './#/rate-limiter?exercise=token-bucket'
 const SOLUTION = readAnswer('token-bucket')
@@ -83,16 +84,13 @@ test('a learner goes from the template to a passing answer, which survives a rel
   await expect(panel.getByRole('button', { name: /^done Token bucket/ })).toBeVisible()
 })
 
-test('the list of exercises gives their difficulty, and has a teacher’s buttons only among the course plans', async ({
-  page,
-}) => {
+test('the list of exercises gives their difficulty, and folds a teacher’s buttons away', async ({ page }) => {
   const project = page.getByRole('dialog').getByRole('button', { name: planTexts.en.project })
   await page.goto('./#/')
-  await page.getByRole('link', { name: 'Exercises', exact: true }).click()
+  await page.getByRole('link', { name: 'Programming exercises', exact: true }).click()
   await expect(page.getByRole('link', { name: /^Token bucket.* easy/ })).toBeVisible()
   await expect(project).toHaveCount(0)
-  await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: /^Programming exercises/ }).click()
+  await unfoldForTeachers(page)
   await expect(project).toBeVisible()
 })
 

@@ -8,16 +8,17 @@ import { practice } from '../../../src/app/learn/course/practiceParts.ts'
 import { quizTexts } from '../../../src/app/teach/materials/quiz/texts.ts'
 import { slideTexts } from '../../../src/app/teach/materials/slides/texts.ts'
 import { materialTexts } from '../../../src/app/teach/materials/texts.ts'
+import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
 import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
-import { labOf } from '../support/lab.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ colorScheme: 'dark' })
 
 test('a story prints as one light landscape page per slide, and a QR code opens its step', async ({ page }) => {
   await page.goto('./#/idempotence?story=ask-again')
-  await page.getByRole('button', { name: labOf(page).labels.walkthrough.presentOrExport }).click()
+  await page.getByRole('button', { name: FOR_TEACHERS.en }).click()
   await page.getByRole('button', { name: materialTexts.en.open }).click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('button', { name: slideTexts.en.prepare }).press('Space')
@@ -62,6 +63,7 @@ test('a teacher’s plan is saved as well-formed Moodle XML with its pictures, i
     ],
   })
   await page.goto(`./${hash}`)
+  await unfoldForTeachers(page)
   await page.getByRole('button', { name: materialTexts.en.open }).click()
   await page
     .getByRole('dialog', { name: materialTexts.en.dialogTitle(title.en) })
@@ -101,6 +103,7 @@ test('a long plan’s quiz also comes in files that a default Moodle site accept
   const parts = plans.filter(({ id }) => ['leaders', 'orders', 'data'].includes(id)).flatMap((plan) => plan.parts)
   const { hash } = await writePlanLink({ title: { en: 'Long plan', fr: 'Long plan' }, parts })
   await page.goto(`./${hash}`)
+  await unfoldForTeachers(page)
   await page.getByRole('button', { name: materialTexts.en.open }).click()
   const whole = page.waitForEvent('download')
   await page.getByRole('button', { name: quizTexts.en.save }).click()

@@ -7,6 +7,7 @@ import { audit } from '../support/audit.ts'
 import { copyWith } from '../support/clipboard.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -76,6 +77,7 @@ test('a part that is added to a long plan scrolls into view @exhaustive', async 
   const dialog = page.getByRole('dialog')
   await page.goto('.')
   await page.getByText('Message queues and Kafka').click()
+  await unfoldForTeachers(dialog)
   await button(dialog, 'Edit a copy').click()
   await button(dialog, 'Add: Can others see a half-finished saga?').click()
   await expect(dialog.getByRole('group', { name: /^Part (\d+) of \1$/ })).toBeInViewport()
@@ -138,7 +140,7 @@ test('homework is chosen from a list, and a localhost link points to the hosting
   await page.keyboard.press('Escape')
   await expect(button(dialog, 'time limit')).toBeFocused()
   await dialog.getByText('Choose the work').click()
-  await expect(dialog.getByRole('link', { name: 'Practice by hand' })).toHaveAttribute('href', '#/practice')
+  await expect(dialog.getByRole('link', { name: 'Exam practice' })).toHaveAttribute('href', '#/practice')
   const hostingLink = await dialog.getByRole('alert').getByRole('link').getAttribute('href')
   await button(dialog, 'Make a course plan').click()
   await expect(dialog.getByRole('group', { name: /^Part \d of 2/ })).toHaveCount(2)

@@ -1,8 +1,9 @@
-// Practice by hand: from the lesson to a marked answer, the lab and My progress, and a teacher's handouts.
+// Exam practice: from the lesson to a marked answer, the lab and My progress, and a teacher's handouts.
 import { readFileSync } from 'node:fs'
 import { audit } from '../support/audit.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test('a wrong answer is explained, played and remembered', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true })
@@ -37,8 +38,8 @@ test('a wrong answer is explained, played and remembered', async ({ page }) => {
 
   await page.goto('./#/')
   await button('My progress').click()
-  await page.getByRole('link', { name: 'All practice questions' }).click()
-  await expect(page.getByRole('heading', { name: 'Practice by hand' })).toBeFocused()
+  await page.getByRole('dialog').getByRole('link', { name: 'Exam practice', exact: true }).click()
+  await expect(page.getByRole('heading', { name: 'Exam practice' })).toBeFocused()
   await audit(page, 'list of practice')
   await page.getByRole('link', { name: /Missed: A new term, a new vote/ }).click()
   await expect(page).toHaveURL(/#\/practice\/consensus\/vote\/new-term$/)
@@ -59,12 +60,12 @@ test('a teacher finds the practice, prints sheets with a key, and exports a bank
   await page.goto('./#/practice/saga/typo')
   await expect(page.getByRole('alert')).toHaveText('This link names no practice question.')
   await page.keyboard.press('Control+k')
-  await page.getByRole('combobox').fill('practice by hand')
+  await page.getByRole('combobox').fill('exam practice')
   await page
-    .getByRole('option', { name: /^Practice by hand/ })
+    .getByRole('option', { name: /^Exam practice/ })
     .first()
     .click()
-  await page.getByText('For teachers').click()
+  await unfoldForTeachers(page)
   await page.getByRole('combobox', { name: 'Kind of question' }).selectOption('bucket')
   await expect(page.getByText('This is not proof against cheating.')).toBeVisible()
   await page.getByRole('spinbutton', { name: 'Versions' }).fill('2')

@@ -9,6 +9,7 @@ import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
@@ -24,6 +25,7 @@ async function projectRun(page: Page, hash: string): Promise<void> {
 async function projectPlan(page: Page, parts: readonly PlanPart[]): Promise<void> {
   const { hash } = await writePlanLink({ title: untranslated('Week 1'), parts })
   await page.goto(`./${hash}`)
+  await unfoldForTeachers(page)
   await page.getByRole('button', { name: planTexts.en.project, exact: true }).click()
   await expect(page.getByRole('navigation', { name: labOf(page).labels.projector.controls })).toBeAttached()
 }

@@ -9,6 +9,7 @@ import { shareTexts } from '../../../src/app/lab/share/texts.ts'
 import { BUILT_INS } from '../../../src/app/learn/course/builtIns.ts'
 import { plans } from '../../../src/app/learn/course/plans.ts'
 import { planTexts } from '../../../src/app/teach/plans/texts.ts'
+import { FOR_TEACHERS } from '../../../src/app/ui/i18n/forTeachers.ts'
 import type { Walkthrough } from '../../../src/pattern-api/walkthrough.ts'
 import leaderElection from '../../../src/patterns/leader-election/pattern.ts'
 import { loadPattern } from '../../../src/patterns/loadPattern.ts'
@@ -24,6 +25,7 @@ import { expect, test } from '../support/fixtures.ts'
 import { type Language, labOf } from '../support/lab.ts'
 import { holdRequests, pressOnAppearance } from '../support/slowLoading.ts'
 import { passPrediction } from './passPrediction.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 const [walkthrough] = leaderElection.walkthroughs as readonly [Walkthrough]
 const { steps } = rehearse(leaderElection, walkthrough)
@@ -35,8 +37,8 @@ const correctAnswerIn = (speaker: Page) => speaker.getByRole('listitem').filter(
 
 /** The button is folded away, since a learner has no use for it. */
 async function projectStory(page: Page): Promise<void> {
-  const { walkthrough, projector } = labOf(page).labels
-  const unfold = page.getByRole('button', { name: walkthrough.presentOrExport })
+  const { projector } = labOf(page).labels
+  const unfold = page.getByRole('button', { name: FOR_TEACHERS.en })
   const project = page.getByRole('button', { name: projector.open })
   await expect(unfold).toBeVisible()
   await expect(project).toHaveCount(0)
@@ -316,6 +318,7 @@ test('a plan is projected from its cover, and its challenges and tasks give the 
     decodeQR(PNG.sync.read(await page.getByRole('img', { name: shareTexts.en.qr.name }).screenshot()))
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`./${hash}`)
+  await unfoldForTeachers(page)
   await page.getByRole('button', { name: planTexts.en.project, exact: true }).click()
   await expect(page.getByRole('listitem')).toHaveText(content.parts.map(({ title }) => title.en))
   expect(await readPlanLink(await scan(), BUILT_INS)).toEqual({ plan: content })

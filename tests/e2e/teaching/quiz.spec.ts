@@ -4,6 +4,7 @@ import { audit } from '../support/audit.ts'
 import { copyWith } from '../support/clipboard.ts'
 import { dropFile } from '../support/dropFile.ts'
 import { expect, test } from '../support/fixtures.ts'
+import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 const PARTS = [
   { story: 'saga/half-done', title: 'Sagas' },
@@ -31,6 +32,7 @@ test('a student takes a teacher’s quiz on a phone, reviews a miss, and retries
   await expect(teacher.getByRole('heading', { level: 1 })).toBeVisible()
   await dropFile(teacher, 'plan.json', JSON.stringify({ faultlinePlan: 2, title: 'Week 4', parts: PARTS }))
   await teacher.getByRole('dialog').getByRole('link', { name: 'Test yourself' }).click()
+  await unfoldForTeachers(teacher.getByRole('main').filter({ hasText: 'Question 1 of 7' }))
   const link = await copyWith(teacher.getByRole('button', { name: 'Copy quiz link' }))
 
   const { button, heading, predict } = quizOf(page)

@@ -32,7 +32,7 @@ function blankPageOf(page: Page, language: Language = 'en') {
 test('the blank page follows the workload, and keeps the learner’s code and choices', async ({ page }) => {
   const { labels, texts, blankTexts, code, workload, nodes, panel, button, ...lab } = blankPageOf(page)
   await page.goto('./#/')
-  await page.getByRole('link', { name: 'Exercises', exact: true }).click()
+  await page.getByRole('link', { name: 'Programming exercises', exact: true }).click()
   await page.getByRole('link', { name: /^Blank page/ }).click()
   await expect(code).toContainText('The latest list')
   await expect(page.getByRole('link', { name: labels.panels.lesson })).toHaveCount(0)

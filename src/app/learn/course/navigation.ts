@@ -4,23 +4,26 @@ import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { taskOf, taskQuestion } from '../../../runs/plans/partLink.ts'
 import type { Plan, PlanPart } from '../../../runs/plans/plan.ts'
-import { START_HASH } from '../../../session/navigation/router.ts'
+import { START_HASH, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { findPlan, useFollowedPart, usePlan } from './followedPart.ts'
 import { openingStory } from './openingStory.ts'
-import { EXERCISES_PLAN_ID, plannedStories, plans } from './plans.ts'
+import { plannedStories, plans } from './plans.ts'
 
 /** Returns the link to the start page with this plan open. */
 export function planLink({ id }: Pick<Plan, 'id'>): string {
   return `${START_HASH}?plan=${id}`
 }
 
-/** Returns the link that shows a plan with a teacher's buttons. The list of exercises has none at its ordinary link. */
-export function teacherPlanLink(plan: Plan): string {
-  return plan.id === EXERCISES_PLAN_ID ? `${planLink(plan)}&teach` : planLink(plan)
+/** Returns the link that shows a plan with “For teachers” unfolded. */
+export function teacherPlanLink(plan: Pick<Plan, 'id'>): string {
+  return `${planLink(plan)}&teach`
 }
+
+/** Shows the textbooks with each chapter's “For teachers” unfolded. */
+export const TEACHER_TEXTBOOKS_LINK = `${TEXTBOOKS_LINK}?teach`
 
 /** Returns the link to the editor of a plan that is kept in this browser. */
 export function editPlanLink(plan: Plan): string {

@@ -7,7 +7,7 @@ export const PART_KIND_NAMES: Readonly<Record<PlanPart['kind'], LocalizedText>> 
   task: { en: 'Task', fr: 'Tâche' },
   checkedTask: { en: 'Task', fr: 'Tâche' },
   challenge: { en: 'Challenge', fr: 'Défi' },
-  practice: { en: 'Practice', fr: 'Entraînement' },
-  exercise: { en: 'Exercise', fr: 'Exercice' },
+  practice: { en: 'Exam practice', fr: 'Entraînement à l’examen' },
+  exercise: { en: 'Programming exercise', fr: 'Exercice de programmation' },
   run: { en: 'Saved run', fr: 'Exécution enregistrée' },
 }

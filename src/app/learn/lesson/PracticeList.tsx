@@ -4,7 +4,7 @@ import { practiceLink } from '../../../runs/links/lessonLink.ts'
 import { practiceKey } from '../../../runs/progress/progress.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { Icon } from '../../../view/icons.tsx'
-import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { missedCases } from '../progress/practiceProgress.ts'
 import { useProgress } from '../progress/progressStore.ts'
 import { Tick } from '../progress/Tick.tsx'
@@ -12,12 +12,10 @@ import css from './lists.module.css'
 
 const listTexts = {
   en: {
-    title: 'Practice by hand',
     cases: (count: number) => `${count} cases`,
     missed: (titles: readonly string[]) => `Missed: ${titles.join('; ')}`,
   },
   fr: {
-    title: 'Entraînement à la main',
     cases: (count: number) => `${count} cas`,
     missed: (titles: readonly string[]) => `À revoir : ${titles.join(' ; ')}`,
   },
@@ -29,6 +27,7 @@ interface Props {
 }
 
 export function PracticeList({ patternId, title }: Props) {
+  const m = useMessages()
   const text = useText()
   const texts = useTexts(listTexts)
   const { progress } = useProgress()
@@ -36,7 +35,7 @@ export function PracticeList({ patternId, title }: Props) {
   if (cards.length === 0) return null
   return (
     <section className={css.section}>
-      <h2>{title ? text(title) : texts.title}</h2>
+      <h2>{title ? text(title) : m.palette.groups.practice}</h2>
       <ul className={css.list}>
         {cards.map((card) => {
           const missed = missedCases(card, progress)

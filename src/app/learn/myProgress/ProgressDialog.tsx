@@ -10,7 +10,7 @@ import { FileButton } from '../../ui/components/FileButton.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { closeDialog, useUiStore } from '../../ui/state/uiStore.ts'
-import { practiceTexts } from '../practice/texts.ts'
+import { PRACTICE_TITLE } from '../practice/texts.ts'
 import { importProgress, useImportOutcome } from '../progress/importProgress.ts'
 import { useMissedQuestions } from '../progress/missedQuestions.ts'
 import { eraseProgress, useProgress } from '../progress/progressStore.ts'
@@ -23,7 +23,7 @@ import { progressDialogTexts } from './texts.ts'
 export function ProgressDialog() {
   const { title } = useTexts(progressTexts)
   const texts = useTexts(progressDialogTexts)
-  const { allKinds } = useTexts(practiceTexts)
+  const text = useText()
   const { progress, storage } = useProgress()
   const missed = useMissedQuestions()
   const isEmpty = lastActivity(progress) === null
@@ -35,7 +35,7 @@ export function ProgressDialog() {
         <ReviewButton questions={missed} className={controls.primary} />
         <Topics missed={missed} />
         <a className={css.practice} href={PRACTICE_LINK} onClick={closeDialog}>
-          {allKinds}
+          {text(PRACTICE_TITLE)}
         </a>
         <p className={storage === 'saved' ? css.help : controls.error}>{texts.storage[storage]}</p>
         <div className={css.buttons}>

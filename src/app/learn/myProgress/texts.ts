@@ -19,7 +19,8 @@ const en = {
   unchanged: 'Your progress has not changed.',
   erase: 'Erase',
   cancel: 'Cancel',
-  eraseWarning: 'This erases your ticks and your answers to questions. Your code and your course plans stay.',
+  eraseWarning:
+    'This erases your ticks, your answers to questions and your scores. Your code and your course plans stay.',
   confirmErase: 'Erase my progress',
 }
 
@@ -44,7 +45,7 @@ const fr: typeof en = {
   erase: 'Effacer',
   cancel: 'Annuler',
   eraseWarning:
-    'Vos coches et vos réponses aux questions seront effacées. Votre code et vos plans de cours seront conservés.',
+    'Vos coches, vos réponses aux questions et vos scores seront effacés. Votre code et vos plans de cours seront conservés.',
   confirmErase: 'Effacer ma progression',
 }
 

@@ -16,7 +16,7 @@ import { useProgress } from '../progress/progressStore.ts'
 import { AnswerForm } from './AnswerForm.tsx'
 import css from './Practice.module.css'
 import { StatementView } from './StatementView.tsx'
-import { practiceTexts } from './texts.ts'
+import { PRACTICE_TITLE, practiceTexts } from './texts.ts'
 import { useAttempt } from './useAttempt.ts'
 
 interface Props {
@@ -48,7 +48,7 @@ export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
   return (
     <div key={number}>
       <p className={css.trail}>
-        <a href={PRACTICE_LINK}>{texts.practice}</a> · {trail.join(' · ')}
+        <a href={PRACTICE_LINK}>{text(PRACTICE_TITLE)}</a> · {trail.join(' · ')}
       </p>
       <StepHeading as="h1" className={css.prompt}>
         {text(question.prompt)}

@@ -1,11 +1,9 @@
 // The texts of the practice screen. Those of the questions are in src/practice/.
 
-export const PRACTICE_TITLE = { en: 'Practice by hand', fr: 'Entraînement à la main' }
+export const PRACTICE_TITLE = { en: 'Exam practice', fr: 'Entraînement à l’examen' }
 
 const en = {
-  practice: 'Practice',
-  aboutList: 'Work out what a protocol does, as in an exam. Each answer is then explained, and replayed in a run.',
-  allKinds: 'All practice questions',
+  aboutList: 'Work out by hand what a protocol does. Each answer is then explained, and replayed in a run.',
   caseNumber: (number: number, count: number) => `Case ${number} of ${count}`,
   failed: 'The question could not be prepared.',
   unknown: 'This link names no practice question.',
@@ -24,10 +22,7 @@ const en = {
 }
 
 const fr: typeof en = {
-  practice: 'Entraînement',
-  aboutList:
-    'Déroulez un protocole à la main, comme à l’examen. Chaque réponse est ensuite expliquée, puis rejouée dans une exécution.',
-  allKinds: 'Toutes les questions d’entraînement',
+  aboutList: 'Déroulez un protocole à la main. Chaque réponse est ensuite expliquée, puis rejouée dans une exécution.',
   caseNumber: (number, count) => `Cas ${number} sur ${count}`,
   failed: 'La question n’a pas pu être préparée.',
   unknown: 'Ce lien ne désigne aucune question d’entraînement.',

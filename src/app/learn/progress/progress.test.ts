@@ -39,6 +39,18 @@ test('tabs add up, with an earlier version’s exercises and a record that stora
   expect(Object.keys(storage.entries)).toEqual(['faultline.draft.gossip'])
 })
 
+test('a chapter has the latest score of either of its plans, until progress is erased', async () => {
+  const { eraseProgress } = await openTab()
+  const { findLastScore, saveLastScore } = await import('./lastScores.ts')
+  const chapter = ['ddia-1-ch5', 'ddia-1-ch5b']
+  saveLastScore('ddia-1-ch5', [false, false])
+  saveLastScore('ddia-1-ch5b', [true, false, true])
+  saveLastScore('ddia-1-ch6', [true])
+  expect(findLastScore(chapter)).toMatchObject({ right: 2, count: 3 })
+  eraseProgress()
+  expect([findLastScore(chapter), Object.keys(storage.entries)]).toEqual([undefined, []])
+})
+
 test('a newer version’s progress is left as it is, and projecting records nothing', async () => {
   const newer = '{ "faultlineProgress": 2 }'
   storage.entries['faultline.progress'] = newer

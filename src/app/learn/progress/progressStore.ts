@@ -11,6 +11,7 @@ import {
 } from '../../../runs/progress/progress.ts'
 import { parseProgressFile, writeProgressFile } from '../../../runs/progress/progressFile.ts'
 import { createStoredValue, onStorageChange } from '../../../session/persistence/storedValue.ts'
+import { eraseLastScores } from './lastScores.ts'
 
 /** Null stands for progress that this version cannot read. */
 const stored = createStoredValue<Progress | null>('faultline.progress', {
@@ -73,6 +74,7 @@ export function eraseProgress(): void {
   unstored = NO_PROGRESS
   stored.update(() => NO_PROGRESS)
   passedExercises.update(() => [])
+  eraseLastScores()
   publish()
 }
 

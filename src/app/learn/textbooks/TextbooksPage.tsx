@@ -1,14 +1,15 @@
 // Lists the chapters of one textbook at a time, each with our material. A link to a chapter scrolls to it.
-import { useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
 import { useHash } from '../../ui/browser/useHash.ts'
 import { Page } from '../../ui/components/Page.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useCatalogue } from '../../ui/state/useCatalogue.ts'
 import { readTextbookLink, textbookLink } from '../course/chapters/textbookLinks.ts'
 import { type Chapter, type Textbook, textbooks } from '../course/chapters/textbooks.ts'
-import { describeEdition, describeGap, textbookTexts } from '../course/chapters/texts.ts'
-import { ChapterActions } from './ChapterActions.tsx'
-import { MATERIAL_KINDS, type MaterialLink, materialOf } from './material.ts'
+import { chapterQuery, describeEdition, describeGap, textbookTexts } from '../course/chapters/texts.ts'
+import { TEACHER_TEXTBOOKS_LINK } from '../course/navigation.ts'
+import { ChapterQuiz, ChapterTeaching } from './ChapterActions.tsx'
+import { type MaterialLink, materialOf } from './material.ts'
 import css from './TextbooksPage.module.css'
 
 export function TextbooksPage() {
@@ -16,6 +17,8 @@ export function TextbooksPage() {
   const text = useText()
   const texts = useTexts(textbookTexts)
   const [hash] = useHash()
+  // The links to books and chapters stay the ones to give to students.
+  const [isForTeacher] = useState(hash === TEACHER_TEXTBOOKS_LINK)
   const { bookId, chapterNumber } = readTextbookLink(hash)
   const book = bookId === null ? textbooks[0] : textbooks.find(({ id }) => id === bookId)
   const hasChapter = chapterNumber !== null && book?.chapters[chapterNumber - 1] !== undefined
@@ -29,12 +32,18 @@ export function TextbooksPage() {
           </a>
         ))}
       </nav>
-      {book && <Book key={book.id} book={book} chapterNumber={chapterNumber} />}
+      {book && <Book key={book.id} book={book} chapterNumber={chapterNumber} isForTeacher={isForTeacher} />}
     </Page>
   )
 }
 
-function Book({ book, chapterNumber }: { readonly book: Textbook; readonly chapterNumber: number | null }) {
+interface BookProps {
+  readonly book: Textbook
+  readonly chapterNumber: number | null
+  readonly isForTeacher: boolean
+}
+
+function Book({ book, chapterNumber, isForTeacher }: BookProps) {
   const { language } = useMessages()
   return (
     <section>
@@ -51,6 +60,7 @@ function Book({ book, chapterNumber }: { readonly book: Textbook; readonly chapt
           chapter={chapter}
           number={index + 1}
           isSelected={index + 1 === chapterNumber}
+          isForTeacher={isForTeacher}
         />
       ))}
     </section>
@@ -62,13 +72,17 @@ interface ChapterProps {
   readonly chapter: Chapter
   readonly number: number
   readonly isSelected: boolean
+  readonly isForTeacher: boolean
 }
 
-/** Stories and practice are long lists, so only those of the selected chapter start unfolded. */
-function ChapterRow({ book, chapter, number, isSelected }: ChapterProps) {
+/** These are long lists, so only those of the selected chapter start unfolded. */
+const FOLDED_KINDS = ['stories', 'practice'] as const
+
+function ChapterRow({ book, chapter, number, isSelected, isForTeacher }: ChapterProps) {
   const { language } = useMessages()
   const texts = useTexts(textbookTexts)
   const material = materialOf(chapter, useCatalogue())
+  const found = { book, chapter, number }
   const gap = describeGap(chapter, language)
   const row = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
@@ -87,19 +101,20 @@ function ChapterRow({ book, chapter, number, isSelected }: ChapterProps) {
           <span>{number}</span> {chapter.title}
         </a>
       </h3>
-      <div>
-        <ChapterActions book={book} chapter={chapter} number={number} />
-        {MATERIAL_KINDS.filter((kind) => material[kind].length > 0).map((kind) =>
-          kind === 'lessons' ? (
-            <Links key={kind} className={css.lessons} label={texts.lessons} links={material.lessons} />
-          ) : (
-            <details key={kind} open={isSelected}>
-              <summary>{`${texts[kind]} (${material[kind].length})`}</summary>
-              <Links className={css.activities} label={texts[kind]} links={material[kind]} />
-            </details>
-          ),
+      {/* biome-ignore lint/a11y/useSemanticElements: these are links and buttons, not the fields of a form */}
+      <div role="group" aria-label={chapterQuery(found, language)}>
+        {material.lessons.length > 0 && (
+          <Links className={css.lessons} label={texts.lessons} links={material.lessons} />
         )}
+        <ChapterQuiz found={found} />
+        {FOLDED_KINDS.filter((kind) => material[kind].length > 0).map((kind) => (
+          <details key={kind} open={isSelected}>
+            <summary>{`${texts[kind]} (${material[kind].length})`}</summary>
+            <Links className={css.activities} label={texts[kind]} links={material[kind]} />
+          </details>
+        ))}
         {gap && <p className={css.gap}>{gap}</p>}
+        <ChapterTeaching found={found} startsOpen={isForTeacher} />
       </div>
     </div>
   )

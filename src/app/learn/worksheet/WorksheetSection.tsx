@@ -3,6 +3,7 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import css from '../../lab/share/Share.module.css'
 import { shareTexts } from '../../lab/share/texts.ts'
+import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { walkthroughTitle } from '../course/navigation.ts'
 import { PrintButton } from './PrintButton.tsx'
@@ -16,7 +17,7 @@ export function WorksheetSection({ pattern, walkthroughs }: Props) {
   const { worksheet } = useTexts(shareTexts)
   const text = useText()
   return (
-    <section className={css.section}>
+    <ForTeachers className={css.section}>
       <h3>{worksheet.title}</h3>
       <p className={css.help}>{worksheet.help}</p>
       <div className={css.worksheets}>
@@ -29,6 +30,6 @@ export function WorksheetSection({ pattern, walkthroughs }: Props) {
           />
         ))}
       </div>
-    </section>
+    </ForTeachers>
   )
 }

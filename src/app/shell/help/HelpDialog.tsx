@@ -1,6 +1,5 @@
-// Lists all keyboard shortcuts, followed by a button that opens the homework guide and a link to the licences.
+// Lists all keyboard shortcuts, followed by a link to the licences.
 import { Fragment, useState } from 'react'
-import { HomeworkButton } from '../../teach/homework/HomeworkButton.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
@@ -42,7 +41,6 @@ export function HelpDialog() {
         ))}
       </div>
       <p className={css.licences}>
-        <HomeworkButton />
         <a className={controls.link} href="./licences.txt" target="_blank" rel="noreferrer">
           {m.help.licences}
         </a>

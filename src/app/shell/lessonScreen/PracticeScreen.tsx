@@ -8,13 +8,13 @@ import { useFollowedPosition } from '../../learn/course/navigation.ts'
 import { LoadError } from '../../learn/lesson/LoadError.tsx'
 import { createDownloadHook } from '../../learn/lesson/useDownload.ts'
 import { PracticeQuestions } from '../../learn/practice/PracticeQuestions.tsx'
-import { practiceTexts } from '../../learn/practice/texts.ts'
+import { PRACTICE_TITLE, practiceTexts } from '../../learn/practice/texts.ts'
 import { PlanBar } from '../../teach/plans/PlanBar.tsx'
 import { Handouts } from '../../teach/practice/Handouts.tsx'
 import { ProjectedPart } from '../../teach/projector/ProjectedPart.tsx'
 import { ShrinkToFit } from '../../teach/projector/ShrinkToFit.tsx'
 import { usePartBrief } from '../../teach/projector/usePartBrief.ts'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import css from './LessonScreen.module.css'
@@ -25,6 +25,7 @@ const usePractice = createDownloadHook(async (kindId) => {
 })
 
 export function PracticeScreen({ visit }: { readonly visit: LessonVisit }) {
+  const text = useText()
   const texts = useTexts(practiceTexts)
   const card = findPracticeCard(visit.id, visit.practice?.id ?? '')
   const caseId = visit.practice?.caseId
@@ -56,7 +57,7 @@ export function PracticeScreen({ visit }: { readonly visit: LessonVisit }) {
         {!isKnown && (
           <>
             <p role="alert">{texts.unknown}</p>
-            <a href={PRACTICE_LINK}>{texts.allKinds}</a>
+            <a href={PRACTICE_LINK}>{text(PRACTICE_TITLE)}</a>
           </>
         )}
         {questions}

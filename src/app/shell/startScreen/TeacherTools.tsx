@@ -1,11 +1,12 @@
 // The links to a teacher's tools, below the ready-made classes.
 
-import { MARKING_LINK, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
-import { editPlanLink } from '../../learn/course/navigation.ts'
+import { MARKING_LINK } from '../../../session/navigation/router.ts'
+import { editPlanLink, TEACHER_TEXTBOOKS_LINK } from '../../learn/course/navigation.ts'
 import { addPlan } from '../../learn/course/planStore.ts'
 import { HOMEWORK_TITLE } from '../../teach/homework/HomeworkButton.tsx'
 import { NEW_PLAN_TITLE, planTexts } from '../../teach/plans/texts.ts'
 import controls from '../../ui/components/controls.module.css'
+import { FOR_TEACHERS } from '../../ui/i18n/forTeachers.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { openDialog } from '../../ui/state/uiStore.ts'
 import { TEACHERS_ID } from './sections.ts'
@@ -19,7 +20,7 @@ export function TeacherTools() {
   return (
     <section className={css.tools} aria-labelledby={TEACHERS_ID}>
       <h2 id={TEACHERS_ID} tabIndex={-1}>
-        {texts.forTeachers}
+        {text(FOR_TEACHERS)}
       </h2>
       <button type="button" className={controls.button} aria-haspopup="dialog" onClick={createPlan}>
         {texts.newPlan}
@@ -30,7 +31,7 @@ export function TeacherTools() {
       <a className={controls.button} href={MARKING_LINK}>
         {m.page.markHomework}
       </a>
-      <a className={controls.button} href={TEXTBOOKS_LINK}>
+      <a className={controls.button} href={TEACHER_TEXTBOOKS_LINK}>
         {m.page.textbooks}
       </a>
     </section>

@@ -1,7 +1,7 @@
 // One short way in for each kind of visitor.
 
 import { DESIGNER_LINK, LESSONS_LINK, PRACTICE_LINK, TEXTBOOKS_LINK } from '../../../session/navigation/router.ts'
-import { planLink } from '../../learn/course/navigation.ts'
+import { planLink, TEACHER_TEXTBOOKS_LINK } from '../../learn/course/navigation.ts'
 import { EXERCISES_PLAN_ID } from '../../learn/course/plans.ts'
 import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
 import { ReviewButton } from '../../learn/progress/ReviewButton.tsx'
@@ -23,6 +23,9 @@ export function WaysIn() {
     <dl className={css.waysIn}>
       <dt>{texts.learners}</dt>
       <dd>
+        <a className={controls.link} href={TEXTBOOKS_LINK}>
+          {texts.textbook}
+        </a>
         <a className={controls.link} href={LESSONS_LINK}>
           {m.page.lessons}
         </a>
@@ -45,8 +48,8 @@ export function WaysIn() {
         <button type="button" className={controls.link} onClick={() => goToSection(TEACHERS_ID, 'center')}>
           {texts.teach}
         </button>
-        <a className={controls.link} href={TEXTBOOKS_LINK}>
-          {texts.textbook}
+        <a className={controls.link} href={TEACHER_TEXTBOOKS_LINK}>
+          {texts.textbooks}
         </a>
       </dd>
       <dt>{texts.engineers}</dt>

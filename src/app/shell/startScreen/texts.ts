@@ -12,6 +12,7 @@ export interface StartTexts {
   readonly engineers: string
   readonly teach: string
   readonly textbook: string
+  readonly textbooks: string
   readonly designSystem: string
   readonly plainLessons: string
   readonly statement: string
@@ -28,6 +29,7 @@ const en: StartTexts = {
   engineers: 'Engineers',
   teach: 'Courses and homework',
   textbook: 'Your textbook',
+  textbooks: 'Textbooks',
   designSystem: 'Design a system and test it',
   plainLessons: 'Lessons as plain HTML pages',
   statement: 'Accessibility and privacy',
@@ -51,6 +53,7 @@ const fr: StartTexts = {
   engineers: 'Ingénieurs',
   teach: 'Cours et devoirs',
   textbook: 'Votre manuel',
+  textbooks: 'Manuels',
   designSystem: 'Concevoir et tester un système',
   plainLessons: 'Les leçons en HTML simple',
   statement: 'Accessibilité et confidentialité',

@@ -19,6 +19,7 @@ import { MaterialsButton } from '../../teach/materials/MaterialsButton.tsx'
 import { openProjector } from '../../teach/projector/projectorMode.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
+import { FOR_TEACHERS } from '../../ui/i18n/forTeachers.ts'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { Logo } from '../topBar/Logo.tsx'
@@ -90,7 +91,7 @@ export function StoryHeader({ pattern, walkthrough, stepRef }: Props) {
           <span className={css.fold}>
             <IconButton
               icon="menu"
-              title={m.walkthrough.presentOrExport}
+              title={text(FOR_TEACHERS)}
               aria-expanded={isUnfolded}
               onClick={() => setUnfolded(!isUnfolded)}
             />

@@ -9,7 +9,7 @@ const en = {
   section: 'Section',
   list: 'Choose the work',
   guide: 'Guide',
-  help: 'Students change settings in a task, add faults in a challenge, or write the code in an exercise. They then hand in a link. Practice has nothing to hand in.',
+  help: 'Students change settings in a task, add faults in a challenge, or write the code in an exercise. They then hand in a link. Exam practice has nothing to hand in.',
   individual: 'To give each student different questions, on paper or from a Moodle bank:',
   kind: 'Kind of work',
   allKinds: 'Any kind of work',

@@ -1,7 +1,7 @@
 // The start page's course plans: the user's own, then the built-in ones.
 import type { Plan } from '../../../runs/plans/plan.ts'
 import { HOSTING_LINK, START_HASH } from '../../../session/navigation/router.ts'
-import { teacherPlanLink } from '../../learn/course/navigation.ts'
+import { planLink, teacherPlanLink } from '../../learn/course/navigation.ts'
 import { useMyPlans } from '../../learn/course/planStore.ts'
 import { classPlans, topicPlans } from '../../learn/course/plans.ts'
 import { useHash } from '../../ui/browser/useHash.ts'
@@ -18,7 +18,7 @@ export function CoursePlans() {
   const texts = useTexts(planTexts)
   const myPlans = useMyPlans((state) => state.plans)
   const [hash, replaceHash] = useHash()
-  const openPlan = (plan: Plan) => replaceHash(teacherPlanLink(plan))
+  const openPlan = (plan: Plan) => replaceHash(planLink(plan))
   return (
     <>
       {myPlans.length > 0 && (
@@ -33,7 +33,7 @@ export function CoursePlans() {
       </section>
       <section className={css.plans} aria-labelledby="classes">
         <h2 id="classes">{texts.classes}</h2>
-        <PlanList plans={classPlans} onOpen={openPlan} />
+        <PlanList plans={classPlans} onOpen={(plan) => replaceHash(teacherPlanLink(plan))} />
       </section>
       <OpenPlan hash={hash} replaceHash={replaceHash} />
       {hash === HOSTING_LINK && <HostingDialog onClose={() => replaceHash(START_HASH)} />}

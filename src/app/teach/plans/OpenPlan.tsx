@@ -2,9 +2,8 @@
 import { isPlanLink } from '../../../runs/plans/isPlan.ts'
 import { START_HASH } from '../../../session/navigation/router.ts'
 import { usePlan } from '../../learn/course/followedPart.ts'
-import { editPlanLink, planIdFromHash, planLink, teacherPlanLink } from '../../learn/course/navigation.ts'
+import { editPlanLink, planIdFromHash, teacherPlanLink } from '../../learn/course/navigation.ts'
 import { useMyPlans } from '../../learn/course/planStore.ts'
-import { EXERCISES_PLAN_ID } from '../../learn/course/plans.ts'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
@@ -34,9 +33,8 @@ export function OpenPlan({ hash, replaceHash }: Props) {
   if (plan === 'failed') return <PlanProblem why={toLocalizedText((m) => m.loading.failed)} onClose={close} />
   if (!plan) return <PlanProblem why={PLAN_NOT_KEPT} onClose={close} />
   if (hash === editPlanLink(plan) && myPlans.includes(plan))
-    return <PlanEditor key={id} plan={plan} onDone={() => replaceHash(planLink(plan))} onDeleted={close} />
-  const isForStudents = id === EXERCISES_PLAN_ID && hash !== teacherPlanLink(plan)
-  return <PlanDialog key={id} plan={plan} hasActions={!isForStudents} onClose={close} />
+    return <PlanEditor key={id} plan={plan} onDone={() => replaceHash(teacherPlanLink(plan))} onDeleted={close} />
+  return <PlanDialog key={id} plan={plan} isForTeacher={hash === teacherPlanLink(plan)} onClose={close} />
 }
 
 function PlanLoading({ onClose }: { onClose(): void }) {

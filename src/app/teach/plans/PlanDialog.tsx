@@ -18,8 +18,8 @@ import { useMissedQuestions } from '../../learn/progress/missedQuestions.ts'
 import { useIsDone, useProgress } from '../../learn/progress/progressStore.ts'
 import { Tick } from '../../learn/progress/Tick.tsx'
 import { progressTexts } from '../../learn/progress/texts.ts'
-import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
+import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
@@ -35,19 +35,17 @@ const ChapterExtras = lazyComponent(async () => (await import('./ChapterExtras.t
 
 interface Props {
   readonly plan: Plan
-  /** False to leave out a teacher's buttons. */
-  readonly hasActions?: boolean
+  /** True to start with a teacher's buttons unfolded. */
+  readonly isForTeacher?: boolean
   onClose(): void
 }
 
-export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
+export function PlanDialog({ plan, isForTeacher = false, onClose }: Props) {
   const text = useText()
   const texts = useTexts(planTexts)
   useEffect(() => void preloadPlan(plan), [plan])
   const [showsNotes, setShowsNotes] = useState(false)
   const hasNotes = [plan, ...plan.parts].some(({ notes }) => notes)
-  // On a phone, the reader is usually a student, and a teacher's buttons would push the parts off the screen.
-  const compact = useCompact()
   const duration = text(formatMinutes(totalMinutes(plan.parts))).replaceAll(' ', '\u00a0')
   const title = `${text(plan.title)}, ${duration}`
   return (
@@ -60,7 +58,16 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
           </a>
         )}
       </div>
-      {hasActions && !compact && <PlanActions plan={plan} />}
+      <ForTeachers className={css.teachers} startsOpen={isForTeacher}>
+        <PlanActions plan={plan} />
+        {hasNotes && (
+          <label className={css.notesSwitch}>
+            <input type="checkbox" checked={showsNotes} onChange={() => setShowsNotes(!showsNotes)} />
+            <span>{texts.teacherNotes}</span>
+          </label>
+        )}
+        {showsNotes && plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
+      </ForTeachers>
       {plan.objectives && (
         <ul className={css.objectives} aria-label={texts.objectives}>
           {text(plan.objectives)
@@ -70,13 +77,6 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
             ))}
         </ul>
       )}
-      {hasNotes && (
-        <label className={css.notesSwitch}>
-          <input type="checkbox" checked={showsNotes} onChange={() => setShowsNotes(!showsNotes)} />
-          {texts.teacherNotes}
-        </label>
-      )}
-      {showsNotes && plan.notes && <p className={css.notes}>{text(plan.notes)}</p>}
       {plan.parts.length === 0 && <p className={css.help}>{texts.empty}</p>}
       <ol className={css.steps}>
         {plan.parts.map((part, index) => (
@@ -86,7 +86,6 @@ export function PlanDialog({ plan, hasActions = true, onClose }: Props) {
           </li>
         ))}
       </ol>
-      {hasActions && compact && <PlanActions plan={plan} />}
       {plan.extras && <ChapterExtras plan={plan} />}
     </Dialog>
   )

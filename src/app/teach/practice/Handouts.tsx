@@ -4,6 +4,7 @@ import type { PracticeCard } from '../../../practice/cards.ts'
 import { countRepeats, loadPractice, type Practice } from '../../../practice/findQuestion.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
+import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { drawVersions, type Version } from './drawVersions.ts'
 import css from './Handouts.module.css'
@@ -64,8 +65,7 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
   }
 
   return (
-    <details className={css.handouts}>
-      <summary>{texts.title}</summary>
+    <ForTeachers className={css.handouts}>
       <p>{texts.about}</p>
       <p>
         <strong>{texts.warning}</strong>
@@ -105,6 +105,6 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
         {job === null && drawn.repeats > 0 && texts.repeats(drawn.repeats, drawn.count)}
       </p>
       {printed && <Sheets {...printed} />}
-    </details>
+    </ForTeachers>
   )
 }

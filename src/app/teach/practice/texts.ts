@@ -2,9 +2,8 @@
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const en = {
-  title: 'For teachers: sheets and a Moodle bank',
   about:
-    'Each version covers every case, so neighbours get different questions of the same difficulty. The sheets are numbered, can be printed on both sides, and are followed by their key. In Moodle, import the file as Moodle XML, add one random question from each category to your quiz, and shuffle them.',
+    'Print these questions as sheets, or export them as a Moodle bank. Each version covers every case, so neighbours get different questions of the same difficulty. The sheets are numbered, can be printed on both sides, and are followed by their key. In Moodle, import the file as Moodle XML, add one random question from each category to your quiz, and shuffle them.',
   kind: 'Kind of question',
   warning:
     'This is not proof against cheating. It makes copying harder, but anyone can work out an answer with this site or another tool. Faultline does not mark this work.',
@@ -31,9 +30,8 @@ const en = {
 }
 
 const fr: typeof en = {
-  title: 'Pour les enseignants : fiches et banque Moodle',
   about:
-    'Chaque version couvre tous les cas : deux voisins ont donc des questions différentes, de même difficulté. Les fiches sont numérotées, imprimables en recto verso, et suivies de leur corrigé. Dans Moodle, importez le fichier au format XML Moodle, ajoutez à votre test une question aléatoire de chaque catégorie, et mélangez-les.',
+    'Imprimez ces questions sur des fiches, ou exportez-les dans une banque Moodle. Chaque version couvre tous les cas : deux voisins ont donc des questions différentes, de même difficulté. Les fiches sont numérotées, imprimables en recto verso, et suivies de leur corrigé. Dans Moodle, importez le fichier au format XML Moodle, ajoutez à votre test une question aléatoire de chaque catégorie, et mélangez-les.',
   kind: 'Type de question',
   warning:
     'Cela ne protège pas de la triche. Il est plus difficile de copier, mais chacun peut calculer une réponse avec ce site ou un autre outil. Faultline ne note pas ce travail.',

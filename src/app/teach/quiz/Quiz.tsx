@@ -17,9 +17,11 @@ import { selfTestTexts } from './texts.ts'
 interface Props {
   readonly pool: readonly QuizItem[]
   readonly storageId: string
+  /** Called when the last question of a whole quiz gets its result, and not in a retry. */
+  onScore(results: readonly boolean[]): void
 }
 
-export function Quiz({ pool, storageId }: Props) {
+export function Quiz({ pool, storageId, onScore }: Props) {
   const text = useText()
   const texts = useTexts(selfTestTexts)
   const [round, setRound] = useState(() => {
@@ -47,7 +49,11 @@ export function Quiz({ pool, storageId }: Props) {
       />
     )
 
-  const addResult = (isRight: boolean) => setRound({ ...round, results: [...round.results, isRight] })
+  const addResult = (isRight: boolean) => {
+    const results = [...round.results, isRight]
+    setRound({ ...round, results })
+    if (results.length === items.length && !round.firstResults) onScore(results)
+  }
   const check = (isRight: boolean) => {
     if (isPractice(item)) markCase(item.practice.card, item.caseId, isRight)
     else markAnswer(item.key, isRight)

@@ -3,9 +3,14 @@ import { useState } from 'react'
 import { digest } from '../../../runs/plans/digest.ts'
 import { LocalhostWarning } from '../../lab/share/LocalhostWarning.tsx'
 import { pageUrl } from '../../lab/share/pageUrl.ts'
+import { chapterLinkOfPlan } from '../../learn/course/chapters/textbookLinks.ts'
+import { planIdFromHash } from '../../learn/course/navigation.ts'
 import { QUIZ_TITLE, quizPartKey, quizParts, quizSubject } from '../../learn/course/quiz.ts'
+import { saveLastScore } from '../../learn/progress/lastScores.ts'
 import { useHash } from '../../ui/browser/useHash.ts'
 import { CopyButton } from '../../ui/components/CopyButton.tsx'
+import controls from '../../ui/components/controls.module.css'
+import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { Page } from '../../ui/components/Page.tsx'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { planTexts } from '../plans/texts.ts'
@@ -32,10 +37,12 @@ function PlanQuiz({ source }: { readonly source: QuizSource }) {
   const text = useText()
   const texts = useTexts(selfTestTexts)
   const parts = quizParts(source.plan)
+  const planId = planIdFromHash(source.planHash) ?? ''
+  const chapterLink = chapterLinkOfPlan(planId)
   return (
     <>
       <p className={css.plan}>
-        <a href={source.planHash}>{text(quizSubject(source.plan))}</a>
+        <a href={chapterLink ?? source.planHash}>{text(quizSubject(source.plan))}</a>
       </p>
       <Prepared prepare={() => loadPool(parts)}>
         {(pool) =>
@@ -43,8 +50,12 @@ function PlanQuiz({ source }: { readonly source: QuizSource }) {
             <p role="alert">{texts.noQuestions}</p>
           ) : (
             <>
-              <Quiz pool={pool} storageId={digest(parts.map(quizPartKey).join())} />
-              <ForTeachers link={source.shared} />
+              <Quiz
+                pool={pool}
+                storageId={digest(parts.map(quizPartKey).join())}
+                onScore={(results) => chapterLink && saveLastScore(planId, results)}
+              />
+              <Handout source={source} />
             </>
           )
         }
@@ -53,17 +64,19 @@ function PlanQuiz({ source }: { readonly source: QuizSource }) {
   )
 }
 
-function ForTeachers({ link }: { readonly link: QuizSource['shared'] }) {
+function Handout({ source: { shared: link, planHash } }: { readonly source: QuizSource }) {
   const texts = useTexts(selfTestTexts)
   const { linkTooLong } = useTexts(planTexts)
   const [hasCopied, setCopied] = useState(false)
   return (
-    <section className={css.teachers} aria-labelledby="for-teachers">
-      <h2 id="for-teachers">{texts.forTeachers}</h2>
+    <ForTeachers className={css.teachers}>
       <p>{texts.aboutLink}</p>
       <CopyButton text={pageUrl(link.hash)} title={texts.copyLink} onCopy={() => setCopied(true)} />
+      <a className={controls.button} href={planHash}>
+        {texts.openPlan}
+      </a>
       {hasCopied && <LocalhostWarning />}
       {link.tooLong && <p>{linkTooLong}</p>}
-    </section>
+    </ForTeachers>
   )
 }

@@ -24,10 +24,10 @@ const en = {
   retry: 'Retry my misses',
   restart: 'Start a new quiz',
   noMark: 'This quiz gives no mark, and nobody else sees your score.',
-  forTeachers: 'For teachers',
   aboutLink:
     'Each student who opens the link gets a random draw of the questions. The answers are in the page, so for a marked test, open the plan and export its questions to Moodle.',
   copyLink: 'Copy quiz link',
+  openPlan: 'Open the plan',
 }
 
 const fr: typeof en = {
@@ -55,10 +55,10 @@ const fr: typeof en = {
   retry: 'Reprendre mes erreurs',
   restart: 'Commencer un nouveau quiz',
   noMark: 'Ce quiz n’est pas noté, et personne d’autre ne voit votre score.',
-  forTeachers: 'Pour les enseignants',
   aboutLink:
     'Les questions sont tirées au sort pour chaque étudiant qui ouvre le lien. Les réponses sont dans la page : pour un test noté, ouvrez le plan et exportez ses questions vers Moodle.',
   copyLink: 'Copier le lien du quiz',
+  openPlan: 'Ouvrir le plan',
 }
 
 export const selfTestTexts = { en, fr }

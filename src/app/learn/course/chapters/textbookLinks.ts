@@ -23,6 +23,12 @@ export function chapterPlanIds({ book, chapter, number }: BookChapter): readonly
   return chapter.classes?.length === 2 ? [id, `${id}b`] : [id]
 }
 
+/** Returns the link to the chapter that has this plan, or null if the plan is not a chapter's. */
+export function chapterLinkOfPlan(planId: string): string | null {
+  const [, bookId, number] = /^(.+)-ch(\d+)b?$/.exec(planId) ?? []
+  return bookId ? textbookLink(bookId, Number(number)) : null
+}
+
 /** True if the chapter has a story and something to do. Every pattern has challenges, but the primer has none. */
 export function canBeTaught({ chapter }: BookChapter): boolean {
   return selectMaterial(chapter, plannedStories, (story) => story).some((story) => story !== primer)

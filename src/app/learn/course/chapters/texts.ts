@@ -6,7 +6,7 @@ const ORDINALS = ['1st', '2nd', '3rd']
 
 const en = {
   about:
-    'The lessons, stories and practice that go with each chapter of six textbooks, and the main topics that we leave out.',
+    'The lessons, stories and exam practice that go with each chapter of six textbooks, and the main topics that we leave out.',
   books: 'Textbooks',
   edition: (number: number) => `${ORDINALS[number - 1] ?? `${number}th`} edition`,
   chapter: (book: string, number: number) => `${book}, chapter ${number}`,
@@ -17,11 +17,12 @@ const en = {
   missing: (topics: string) => `Covered in part. Missing: ${topics}.`,
   teach: 'Teach this chapter',
   setHomework: 'Set homework',
+  lastScore: (right: number, count: number) => `Last score: ${right} out of ${count}`,
   otherClass: (number: number) => `Class ${number} of this chapter`,
   extras: 'More on this chapter',
   lessons: 'Lessons',
   stories: 'Stories',
-  practice: 'Practice',
+  practice: 'Exam practice',
   openLive: 'Open this page in Faultline',
 }
 
@@ -38,11 +39,12 @@ const fr: typeof en = {
   missing: (topics) => `Chapitre traité en partie. Sujets absents\u202f: ${topics}.`,
   teach: 'Enseigner ce chapitre',
   setHomework: 'Donner un devoir',
+  lastScore: (right, count) => `Dernier score\u202f: ${right} sur ${count}`,
   otherClass: (number) => `Séance ${number} de ce chapitre`,
   extras: 'Pour aller plus loin',
   lessons: 'Leçons',
   stories: 'Histoires',
-  practice: 'Entraînement',
+  practice: 'Entraînement à l’examen',
   openLive: 'Ouvrir cette page dans Faultline',
 }
 

@@ -45,7 +45,7 @@ test.each(cards)(
 test.each(['quiz', 'revision', 'exam', 'worksheet', 'moodle', 'réviser', 'examen'])(
   'a search for “%s” finds the practice questions',
   (query) => {
-    expect(titles(query)).toContain('Practice by hand')
+    expect(titles(query)).toContain('Exam practice')
     expect(titles(`${query} vote`)).toContain('Who gets the vote?')
   },
 )

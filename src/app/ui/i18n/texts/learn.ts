@@ -2,14 +2,14 @@
 
 const en = {
   learn: {
-    exercises: 'Exercises',
+    exercises: 'Programming exercises',
     readLesson: 'Read the lesson',
   },
 }
 
 const fr: typeof en = {
   learn: {
-    exercises: 'Exercices',
+    exercises: 'Exercices de programmation',
     readLesson: 'Lire la leçon',
   },
 }
