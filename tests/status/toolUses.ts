@@ -4,6 +4,7 @@ import type { Pattern } from '../../src/pattern-api/definePattern.ts'
 import { resolveSettings } from '../../src/pattern-api/settings.ts'
 import type { Intervention } from '../../src/sim/intervention.ts'
 import { faultsAt } from '../../src/sim/interventions/activeFaults.ts'
+import type { NodeSnapshot } from '../../src/sim/replay/nodeSnapshot.ts'
 import { createRecording } from '../../src/sim/replay/recording.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { applyGlobalTool, applyTool, createIsolateAction, type StageAction } from '../../src/view/input/tools/tools.ts'
@@ -20,7 +21,9 @@ export function listToolUses(
   const members = topology.nodes.filter(({ member }) => member !== 'away')
   const ids = members.map(({ id }) => id)
   const toolset = toolsetOf({ pattern, run, topology })
-  const snapshot = { ...createRecording(ids).snapshotAt(0), nodes: {} }
+  const start = createRecording(ids).snapshotAt(0)
+  const nodes = Object.fromEntries(ids.map((id) => [id, { ...start.nodes[id], status: 'up' } as NodeSnapshot]))
+  const snapshot = { ...start, nodes }
   const context = { t, faults: faultsAt([], t), snapshot, playing: false, speed: 1, toolset }
   const tools = TOOLS.map((kind) => ({ kind })).filter((tool) => isToolOffered(tool, toolset))
   const actionsOn = (id: string): (StageAction | null)[] => {
@@ -31,11 +34,11 @@ export function listToolUses(
       link ? applyTool({ kind: 'cut' }, { kind: 'link', a: link.a, b: link.b }, context) : null,
     ]
   }
-  const nodes = members.filter(
+  const chosen = members.filter(
     (node) => targets === 'every node' || members.find(({ role }) => role === node.role) === node,
   )
   const actions = [
-    ...nodes.flatMap(({ id }) => actionsOn(id)),
+    ...chosen.flatMap(({ id }) => actionsOn(id)),
     ...tools.filter(({ kind }) => kind === 'traffic').map((tool) => applyGlobalTool(tool, context)),
   ]
   const uses = actions.flatMap((action) => (action?.type === 'intervene' ? [action.interventions] : []))

@@ -71,6 +71,7 @@ test('a request is overdue once it has waited longer than usual, and than the ot
 test.each([
   ['degraded', '', recentOf([...some(2, 'failed'), ...some(1, 'succeeded')])],
   [null, '', recentOf(some(9, 'failed'))],
+  [null, '', recentOf(some(3, 'succeeded', 900), some(12, 'waiting'))],
   ['stopped', '', recentOf(some(10, 'failed'))],
   // At a high rate, ten failures in a row are only a moment.
   ['degraded', '', recentOf([...some(10, 'failed'), ...some(1, 'succeeded')], [], 2)],

@@ -8,10 +8,15 @@ const FAILURES_TO_STOP = 10
 /** Between this many failures in a row and a stop, it could go either way. */
 const FAILURES_TO_DOUBT = 3
 
+/** Requests pile up if this many times more are waiting than have ended. */
+const PILE_UP = 2
+
 const isServed = ({ mark }: Ended) => mark === 'succeeded' || mark === 'partial'
 
 /** For marks that show harm, or have done so since the latest action. */
-export function levelOfMarks({ ended }: Recent, { t, faults }: Present): Level | null {
+export function levelOfMarks({ ended, waiting }: Recent, { t, faults }: Present): Level | null {
+  // While requests pile up, the few that have ended say little about the next.
+  if (ended.length < FAILURES_TO_STOP && waiting().length > PILE_UP * ended.length) return null
   // Under faults that strike at random, the next request may always get through.
   const percents = [...faults.drops.map(({ percent }) => percent), ...Object.values(faults.fail)]
   const isRandom = percents.some((percent) => percent < 100)

@@ -62,13 +62,18 @@ function strainOf(
   const slow = Object.entries(faults.slow).filter(([node, factor]) => factor > 1 && isInvolved(node) && isRunning(node))
   const count = drops.length + delays.length + slow.length
   if (count === 0) return undefined
-  const brief = joinClauses([
-    drops.length > 0 && nameLoss(drops),
-    nameSlowness(
+  const clauses = [
+    ...(drops.length > 0 ? [nameLoss(drops)] : []),
+    ...nameSlowness(
       slow.map(([node]) => node),
       delays,
     ),
-  ])
+  ]
+  const many = {
+    en: `${count} faults delay or lose messages`,
+    fr: `${count} pannes retardent ou font perdre des messages`,
+  }
+  const brief = clauses.length > 2 ? many : joinClauses(clauses)
   const only =
     (drops[0] && describeLoss(drops[0])) ??
     (delays[0] && describeDelay(delays[0])) ??
@@ -93,12 +98,15 @@ function nameLoss(drops: Faults['drops']): LocalizedText {
   return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
 }
 
-function nameSlowness(slow: readonly string[], delays: Faults['delays']): LocalizedText | undefined {
+/** One clause for the slow nodes, and one for the slow links. */
+function nameSlowness(slow: readonly string[], delays: Faults['delays']): LocalizedText[] {
   const nodes = [...new Set([...slow, ...delays.flatMap(({ link }) => senderOfLinks(link) ?? [])])]
   const links = delays.filter(({ link }) => !senderOfLinks(link))
-  if (links.length === 0) return nodes.length > 0 ? nameSlowNodes(nodes) : undefined
-  if (nodes.length > 0) return joinClauses([nameSlowNodes(nodes), nameSlowness([], links)])
-  const link = sharedLink(links)
+  return [...(nodes.length > 0 ? [nameSlowNodes(nodes)] : []), ...(links.length > 0 ? [nameSlowLinks(links)] : [])]
+}
+
+function nameSlowLinks(delays: Faults['delays']): LocalizedText {
+  const link = sharedLink(delays)
   if (!link) return { en: 'several links are slow', fr: 'plusieurs liens sont lents' }
   return aboutLinks(link, ['is slow', 'are slow'], ['est lent', 'sont lents'])
 }
