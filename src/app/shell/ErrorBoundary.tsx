@@ -37,7 +37,7 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode }, S
           </div>
           <details>
             <summary>{m.page.errorDetails}</summary>
-            <pre>{error instanceof Error ? error.message : String(error)}</pre>
+            <pre translate="no">{error instanceof Error ? error.message : String(error)}</pre>
           </details>
         </div>
       </main>

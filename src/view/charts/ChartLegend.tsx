@@ -64,7 +64,7 @@ export function ChartLegend(props: ChartLegendProps) {
                     seriesIndex={seriesIndex}
                     run={runs.length > 1 ? run : undefined}
                   />
-                  {run === 0 && `${row.title[lang]} `}
+                  {run === 0 && <span>{`${row.title[lang]} `}</span>}
                   <b
                     ref={(element) => {
                       if (element) valueElements.current.set(`${run} ${seriesIndex}`, element)
@@ -81,7 +81,7 @@ export function ChartLegend(props: ChartLegendProps) {
           <svg className={styles.swatch} width="20" height="12" aria-hidden="true">
             <path className={styles.referenceLine} d="M0 6.5h20" />
           </svg>
-          {`${title[lang]} `}
+          <span>{`${title[lang]} `}</span>
           <b>{formatChartValue(value, chart.unit, lang)}</b>
         </span>
       ))}

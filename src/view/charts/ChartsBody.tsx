@@ -81,7 +81,7 @@ export function ChartsBody({
               <span key={name} className={styles.legendItem}>
                 <SeriesSwatch kind="level" tone="calm" seriesIndex={0} run={run} />
                 <SeriesSwatch kind="count" tone="calm" seriesIndex={0} run={run} />
-                {name}
+                <span>{name}</span>
               </span>
             ))}
           </p>

@@ -1,8 +1,10 @@
 // Creates the diagram's controller for the lifetime of the component, and passes it each new model.
+
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react'
 import { formatNumber } from '../../text/numbers.ts'
 import { onThemeChange } from '../colours.ts'
 import type { FrameSource } from '../frame.ts'
+import { updateText } from '../updateText.ts'
 import { type Controller, createController } from './controller.ts'
 import type { DiagramModel } from './diagramModel.ts'
 
@@ -52,7 +54,7 @@ export function useController(
         aggregatedCount === 0
           ? ''
           : configRef.current.texts.dense(formatNumber(aggregatedCount, configRef.current.lang))
-      if (element.textContent !== text) element.textContent = text
+      updateText(element, text)
     }
     const instance = createController({ canvas: canvas.current, frames, onFollowing: setFollowing, onPainted })
     controller.current = instance

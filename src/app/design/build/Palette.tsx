@@ -31,7 +31,7 @@ export function Palette({ selection }: { readonly selection: DesignSelection }) 
           onClick={() => addPart(kind, text(KINDS[kind].name))}
         >
           <KindIcon kind={kind} size={24} />
-          {text(KINDS[kind].name)}
+          <span>{text(KINDS[kind].name)}</span>
         </button>
       ))}
     </section>

@@ -29,7 +29,7 @@ export function Warnings({ design, onSelect }: Props) {
         <li key={`${warning.components} ${warning.text.en}`}>
           <button type="button" onClick={() => onSelect(subjectOf(warning, design))}>
             <Icon name="warning" size={16} />
-            {text(warning.text)}
+            <span>{text(warning.text)}</span>
           </button>
           {warning.lesson && (
             <a className={controls.link} href={lessonLink(warning.lesson)}>

@@ -64,7 +64,7 @@ export function CheckStatus({ challenge, design, pattern, run, isPrimary }: Prop
                 onClick={() => watchSeed(challenge, design, seed)}
               >
                 <Icon name={failure ? 'cross' : 'check'} size={16} />
-                {seed}
+                <span>{seed}</span>
               </button>
             </li>
           ))}
@@ -111,15 +111,16 @@ function Outcome({ check }: { readonly check: Check }) {
     case 'invalid':
       return (
         <p>
-          <OutcomePill outcome="invalid" /> {text(check.why)}
+          <OutcomePill outcome="invalid" /> <span>{text(check.why)}</span>
         </p>
       )
     default: {
       const failures = check.seeds.flatMap(({ failure }) => failure ?? [])
       return (
         <p>
-          <OutcomePill outcome={check.outcome} /> {texts.passed(SEEDS.length - failures.length, SEEDS.length)}{' '}
-          {failures[0] && text(failures[0])}
+          <OutcomePill outcome={check.outcome} />{' '}
+          <span>{texts.passed(SEEDS.length - failures.length, SEEDS.length)}</span>{' '}
+          {failures[0] && <span>{text(failures[0])}</span>}
         </p>
       )
     }

@@ -69,7 +69,7 @@ function ComponentRow({ name, kind, sourceKey }: RowProps) {
     useImportSource.setState(({ kinds }) => ({ kinds: new Map(kinds).set(sourceKey ?? '', chosen) }))
   return (
     <li>
-      {name}
+      <span>{name}</span>
       <select
         className={controls.select}
         aria-label={texts.kindOf(name)}
@@ -103,7 +103,7 @@ function KeepBoxes({ restorable }: Required<Pick<ImportResult, 'restorable'>>) {
             checked={kept.includes(key)}
             onChange={() => toggle(key)}
           />
-          {name}
+          <span>{name}</span>
         </label>
       ))}
     </fieldset>

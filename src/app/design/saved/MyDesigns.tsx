@@ -75,7 +75,7 @@ function UndoDeletion({ name, onUndo }: { readonly name: string; onUndo(): void 
   useEffect(() => button.current?.focus(), [])
   return (
     <p className={css.note} role="alert">
-      {texts.deleted(name)}{' '}
+      <span>{texts.deleted(name)}</span>{' '}
       <button ref={button} type="button" className={controls.link} onClick={onUndo}>
         {texts.undo}
       </button>

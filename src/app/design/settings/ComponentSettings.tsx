@@ -127,7 +127,7 @@ function Targets({ design, component, onSelect }: Props) {
             onClick={() => onSelect({ kind: 'connection', from, to })}
           >
             <Icon name="arrowRight" size={14} />
-            {displayName(design, to)}
+            <span>{displayName(design, to)}</span>
           </button>
         ))}
         <MenuButton menuTitle={t.connectFrom(displayName(design, from))} items={items} data-focus={keyOf('connect')}>

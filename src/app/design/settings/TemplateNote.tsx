@@ -27,7 +27,7 @@ export function TemplateNote({ design }: { readonly design: Design }) {
       <Fold title={texts.aboutTemplate} startsOpen>
         <p>{text(note.choices)}</p>
         <p>
-          <strong>{texts.tryIt}</strong> {text(note.question)}
+          <strong>{texts.tryIt}</strong> <span>{text(note.question)}</span>
         </p>
       </Fold>
       <Fold title={texts.limits}>

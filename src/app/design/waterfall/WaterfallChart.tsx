@@ -55,7 +55,7 @@ function Row({ row, waterfall, nameOf }: Props & { readonly row: WaterfallRow })
   return (
     <tr>
       <th scope="row" style={{ paddingInlineStart: `${row.depth * INDENT_EM}em` }}>
-        {nameOf(row.node)} {row.attempt > 1 && <small>{t.repeats[row.kind](row.attempt)}</small>}
+        <span>{nameOf(row.node)}</span> {row.attempt > 1 && <small>{t.repeats[row.kind](row.attempt)}</small>}
         <span className="visually-hidden">{t.calledBy(nameOf(row.from))}</span>
       </th>
       <td>
@@ -78,7 +78,7 @@ function Row({ row, waterfall, nameOf }: Props & { readonly row: WaterfallRow })
       </td>
       <td className={css.result}>
         <small data-failed={!SUCCESSES.includes(row.outcome)}>{t.outcomes[row.outcome]}</small>{' '}
-        {row.durationUs !== null && format.duration(row.durationUs)}
+        {row.durationUs !== null && <span>{format.duration(row.durationUs)}</span>}
       </td>
     </tr>
   )
@@ -93,7 +93,7 @@ function Legend({ bars }: { readonly bars: readonly Bar[] }) {
       {drawn.map(([activity, label]) => (
         <li key={activity}>
           <span className={css.bar} data-activity={activity} />
-          {label}
+          <span>{label}</span>
         </li>
       ))}
       {bars.some(({ isAbandoned }) => isAbandoned) && (

@@ -49,9 +49,14 @@ export function CellDetails({ pattern, seed, cell, result, isPlayed }: Props) {
         <summary>{t.details}</summary>
         {causedViolations(result).map(({ objective, cause }) => (
           <p key={objective}>
-            <b>{pattern.claims.filter(({ id }) => id === objective).map(({ title }) => text(title))}</b>
+            <b>
+              {pattern.claims
+                .filter(({ id }) => id === objective)
+                .map(({ title }) => text(title))
+                .join()}
+            </b>
             <br />
-            {text(cause.text)}
+            <span>{text(cause.text)}</span>
           </p>
         ))}
         {cell.fault && <p>{t.method(seed, lastEndUs(cell.interventions))}</p>}

@@ -37,7 +37,7 @@ export function CellReport({ design, pattern, cell, result }: Props) {
   const warnings = shownWarnings(result).map((warning) => (
     <p key={warning.kind} className={css.warning}>
       <StatusIcon status="unfinished" />
-      {text(warning.text)}
+      <span>{text(warning.text)}</span>
     </p>
   ))
   const isBacklogGrowing = !cell.fault && growingBacklogs(design).length > 0
@@ -50,7 +50,7 @@ export function CellReport({ design, pattern, cell, result }: Props) {
             <span role="img" aria-label={t.verdicts[objective.verdict]}>
               <StatusIcon status={objective.verdict} />
             </span>
-            {text(objective.title)}
+            <span>{text(objective.title)}</span>
           </li>
         ))}
       </ul>

@@ -91,7 +91,7 @@ function RowHeader({ design, row }: { readonly design: Design; readonly row: Row
   if (component && isReplicated(component)) replica = row.isStandby ? t.standby : t.primary
   return (
     <th scope="row">
-      {displayName(design, row.component)} {replicas > 1 && <small>{replica}</small>}
+      <span>{displayName(design, row.component)}</span> {replicas > 1 && <small>{replica}</small>}
     </th>
   )
 }
@@ -151,10 +151,10 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
     >
       {fault?.component === undefined && <span className={css.rowTitle}>{title}</span>}
       {harm?.notes.route && <span className={css.outage}>{text(harm.notes.route)}</span>}
-      {harm && text(harm.short)}
+      {harm && <span>{text(harm.short)}</span>}
       {!harm && !result?.collapse && <StatusIcon status={status} />}
-      {harm && !cell.isRequired && '*'}
-      {result?.collapse && ' ∞'}
+      {harm && !cell.isRequired && <span>{'*'}</span>}
+      {result?.collapse && <span>{' ∞'}</span>}
       {harm?.notes.duration && <span className={css.outage}>{text(harm.notes.duration)}</span>}
       {lesserLines.map(
         (line, index) =>

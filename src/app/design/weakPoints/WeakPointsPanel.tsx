@@ -169,7 +169,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
       {overloads.map((warning) => (
         <p key={warning.text.en} className={css.warning}>
           <StatusIcon status="stopped" />
-          {text(warning.text)}
+          <span>{text(warning.text)}</span>
         </p>
       ))}
       <div ref={overview} className={css.overview} data-open={Boolean(chosen?.result)}>
@@ -192,11 +192,16 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
         <CellDetails pattern={pattern} seed={run.seed} cell={chosen} result={chosen.result} isPlayed={!isChallenge} />
       )}
       <p className={css.note}>
-        {t.columnsHelp} {units.some((unit) => unit === 'wait-ms' || unit === 'duplicates') && `${t.unitsHelp} `}
-        {cells.some(({ result }) => result?.collapse) && `${t.collapseHelp} `}
-        {[...warningKinds].map((one) => `${t.warningsHelp[one]} `)}
-        {cells.some((cell) => statusOf(cell) === 'same') && `${t.sameHelp} `}
-        {cells.some((cell) => !cell.isRequired && isViolated(cell)) && t.optionalHelp}
+        {[
+          t.columnsHelp,
+          units.some((unit) => unit === 'wait-ms' || unit === 'duplicates') && t.unitsHelp,
+          cells.some(({ result }) => result?.collapse) && t.collapseHelp,
+          ...[...warningKinds].map((one) => t.warningsHelp[one]),
+          cells.some((cell) => statusOf(cell) === 'same') && t.sameHelp,
+          cells.some((cell) => !cell.isRequired && isViolated(cell)) && t.optionalHelp,
+        ]
+          .filter(Boolean)
+          .join(' ')}
       </p>
       {!hasFailed && (
         <section className={css.section} aria-label={t.traffic}>
@@ -228,7 +233,8 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const inTable = layOut(casesOf(cells)).shown.map(({ cell }) => cell)
   const shown = cells.filter((cell) => !cell.fault || isSystemFault(cell.fault) || inTable.includes(cell))
   const titleOf = useCellTitle(design)
-  if (previous.length === 0 || !hasAllVerdicts(cells)) return isChallenge ? t.chooseToRead : t.chooseToWatch
+  if (previous.length === 0 || !hasAllVerdicts(cells))
+    return <span>{isChallenge ? t.chooseToRead : t.chooseToWatch}</span>
   const changed = (change: 'better' | 'worse') => shown.filter((cell) => changeOf(cell, previous) === change)
   const worse = changed('worse').map((cell) => {
     const fewer = fewerLossesOf(cell, previous)
@@ -237,5 +243,5 @@ function Hint({ design, cells, previous, isChallenge }: HintProps) {
   const summary = cells.some((cell) => hasOtherLength(cell, previous))
     ? t.otherLength
     : t.sinceChange(changed('better').length, worse.length)
-  return worse.length === 0 ? summary : `${summary} ${t.worse(worse.join(' · '))}`
+  return <span>{worse.length === 0 ? summary : `${summary} ${t.worse(worse.join(' · '))}`}</span>
 }

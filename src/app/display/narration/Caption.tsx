@@ -88,7 +88,7 @@ function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly capt
         <span className={css.time}>{format.clock(caption.t)}</span>{' '}
         <span className={css.text}>
           {caption.node && <RunName />}
-          {text}
+          <span>{text}</span>
         </span>
       </p>
       {showsEvent && (
@@ -115,7 +115,7 @@ function useUncaptionedFault(captionUs: number): string | undefined {
 function RunName() {
   const isPair = useSession(({ comparison }) => comparison?.pair !== undefined)
   const title = useVariantTitle(openSide)
-  return isPair && <span className={css.runName}>{title} · </span>
+  return isPair && <span className={css.runName}>{`${title} · `}</span>
 }
 
 /** It is never cut off, and never fades. With a `claim`, it offers to explain the violation. */
@@ -125,7 +125,7 @@ function Headline({ says, claim }: { readonly says: LocalizedText; readonly clai
     <p className={css.headline} data-headline>
       <span>
         <RunName />
-        {formatCaption(says, language)}
+        <span>{formatCaption(says, language)}</span>
       </span>{' '}
       {claim && <WhyButton claim={claim} />}
     </p>

@@ -74,10 +74,10 @@ function Ending({ violation }: { readonly violation: Headline | undefined }) {
   const isAnyTested = useAtPlayhead(({ snapshot }) =>
     claims?.some((claim) => claimAppliesTo(claim, variant) && claimStatusOf(snapshot, claim.id).kind === 'held'),
   )
-  if (violation) return formatCaption(violation.says, language)
+  if (violation) return <span>{formatCaption(violation.says, language)}</span>
   const ending = level ? endings[level] : hasEnded
   // A system that does nothing violates nothing, which is no comfort.
-  return isAnyTested && level !== 'stopped' ? `${ending} ${noViolation}` : ending
+  return <span>{isAnyTested && level !== 'stopped' ? `${ending} ${noViolation}` : ending}</span>
 }
 
 /** What the situation suggests, unless the side panel or the strip below the stage already shows it. */
@@ -92,7 +92,7 @@ function Suggestion() {
   if (!situation?.tryThis || !(isSlide || (hasPanels && !compact && isOtherTabOpen))) return null
   return (
     <p className={css.tryThis}>
-      {texts.tryThis} {text(situation.tryThis)}{' '}
+      <span>{`${texts.tryThis} ${text(situation.tryThis)}`}</span>{' '}
       {situation.showMe && (
         <button type="button" className={controls.link} onClick={showMe}>
           {texts.showMe}

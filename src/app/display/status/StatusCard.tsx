@@ -41,20 +41,20 @@ export function StatusCard({ layout, violation, onStep }: Props) {
         {violation && (
           <p className={css.violation}>
             <Icon name="cross" size={16} />
-            {violation}
+            <span>{violation}</span>
           </p>
         )}
         {level && (
           <h3 className={css.level}>
             <Icon name={ICONS[level]} size={16} />
-            {LEVEL_NAMES[level][language]}
+            <span>{LEVEL_NAMES[level][language]}</span>
           </h3>
         )}
         {status && <p className={css.sentence}>{keepUnitsWithNumbers(status.says[language])}</p>}
         {note && (
           <p id={noteId} className={css.note} data-note>
             {title && <b>{`${title}. `}</b>}
-            {keepUnitsWithNumbers(note)}
+            <span>{keepUnitsWithNumbers(note)}</span>
           </p>
         )}
       </div>

@@ -25,7 +25,7 @@ export function BranchesButton({ isFolded }: { readonly isFolded: boolean }) {
           onClick={() => openDialog('branches')}
         >
           <Icon name="branch" size={18} />
-          {m.format.number(count)}
+          <span>{m.format.number(count)}</span>
         </button>
       )}
     </>

@@ -43,7 +43,7 @@ function ClaimGroup({ title, ...list }: ListProps & { readonly title: LocalizedT
   return (
     <details className={css.group} open={kind === 'violated'}>
       <summary>
-        {text(title)} <small data-verdict={kind}>{texts.chip[kind](count)}</small>
+        <span>{text(title)}</span> <small data-verdict={kind}>{texts.chip[kind](count)}</small>
       </summary>
       <ClaimList {...list} />
     </details>
@@ -72,7 +72,7 @@ function ClaimItem(props: ClaimProps) {
       <div className={css.body}>
         <div>
           <button type="button" className={css.title} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {text(claim.title)}
+            <span>{text(claim.title)}</span>
             <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={16} />
           </button>
           <StatusLines {...props} detailed={isOpen} />
@@ -92,10 +92,10 @@ function Definition({ claim }: Pick<ClaimProps, 'claim'>) {
   return (
     <>
       <p className={css.definition}>
-        <b>{texts.kind[claim.kind]}</b> {text(claim.sentence)}
+        <b>{texts.kind[claim.kind]}</b> <span>{text(claim.sentence)}</span>
       </p>
       <p className={css.definition}>
-        <b>{texts.assumptions}</b> {text(claim.assumes)}
+        <b>{texts.assumptions}</b> <span>{text(claim.assumes)}</span>
       </p>
       {canSearch && (
         <button type="button" className={`${controls.button} ${css.search}`} onClick={() => openSearch(claim.id)}>

@@ -30,7 +30,7 @@ export function Evidence({ pattern, ids, side = openSide }: Props) {
         <li key={id}>
           <button type="button" onClick={() => pauseAt(t)}>
             <span className={css.time}>{m.format.clock(t)}</span>
-            {text}
+            <span>{text}</span>
           </button>
         </li>
       ))}

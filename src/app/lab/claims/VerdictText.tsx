@@ -15,16 +15,16 @@ export function VerdictText({ claim, promised, status: { kind, since, evidence }
   const texts = useClaimTexts()
   switch (kind) {
     case 'held':
-      return promised ? texts.holds : texts.notViolated
+      return <span>{promised ? texts.holds : texts.notViolated}</span>
     case 'pending':
-      return texts.pendingSince(since)
+      return <span>{texts.pendingSince(since)}</span>
     case 'undecided':
-      return texts.undecidedSince(since)
+      return <span>{texts.undecidedSince(since)}</span>
     case 'notExercised':
     case 'stillBroken':
     case 'tooEarly':
     case 'suspended':
-      return texts[kind]
+      return <span>{texts[kind]}</span>
     case 'violated':
       return (
         <button

@@ -54,7 +54,11 @@ export function CodeLink({ query, isExpanded, onOpen }: CodeLinkProps) {
           <TextWithCode text={place} />
         </p>
       )}
-      {isExpanded && callLine && <code className={css.quote}>{program.split(/\r\n?|\n/)[callLine - 1]}</code>}
+      {isExpanded && callLine && (
+        <code translate="no" className={css.quote}>
+          {program.split(/\r\n?|\n/)[callLine - 1]}
+        </code>
+      )}
       {isExpanded && (compact || !hasEditor) && (
         <FieldTable fields={fields.filter(({ before, after }) => before !== after)} isRestart={isRestart} />
       )}

@@ -6,7 +6,7 @@ import { codeTexts } from './texts.ts'
 
 export function FieldTable({ fields, isRestart }: Pick<HandledEvent, 'fields' | 'isRestart'>) {
   const texts = useTexts(codeTexts)
-  const print = (value: string | null) => (value === null ? texts.missing : <code>{value}</code>)
+  const print = (value: string | null) => (value === null ? texts.missing : <code translate="no">{value}</code>)
   if (fields.length === 0) return <p className={css.note}>{texts.noChange}</p>
   return (
     <table className={css.fields}>
@@ -21,7 +21,7 @@ export function FieldTable({ fields, isRestart }: Pick<HandledEvent, 'fields' | 
         {fields.map(({ name, before, after }) => (
           <tr key={name} data-changed={before !== after}>
             <th scope="row">
-              <code>{name}</code>
+              <code translate="no">{name}</code>
             </th>
             <td>{print(before)}</td>
             <td>{before === after ? texts.unchanged : print(after)}</td>

@@ -80,7 +80,7 @@ function Examples({ syntax }: { readonly syntax: LineSyntax }) {
       <ul>
         {lines.map((line) => (
           <li key={line}>
-            <code>{line}</code>
+            <code translate="no">{line}</code>
           </li>
         ))}
       </ul>

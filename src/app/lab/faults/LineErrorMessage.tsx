@@ -23,18 +23,19 @@ export function LineErrorMessage({ id, error, onUseSuggestion }: Props) {
   return (
     <div id={id} className={css.error} role={id === undefined ? undefined : 'alert'}>
       {column !== undefined && length > 0 && (
-        <code className={css.excerpt}>
+        <code translate="no" className={css.excerpt}>
           {source.slice(0, column)}
           <mark>{source.slice(column, column + length)}</mark>
           {source.slice(column + length)}
         </code>
       )}
       <p>
-        {text(why)} {column !== undefined && <span className={css.column}>{`(${texts.column(column + 1)})`}</span>}
+        <span>{text(why)}</span>{' '}
+        {column !== undefined && <span className={css.column}>{`(${texts.column(column + 1)})`}</span>}
       </p>
       {suggestions.map((line) => (
         <p key={line}>
-          {texts.suggestion} <code>{line}</code>{' '}
+          {texts.suggestion} <code translate="no">{line}</code>{' '}
           <button type="button" className={controls.link} onClick={() => onUseSuggestion(line)}>
             {texts.useSuggestion}
           </button>

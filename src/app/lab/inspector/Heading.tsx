@@ -33,7 +33,7 @@ export function Heading({ title, kind, nodeId, children }: Props) {
       </div>
       {nodeId !== undefined && nodeId !== title && (
         <p className={css.nodeId} title={details.nodeIdHelp}>
-          {details.nodeId} <code>{nodeId}</code>
+          {details.nodeId} <code translate="no">{nodeId}</code>
         </p>
       )}
       {children}

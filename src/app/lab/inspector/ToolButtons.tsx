@@ -53,7 +53,7 @@ export function ToolButtons({ target, tools }: Props) {
             onClick={() => performAction(applyTool(tool, target, currentToolContext(), from))}
           >
             <Icon name={icon} size={16} />
-            {title}
+            <span>{title}</span>
           </FaultButton>
         )
       })}

@@ -65,7 +65,7 @@ function CauseButton({
     <button type="button" className={css.cause} aria-label={texts.goToCause(text)} onClick={() => onGoTo(id)}>
       <span>
         <span className={css.causeLabel}>{texts.because}</span>{' '}
-        <span className={css.time}>{m.format.clock(events.at(id)?.t ?? 0)}</span> {text}
+        <span className={css.time}>{m.format.clock(events.at(id)?.t ?? 0)}</span> <span>{text}</span>
       </span>
       <Icon name="arrowRight" size={16} />
     </button>

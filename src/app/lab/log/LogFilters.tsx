@@ -34,7 +34,7 @@ export function LogFilters({ narrationContext }: { readonly narrationContext: Na
         popoverTarget={id}
       >
         <Icon name="filter" size={16} />
-        {changedCount === 0 ? texts.filters : texts.activeFilters(changedCount)}
+        <span>{changedCount === 0 ? texts.filters : texts.activeFilters(changedCount)}</span>
       </button>
       <div id={id} className={css.filters} popover="auto" onBeforeToggle={positionPopover}>
         <KindFilter />
@@ -70,7 +70,7 @@ function KindFilter() {
               }
             />
             <KindIcon kind={kind} />
-            {texts.kinds[kind]}
+            <span>{texts.kinds[kind]}</span>
           </label>
         ))}
       </div>

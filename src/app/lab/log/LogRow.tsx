@@ -74,9 +74,9 @@ export const LogRow = memo(function LogRow({
       {/* biome-ignore lint/a11y/useSemanticElements: the row is not a table row */}
       <div role="gridcell" className={css.cell}>
         <p className={css.text} title={children === undefined ? (flags.caption ?? text) : undefined}>
-          <span className="visually-hidden">{texts.kind[kindOf(event)]} </span>
-          <time className={css.time}>{m.format.clock(event.t)}</time> {text}
-          {flags.caption !== null && <span className="visually-hidden"> {flags.caption}</span>}
+          <span className="visually-hidden">{`${texts.kind[kindOf(event)]} `}</span>
+          <time className={css.time}>{m.format.clock(event.t)}</time> <span>{text}</span>
+          {flags.caption !== null && <span className="visually-hidden">{` ${flags.caption}`}</span>}
         </p>
         {children}
       </div>

@@ -18,7 +18,7 @@ export function NoteList({ notes = [] }: Pick<Run, 'notes'>) {
             at !== undefined && (
               <li key={index}>
                 <span>
-                  <TimeButton t={at} description={text} /> {text}
+                  <TimeButton t={at} description={text} /> <span>{text}</span>
                 </span>
                 <IconButton icon="edit" size={16} title={m.notes.edit(text)} onClick={() => openNote(index)} />
               </li>

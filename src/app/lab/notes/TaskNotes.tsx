@@ -16,7 +16,7 @@ export function TaskNotes({ notes = [] }: Pick<Run, 'notes'>) {
       <details key={index} className={css.task} open>
         <summary>{question}</summary>
         <p>
-          {instructions.join('\n')}{' '}
+          <span>{instructions.join('\n')}</span>{' '}
           <button
             type="button"
             className={controls.link}

@@ -59,7 +59,7 @@ export function ParameterRow({ parameter, value, defaultValue, warnings, isBrief
         {warnings.map((warning) => (
           <span key={warning.text.en} className={css.warning}>
             <Icon name="warning" size={16} />
-            {text(warning.text)}
+            <span>{text(warning.text)}</span>
           </span>
         ))}
       </p>

@@ -7,7 +7,7 @@ export function ParameterTitle({ title, isUnsafeWhenOn }: Pick<Parameter, 'title
   const { language, parameters } = useMessages()
   return (
     <span>
-      {title[language]}
+      <span>{title[language]}</span>
       {isUnsafeWhenOn && <small className={css.unsafe}>{` (${parameters.unsafeWhenOn})`}</small>}
     </span>
   )

@@ -20,7 +20,7 @@ export function Clock() {
   // Containment does not work on an item of a grid: every update would lay out the whole page.
   return (
     <div>
-      <span ref={output} className={css.clock} role="timer" />
+      <span ref={output} className={css.clock} role="timer" translate="no" />
     </div>
   )
 }

@@ -48,8 +48,8 @@ function FaultsButton({ interventions }: Pick<Run, 'interventions'>): ReactNode 
     >
       <Icon name="crash" size={16} />
       <span className={css.faultCount}>
-        {playback.faultCount(interventions.filter(isFault).length)}
-        {requests.length > 0 && <span className={css.requests}> · {countInterventions(requests, language)}</span>}
+        <span>{playback.faultCount(interventions.filter(isFault).length)}</span>
+        {requests.length > 0 && <span className={css.requests}>{` · ${countInterventions(requests, language)}`}</span>}
       </span>
     </button>
   )

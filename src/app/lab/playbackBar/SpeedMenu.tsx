@@ -24,7 +24,7 @@ export function SpeedMenu() {
         onClick={({ currentTarget }) => placeAbove(currentTarget)}
       >
         <span className="visually-hidden">{playback.speed} </span>
-        {speed}
+        <span>{speed}</span>
       </button>
       <div ref={popover} id={id} className={css.speedMenu} popover="auto">
         <SpeedSlider />

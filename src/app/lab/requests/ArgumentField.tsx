@@ -54,13 +54,13 @@ export function ArgumentField({ field, isFirst, errorId, onChange }: Props) {
           onChange={(event) => setText(event.target.checked ? 'true' : '')}
           {...focus}
         />
-        {title}
+        <span>{title}</span>
       </label>
     )
   if (nodes)
     return (
       <label className={css.field}>
-        {title}
+        <span>{title}</span>
         <select className={controls.select} value={text} onChange={(event) => setText(event.target.value)} {...focus}>
           {nodes.map((id) => (
             <option key={id} value={id}>
@@ -91,7 +91,7 @@ interface TextFieldProps extends ComponentProps<'input'> {
 function TextField({ label, onEdit, ...props }: TextFieldProps) {
   return (
     <label className={css.field}>
-      {label}
+      <span>{label}</span>
       <input
         className={controls.field}
         maxLength={TEXT_LENGTH_MAX}

@@ -37,7 +37,7 @@ export function SearchDialog({ run, pattern, claim }: Props) {
         {!isStarted && <p className={css.muted}>{texts.intro}</p>}
         <p className={css.claim}>
           <b>{text(claim.title)}</b>
-          {text(claim.sentence)}
+          <span>{text(claim.sentence)}</span>
         </p>
         {isStarted ? (
           <SearchProgress pattern={pattern} claim={claim} options={options} onBack={() => setStarted(false)} />

@@ -53,7 +53,7 @@ export function SearchProgress({ pattern, claim, options: { plan, budget }, onBa
         <label className={css.muted}>
           {/* The bar is indeterminate while the search shrinks a counterexample. */}
           <progress max={budget} value={counterexample ? undefined : tried} />
-          {texts.tried(format.number(tried), format.number(budget))}
+          <span>{texts.tried(format.number(tried), format.number(budget))}</span>
         </label>
       )}
       {!isRunning && counterexample && <SearchResult violation={counterexample} pattern={pattern} claim={claim} />}
@@ -66,9 +66,7 @@ export function SearchProgress({ pattern, claim, options: { plan, budget }, onBa
         </button>
       </div>
       {!isRunning && tried > 0 && hasStatecharts(plan.target.run) && (
-        <p className={css.muted}>
-          {text(describeSearchCoverage(progress, pattern))} {texts.seeCoverage}
-        </p>
+        <p className={css.muted}>{`${text(describeSearchCoverage(progress, pattern))} ${texts.seeCoverage}`}</p>
       )}
       {!isRunning && !counterexample && <KnownViolation pattern={pattern} claim={claim} />}
     </>

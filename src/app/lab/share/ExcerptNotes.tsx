@@ -41,7 +41,7 @@ export function ExcerptNotes({ run, stretch: { fromUs, toUs }, atUs }: Props) {
       {notes.length < NOTES_MAX && (
         <button type="button" className={controls.quiet} onClick={() => setEdited({ index: null })}>
           <Icon name="note" size={16} />
-          {texts.addNote(newAtUs)}
+          <span>{texts.addNote(newAtUs)}</span>
         </button>
       )}
       {edited && <NoteDialog run={run} index={edited.index} newAtUs={newAtUs} onClose={() => setEdited(undefined)} />}

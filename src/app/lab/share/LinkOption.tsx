@@ -11,7 +11,7 @@ export function LinkOption({ label, isChecked, onChange }: Props) {
   return (
     <label className={css.startTime}>
       <input type="checkbox" checked={isChecked} onChange={(event) => onChange(event.target.checked)} />
-      {label}
+      <span>{label}</span>
     </label>
   )
 }

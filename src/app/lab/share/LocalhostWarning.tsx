@@ -24,7 +24,7 @@ export function LocalhostWarning({ text }: { readonly text?: string }) {
     <p role="alert" className={css.warning}>
       <Icon name="warning" size={18} />
       <span>
-        {text ?? texts.warning}{' '}
+        <span>{text ?? texts.warning}</span>{' '}
         <a href={HOSTING_LINK} target="_blank" rel="noopener">
           {texts.hosting}
         </a>

@@ -49,7 +49,7 @@ export function ShareRunDialog({ run, pattern, children }: Props) {
           {link?.tooLong && (
             <p className={css.warning} role="alert">
               <Icon name="warning" size={18} />
-              {share.tooLong(link.url.length)}
+              <span>{share.tooLong(link.url.length)}</span>
             </p>
           )}
         </>

@@ -45,7 +45,7 @@ export function TrafficSlider({ run }: { readonly run: Run }) {
         onDrag={(position) => setDragged(position === bisectCenter(FACTORS, current) ? undefined : FACTORS[position])}
         onCommit={commit}
       />
-      <b aria-hidden>×{shown}</b>
+      <b aria-hidden>{`×${shown}`}</b>
       {run.design && <OperationsMenu document={run.design} />}
     </div>
   )

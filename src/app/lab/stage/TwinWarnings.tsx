@@ -43,7 +43,7 @@ export function TwinWarnings({ run, comparison, pattern }: Props) {
         <p>
           <Icon name="warning" size={16} />
           <span>
-            {text(error)} <RetryButton retry={retry} />
+            <span>{text(error)}</span> <RetryButton retry={retry} />
           </span>
         </p>
       )}

@@ -81,9 +81,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
             <Prompt idleText={idleText} />
           )}
           {isUnfolded && hasYourTurn && suggestion && (
-            <p className={css.suggestion}>
-              {narrationTexts[m.language].tryThis} {suggestion[m.language]}
-            </p>
+            <p className={css.suggestion}>{`${narrationTexts[m.language].tryThis} ${suggestion[m.language]}`}</p>
           )}
         </div>
         <div className={css.buttons}>

@@ -24,7 +24,7 @@ export function AppliedRemedy({ remedy, isViolated }: Props) {
     <section className={css.applied} data-worked={hasWorked}>
       <div className={css.row}>
         <h3>
-          {hasWorked && <Icon name="check" size={16} />} {remedy.text[language]}
+          {hasWorked && <Icon name="check" size={16} />} <span>{remedy.text[language]}</span>
         </h3>
         <button type="button" className={controls.button} onClick={useSession.getState().undo}>
           {playback.undo}

@@ -71,7 +71,7 @@ export function RemedyCost({ remedy }: { readonly remedy: TestedRemedy }) {
   const text = useText()
   return (
     <p className={css.note}>
-      {text(remedy.cost)} <b>{remedy.caveats.map(text).join(' ')}</b>
+      <span>{text(remedy.cost)}</span> <b>{remedy.caveats.map(text).join(' ')}</b>
     </p>
   )
 }

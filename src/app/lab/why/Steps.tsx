@@ -48,7 +48,7 @@ export function Steps({ explanation: { steps, faults, faultsNote }, endUs, actio
             onClick={() => (isPlaying && shown ? showStep(shown) : playSteps(steps, endUs))}
           >
             <Icon name={isPlaying ? 'pause' : 'play'} size={14} />
-            {isPlaying ? texts.stop : texts.play}
+            <span>{isPlaying ? texts.stop : texts.play}</span>
           </button>
         )}
         {action}
@@ -80,7 +80,8 @@ function StepList({ steps, current }: { readonly steps: readonly Step[]; readonl
           <button type="button" aria-current={isCurrent(step) ? 'step' : undefined} onClick={() => showStep(step)}>
             <span className={css.time}>{format.clock(step.at)}</span>{' '}
             <span>
-              {formatCaption((isDetailed && step.brief) || step.says, language)} {step.note && <em>{noteOf(step)}</em>}
+              <span>{formatCaption((isDetailed && step.brief) || step.says, language)}</span>{' '}
+              {step.note && <em>{noteOf(step)}</em>}
             </span>
           </button>
           {step.code && (

@@ -16,7 +16,7 @@ export function AttemptOutcome({ review }: { readonly review: AttemptReview }) {
   return (
     <>
       <p>
-        <OutcomePill outcome={outcome} /> {text(summary)}
+        <OutcomePill outcome={outcome} /> <span>{text(summary)}</span>
       </p>
       {checklist.length > 0 && (
         <ul className={css.checklist} aria-label={texts.goal}>
@@ -24,8 +24,10 @@ export function AttemptOutcome({ review }: { readonly review: AttemptReview }) {
             <li key={item.text.en} data-met={item.isMet}>
               <Icon name={item.isMet ? 'check' : 'cross'} size={16} />
               <span>
-                <b className={item.isMet ? 'visually-hidden' : undefined}>{item.isMet ? texts.met : texts.missing} </b>
-                {text(item.text)}
+                <b className={item.isMet ? 'visually-hidden' : undefined}>
+                  <span>{item.isMet ? texts.met : texts.missing}</span>{' '}
+                </b>
+                <span>{text(item.text)}</span>
               </span>
             </li>
           ))}

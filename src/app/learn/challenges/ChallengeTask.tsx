@@ -117,7 +117,7 @@ function Hints({ challenge: { hint, secondHint } }: Pick<Props, 'challenge'>) {
   return (
     <>
       <p ref={scrollToHint}>
-        {text(hint)}{' '}
+        <span>{text(hint)}</span>{' '}
         {secondHint && (
           <button
             type="button"
@@ -151,7 +151,7 @@ function Limits({ challenge: { limits, setup }, isBrief }: Pick<Props, 'challeng
     <ul className={css.limits}>
       {rows.slice(0, isBrief ? 1 : undefined).map(([label, value]) => (
         <li key={label}>
-          <b>{texts.labelled(label)}</b> {value}
+          <b>{texts.labelled(label)}</b> <span>{value}</span>
         </li>
       ))}
       {!isBrief && kinds.some((kind) => kind === 'crash' || kind === 'partition') && <li>{texts.repairsAreFree}</li>}

@@ -52,7 +52,7 @@ export function CheckScore({ exercise }: ExerciseProps) {
   return (
     <span className={css.score} data-outcome={hasPassed(state) ? 'passed' : 'failed'}>
       {hasPassed(state) && <Icon name="check" size={14} />}
-      {texts.percent(toPercent(marking))}
+      <span>{texts.percent(toPercent(marking))}</span>
     </span>
   )
 }
@@ -103,7 +103,7 @@ export function Checklist({ exercise, run }: ExerciseProps & { readonly run: Run
         <Success pattern={pattern} run={run} />
       ) : (
         <h3>
-          {texts.mark(toPercent(marking))} {marking.cap && <small>{texts.capped}</small>}
+          <span>{texts.mark(toPercent(marking))}</span> {marking.cap && <small>{texts.capped}</small>}
         </h3>
       )}
       <RequirementList
@@ -131,13 +131,13 @@ function Progress({ total }: { readonly total: number }) {
   if (status === 'grading')
     return (
       <p className={css.progress}>
-        {texts.checking(Math.min(checks.length + 1, total), total)}
+        <span>{texts.checking(Math.min(checks.length + 1, total), total)}</span>
         <progress aria-label={texts.tabs.checks} max={total} value={checks.length} />
       </p>
     )
   return (
     <p className={css.progress}>
-      {status === 'tooSlow' ? text(TOO_SLOW_TO_JUDGE) : texts.checksNotLoaded}
+      <span>{status === 'tooSlow' ? text(TOO_SLOW_TO_JUDGE) : texts.checksNotLoaded}</span>
       <button type="button" className={controls.link} onClick={restartChecks}>
         {m.page.retry}
       </button>
@@ -167,7 +167,7 @@ function CheckItem({ exercise, title, check }: CheckItemProps) {
       <VerdictIcon kind={verdict} promised />
       <div>
         <p className={css.title}>
-          <span className="visually-hidden">{texts.verdicts[verdict]}</span> {text(title)}
+          <span className="visually-hidden">{texts.verdicts[verdict]}</span> <span>{text(title)}</span>
         </p>
         {failure && <Reason failure={failure} says={hidesReason ? null : failure.why} />}
       </div>
@@ -187,7 +187,7 @@ function Success({ pattern, run }: { readonly pattern: Pattern; readonly run: Ru
       <CopyButton text={link?.url ?? ''} title={texts.copyLink} disabled={!link} />
       <NextPart run={run} className={controls.primary}>
         <button type="button" className={controls.primary} onClick={() => void openExercise(next)}>
-          {texts.next(text(next.title))}
+          <span>{texts.next(text(next.title))}</span>
           <Icon name="arrowRight" size={16} />
         </button>
       </NextPart>
@@ -202,7 +202,7 @@ function CapNotice({ cap }: { readonly cap: Cap<CheckFailure> }) {
   const texts = useTexts(exerciseTexts)
   return (
     <p className={css.cap}>
-      {text(describeCap(cap))}{' '}
+      <span>{text(describeCap(cap))}</span>{' '}
       <button type="button" className={controls.link} onClick={() => void showFailure(cap.failure)}>
         {texts.showFailure}
       </button>

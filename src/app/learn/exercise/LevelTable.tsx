@@ -89,7 +89,7 @@ function LevelRows({ exercise, level, metrics, check, results, sharedFailure, st
         <th scope="row">
           <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             <VerdictIcon kind={verdict} promised />
-            <span className="visually-hidden">{texts.verdicts[verdict]}</span> {title}
+            <span className="visually-hidden">{texts.verdicts[verdict]}</span> <span>{title}</span>
             <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={14} />
           </button>
         </th>
@@ -133,7 +133,8 @@ function CostCell({ format, value, previous }: CostCellProps) {
   const hasChanged = previous !== undefined && format(previous, language) !== format(value, language)
   return (
     <td data-improved={hasChanged && value < previous}>
-      {format(value, language)} {hasChanged && <small>{texts.previously(format(previous, language))}</small>}
+      <span>{format(value, language)}</span>{' '}
+      {hasChanged && <small>{texts.previously(format(previous, language))}</small>}
     </td>
   )
 }

@@ -66,7 +66,9 @@ function RequirementItem({ result: { requirement, met, failure, excused }, isRep
     <li>
       <VerdictIcon kind={verdict === 'excused' ? 'suspended' : verdict} promised />
       <div>
-        <span className="visually-hidden">{texts.requirementVerdicts[verdict]} </span>
+        <span className="visually-hidden">
+          <span>{texts.requirementVerdicts[verdict]}</span>{' '}
+        </span>
         {leadsWithReason && <Reason failure={failure} isLeading />}
         <p className={leadsWithReason ? css.rule : undefined}>
           <TextWithCode text={text(requirement.text)} />{' '}

@@ -33,9 +33,7 @@ export function Task({ exercise }: { readonly exercise: LoadedExercise }) {
         </p>
       )}
       <h3>{text(GUARANTEE_TITLE)}</h3>
-      <p>
-        {text(guarantee.text)} {text(CAP_RULE)}
-      </p>
+      <p>{`${text(guarantee.text)} ${text(CAP_RULE)}`}</p>
       <h3>{texts.requirements}</h3>
       <ul>
         {requirements.map((requirement) => (

@@ -41,7 +41,7 @@ export function SettingField({ control, pattern, value, onChange }: Props) {
           checked={value === true}
           onChange={(event) => onChange(event.target.checked)}
         />
-        {title}
+        <span>{title}</span>
       </label>
     )
   if (control.kind === 'slider')

@@ -45,7 +45,7 @@ export function GlossaryEntry({ term, isSelected, onLeave }: Props) {
         <p>{term.definition[language]}</p>
         <a href={exampleLink(term)} onClick={onLeave}>
           {isRun && <Icon name="play" size={12} />}
-          {isRun ? runLabel : texts.readLesson}
+          <span>{isRun ? runLabel : texts.readLesson}</span>
         </a>
       </dd>
     </div>

@@ -48,7 +48,7 @@ export function TermPopover({ term, anchor, onClose }: Props) {
       <span className={css.links}>
         <PageLink hash={exampleLink(term)} onClick={onClose}>
           {isRun && <Icon name="play" size={12} />}
-          {isRun ? texts.seeExample : texts.readLesson}
+          <span>{isRun ? texts.seeExample : texts.readLesson}</span>
         </PageLink>
         <PageLink hash={termLink(term)} onClick={onClose}>
           {texts.openGlossary}

@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { boldPhrases, parseMarkup } from '../../../text/markup.ts'
 import { TermButton } from './TermButton.tsx'
 import { useTermFinder } from './useTermFinder.ts'
@@ -17,7 +17,7 @@ export function TextWithTerms({ text, patternId, renderText = (plain) => plain }
   return parseMarkup(text).map((span, index) => {
     // The key includes the text, so that an open definition closes when its term is replaced.
     const key = `${index} ${span.text}`
-    if (span.style === 'plain') return <Fragment key={key}>{renderText(span.text)}</Fragment>
+    if (span.style === 'plain') return <span key={key}>{renderText(span.text)}</span>
     if (span.style === 'italic') return <em key={key}>{span.text}</em>
     const term = findTerm(span.text)
     if (!term) return <strong key={key}>{span.text}</strong>

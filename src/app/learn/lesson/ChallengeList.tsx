@@ -32,7 +32,7 @@ export function ChallengeList({ pattern, run }: { readonly pattern: Pattern; rea
                   {index + 1}
                 </span>
               )}
-              {text(challenge.title)}
+              <span>{text(challenge.title)}</span>
             </button>
           </li>
         ))}

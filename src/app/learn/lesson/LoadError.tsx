@@ -6,7 +6,7 @@ export function LoadError({ message, retry }: { readonly message: string; retry(
   const m = useMessages()
   return (
     <p className={controls.error} role="alert">
-      {message}{' '}
+      <span>{message}</span>{' '}
       <button type="button" className={controls.link} onClick={retry}>
         {m.page.retry}
       </button>

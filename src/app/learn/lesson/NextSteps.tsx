@@ -52,7 +52,7 @@ export function NextSteps({ lessonId, onOpenLab }: { readonly lessonId: string; 
           <a className={css.card} href={lessonLink(next.id)}>
             <Icon name="arrowRight" size={18} />
             <span>
-              <small>{texts.nextLesson}</small> {text(next.title)}
+              <small>{texts.nextLesson}</small> <span>{text(next.title)}</span>
             </span>
           </a>
         )}

@@ -52,7 +52,7 @@ export function PracticeList({ patternId, title }: Props) {
                   </span>
                 )}
                 <span>
-                  {text(card.title)}{' '}
+                  <span>{text(card.title)}</span>{' '}
                   {hasMisses && (
                     <small className={css.missed}>{texts.missed(missed.map((one) => text(one.title)))}</small>
                   )}

@@ -65,10 +65,16 @@ export function renderLesson({ body }: ParsedLesson, parts?: LessonParts): React
 
 function renderChildren(node: Node, parts?: LessonParts): ReactNode[] {
   return [...node.childNodes].map((child, index) => {
-    if (child instanceof Text) return TABLE_CONTAINERS.has(node.nodeName.toLowerCase()) ? null : child.data
+    if (child instanceof Text) return renderText(child, index)
     // The children are never reordered, so the index is a safe key.
     return child instanceof Element ? <Fragment key={index}>{renderElement(child, parts)}</Fragment> : null
   })
+}
+
+/** Words get an element of their own, which survives a browser's translation when the lesson or its terms change. */
+function renderText({ data, parentElement }: Text, key: number): ReactNode {
+  if (TABLE_CONTAINERS.has(parentElement?.localName ?? '')) return null
+  return data.trim() === '' || parentElement?.closest('code') ? data : <span key={key}>{data}</span>
 }
 
 function renderElement(element: Element, parts?: LessonParts): ReactNode {
@@ -93,7 +99,8 @@ function renderElement(element: Element, parts?: LessonParts): ReactNode {
   if (element.matches('.prose-questions')) return <Questions>{children}</Questions>
   if (isInvitation(element)) return <p className="prose-invitation">{children}</p>
   // A table or a listing may scroll sideways, which must be possible by keyboard.
-  const rendered = createElement(tag, tag === 'table' || tag === 'pre' ? { tabIndex: 0 } : null, ...children)
+  const tabIndex = tag === 'table' || tag === 'pre' ? 0 : undefined
+  const rendered = createElement(tag, { tabIndex, translate: tag === 'code' ? 'no' : undefined }, ...children)
   const canBeTerm = tag === 'strong' && !element.closest('a') && !element.querySelector('a')
   const term = canBeTerm && parts?.findTerm?.(element.textContent)
   return term ? <TermButton term={term}>{rendered}</TermButton> : rendered

@@ -99,7 +99,7 @@ function ImportOutcome() {
   if ('why' in outcome)
     return (
       <p ref={reveal} role="alert" className={controls.error}>
-        {text(outcome.why)} {texts.unchanged}
+        {`${text(outcome.why)} ${texts.unchanged}`}
       </p>
     )
   return (

@@ -51,7 +51,7 @@ export function Topics({ missed }: Props) {
         <details className={css.topic}>
           <summary>
             <Icon name="chevronRight" size={16} />
-            {texts.notStarted(others.length)}
+            <span>{texts.notStarted(others.length)}</span>
           </summary>
           <ul>
             {others.map(({ id, title }) => (
@@ -118,8 +118,8 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
         <Icon name="chevronRight" size={16} />
         <strong>{text(title)}</strong>{' '}
         <small>
-          {missCount > 0 && <b>{toReview(missCount)} · </b>}
-          {parts && texts.counts(doneCount, items.length - doneCount)}
+          {missCount > 0 && <b>{`${toReview(missCount)} · `}</b>}
+          {parts && <span>{texts.counts(doneCount, items.length - doneCount)}</span>}
         </small>
       </summary>
       {retry && <LoadError message={text(PATTERN_NOT_LOADED)} retry={retry} />}
@@ -133,7 +133,7 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
                 <span className={css.left} role="img" aria-label={texts.left} />
               )}
               <span>
-                <small>{kind}</small> {text(itemTitle)}
+                <small>{kind}</small> <span>{text(itemTitle)}</span>
               </span>
             </a>
           </li>

@@ -85,7 +85,7 @@ function AnswerField(props: FieldProps) {
           <span role="img" aria-label={result.isRight ? texts.rightField : texts.wrongField}>
             <Icon name={result.isRight ? 'check' : 'cross'} size={16} />
           </span>
-          {!result.isRight && texts.expected(formatValue(field, result.expected, language))}
+          {!result.isRight && <span>{texts.expected(formatValue(field, result.expected, language))}</span>}
         </>
       )}
     </div>
@@ -145,7 +145,7 @@ function Options(props: FieldProps & { readonly name: string; readonly options: 
               checked={chosen.includes(value)}
               onChange={() => onChange(field.type === 'choice' ? [value] : toggle(value))}
             />
-            {labelText(label, language)}
+            <span>{labelText(label, language)}</span>
           </label>
         )
       })}

@@ -48,7 +48,7 @@ export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
   return (
     <div key={number}>
       <p className={css.trail}>
-        <a href={PRACTICE_LINK}>{texts.practice}</a> · {trail.join(' · ')}
+        <a href={PRACTICE_LINK}>{texts.practice}</a> · <span>{trail.join(' · ')}</span>
       </p>
       <StepHeading as="h1" className={css.prompt}>
         {text(question.prompt)}
@@ -60,7 +60,7 @@ export function PracticeQuestions({ practice, entryId, firstCaseId }: Props) {
           <Feedback question={question} mark={mark} />
           <p className={css.note}>
             {caseTitle && <b>{`${text(caseTitle)}. `}</b>}
-            {text(description)}
+            <span>{text(description)}</span>
           </p>
           <LessonFigure patternId={card.pattern} spec={`?${options}`} run={run} description={text(description)} />
           <div className={css.actions}>

@@ -83,7 +83,7 @@ function LogsView({ logs }: { readonly logs: Logs }) {
         {logs.rows.map(({ name, detail, firstIndex = 1, terms }) => (
           <tr key={labelText(name, 'en')}>
             <th scope="row">
-              {labelText(name, language)} {detail && <small>{labelText(detail, language)}</small>}
+              <span>{labelText(name, language)}</span> {detail && <small>{labelText(detail, language)}</small>}
             </th>
             {indexes.map((index) => {
               const term = terms[index - firstIndex]

@@ -40,9 +40,9 @@ function Book({ book, chapterNumber }: { readonly book: Textbook; readonly chapt
     <section>
       <h2 lang="en">{book.title}</h2>
       <p className={css.aside}>
-        {describeEdition(book, language)}
+        <span>{describeEdition(book, language)}</span>
         <br />
-        {book.note?.[language]}
+        <span>{book.note?.[language]}</span>
       </p>
       {book.chapters.map((chapter, index) => (
         <ChapterRow
@@ -84,7 +84,7 @@ function ChapterRow({ book, chapter, number, isSelected }: ChapterProps) {
       )}
       <h3 lang="en">
         <a href={textbookLink(book.id, number)}>
-          <span>{number}</span> {chapter.title}
+          <span>{number}</span> <span>{chapter.title}</span>
         </a>
       </h3>
       <div>

@@ -75,7 +75,7 @@ export function StepButtons({ walkthrough, stepRef }: Props) {
         aria-keyshortcuts="Space ArrowRight"
         onClick={phase === 'ended' ? continueAfterEnding : goForward}
       >
-        {nextLabel}
+        <span>{nextLabel}</span>
         {phase === 'explaining' && <Icon name="chevronRight" size={18} />}
       </button>
     </div>

@@ -25,7 +25,7 @@ export function PrintButton({ pattern, walkthrough, label }: Props) {
     <>
       <button type="button" className={controls.button} onClick={() => setPrinting(true)}>
         <Icon name="document" size={16} />
-        {label}
+        <span>{label}</span>
       </button>
       {isPrinting && <Worksheet pattern={pattern} walkthrough={walkthrough} />}
     </>

@@ -28,7 +28,7 @@ export function HelpDialog() {
                       <Fragment key={keys}>
                         {index > 0 && <span className={css.or}>/</span>}
                         {keys.split(' ').map((key) => (
-                          <kbd key={key} className={controls.key}>
+                          <kbd translate="no" key={key} className={controls.key}>
                             {key}
                           </kbd>
                         ))}

@@ -62,7 +62,7 @@ export function EmbedHeader({ pattern, run, invites }: Props) {
           <p data-is-over={hasOwnFault}>
             <Icon name="crash" size={16} />
             <span>
-              {(isTouch ? texts.tap : texts.click)(sentenceNameOf(example.id), purpose)}{' '}
+              <span>{(isTouch ? texts.tap : texts.click)(sentenceNameOf(example.id), purpose)}</span>{' '}
               {!isTouch && <span className={css.keyboard}>{texts.keyboard}</span>}
             </span>
           </p>

@@ -19,7 +19,7 @@ export function DropTarget() {
       <div className={css.dropOverlay}>
         <p>
           <Icon name="document" size={28} />
-          {browser.hash() === MARKING_LINK ? m.open.dropClassFile : m.open.dropHere}
+          <span>{browser.hash() === MARKING_LINK ? m.open.dropClassFile : m.open.dropHere}</span>
         </p>
       </div>
     )

@@ -126,7 +126,7 @@ const TWO_LINE_GROUPS: ReadonlySet<CommandGroup> = new Set([
 
 function highlight(text: string, queryWords: readonly string[]): ReactNode {
   return highlightMatches(text, queryWords).map((segment, index) =>
-    segment.isMatch ? <mark key={index}>{segment.text}</mark> : segment.text,
+    segment.isMatch ? <mark key={index}>{segment.text}</mark> : <span key={index}>{segment.text}</span>,
   )
 }
 
@@ -151,7 +151,7 @@ function CommandLabel({ command, queryWords }: { readonly command: Command; read
           {text(shortcut)
             .split(' ')
             .map((key) => (
-              <kbd key={key} className={controls.key}>
+              <kbd translate="no" key={key} className={controls.key}>
                 {key}
               </kbd>
             ))}

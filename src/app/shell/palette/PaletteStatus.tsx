@@ -28,24 +28,30 @@ export function PaletteStatus({ results, query, isLoading, hasFailedLoads, child
         // Screen readers get the notice from the footer's live region.
         <p className={css.notice} aria-hidden="true">
           <Icon name="info" size={18} />
-          {notice}
+          <span>{notice}</span>
         </p>
       )}
       {children}
       <footer className={css.footer}>
         <p role="status">
           {notice && <span className="visually-hidden">{`${notice} `}</span>}
-          {statusParts.filter(Boolean).join(' · ')}
+          <span>{statusParts.filter(Boolean).join(' · ')}</span>
           {interventionCommand?.detail && (
             <span className="visually-hidden">{interventionCommand.detail[language]}</span>
           )}
         </p>
         <p className={css.keys} aria-hidden="true">
-          <kbd className={controls.key}>{'↑↓'}</kbd>
+          <kbd translate="no" className={controls.key}>
+            {'↑↓'}
+          </kbd>
           {keys.move}
-          <kbd className={controls.key}>{'↵'}</kbd>
+          <kbd translate="no" className={controls.key}>
+            {'↵'}
+          </kbd>
           {keys.choose}
-          <kbd className={controls.key}>{keys.escape}</kbd>
+          <kbd translate="no" className={controls.key}>
+            {keys.escape}
+          </kbd>
           {keys.close}
         </p>
       </footer>

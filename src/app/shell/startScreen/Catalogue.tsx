@@ -78,7 +78,7 @@ function Families({ className, heading: Heading, Item }: FamiliesProps) {
   return FAMILIES.map((family, index) => {
     const title = (
       <Heading className={css.heading}>
-        {m.families[family]} <span>{familyQuestions[family]}</span>
+        <span>{m.families[family]}</span> <span>{familyQuestions[family]}</span>
       </Heading>
     )
     const list = (
@@ -119,7 +119,7 @@ function GuideLinks({ family }: Pick<Card, 'family'>) {
     .filter((guide) => guide.family === family)
     .map(({ id, title }) => (
       <p key={id} className={css.guide}>
-        {compare} <a href={lessonLink(id)}>{text(title)}</a>
+        <span>{compare}</span> <a href={lessonLink(id)}>{text(title)}</a>
       </p>
     ))
 }

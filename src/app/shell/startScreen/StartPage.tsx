@@ -208,7 +208,9 @@ function Header({ isGlossaryOpen }: { readonly isGlossaryOpen: boolean }) {
         >
           <Icon name="search" size={20} />
           <span>{m.palette.placeholder}</span>
-          <kbd className={controls.key}>/</kbd>
+          <kbd translate="no" className={controls.key}>
+            /
+          </kbd>
         </button>
         <a className={css.glossaryLink} href={GLOSSARY_LINK} aria-current={isGlossaryOpen ? 'page' : undefined}>
           {m.palette.groups.term}

@@ -55,7 +55,7 @@ function MainLink() {
       <>
         <Icon name="play" size={22} />
         <span>
-          <strong>{next.isStart ? texts.start : texts.continue}</strong> {text(next.title)}
+          <strong>{next.isStart ? texts.start : texts.continue}</strong> <span>{text(next.title)}</span>
         </span>
       </>
     ),

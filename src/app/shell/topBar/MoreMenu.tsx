@@ -77,7 +77,11 @@ export function MoreMenu({ panels, children }: Props) {
           >
             <Icon name="search" size={18} />
             {m.topBar.openPalette}
-            {!compact && <kbd aria-hidden>{PALETTE_SHORTCUT}</kbd>}
+            {!compact && (
+              <kbd translate="no" aria-hidden>
+                {PALETTE_SHORTCUT}
+              </kbd>
+            )}
           </button>
           {panels.map((side) => (
             <PanelToggle key={side} side={side} onToggle={close} />
@@ -133,7 +137,7 @@ function PanelToggle({ side, onToggle }: { readonly side: PanelSide; onToggle():
   return (
     <button type="button" className={controls.quiet} onClick={toggle}>
       <Icon name={isLeft ? 'leftPanel' : 'rightPanel'} size={18} />
-      {isOpen ? panels.collapse(name) : panels.expand(name)}
+      <span>{isOpen ? panels.collapse(name) : panels.expand(name)}</span>
     </button>
   )
 }

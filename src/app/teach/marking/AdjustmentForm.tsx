@@ -110,7 +110,7 @@ export function PointsField({ label, student, part, adjustment }: PointsFieldPro
           }
           onChange={(event) => adjust(student, { points: { [part.id]: event.target.value } })}
         />
-        <span>/ {maximum}</span>
+        <span>{`/ ${maximum}`}</span>
       </label>
       {isInvalid && (
         <p id={errorId} className={controls.error} role="alert">

@@ -178,7 +178,7 @@ function AddItem({ assigned, isLocked }: { readonly assigned: readonly string[];
             checked={assigned.includes(item.id)}
             onChange={() => toggle(item)}
           />
-          {text(item.title)}
+          <span>{text(item.title)}</span>
         </label>
       ))}
     </details>

@@ -28,7 +28,7 @@ export function FileChoices({ file }: { readonly file: ClassFile }) {
         .map((warning) => (
           <p key={warning.en} className={css.message}>
             <Icon name="warning" size={18} />
-            {text(warning)}
+            <span>{text(warning)}</span>
           </p>
         ))}
       {isTableAlone && file.table && isWorksheet(file.table.columns) && <Attachments />}
@@ -127,7 +127,7 @@ function ColumnChoice({ file, content }: { readonly file: ClassFile; readonly co
             checked={chosen.includes(column.letter)}
             onChange={() => toggle(column.letter)}
           />
-          {text(listColumns([column]))}
+          <span>{text(listColumns([column]))}</span>
         </label>
       ))}
     </fieldset>

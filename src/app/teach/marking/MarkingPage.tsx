@@ -32,7 +32,7 @@ export function MarkingPage() {
         <p className={css.message} data-tone="bad" role="alert">
           <Icon name="warning" size={18} />
           <span>
-            {text(error)} {error === MARKING_FAILED && <RetryButton retry={() => markAgain()} />}
+            <span>{text(error)}</span> {error === MARKING_FAILED && <RetryButton retry={() => markAgain()} />}
           </span>
         </p>
       )}

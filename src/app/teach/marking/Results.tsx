@@ -97,14 +97,12 @@ export function Results({ file, marks }: { readonly file: ClassFile; readonly ma
       </div>
       {!isComplete && <p className={page.hint}>{texts.incomplete}</p>}
       {grades && (
-        <p className={page.hint}>
-          {text(grades.summary)} {text(feedback?.summary ?? noFeedbackColumn)}
-        </p>
+        <p className={page.hint}>{`${text(grades.summary)} ${text(feedback?.summary ?? noFeedbackColumn)}`}</p>
       )}
       {obstacle && (
         <p className={page.message}>
           <Icon name="warning" size={18} />
-          {text(obstacle)}
+          <span>{text(obstacle)}</span>
         </p>
       )}
       {isComplete && <Unjudged students={marks.students} onCheck={checkAgain} />}
@@ -172,7 +170,7 @@ function DownloadButton({ label, fileName, isPrimary = false, build }: DownloadB
       onClick={() => build && saveFile(fileName, new Blob([build()], { type: 'text/csv' }))}
     >
       <Icon name="save" size={16} />
-      {label}
+      <span>{label}</span>
     </button>
   )
 }

@@ -11,7 +11,7 @@ export function StatusBadge({ result }: { readonly result: LinkResult }) {
   return (
     <span className={css.badge} data-outcome={outcome}>
       <Icon name={ICONS[outcome]} size={14} />
-      {statusLabel(result, language)}
+      <span>{statusLabel(result, language)}</span>
     </span>
   )
 }

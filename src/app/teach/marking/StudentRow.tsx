@@ -73,15 +73,15 @@ export const StudentRow = memo(function StudentRow({
           ))}
           {twins?.solutions.map(({ item, others }, index) => (
             <p key={index} className={css.twins}>
-              {texts.sameSolution(namesOf(others))}
-              {links.length > 1 && ` (${items.get(item)?.title[language] ?? item})`}
+              <span>{texts.sameSolution(namesOf(others))}</span>
+              {links.length > 1 && <span>{` (${items.get(item)?.title[language] ?? item})`}</span>}
             </p>
           ))}
           <Flags student={student} items={challenges} />
           {score?.isOutdated && <OutdatedFlag student={student} adjustment={adjustment} />}
         </td>
         <td className={css.explanation}>
-          {explanation}
+          <span>{explanation}</span>
           {twins && twins.explanation.length > 0 && (
             <p className={css.twins}>{texts.sameExplanation(namesOf(twins.explanation))}</p>
           )}
@@ -97,7 +97,11 @@ export const StudentRow = memo(function StudentRow({
         </td>
         <td className={css.number} data-label={texts.points}>
           {score &&
-            (score.earned === null ? <small>{texts.markByHand}</small> : texts.outOf(score.earned, score.maximum))}
+            (score.earned === null ? (
+              <small>{texts.markByHand}</small>
+            ) : (
+              <span>{texts.outOf(score.earned, score.maximum)}</span>
+            ))}
           {isAdjusted && <small>{texts.adjusted}</small>}
           {score?.comment && <small>{hasMoodleFeedback ? texts.commentNotUploaded : texts.commented}</small>}
           {score && (
@@ -141,7 +145,7 @@ export function StudentHeading({ student }: { readonly student: Pick<Student, 'r
   const identifiers = [id, ...otherIds].filter((identifier) => identifier !== '' && identifier !== name)
   return (
     <th scope="row">
-      {name}
+      <span>{name}</span>
       <small>{identifiers.join(' · ') || texts.rowNumber(row)}</small>
     </th>
   )
@@ -156,13 +160,13 @@ function Flags({ student, items }: { readonly student: Student; readonly items: 
       {student.submissionStatus !== '' && (
         <p className={css.flag}>
           <Icon name="clock" size={16} />
-          {student.submissionStatus}
+          <span>{student.submissionStatus}</span>
         </p>
       )}
       {doubts.map((why) => (
         <p key={why.en} className={css.flag}>
           <Icon name="warning" size={16} />
-          {text(why)}
+          <span>{text(why)}</span>
         </p>
       ))}
     </>
@@ -184,7 +188,7 @@ function OutdatedFlag({ student, adjustment }: Pick<Props, 'student' | 'adjustme
     <p className={css.flag}>
       <Icon name="warning" size={16} />
       <span>
-        {text(changedAfterMarking)}{' '}
+        <span>{text(changedAfterMarking)}</span>{' '}
         <button type="button" className={controls.link} onClick={() => settle(confirmOutdated(adjustment, student))}>
           {texts.keepMarking}
         </button>
@@ -218,7 +222,7 @@ function LinkOutcome({ student, result }: Replay) {
   return (
     <div className={css.link}>
       <div>
-        <StatusBadge result={result} /> {[title, file].filter(Boolean).join(' · ')}
+        <StatusBadge result={result} /> <span>{[title, file].filter(Boolean).join(' · ')}</span>
         {result.why && !isStatedAsDoubt && (
           <small>
             <TextWithCode text={text(result.why)} />

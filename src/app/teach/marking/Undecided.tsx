@@ -17,16 +17,16 @@ export function Undecided({ students }: { readonly students: readonly Pick<Stude
     <p className={page.message}>
       <Icon name="warning" size={18} />
       <span>
-        {texts.undecided(students.length)}
+        <span>{texts.undecided(students.length)}</span>
         {students.slice(0, MAX_NAMES).map((student, index) => (
           <Fragment key={student.row}>
-            {index === 0 ? ' ' : ', '}
+            <span>{index === 0 ? ' ' : ', '}</span>
             <button type="button" className={controls.link} onClick={() => showRow(student)}>
               {student.name}
             </button>
           </Fragment>
         ))}
-        {students.length > MAX_NAMES && ', …'}
+        {students.length > MAX_NAMES && <span>{', …'}</span>}
       </span>
     </p>
   )

@@ -15,7 +15,7 @@ export function Unjudged({ students, onCheck }: { readonly students: readonly St
     <p className={page.message}>
       <Icon name="warning" size={18} />
       <span>
-        {texts.unjudged(unjudged.length)}{' '}
+        <span>{texts.unjudged(unjudged.length)}</span>{' '}
         <button type="button" className={controls.link} onClick={onCheck}>
           {texts.checkAgain}
         </button>

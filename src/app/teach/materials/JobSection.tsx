@@ -26,9 +26,9 @@ export function JobSection<Result>({ title, help, button, job, runningText, desc
         {button}
       </div>
       <p role="status" className={css.status} data-status={job.status}>
-        {job.status === 'running' && runningText}
-        {job.status === 'done' && describeResult(job.result)}
-        {job.status === 'failed' && text(job.why)}
+        {job.status === 'running' && <span>{runningText}</span>}
+        {job.status === 'done' && <span>{describeResult(job.result)}</span>}
+        {job.status === 'failed' && <span>{text(job.why)}</span>}
       </p>
       {job.status === 'running' && <progress className={css.progress} value={job.progress} aria-label={runningText} />}
       {children}

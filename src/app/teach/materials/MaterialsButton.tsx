@@ -28,7 +28,7 @@ export function MaterialsButton({ source, iconOnly = false }: Props) {
         onClick={() => setOpening(opening + 1)}
       >
         <Icon name="save" size={iconOnly ? 20 : 16} />
-        {!iconOnly && open}
+        {!iconOnly && <span>{open}</span>}
       </button>
       {opening > 0 && <MaterialsDialog key={opening} source={source} onClose={() => setOpening(0)} />}
     </>

@@ -65,8 +65,8 @@ export function PartBrowser({ children, showsKind = false, initialQuery = '', in
               {entries.map(({ part, difficulty, topic }) => (
                 <li key={partLink(part, 'en')}>
                   <a href={partLink(part, m.language)} target="_blank" title={texts.tryIt} rel="noopener">
-                    {text(part.title)}
-                    {topic && <small> · {text(topic)}</small>}
+                    <span>{text(part.title)}</span>
+                    {topic && <small>{` · ${text(topic)}`}</small>}
                   </a>
                   <span className={css.labels}>
                     {showsKind && <span data-kind={part.kind}>{text(PART_KIND_NAMES[part.kind])}</span>}

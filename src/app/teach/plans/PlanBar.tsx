@@ -71,7 +71,7 @@ export function PlanBar({ run }: { readonly run?: Run }) {
       {part.notes && !isBuiltIn(plan) && (
         <details key={index} className={css.notes}>
           <summary>{texts.notes}</summary>
-          {text(part.notes)}
+          <span>{text(part.notes)}</span>
         </details>
       )}
       {/* The lab replaces the projector while a program waits for approval, and the remote must be able to skip it. */}
@@ -87,7 +87,7 @@ function DoneCheckbox({ progressKey }: { readonly progressKey: ProgressKey }) {
   return (
     <label className={css.done}>
       <input type="checkbox" checked={isDone} onChange={() => (isDone ? markNotDone : markDone)(progressKey)} />
-      {texts.done}
+      <span>{texts.done}</span>
     </label>
   )
 }

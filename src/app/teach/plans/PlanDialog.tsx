@@ -104,7 +104,7 @@ function StartButton({ plan }: { readonly plan: Plan }) {
   return (
     <PartAnchor className={`${controls.primary} ${css.start}`} plan={plan} index={index} href={href}>
       <Icon name="play" size={16} />
-      {hasStarted(plan.parts, progress) ? texts.continue : texts.start}
+      <span>{hasStarted(plan.parts, progress) ? texts.continue : texts.start}</span>
     </PartAnchor>
   )
 }
@@ -124,9 +124,13 @@ function PartEntry({ plan, index, part }: PartInPlan) {
       <span>
         <strong>{text(part.title)}</strong>
         <span className={css.subtitle}>
-          {text(card.title)}
-          {part.kind !== 'story' && ` · ${text(PART_KIND_NAMES[part.kind])}`}
-          {difficulty && ` · ${text(DIFFICULTY_TITLES[difficulty])}`}
+          {[
+            card.title,
+            part.kind !== 'story' && PART_KIND_NAMES[part.kind],
+            difficulty && DIFFICULTY_TITLES[difficulty],
+          ]
+            .flatMap((name) => (name ? text(name) : []))
+            .join(' · ')}
         </span>
       </span>
       {isDone ? (

@@ -83,7 +83,7 @@ export function PlanEditor({ plan, onDone, onDeleted }: Props) {
         <footer className={css.footer}>
           <div className={css.status}>
             <p ref={statusLine} role="status" tabIndex={-1}>
-              {status?.message}{' '}
+              <span>{status?.message}</span>{' '}
               {removed && (
                 <button
                   type="button"

@@ -100,9 +100,9 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
         </button>
       </form>
       <p role="status">
-        {job === 'failed' && texts.failed}
-        {isBusy && texts.progress(Math.min(job.done + 1, job.count), job.count)}
-        {job === null && drawn.repeats > 0 && texts.repeats(drawn.repeats, drawn.count)}
+        {job === 'failed' && <span>{texts.failed}</span>}
+        {isBusy && <span>{texts.progress(Math.min(job.done + 1, job.count), job.count)}</span>}
+        {job === null && drawn.repeats > 0 && <span>{texts.repeats(drawn.repeats, drawn.count)}</span>}
       </p>
       {printed && <Sheets {...printed} />}
     </details>

@@ -84,7 +84,7 @@ function Sheet({ name, title, questions }: SheetProps) {
           {entries.map(([index, question]) => (
             <section key={index}>
               <h2>
-                {`${index + 1}. ${text(question.prompt)}`} <small>{name}</small>
+                <span>{`${index + 1}. ${text(question.prompt)}`}</span> <small>{name}</small>
               </h2>
               <StatementView question={question} />
               <div className={css.blanks}>
@@ -122,7 +122,7 @@ function Key({ question: { fields, key } }: { readonly question: Question }) {
     <li>
       {fields.map((field, at) => (
         <span key={labelText(field.label, 'en')} className={css.value}>
-          {labelText(field.label, language)} <b>{formatValue(field, key[at] as Value, language)}</b>
+          <span>{labelText(field.label, language)}</span> <b>{formatValue(field, key[at] as Value, language)}</b>
         </span>
       ))}
     </li>

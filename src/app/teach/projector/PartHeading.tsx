@@ -13,8 +13,14 @@ export function PartHeading({ plan, index, part, isLast = false }: PartInPlan & 
   return (
     <>
       <p className={css.planPosition}>
-        {text(PART_KIND_NAMES[part.kind])} · {m.walkthrough.part(index + 1, plan.parts.length)} · {minutes}
-        {isLast && ` · ${endOfPlan}`}
+        {[
+          text(PART_KIND_NAMES[part.kind]),
+          m.walkthrough.part(index + 1, plan.parts.length),
+          minutes,
+          isLast && endOfPlan,
+        ]
+          .filter(Boolean)
+          .join(' · ')}
       </p>
       <h2 className={css.title} aria-live="polite">
         {text(part.title)}

@@ -56,9 +56,7 @@ function UpNext({ plan, index }: PlanPosition) {
   if (!next) return <p className={css.planPosition}>{texts.endOfPlan}</p>
   return (
     <div className={css.upNext}>
-      <p className={css.planPosition}>
-        {texts.upNext} · {m.walkthrough.part(index + 2, plan.parts.length)}
-      </p>
+      <p className={css.planPosition}>{`${texts.upNext} · ${m.walkthrough.part(index + 2, plan.parts.length)}`}</p>
       <p>{text(next.title)}</p>
     </div>
   )

@@ -66,7 +66,7 @@ function Address({ link }: { readonly link: string }) {
   const parts = link.replace(/^https?:\/\//, '').match(/[^/?&=.]*[/?&=.]*/g) ?? []
   return parts.map((part, index) => (
     <Fragment key={index}>
-      {part}
+      <span>{part}</span>
       <wbr />
     </Fragment>
   ))

@@ -76,7 +76,7 @@ function KeyTerms({ terms, patternId }: { readonly terms: readonly string[]; rea
   const { keyTerms } = useTexts(projectorTexts)
   return (
     <p className={css.keyTerms}>
-      {keyTerms(terms.length)}{' '}
+      <span>{keyTerms(terms.length)}</span>{' '}
       <TextWithTerms text={terms.map((term) => `**${term}**`).join(' ')} patternId={patternId} />
     </p>
   )

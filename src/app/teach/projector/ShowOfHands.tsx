@@ -35,10 +35,10 @@ export function ShowOfHands({ shown: { question, step, isOpen, outcomes }, chose
               onChange={() => recordAnswer(step, index)}
             />
             <b aria-hidden="true">
-              {answerNumeral(index)}
+              <span>{answerNumeral(index)}</span>
               {isCorrect !== null && <Icon name={isCorrect ? 'check' : 'cross'} size={32} />}
             </b>
-            {answer}
+            <span>{answer}</span>
             {isCorrect && <span className="visually-hidden">{m.projector.correctAnswer}</span>}
           </label>
         )

@@ -61,7 +61,7 @@ export function Quiz({ pool, storageId }: Props) {
   return (
     <div key={`${round.seed} ${position}`}>
       <StepHeading as="h2" className={css.heading}>
-        {texts.question(position + 1, items.length)} <span>· {text(topicOf(item).title)}</span>
+        <span>{texts.question(position + 1, items.length)}</span> <span>{`· ${text(topicOf(item).title)}`}</span>
       </StepHeading>
       {isPractice(item) ? (
         <PracticeQuestion item={item} seed={round.seed} onCheck={check} />

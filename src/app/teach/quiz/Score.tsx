@@ -73,7 +73,7 @@ function Miss({ item, seed }: { readonly item: QuizItem; readonly seed: number }
       <p id={item.key}>
         <strong>{text(topicOf(item).title)}</strong>
         <br />
-        {subject}
+        <span>{subject}</span>
       </p>
       {isPractice(item) ? (
         <ReviewLink href={practiceLink(pattern, id, item.caseId)} {...miss}>

@@ -126,9 +126,7 @@ function UpNext({ cue: { nextLeadIn, next, plan } }: { readonly cue: Cue }) {
       {plan?.next && (
         <section>
           <h2>{texts.nextPart}</h2>
-          <p>
-            {text(plan.next.title)} · {m.walkthrough.minutes(plan.next.minutes)}
-          </p>
+          <p>{`${text(plan.next.title)} · ${m.walkthrough.minutes(plan.next.minutes)}`}</p>
         </section>
       )}
     </>
@@ -162,7 +160,8 @@ function AnsweredQuestion({ asks, answers }: QuestionCue) {
 /** Shows terms in bold. They open no definition, whose links would lead this window away from the presentation. */
 function MarkedText({ text }: { readonly text: LocalizedText }) {
   const { language } = useMessages()
-  return parseMarkup(text[language]).map((span, index) =>
-    span.style === 'bold' ? <strong key={`${index} ${span.text}`}>{span.text}</strong> : span.text,
-  )
+  return parseMarkup(text[language]).map((span, index) => {
+    const Tag = span.style === 'bold' ? 'strong' : 'span'
+    return <Tag key={index}>{span.text}</Tag>
+  })
 }

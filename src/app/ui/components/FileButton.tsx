@@ -14,7 +14,7 @@ export function FileButton({ label, extensions = [], onChoose }: Props) {
   return (
     <label className={`${controls.button} ${css.file}`}>
       <Icon name="open" size={16} />
-      {label}
+      <span>{label}</span>
       <input
         type="file"
         accept={['.json', '.txt', 'application/json', 'text/plain', ...extensions].join()}

@@ -77,7 +77,7 @@ export function TabList<Id extends string>(props: ListProps<Id>) {
           tabIndex={tab.id === active ? 0 : -1}
           onClick={() => onChange(tab.id)}
         >
-          {tab.title}
+          <span>{tab.title}</span>
           {tab.badge}
         </button>
       ))}

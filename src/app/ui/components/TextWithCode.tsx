@@ -4,9 +4,9 @@ import css from './TextWithCode.module.css'
 export function TextWithCode({ text }: { readonly text: string }) {
   return text.split('`').map((part, index) =>
     index % 2 === 0 ? (
-      part
+      <span key={index}>{part}</span>
     ) : (
-      <code key={index} className={css.code}>
+      <code translate="no" key={index} className={css.code}>
         {part}
       </code>
     ),

@@ -20,7 +20,7 @@ export function LoadingMessage({ children, isOverlay = false, still }: Props) {
   return (
     <div role="progressbar" aria-label={text} className="loading" data-overlay={isOverlay} data-still={Boolean(svg)}>
       {svg && <div className={css.still} aria-hidden onClick={rememberTap} dangerouslySetInnerHTML={{ __html: svg }} />}
-      {text}
+      <span>{text}</span>
     </div>
   )
 }

@@ -167,7 +167,7 @@ export function Menu({ title, note, groups, shortlist = [], position, onClose }:
                 >
                   <Icon name={item.icon} size={18} />
                   <span className={css.label}>
-                    {item.title}
+                    <span>{item.title}</span>
                     {item.disabledReason !== undefined && (
                       <span id={reasonId} className={css.disabledReason}>
                         {item.disabledReason}

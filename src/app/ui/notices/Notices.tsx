@@ -40,7 +40,7 @@ export function Notices() {
       {toast && <Toast message={toast} />}
       {notice && showsNotice && (
         <Notice icon="warning" onDismiss={dismissNotices}>
-          {text(notice)} <RetryButton retry={retry} />
+          <span>{text(notice)}</span> <RetryButton retry={retry} />
           {fallbacks.map(({ title, open }) => (
             <button key={title.en} type="button" className={`${controls.link} ${css.fallback}`} onClick={open}>
               {text(title)}
@@ -50,7 +50,7 @@ export function Notices() {
       )}
       {status === 'failed' && error && run && (
         <Notice icon="warning">
-          {text(error)} <RetryButton retry={retry} />
+          <span>{text(error)}</span> <RetryButton retry={retry} />
         </Notice>
       )}
       {run && <LoadingNotice />}
@@ -64,11 +64,11 @@ export function Notices() {
           {programError ? (
             <TextWithCode text={text(programError)} />
           ) : (
-            m.notices.limit(limit.t, describeLimit(limit, m, nameOf))
+            <span>{m.notices.limit(limit.t, describeLimit(limit, m, nameOf))}</span>
           )}
-          {!programError &&
-            limit.detail !== undefined &&
-            ` ${m.notices.machineError(nameOf(limit.node ?? ''), limit.detail)}`}
+          {!programError && limit.detail !== undefined && (
+            <span>{` ${m.notices.machineError(nameOf(limit.node ?? ''), limit.detail)}`}</span>
+          )}
         </Notice>
       )}
       {otherEngine !== null && run !== dismissed.engineNoticeRun && (
@@ -117,7 +117,7 @@ export function UpdateNotice() {
   }
   return (
     <Notice icon="info" onDismiss={() => useOfflineCopy.setState({ update: null })}>
-      {text(offlineTexts.updateReady)}{' '}
+      <span>{text(offlineTexts.updateReady)}</span>{' '}
       <button type="button" className={controls.link} onClick={accept}>
         {text(offlineTexts.update)}
       </button>

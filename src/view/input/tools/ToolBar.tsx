@@ -149,7 +149,7 @@ function MoreTools({ kinds, isOpen, onOpen, ...buttonProps }: MoreToolsProps) {
         tabIndex={activeMenuTool ? 0 : -1}
         onClick={() => onOpen(!isOpen)}
       >
-        {name}
+        <span>{name}</span>
         <Icon name="chevronUp" size={14} />
       </button>
       {isOpen && (

@@ -31,7 +31,7 @@ export function ToolHint(props: Props) {
       <div className={styles.panel} data-hint="true" hidden={isIdle}>
         <p className={styles.hint}>
           <b>{name}</b>
-          {whyDisabled({ kind: shownTool }) ?? hint}
+          <span>{whyDisabled({ kind: shownTool }) ?? hint}</span>
         </p>
         {shownTool === tool.kind && <Choices {...props} />}
         {shownTool === tool.kind && shownTool === 'partition' && <HealButton {...props} />}

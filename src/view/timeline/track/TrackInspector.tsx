@@ -136,7 +136,7 @@ function Tooltip({ time, level, says, requests, runName, area, x }: TooltipProps
   return (
     <div ref={ref} className={styles.tooltip} role="tooltip" popover="manual">
       <p>
-        {level && <b>{level} · </b>}
+        {level && <b>{`${level} · `}</b>}
         <span>{[time, runName].filter(Boolean).join(' · ')}</span>
       </p>
       <p>{says}</p>

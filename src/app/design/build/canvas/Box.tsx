@@ -36,11 +36,11 @@ export function Box({ id, selected, data: { design, component, label } }: NodePr
         <KindIcon kind={component.kind} size={32} />
       </div>
       <div className={css.label} style={{ fontSize }}>
-        {label}
+        <span>{label}</span>
         {component.kind === 'client' && (
           <small>
-            {guessPrefix(design, componentPlace(component.id), 'rate')}
-            {t.perSecond(component.rate.toLocaleString(language))}
+            {guessPrefix(design, componentPlace(component.id), 'rate') +
+              t.perSecond(component.rate.toLocaleString(language))}
           </small>
         )}
       </div>

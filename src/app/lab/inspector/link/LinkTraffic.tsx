@@ -77,7 +77,7 @@ export function LinkTraffic({ a, b, pattern, frame }: Props) {
           <tbody>
             {types.map((type) => (
               <Row key={type} cells={directions.map((direction) => format.number(direction.types.get(type) ?? 0))}>
-                <span className={tones.dot} data-tone={messageTone(pattern, type)} /> {type}
+                <span className={tones.dot} data-tone={messageTone(pattern, type)} /> <span>{type}</span>
               </Row>
             ))}
           </tbody>

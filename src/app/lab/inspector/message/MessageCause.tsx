@@ -41,7 +41,7 @@ export function MessageCause({ sendEvent, pattern, topology }: Props) {
           <MessageButton flight={cause} pattern={pattern} />
         ) : (
           <p className={css.eventLine}>
-            {description}
+            <span>{description}</span>
             {cause && <TimeButton t={cause.t} description={description} />}
           </p>
         )}

@@ -46,7 +46,7 @@ export function MessageEffects({ id, t, pattern, topology }: Props) {
       <MessageList flights={sentMessages} pattern={pattern} />
       {others.map(({ t: timeUs, text }) => (
         <p key={text} className={css.eventLine}>
-          {text}
+          <span>{text}</span>
           <TimeButton t={timeUs} description={text} />
         </p>
       ))}

@@ -57,7 +57,7 @@ export function MessageInspector({ pattern, topology, id }: Props) {
       <Heading title={capitalize(messageLabel(pattern.messages, type, m.language))} kind={m.inspector.message}>
         <p className={css.state}>
           <span className={tones.dot} data-tone={style?.tone ?? 'news'} />
-          {m.inspector.route(nameOf(sendEvent.from), nameOf(sendEvent.to))}
+          <span>{m.inspector.route(nameOf(sendEvent.from), nameOf(sendEvent.to))}</span>
         </p>
         {style && (
           <p className={css.muted}>
@@ -82,7 +82,7 @@ export function MessageInspector({ pattern, topology, id }: Props) {
               onClick={() => performAction(createDelayAction(id, KEY_DELAY_US, frames.current()))}
             >
               <Icon name="delay" size={16} />
-              {stageActionTexts(m).delayMessage(m.format.duration(KEY_DELAY_US))}
+              <span>{stageActionTexts(m).delayMessage(m.format.duration(KEY_DELAY_US))}</span>
             </FaultButton>
           </div>
         </section>

@@ -20,7 +20,7 @@ export function Disk({ node }: { readonly node: NodeSnapshot }) {
           <div key={key} className={css.field}>
             <dt>{key}</dt>
             <dd>
-              {formatValue(record.value)}
+              <span>{formatValue(record.value)}</span>
               <span
                 className={css.durability}
                 data-status={record.corrupted ? 'corrupted' : record.synced ? 'synced' : 'buffered'}

@@ -51,7 +51,7 @@ export function Fields({ node, role, frame }: Props) {
             >
               <dt title={field}>{title ? text(title) : field}</dt>
               <dd>
-                {format(value)}
+                <span>{format(value)}</span>
                 {highlight > 0 && previous !== undefined && (
                   <span className={css.previous} aria-hidden="true">
                     {details.previousValue(format(previous))}

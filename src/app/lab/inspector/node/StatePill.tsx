@@ -26,7 +26,7 @@ export function StatePill({ node, stateStyles }: Props) {
     <>
       <span className={tones.pill} data-tone={style?.tone ?? 'neutral'}>
         {style?.tone === 'leading' && <Icon name="crown" size={14} />}
-        {style ? text(style.title) : node.state}
+        <span>{style ? text(style.title) : node.state}</span>
       </span>
       {node.status === 'paused' && (
         <span className={tones.pill} data-tone="warning">

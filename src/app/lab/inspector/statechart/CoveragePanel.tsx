@@ -33,7 +33,7 @@ export function CoveragePanel({ chart, coverage: { source, setSource, unreached,
            */}
           <p aria-live={source === 'run' ? 'off' : 'polite'} aria-atomic>
             {unreached && <Counts chart={chart} source={source} unreached={unreached} />}
-            {unavailable && texts.unavailable[unavailable]}
+            {unavailable && <span>{texts.unavailable[unavailable]}</span>}
           </p>
         </div>
       )}
@@ -66,7 +66,7 @@ function Counts({ chart, source, unreached }: CountsProps) {
   ]
   return (
     <>
-      <strong>{totals}</strong> {sentences.filter(Boolean).join(' ')}
+      <strong>{totals}</strong> <span>{sentences.filter(Boolean).join(' ')}</span>
     </>
   )
 }

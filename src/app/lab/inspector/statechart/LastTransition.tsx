@@ -50,7 +50,7 @@ export function LastTransition({ pattern, spec, role, chart, labeller, last }: P
     <figcaption className={css.caption}>
       <p className={css.transition}>
         <span className={css.change}>
-          <span className="visually-hidden">{details.lastTransition}</span> {change}
+          <span className="visually-hidden">{details.lastTransition}</span> <span>{change}</span>
         </span>
         <TimeButton t={stateChange.t} description={change} />
       </p>

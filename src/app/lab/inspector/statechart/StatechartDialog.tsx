@@ -62,7 +62,7 @@ export function StatechartDialog({ coverage, onClose, ...chartProps }: Props) {
           {LEGEND.filter(({ triggerKind }) => usedKinds.has(triggerKind)).map((label) => (
             <li key={label.triggerKind}>
               <StandaloneTriggerIcon label={label} />
-              {chartProps.texts.triggerKinds[label.triggerKind]}
+              <span>{chartProps.texts.triggerKinds[label.triggerKind]}</span>
             </li>
           ))}
         </ul>

@@ -88,7 +88,7 @@ function UnreachedRow({ reason }: { readonly reason: LocalizedText | undefined }
   return (
     <tr>
       <td colSpan={2} className={css.unreached}>
-        <strong>{reason ? texts.untested : texts.unreached}</strong> {reason?.[language]}
+        <strong>{reason ? texts.untested : texts.unreached}</strong> <span>{reason?.[language]}</span>
       </td>
     </tr>
   )
@@ -100,9 +100,9 @@ function LabelText({ label }: { readonly label: TransitionLabel }) {
     <span className={css.label}>
       <StandaloneTriggerIcon label={label} />
       <span>
-        {trigger}
+        <span>{trigger}</span>
         {trigger !== '' && guard !== '' && ' '}
-        <span>{guard}</span>
+        <span className={css.guard}>{guard}</span>
       </span>
     </span>
   )

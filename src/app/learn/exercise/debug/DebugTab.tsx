@@ -51,8 +51,8 @@ export function DebugTab({ onGoToLine, ...state }: Props) {
         <IconButton icon="stepBack" title={texts.previous} {...stepBy(-1)} />
         <IconButton icon="stepForward" title={texts.next} {...stepBy(1)} />
         <p role="status">
-          {handled && texts.position(handled.index + 1, handled.count, format.clock(handled.t))}
-          <span className="visually-hidden"> {handled?.handler}</span>
+          {handled && <span>{texts.position(handled.index + 1, handled.count, format.clock(handled.t))}</span>}
+          <span className="visually-hidden">{` ${handled?.handler ?? ''}`}</span>
         </p>
       </div>
       {handled?.cutAt && <p>{texts.cut(format.clock(handled.cutAt))}</p>}

@@ -35,7 +35,7 @@ export function EventDetails({ handled, onGoToLine }: Props) {
       <ol className={css.calls} aria-label={texts.calls}>
         <li>
           {linkTo(lines?.first)}
-          <code>
+          <code translate="no">
             <b>{handler}</b>
             {argumentList}
           </code>
@@ -51,7 +51,7 @@ export function EventDetails({ handled, onGoToLine }: Props) {
             <li key={position} aria-current={call.isChosen || undefined}>
               {linkTo(line)}
               <div>
-                <code>{call.text}</code>
+                <code translate="no">{call.text}</code>
                 {callers.map((caller) => linkTo(caller, texts.calledFrom))}
                 {!call.isDone && <em>{texts.notDone}</em>}
               </div>

@@ -40,7 +40,7 @@ export function Question({
               aria-keyshortcuts={hasShortcuts ? `${position + 1} ${'ABCD'[position]}` : undefined}
               onChange={() => onChoose(index)}
             />
-            {stripMarkup(text(says))}
+            <span>{stripMarkup(text(says))}</span>
           </label>
         ))}
       </div>

@@ -20,7 +20,7 @@ export function StepCaption({ patternId, text, nodes = [], isLeadIn = false }: P
   const names = nodes.map((id) => nameOf(id))
   const markNames = (plainText: string) =>
     splitAtNames(plainText, names).map((part, index) =>
-      part.isName ? <mark key={`${index} ${part.text}`}>{part.text}</mark> : part.text,
+      part.isName ? <mark key={`${index} ${part.text}`}>{part.text}</mark> : <span key={index}>{part.text}</span>,
     )
   return (
     <p className={css.caption} aria-live="polite" data-lead-in={isLeadIn}>

@@ -36,7 +36,7 @@ export function Verdict({ patternId, asks, outcomes, chosenIndex }: Props) {
             {outcome.right !== null && <Icon name={outcome.right ? 'check' : 'cross'} size={20} />}
             <div>
               <p className={css.outcomeAnswer}>
-                <span>{labelOf(outcome)}</span> {stripMarkup(text(outcome.text))}
+                <span>{labelOf(outcome)}</span> <span>{stripMarkup(text(outcome.text))}</span>
               </p>
               <p>
                 <TextWithTerms text={text(outcome.why)} patternId={patternId} />

@@ -62,7 +62,7 @@ export function TimeStrip() {
         {slowdown !== null && (
           <>
             <Icon name="slow" size={20} />
-            {m.walkthrough.slower(slowdown)}
+            <span>{m.walkthrough.slower(slowdown)}</span>
           </>
         )}
       </p>

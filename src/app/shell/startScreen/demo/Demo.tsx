@@ -76,7 +76,7 @@ export function Demo({ frame }: { readonly frame: RefObject<HTMLElement | null> 
           onClick={isBroken ? skipToRecovery : () => crash(DEFAULT_VICTIM)}
         >
           <Icon name={isBroken ? 'toEnd' : 'crash'} size={18} />
-          {isBroken ? texts.skip : texts.crash}
+          <span>{isBroken ? texts.skip : texts.crash}</span>
         </button>
         <IconButton
           icon={isPaused ? 'play' : 'pause'}

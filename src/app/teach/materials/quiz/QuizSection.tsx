@@ -56,9 +56,9 @@ function FileList({ files }: { readonly files: readonly QuizFile[] }) {
         <li key={name}>
           <button type="button" className={controls.button} onClick={() => saveFile(name, content)}>
             <Icon name="save" size={16} />
-            {name}
+            <span>{name}</span>
           </button>
-          {texts.contents(questionCount, content.size)}
+          <span>{texts.contents(questionCount, content.size)}</span>
         </li>
       ))}
     </ul>

@@ -124,7 +124,7 @@ function Answer({ numeral, text, why, isCorrect }: ExplainedAnswer) {
   return (
     <p className={css.answer} data-correct={isCorrect}>
       <strong>
-        {isCorrect && m.walkthrough.correctAnswer} {label} <StoryText text={text} />
+        <span>{isCorrect ? `${m.walkthrough.correctAnswer} ${label}` : label}</span> <StoryText text={text} />
       </strong>
       <StoryText text={why} />
     </p>

@@ -36,7 +36,7 @@ export function SlidesSection({ source }: { readonly source: MaterialSource }) {
           onClick={pages ? () => window.print() : prepare}
         >
           <Icon name={pages ? 'document' : 'picture'} size={16} />
-          {pages ? texts.print : texts.prepare}
+          <span>{pages ? texts.print : texts.prepare}</span>
         </button>
       }
     >
