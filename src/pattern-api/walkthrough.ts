@@ -62,6 +62,13 @@ export interface WalkthroughRun<S extends Settings = Settings> {
  * the end of the next step, or a constant for a question that needs only reasoning.
  */
 export interface Question<T extends TraceTypes = TraceTypes> {
+  /**
+   * What a reader who has not seen the story needs in order to answer, in a quiz, a review or Moodle. It has up to 50
+   * words, or 60 in French, and may use the step's `numbers`. Default: the step's caption.
+   */
+  readonly premise?: LocalizedText
+  /** Set if the question depends on the step's drawing, which a quiz otherwise leaves out. */
+  readonly needsPicture?: true
   readonly asks: LocalizedText
   readonly answers: readonly {
     readonly says: LocalizedText
@@ -118,6 +125,11 @@ export interface Step<S extends Settings = Settings, T extends TraceTypes = Trac
   /** What to draw: the network (the default), the pattern's picture, or the picture above the network. */
   readonly shows?: 'topology' | 'picture' | 'both'
   readonly question?: Question<T>
+  /**
+   * Lets the reader cause the crash with which this step starts, by pressing the node in the picture of the step before.
+   * `label` names that action, and `prompt` says where to press.
+   */
+  readonly readerCrash?: { readonly node: string; readonly label: LocalizedText; readonly prompt: LocalizedText }
   /** Speaker notes: what to ask the audience, and common objections. Shown only in the speaker window. */
   readonly advice?: LocalizedText
   /** Conditions that the tests check at the end of the step. */

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useMemo } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { isServing } from '../../../pattern-api/status.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { changedParameters } from '../../../session/branches/runDiff.ts'
 import { openedRunOf } from '../../../session/origin.ts'
@@ -9,12 +10,12 @@ import { selectApprovedRun } from '../../../session/programs/approval.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
+import { followStatus } from '../../display/status/followStatus.ts'
 import { NO_CARD, stepFinder, useShownStatus } from '../../display/status/statusStore.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useViolation } from '../claims/useViolation.ts'
 import { firstFaultTime } from './firstFaultTime.ts'
-import { followStatus } from './followStatus.ts'
 import { StatusAnnouncer } from './StatusAnnouncer.tsx'
 
 export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
@@ -66,9 +67,18 @@ function Watch({ run, firstFaultUs, isViolated }: WatchProps) {
       stepFinder.close()
     }
   }, [])
-  useLayoutEffect(() => followStatus(run), [run])
+  useLayoutEffect(() => {
+    useShownStatus.setState({ actionCount: null })
+    return followStatus(run, ({ status, exact, actionCount }) =>
+      useShownStatus.setState((shown) => {
+        const isNews = actionCount !== shown.actionCount || exact.level !== shown.announced?.level
+        return { status, actionCount, announced: isNews ? exact : shown.announced }
+      }),
+    )
+  }, [run])
 
-  const level = useShownStatus(({ status }) => status?.level ?? null)
+  // No repair brings back lost work.
+  const level = useShownStatus(({ status }) => status && (isServing(status) ? 'working' : status.level))
   const actionCount = useShownStatus((shown) => shown.actionCount)
   // A step could be the solution of a task.
   const offersStep = useAtPlayhead(({ t }) => t >= firstFaultUs) && !isTask(run)

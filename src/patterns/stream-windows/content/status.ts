@@ -1,100 +1,147 @@
 // The status: whether windows fire, and whether they count the right events.
-import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
-import {
-  behind,
-  degraded,
-  formatMs,
-  partlyDown,
-  stopped,
-  unsure,
-  working,
-} from '../../../pattern-parts/status/levels.ts'
+
+import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
+import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, isHeavyLoss, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
+import { findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
+import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
 import { formatTime } from '../claims/wording.ts'
 import { EVENT_TIME, type WindowSettings } from '../parameters.ts'
+import { type Losses, lossesFold } from '../picture/losses.ts'
 import { operatorFields } from '../protocol/operator.ts'
-import { sinkFields } from '../protocol/sink.ts'
 import { OPERATOR, SINK, SOURCES, type WindowTrace } from '../protocol/trace.ts'
 import { holderOf } from '../protocol/windows.ts'
 
-type Now = Present<unknown, WindowTrace>
+type Now = Present<Losses, WindowTrace>
 
 /** The watermark can lag by this much more than usual through rounding and jitter. */
 const MARGIN_MS = 500
 
-export function statusRules(settings: WindowSettings, variant: string): StatusRules<unknown, WindowTrace> {
+const INPUTS = SOURCES.map((id): Hop => [id, OPERATOR])
+const UNHINDERED = { en: 'no event or result is held up', fr: 'cela ne retient aucun événement ni aucun résultat' }
+const CLOCK_UNUSED = {
+  eventTime: {
+    en: 'windows depend only on the sources’ timestamps',
+    fr: 'les fenêtres ne dépendent que des horodatages des sources',
+  },
+  processingTime: {
+    en: 'windows depend only on the clock of @op',
+    fr: 'les fenêtres ne dépendent que de l’horloge de @op',
+  },
+}
+
+export function statusRules(settings: WindowSettings, variant: string): StatusRules<Losses, WindowTrace> {
   const isEventTime = variant === EVENT_TIME
   return {
-    examines: [...STRAINS, 'skew', 'duplicate'],
+    fold: lossesFold,
+    examines: STRAINS,
+    absorbs: absorbing({
+      slow: UNHINDERED,
+      delay: UNHINDERED,
+      skew: isEventTime ? CLOCK_UNUSED.eventTime : CLOCK_UNUSED.processingTime,
+      duplicate: {
+        en: '@op and @sink ignore what they have already received',
+        fr: '@op et @sink ignorent ce qu’ils ont déjà reçu',
+      },
+    }),
+    findLoss: ({ folded }) => findLoss(folded),
     status: (present) =>
       findStop(present) ??
       findSilentSource(present, settings, isEventTime) ??
       findWrongTime(present, settings, isEventTime) ??
-      findLateEvents(present, settings, isEventTime) ??
+      findLateEvents(present, isEventTime) ??
       describeWindows(present, settings, isEventTime),
   }
 }
 
-function findStop(present: Now): Status | undefined {
+function findLoss({ events, results, discarded }: Losses): LocalizedText | undefined {
+  if (events + results + discarded === 0) return undefined
+  return joinPhrases([
+    events > 0 &&
+      counted(events, ['# event is lost', '# events are lost'], ['# événement est perdu', '# événements sont perdus']),
+    results > 0 &&
+      counted(results, ['# result is lost', '# results are lost'], ['# résultat est perdu', '# résultats sont perdus']),
+    discarded > 0 &&
+      counted(
+        discarded,
+        ['# late event was discarded', '# late events were discarded'],
+        ['# événement trop tardif a été mis au rebut', '# événements trop tardifs ont été mis au rebut'],
+      ),
+  ])
+}
+
+function findStop(present: Now): Ruling | undefined {
   const { nodes, canSend, isRunning } = present
   const both = ![OPERATOR, SINK].some(isRunning) && findBreak(present, [OPERATOR, SINK])
   if (both)
-    return stopped(
+    return say(
+      'stopped',
       `${both.en}, so no window fires, and no result is received.`,
       `${both.fr}, donc aucune fenêtre ne se déclenche, et aucun résultat n’est reçu.`,
     )
   if (nodes[OPERATOR]?.status === 'crashed')
-    return stopped(
+    return say(
+      'stopped',
       '@op is down. Its open windows and all new events are lost, since nothing is checkpointed or resent.',
       '@op est en panne. Sans checkpoint ni renvoi, ses fenêtres ouvertes et les nouveaux événements sont perdus.',
     )
   if (!isRunning(OPERATOR))
-    return stopped('@op is paused, so no window fires.', '@op est en pause, donc aucune fenêtre ne se déclenche.')
+    return say(
+      'stopped',
+      '@op is paused, so no window fires.',
+      '@op est en pause, donc aucune fenêtre ne se déclenche.',
+    )
   const noInput =
     !SOURCES.some((id) => canSend(id, OPERATOR)) &&
     describeMissing(present, SOURCES, SOURCES.length, { en: 'sources', fr: 'sources' })
   const noOutput = !canSend(OPERATOR, SINK) && describeOut(present, SINK)
   const { en, fr } = joinPhrases([noInput, noOutput])
-  if (noInput) return stopped(`${en}, so no new event is counted.`, `${fr}, donc aucun nouvel événement n’est compté.`)
+  if (noInput)
+    return say('stopped', `${en}, so no new event is counted.`, `${fr}, donc aucun nouvel événement n’est compté.`)
   if (!noOutput) return undefined
   return nodes[SINK]?.status === 'paused' && !findBarrier(present.faults, OPERATOR, SINK)
-    ? stopped(`${en}, so the results wait for it.`, `${fr}, donc les résultats l’attendent.`)
-    : stopped(
+    ? say('stopped', `${en}, so the results wait for it.`, `${fr}, donc les résultats l’attendent.`)
+    : say(
+        'stopped',
         `${en}, so it gets no result, and none is sent again.`,
         `${fr}, donc il ne reçoit aucun résultat, et aucun n’est renvoyé.`,
       )
 }
 
-function findSilentSource(present: Now, settings: WindowSettings, isEventTime: boolean): Status | undefined {
+function findSilentSource(present: Now, settings: WindowSettings, isEventTime: boolean): Ruling | undefined {
   const source = SOURCES.find((id) => !present.canSend(id, OPERATOR))
   if (!source) return undefined
   const { en, fr } = describeOut(present, source)
   const { inputs = {} } = operatorFields.of(present.nodes[OPERATOR])
   const { watermark = 0, isIdle = false } = inputs[source] ?? {}
-  const status =
-    findStrain(present, [...SOURCES, OPERATOR, SINK])?.delayMs || findSkewed(present, SOURCES) ? unsure : partlyDown
+  const level = findSkewed(present, SOURCES) ? null : 'partly-down'
   if (!isEventTime)
-    return status(
+    return say(
+      level,
       `${en}, so windows fire without its events.`,
       `${fr}, donc les fenêtres se déclenchent sans ses événements.`,
     )
   if (isIdle)
-    return status(
+    return say(
+      level,
       `${en} and counts as idle, so windows fire without its events.`,
       `${fr} et passe pour inactive, donc les fenêtres se déclenchent sans ses événements.`,
     )
   const [limit, timeout] = [formatTime(watermark), formatMs(settings.idleTimeout)]
   return settings.skipIdle
-    ? status(
+    ? say(
+        level,
         `${en}, and holds back the watermark until its ${timeout.en} idle timeout expires.`,
         `${fr}, et retient le watermark jusqu’à la fin des ${timeout.fr} du timeout d’inactivité.`,
       )
-    : (watermark * US_PER_MS > present.t ? unsure : stopped)(
+    : say(
+        watermark * US_PER_MS > present.t ? null : 'stopped',
         `${en}, and idle sources are not skipped. The watermark cannot pass ${limit.en}, so no later window fires.`,
         `${fr}, et le watermark l’attend. Il ne peut pas dépasser ${limit.fr}, donc les fenêtres suivantes ne se déclenchent pas.`,
       )
@@ -102,58 +149,51 @@ function findSilentSource(present: Now, settings: WindowSettings, isEventTime: b
 
 const findSkewed = ({ faults }: Now, nodes: readonly string[]) => nodes.find((id) => faults.skewUs[id])
 
-function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime: boolean): Status | undefined {
+function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime: boolean): Ruling | undefined {
   const skewed = findSkewed(present, isEventTime ? SOURCES : [OPERATOR])
   if (skewed) {
     const skewMs = Math.abs(present.faults.skewUs[skewed] ?? 0) / US_PER_MS
     const { en, fr } = formatMs(skewMs)
-    return (skewMs > 2 * windowSize ? unsure : degraded)(
+    return say(
+      skewMs > 2 * windowSize ? null : 'degraded',
       `The clock of @${skewed} is off by ${en}, so events can land in the wrong window.`,
       `L’horloge de @${skewed} est décalée de ${fr}, donc des événements risquent de tomber dans la mauvaise fenêtre.`,
     )
   }
   const { watermark = 0 } = operatorFields.of(present.nodes[OPERATOR])
   if (!isEventTime || watermark * US_PER_MS <= present.t) return undefined
-  return unsure(
+  return say(
+    null,
     'The watermark is ahead of real time, and never goes back, so new events can count as late.',
     'Le watermark est en avance sur l’heure réelle et ne recule jamais, donc les nouveaux événements risquent de passer pour tardifs.',
   )
 }
 
-function findLateEvents(present: Now, settings: WindowSettings, isEventTime: boolean): Status | undefined {
-  const strain = findStrain(present, [...SOURCES, OPERATOR, SINK])
-  if (!strain) return undefined
-  const { en, fr } = strain.clause
+function findLateEvents(present: Now, isEventTime: boolean): Ruling | undefined {
+  const strain = findStrainOn(present, [...INPUTS, [OPERATOR, SINK]])
+  if (!strain || strain.lossPercent + strain.delayMs === 0) return undefined
+  const cause = strain.clause
   if (strain.lossPercent > 0)
-    return (isHeavyLoss(strain) ? unsure : degraded)(
-      `${en}, and nothing is resent, so counts may be too low or missing.`,
-      `${fr}, et rien n’est renvoyé\u00a0: des décomptes risquent d’être trop bas ou de manquer.`,
-    )
-  const late = strain.delayMs > settings.idleTimeout ? unsure : behind
-  if (strain.delayMs > 0)
-    return isEventTime
-      ? late(
-          `${en}, so results may be late. Events that miss the watermark may be discarded.`,
-          `${fr}, donc les résultats peuvent tarder, et les événements trop tardifs finir au rebut.`,
-        )
-      : late(
-          `${en}. A late event counts in the window in which it arrives.`,
-          `${fr}. Un événement en retard compte dans la fenêtre de son arrivée.`,
-        )
-  return isEventTime
-    ? working(
-        `${en}, but an event’s window depends only on its timestamp.`,
-        `${fr}, mais la fenêtre d’un événement ne dépend que de son horodatage.`,
-      )
-    : working(
-        `${en}, but windows still fire by the clock of @op.`,
-        `${fr}, mais les fenêtres se déclenchent toujours, d’après l’horloge de @op.`,
-      )
+    return say('degraded', `${cause.en}, and nothing is resent.`, `${cause.fr}, et rien n’est renvoyé.`)
+  const isInputLate = Boolean(findStrainOn(present, INPUTS)?.delayMs)
+  if (isInputLate && !isEventTime)
+    return fallingBehind(cause, {
+      en: 'a late event counts in the window in which it arrives',
+      fr: 'un événement en retard compte dans la fenêtre de son arrivée',
+    })
+  const effect = isInputLate
+    ? {
+        en: 'the watermark lags and windows fire late',
+        fr: 'le watermark traîne et les fenêtres se déclenchent en retard',
+      }
+    : { en: 'results reach @sink late', fr: 'les résultats parviennent en retard à @sink' }
+  return explain({ level: 'behind', cause, effect })
 }
 
-function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTime: boolean): Status {
+function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTime: boolean): Ruling {
   if (!isEventTime)
-    return working(
+    return say(
+      'working',
       'Windows fire by the clock of @op, and count the events that have arrived.',
       'Les fenêtres se déclenchent d’après l’horloge de @op, et comptent les événements arrivés.',
     )
@@ -162,20 +202,14 @@ function describeWindows({ t, nodes }: Now, settings: WindowSettings, isEventTim
   const holder = holderOf(inputs, watermark)
   const usualLagMs = eventInterval + outOfOrderness + latency + 4 * jitter + MARGIN_MS
   if (holder && eventInterval > 0 && t / US_PER_MS - watermark > usualLagMs)
-    return behind(
+    return say(
+      'behind',
       `The watermark is still waiting for @${holder}, so windows fire late.`,
       `Le watermark attend encore @${holder}, donc les fenêtres se déclenchent en retard.`,
     )
-  const { discarded = 0 } = sinkFields.of(nodes[SINK])
-  const [en, fr] = [
+  return say(
+    'working',
     'Each window fires when the watermark passes its end.',
     'Chaque fenêtre se déclenche quand le watermark en dépasse la fin.',
-  ]
-  if (discarded === 0) return working(en, fr)
-  const tray = counted(
-    discarded,
-    ['# late event is', '# late events are'],
-    ['# événement trop tardif est', '# événements trop tardifs sont'],
   )
-  return working(`${en} ${tray.en} in the discard tray.`, `${fr} ${tray.fr} au rebut.`)
 }

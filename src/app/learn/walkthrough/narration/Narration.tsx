@@ -4,8 +4,9 @@ import type { Pattern } from '../../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../../runs/links/walkthroughLink.ts'
 import { useText, useTexts } from '../../../ui/i18n/messages.ts'
-import { orderChoices, useQuestionReview } from '../../progress/review.ts'
+import { orderChoices, roleInReview, useQuestionReview } from '../../progress/review.ts'
 import { progressTexts } from '../../progress/texts.ts'
+import { useReaderCrash } from '../readerCrash.ts'
 import { captionedStep, shownQuestion } from '../slide.ts'
 import { recordAnswer, useWalkthroughStore } from '../walkthroughStore.ts'
 import { Ending } from './Ending.tsx'
@@ -32,7 +33,10 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
   }, [phase])
   const step = captionedStep(walkthrough, stepRef.step, phase)
   const shown = shownQuestion(walkthrough, stepRef.step, { phase, narration })
+  const crash = useReaderCrash(walkthrough, stepRef)
   const patternId = pattern.card.id
+  // A review skips the steps that lead up to its question.
+  const stepText = roleInReview(stepRef) === 'asks' ? narration?.premise : narration?.caption
   return (
     <div ref={scroller} className={css.narration}>
       {questions.length > 0 && (
@@ -45,10 +49,11 @@ export function Narration({ pattern, walkthrough, stepRef }: Props) {
           pattern={pattern}
           walkthrough={walkthrough}
           stepRef={stepRef}
-          stepText={step && narration && text(narration.caption)}
+          stepText={step && stepText ? text(stepText) : null}
           nodes={step?.nodes}
         />
       )}
+      {crash && <p className={css.prompt}>{text(crash.prompt)}</p>}
       {shown &&
         (shown.outcomes ? (
           <Verdict

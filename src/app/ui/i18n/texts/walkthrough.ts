@@ -8,7 +8,6 @@ const en = {
     label: 'Story',
     step: (step: number, total: number) => `Step ${step} of ${total}`,
     takeControl: 'Open in the lab',
-    presentOrExport: 'Present or export',
     close: 'Close the story',
     whatIf: 'What if…?',
     resume: 'Back to the story',
@@ -22,6 +21,7 @@ const en = {
     yourAnswer: 'Your answer:',
     yourCorrectAnswer: 'You were right:',
     correctAnswer: 'Correct answer:',
+    answer: 'The answer:',
     /** The position within a course plan. */
     part: (part: number, total: number) => `Part ${part} of ${total}`,
   },
@@ -47,7 +47,6 @@ const fr: typeof en = {
     label: 'Histoire',
     step: (step, total) => `Étape ${step} sur ${total}`,
     takeControl: 'Ouvrir dans le laboratoire',
-    presentOrExport: 'Présenter ou exporter',
     close: 'Fermer l’histoire',
     whatIf: 'Et si…\u202f?',
     resume: 'Revenir à l’histoire',
@@ -61,6 +60,7 @@ const fr: typeof en = {
     yourAnswer: 'Votre réponse\u202f:',
     yourCorrectAnswer: 'Vous aviez raison\u202f:',
     correctAnswer: 'Bonne réponse\u202f:',
+    answer: 'La réponse\u202f:',
     part: (part, total) => `Partie ${part} sur ${total}`,
   },
 

@@ -1,10 +1,13 @@
 // Whether each partition takes writes, and which of Kafka's rules decides it.
-import type { Status } from '../../../../pattern-api/status.ts'
-import { behind, degraded, formatMs, partlyDown, stopped, unsure } from '../../../../pattern-parts/status/levels.ts'
+
+import type { Ruling } from '../../../../pattern-api/status.ts'
+import { bothWays, describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { explain } from '../../../../pattern-parts/status/trouble.ts'
+import { counting, explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
+import { findStrainOn } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'
+import { brokerFields } from '../../protocol/broker/fields.ts'
 import { CONTROLLER } from '../../protocol/config.ts'
 import { producerFields } from '../../protocol/producer/producer.ts'
 import { describeCluster, findDeposed, type Now, type Partition } from './survey.ts'
@@ -25,6 +28,10 @@ const RULES = {
   frozenIsr: {
     en: 'Without @controller, the set of in-sync replicas cannot change.',
     fr: 'Sans @controller, la liste des réplicas synchronisés est figée.',
+  },
+  allReplicas: {
+    en: 'Writes wait for every in-sync replica.',
+    fr: 'Une écriture attend tous les réplicas synchronisés.',
   },
   noAcks: {
     en: 'With acks=0, records can be lost unnoticed.',
@@ -81,7 +88,7 @@ function findBlock(now: Now, partition: Partition, producer: string): Block | un
 
 const NO_LEADER = { en: 'a leader is missing', fr: 'il manque un leader' }
 
-export function findBlockedWrites(now: Now): Status | undefined {
+export function findBlockedWrites(now: Now): Ruling | undefined {
   const { partitions, config } = now
   const producers = now.producers.filter(now.isRunning)
   const blocks = partitions.flatMap((partition) => producers.flatMap((id) => findBlock(now, partition, id) ?? []))
@@ -93,11 +100,11 @@ export function findBlockedWrites(now: Now): Status | undefined {
     const effect = isTotal
       ? { en: 'no record is stored', fr: 'aucun message n’est stocké' }
       : { en: 'some records are not stored', fr: 'certains messages ne sont pas stockés' }
-    return explain({ status: isTotal ? unsure : partlyDown, cause, effect }, RULES.noAcks)
+    return explain({ level: isTotal ? null : 'partly-down', cause, effect }, RULES.noAcks)
   }
   if (isTotal)
     return explain(
-      { status: stopped, cause, effect: { en: 'no write succeeds', fr: 'aucune écriture n’aboutit' } },
+      { level: 'stopped', cause, effect: { en: 'no write succeeds', fr: 'aucune écriture n’aboutit' } },
       block.rule,
     )
   const closed = partitions.filter(
@@ -111,21 +118,54 @@ export function findBlockedWrites(now: Now): Status | undefined {
           ['les écritures échouent dans # partition', 'les écritures échouent dans # partitions'],
         )
       : { en: 'some writes fail', fr: 'certaines écritures échouent' }
-  return explain({ status: partlyDown, cause, effect }, block.rule)
+  return explain({ level: 'partly-down', cause, effect }, block.rule)
 }
 
-/** The mechanisms that are under way, in partitions that are not blocked. */
-export function findRecovery(now: Now): Status | undefined {
-  return findElection(now) ?? findIsrChange(now) ?? findRetries(now)
+/** The strain that writes wait for, or else the mechanisms that are under way, in partitions that are not blocked. */
+export function findHinderedWrites(now: Now): Ruling | undefined {
+  const { config, producers, partitions, strain } = now
+  const recovery = findElection(now) ?? findCopying(now) ?? findIsrChange(now) ?? findRetries(now)
+  if (!strain) return recovery
+  const strainBetween = (peersOf: (isr: readonly string[]) => readonly string[]) =>
+    findStrainOn(
+      now,
+      partitions.flatMap(({ acting: [leader] }) =>
+        leader ? peersOf(leader.isr).flatMap((id) => bothWays(id, leader.id)) : [],
+      ),
+    )
+  const ofProducers = config.acks !== '0' ? strainBetween(() => producers) : undefined
+  const ofReplicas = config.acks === 'all' ? strainBetween((isr) => isr) : undefined
+  if (!recovery && !ofProducers && !ofReplicas) return undefined
+  return counting(describeHindrance(now, strain), recovery?.says ?? (ofReplicas && RULES.allReplicas))
 }
 
-function findElection(now: Now): Status | undefined {
+/** A broker that has lost its disk copies each log again before it rejoins the in-sync replicas. */
+function findCopying({ brokers, partitions, nodes, folded, canTalk }: Now): Ruling | undefined {
+  for (const broker of brokers.filter((id) => folded.restarts[id] === 1)) {
+    const stored = partitions.filter(({ replicas }) => replicas.includes(broker))
+    const isOutOfSync = ({ isr }: Partition) => !isr.includes(broker) || nodes[broker]?.state === 'registering'
+    if (!stored.some((one) => isOutOfSync(one) && canTalk(broker, one.acting[0]?.id ?? ''))) continue
+    const endOf = (id: string, index: number) => brokerFields.of(nodes[id])[`log${index}`]?.end ?? 0
+    const copied = stored.reduce((sum, { index }) => sum + endOf(broker, index), 0)
+    const total = stored.reduce((sum, { index, acting }) => sum + endOf(acting[0]?.id ?? broker, index), 0)
+    if (copied < total)
+      return say(
+        'behind',
+        `@${broker} lost records on its disk, and is copying them from the leaders. It has ${copied} of ${total}.`,
+        `@${broker} a perdu des messages sur son disque, et les recopie depuis les leaders. Il en a ${copied} sur ${total}.`,
+      )
+  }
+  return undefined
+}
+
+function findElection(now: Now): Ruling | undefined {
   const { partitions, config, producers, folded } = now
   for (const partition of partitions) {
     const { index } = partition
     const deposed = producers.map((producer) => findDeposed(now, partition, producer)).find(Boolean)
     if (deposed && config.acks !== 'all')
-      return degraded(
+      return say(
+        'degraded',
         `@${deposed} does not know that it no longer leads partition ${index}. With acks=${config.acks}, the writes that it accepts are lost.`,
         `@${deposed} ignore qu’il ne dirige plus la partition ${index}. Avec acks=${config.acks}, les écritures qu’il accepte sont perdues.`,
       )
@@ -138,8 +178,9 @@ function findElection(now: Now): Status | undefined {
   }
   const vacant = partitions.filter((partition) => !isLed(partition))
   if (vacant.length === 0) return undefined
-  if (folded.record === 'forgotten')
-    return unsure(
+  if (folded.restarts[CONTROLLER])
+    return say(
+      null,
       '@controller has forgotten its past decisions, and the brokers ignore any new one that looks older than theirs.',
       '@controller a oublié ses décisions passées, et les brokers ignorent toute décision qui semble antérieure à celles qu’ils connaissent.',
     )
@@ -148,9 +189,18 @@ function findElection(now: Now): Status | undefined {
     ['# partition needs a new leader', '# partitions need a new leader'],
     ['# partition attend un nouveau leader', '# partitions attendent un nouveau leader'],
   )
+  const restarted = vacant.find(({ chosen }) => now.nodes[chosen ?? '']?.state === 'registering')?.chosen
+  if (restarted) {
+    const cause = {
+      en: `@${restarted} has restarted and no longer leads`,
+      fr: `@${restarted} a redémarré et n’est plus leader`,
+    }
+    return explain({ level: 'degraded', cause, effect })
+  }
   const cause = describeCluster(now)
   if (!cause || vacant.every(({ chosen }) => chosen === null || now.canSend(chosen, CONTROLLER)))
-    return degraded(
+    return say(
+      'degraded',
       `${effect.en}, and @controller is appointing one.`,
       `${effect.fr}, que @controller est en train de désigner.`,
     )
@@ -159,10 +209,10 @@ function findElection(now: Now): Status | undefined {
     en: `@controller elects one after ${en} without heartbeats.`,
     fr: `@controller en élit un après ${fr} sans heartbeat.`,
   }
-  return explain({ status: degraded, cause, effect }, rule)
+  return explain({ level: 'degraded', cause, effect }, rule)
 }
 
-function findIsrChange(now: Now): Status | undefined {
+function findIsrChange(now: Now): Ruling | undefined {
   const { partitions, config, canTalk } = now
   const { acks, minIsr } = config
   const cause = describeCluster(now)
@@ -176,28 +226,31 @@ function findIsrChange(now: Now): Status | undefined {
       en: 'A record is committed once every in-sync replica has it.',
       fr: 'Un message n’est validé qu’une fois copié par tous les réplicas synchronisés.',
     }
-    return explain({ status: acks === 'all' ? degraded : behind, cause, effect }, rule)
+    return explain({ level: acks === 'all' ? 'degraded' : 'behind', cause, effect }, rule)
   }
   const short = partitions.find(({ isr }) => isr.length < minIsr)
   if (!short) return undefined
   const en = `Partition ${short.index} has only ${short.isr.length} of the ${minIsr} in-sync replicas that it needs`
   const fr = `La partition ${short.index} manque de réplicas synchronisés (${short.isr.length} sur les ${minIsr} requis)`
   return acks === 'all'
-    ? degraded(
+    ? say(
+        'degraded',
         `${en}, and rejects writes until another catches up.`,
         `${fr}, et rejette les écritures jusqu’à ce qu’un autre rattrape son retard.`,
       )
-    : behind(
+    : say(
+        'behind',
         `${en}, so consumers cannot read its new records.`,
         `${fr}, donc ses nouveaux messages restent illisibles.`,
       )
 }
 
-function findRetries({ producers, nodes }: Now): Status | undefined {
+function findRetries({ producers, nodes }: Now): Ruling | undefined {
   const held = producers.reduce((sum, id) => sum + (producerFields.of(nodes[id]).held ?? 0), 0)
   if (held === 0) return undefined
   const { en, fr } = counted(held, ['# record is', '# records are'], ['# message attend', '# messages attendent'])
-  return degraded(
+  return say(
+    'degraded',
     `Every partition has a leader, but ${en} still waiting to be resent.`,
     `Chaque partition a un leader, mais ${fr} encore un nouvel envoi.`,
   )
