@@ -119,6 +119,7 @@ test('a practice question', async ({ page }) => {
 test('a projected class', async ({ page }) => {
   const { labels } = labOf(page)
   await openPlan(page)
+  await page.getByRole('dialog').getByRole('group').getByText('FOR TEACHERS', { exact: true }).click()
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^project/i })

@@ -77,7 +77,7 @@ function findRepair(present: Now, settings: ChainSettings): Status | undefined {
   const survivors = chain.filter((server) => isServing(present, server) && canSend(server, 'master'))
   if (survivors.length === 0 || !survivors.every((server) => canSend('master', server))) return undefined
   const willServe = canSend('master', 'reader') && canTalk('reader', tailOf(survivors))
-  const level = willServe ? 'degraded' : null
+  const level = willServe && !findStrain(present, Object.keys(nodes)) ? 'degraded' : null
   const silent = chain.filter((server) => !survivors.includes(server))
   if (silent.length > 0) {
     const { en, fr } =

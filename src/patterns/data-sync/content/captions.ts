@@ -65,16 +65,20 @@ interface Connections {
   readonly states: Readonly<Record<string, string>>
   /** The offline devices whose writes have arrived at the server, which has not responded yet. */
   readonly returning: Readonly<Record<string, true>>
+  /** The devices that the server has answered since it last came back, or null if it has never been away. */
+  readonly answered: Readonly<Record<string, true>> | null
 }
 
 const connectionsFold: TraceFold<Connections, SyncTrace> = {
-  start: { states: {}, returning: {} },
+  start: { states: {}, returning: {}, answered: null },
   next(before, event) {
-    const { states, returning } = before
+    const { states, returning, answered } = before
     if (event.type === 'node.state') return { ...before, states: withKey(states, event.node, event.state) }
     if (event.type === 'node.crashed' && event.node === 'server') return { ...before, returning: {} }
-    if (event.type === 'message.sent' && returning[event.to])
-      return { ...before, returning: withoutKey(returning, event.to) }
+    if ((event.type === 'node.restarted' || event.type === 'node.resumed') && event.node === 'server')
+      return { ...before, answered: {} }
+    if (event.type === 'message.sent' && event.from === 'server')
+      return { states, returning: withoutKey(returning, event.to), answered: answered && withKey(answered, event.to, true) }
     if (event.type !== 'message.delivered' || states[event.from] !== 'offline') return before
     const hasWrites = Object.values(event.message.entries).some((versions) =>
       versions.some(({ place }) => place === null),
@@ -85,16 +89,20 @@ const connectionsFold: TraceFold<Connections, SyncTrace> = {
 
 /** The server responds to a device that was offline with writes of its own. A paused server only receives its request. */
 function reconnections(variant: string): Captions {
-  return captionsFromFold(connectionsFold, (event, { returning }) => {
+  return captionsFromFold(connectionsFold, (event, { returning, answered }) => {
     if (event.type !== 'message.sent' || !returning[event.to]) return null
     const device = event.to
     const upload =
       variant === 'incremental'
         ? { en: 'only its own changes', fr: 'ses seules modifications' }
         : { en: 'its whole list', fr: 'toute sa liste' }
+    const [en, fr] =
+      answered && !answered[device]
+        ? [`The server is back. @${device}`, `Le serveur est de retour. @${device}`]
+        : [`@${device} is back. It`, `@${device} se reconnecte,`]
     const says = {
-      en: `@${device} is back. It sends ${upload.en}, and receives the changes that it has missed.`,
-      fr: `@${device} se reconnecte, envoie ${upload.fr}, et reçoit en retour ce qui lui manque.`,
+      en: `${en} sends ${upload.en}, and receives the changes that it has missed.`,
+      fr: `${fr} envoie ${upload.fr}, et reçoit en retour ce qui lui manque.`,
     }
     return { node: 'server', series: `reconnects ${device}`, says }
   })

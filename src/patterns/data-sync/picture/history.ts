@@ -23,7 +23,7 @@ import {
 
 interface Item {
   readonly kind: 'absent' | 'tombstone' | 'live'
-  /** When it became of this kind, in µs. */
+  /** When it became of this kind, in µs. A tombstone keeps the date of its deletion as it spreads. */
   readonly since: number
   readonly versions: Versions
   /** Several in a conflict. */
@@ -150,9 +150,10 @@ function recordCopy(before: History, event: NodeContext): History {
     const tombstones = before.tombstones[key] ?? []
     const kind = versions.length === 0 ? 'absent' : isDeleted(versions) ? 'tombstone' : 'live'
     const old = items[key]?.[node]
+    const source = kind === 'tombstone' ? findHolder(items[key] ?? {}, versions) : undefined
     const item: Item = {
       kind,
-      since: old?.kind === kind ? old.since : t,
+      since: old?.kind === kind ? old.since : (source?.since ?? t),
       versions,
       values: valuesOf(versions),
       isZombie: isZombie(versions, tombstones, node, copy.place),
@@ -167,6 +168,11 @@ function recordCopy(before: History, event: NodeContext): History {
     if (written || milestone) keys = [...keys.filter((other) => other !== key), key]
   }
   return withMilestones({ ...before, nodes: { ...before.nodes, [node]: copy }, items, keys, writes }, milestones)
+}
+
+function findHolder(copies: Readonly<Record<string, Item>>, [version]: Versions): Item | undefined {
+  const isSame = ({ knew }: Version) => version && compareVectors(knew, version.knew) === 'equal'
+  return Object.values(copies).find(({ kind, versions }) => kind === 'tombstone' && versions.some(isSame))
 }
 
 function isNewWrite({ place, knew }: Version, oldVersions: Versions): boolean {

@@ -73,3 +73,12 @@ test('a deleted row says when each device learned of it, and is named a tombston
   expect(textsOn(drawing, 'phone')).toEqual(expect.arrayContaining(['deleted on day 6', 'was offline']))
   expect(textsOn(drawing, 'server')).toEqual(['Server', 'oranges', 'tombstone', '1', 'pizzas'])
 })
+
+test('a deletion has one date on every device, however late it arrives', () => {
+  const interventions = ['ask laptop put melons=2 at 0s', 'crash server at 4s', 'ask laptop delete key=melons at 5.5s']
+  const spec = { interventions: [...interventions, 'restart server at 8s'], parameters: { requestRate: 0 } }
+  const recorded = toRecordedRun(pattern, simulateSpec(pattern, { ...spec, untilMs: 12_000 }))
+  const [drawing] = drawSample(picture, { recorded, t: 12_000 * US_PER_MS }) as [Drawing]
+  const datesOn = (device: string) => textsOn(drawing, device).flatMap((text) => /day (\d+)/.exec(text)?.[1] ?? [])
+  expect(['laptop', 'tablet', 'phone'].map(datesOn)).toEqual([['6'], ['6'], ['6']])
+})

@@ -130,12 +130,14 @@ const writerOf = (variant: string) => (variant === 'eventFed' ? 'db' : 'app2')
 function findStaleness(shop: Shop): Ruling | undefined {
   const stale = describeStale(shop)
   const writer = writerOf(shop.variant)
-  if (!shop.canSend(writer, 'cache')) {
+  const isSilent = shop.variant === 'eventFed' && !shop.settings.events
+  if (isSilent || !shop.canSend(writer, 'cache')) {
+    const [why, pourquoi] = isSilent ? ['sends no events to', 'n’envoie aucun événement à'] : ['cannot reach', 'ne peut pas joindre']
     const { en, fr } = stale ?? { en: 'no stale price yet', fr: 'des prix encore à jour' }
     return say(
       'behind',
-      `@${writer} cannot reach @cache, so writes do not refresh it. It holds ${en}.`,
-      `@${writer} ne peut pas joindre @cache, que les écritures n’actualisent donc plus. Il contient ${fr}.`,
+      `@${writer} ${why} @cache, so writes do not refresh it. It holds ${en}.`,
+      `@${writer} ${pourquoi} @cache, que les écritures n’actualisent donc plus. Il contient ${fr}.`,
     )
   }
   if (!stale) return undefined

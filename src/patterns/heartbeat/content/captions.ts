@@ -74,8 +74,8 @@ const describeMixedVerdict = (failed: string, healthy: string): LocalizedText =>
 })
 
 const describeDetection = (server: string, silence: LocalizedText): LocalizedText => ({
-  en: `@${server} has been silent for ${silence.en}, so the monitor correctly declares it dead.`,
-  fr: `@${server} est silencieux depuis ${silence.fr} : le moniteur le déclare mort, à juste titre.`,
+  en: `The monitor has heard nothing from @${server} for ${silence.en}, and correctly declares it dead.`,
+  fr: `Le moniteur n’a rien reçu de @${server} depuis ${silence.fr} : il le déclare mort, à juste titre.`,
 })
 
 const describeFalsePositive = (server: string, silence: LocalizedText): LocalizedText => ({

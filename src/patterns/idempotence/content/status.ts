@@ -3,7 +3,8 @@
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { counting, explain, explainWith } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -19,15 +20,18 @@ export function statusRules(settings: IdempotenceSettings, variant: string): Sta
   // The service's role adds these settings.
   const service = serverStop('service', settings as IdempotenceSettings & Parameters<typeof serverStop>[1])
   const rule = describeRetries(settings, variant)
+  const routeOf = (present: Now): Route => {
+    const perSecond = settings.requestRate * trafficOf(present)
+    return { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
+  }
+  const [usual, byRoute] = [absorbedByCalls([], ['service']), absorbingCalls((present: Now) => [routeOf(present)])]
   return {
     fold: attemptsFold,
     examines: ROUTE_FAULTS,
-    absorbs: absorbedByCalls(['client'], ['service']),
+    absorbs: (kind, node, present) => (kind === 'drift' ? byRoute : usual)(kind, node, present),
     findLoss: (present) => findDamage(present, variant),
     status(present) {
-      const perSecond = settings.requestRate * trafficOf(present)
-      const route = { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
-      const trouble = findTrouble(present, route)
+      const trouble = findTrouble(present, routeOf(present))
       if (trouble?.symptom === 'broken')
         return explain({ ...trouble, effect: describeGivingUp(settings) }, describeDoubt(present))
       if (trouble?.symptom === 'failing') return explain(trouble)

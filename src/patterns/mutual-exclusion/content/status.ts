@@ -78,6 +78,12 @@ function withoutObstacle(group: Group): Ruling {
       en: 'A late copy can corrupt a peer’s queue.',
       fr: 'Une copie tardive peut fausser la file d’un pair.',
     })
+  if (!settings.tieBreak && !group.wasWorking)
+    return say(
+      'degraded',
+      'Without a tie-break, two peers whose requests have the same timestamp cannot tell whose turn it is.',
+      'Sans règle de départage, deux pairs dont les demandes ont la même estampille ne savent pas à qui est le tour.',
+    )
   const waiting = describeWaiting(group)
   const [oldest] = group.openRequests()
   const limitMs = longestWaitMs(settings) / (group.wasWorking ? 1 : 2)

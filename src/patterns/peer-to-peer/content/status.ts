@@ -185,7 +185,9 @@ function describeSpread(network: Network): Ruling {
           'Nodes stop after too many redundant calls, so the update may miss some.',
           'Les nœuds s’arrêtent après trop d’appels inutiles, donc la mise à jour risque d’en oublier.',
         )
-  const fault = strain ? describeStrain(strain, out) : out
+  // Under loss, there is no room to name what is slow.
+  const loss = findStrain({ ...network, faults: { ...network.faults, delays: [], slow: {} } }, peers)
+  const fault = strain ? describeStrain(loss ?? strain, out) : out
   if (!fault) return say('working', 'The update is spreading.', 'La mise à jour se propage.')
   const { en, fr } = fault
   if (!strain?.lossPercent)
