@@ -104,7 +104,7 @@ function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly capt
       <span className={css.time}>{format.clock(caption.t)}</span>{' '}
       <span className={css.text}>
         {caption.node && <RunName />}
-        {text}
+        <span>{text}</span>
       </span>
     </p>,
     text,
@@ -129,7 +129,7 @@ function StatusLine() {
       <span className={css.time} />
       <span className={css.status}>
         <RunName />
-        {status && keepUnitsWithNumbers(status.says[language])}
+        {status && <span>{keepUnitsWithNumbers(status.says[language])}</span>}
       </span>
     </p>
   )
@@ -152,7 +152,7 @@ function useUncaptionedFault({ pattern, topology }: Props, captionUs: number): S
 function RunName() {
   const isPair = useSession(({ comparison }) => comparison?.pair !== undefined)
   const title = useVariantTitle(openSide)
-  return isPair && <span className={css.runName}>{title} · </span>
+  return isPair && <span className={css.runName}>{`${title} · `}</span>
 }
 
 /** It is never cut off, and stays until the next caption. With a `claim`, it offers to explain the violation. */
@@ -162,7 +162,7 @@ function Headline({ says, claim }: { readonly says: LocalizedText; readonly clai
     <p className={css.headline} data-headline>
       <span>
         <RunName />
-        {formatCaption(says, language)}
+        <span>{formatCaption(says, language)}</span>
       </span>{' '}
       {claim && <WhyButton claim={claim} />}
     </p>

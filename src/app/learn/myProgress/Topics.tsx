@@ -51,7 +51,7 @@ export function Topics({ missed }: Props) {
         <details className={css.topic}>
           <summary>
             <Icon name="chevronRight" size={16} />
-            {texts.notStarted(others.length)}
+            <span>{texts.notStarted(others.length)}</span>
           </summary>
           <ul>
             {others.map(({ id, title }) => (
@@ -121,7 +121,7 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
         <small>
           {missed.length > 0 && <b>{`${toReview(missed.length)} · `}</b>}
           {caseCount > 0 && <b>{`${casesToRedo(caseCount)} · `}</b>}
-          {parts && texts.counts(doneCount, items.length - doneCount)}
+          {parts && <span>{texts.counts(doneCount, items.length - doneCount)}</span>}
         </small>
       </summary>
       {retry && <LoadError message={text(PATTERN_NOT_LOADED)} retry={retry} />}
@@ -135,7 +135,7 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
                 <span className={css.left} role="img" aria-label={texts.left} />
               )}
               <span>
-                <small>{kind}</small> {text(itemTitle)}
+                <small>{kind}</small> <span>{text(itemTitle)}</span>
               </span>
             </a>
           </li>

@@ -49,9 +49,9 @@ function Book({ book, chapterNumber, isForTeacher }: BookProps) {
     <section>
       <h2 lang="en">{book.title}</h2>
       <p className={css.aside}>
-        {describeEdition(book, language)}
+        <span>{describeEdition(book, language)}</span>
         <br />
-        {book.note?.[language]}
+        <span>{book.note?.[language]}</span>
       </p>
       {book.chapters.map((chapter, index) => (
         <ChapterRow
@@ -98,7 +98,7 @@ function ChapterRow({ book, chapter, number, isSelected, isForTeacher }: Chapter
       )}
       <h3 lang="en">
         <a href={textbookLink(book.id, number)}>
-          <span>{number}</span> {chapter.title}
+          <span>{number}</span> <span>{chapter.title}</span>
         </a>
       </h3>
       {/* biome-ignore lint/a11y/useSemanticElements: these are links and buttons, not the fields of a form */}
