@@ -1,4 +1,5 @@
 // Checks what only a whole history shows: a level that flaps, lost work that goes unsaid, and missing levels. Times are in µs.
+import { maskNumbers } from '../../src/app/display/status/holdStatus.ts'
 import type { StatusHistory } from '../../src/impact/status/statusHistory.ts'
 import { isServing } from '../../src/pattern-api/status.ts'
 import { boundariesOf } from '../../src/sim/interventions/boundaries.ts'
@@ -12,16 +13,20 @@ interface Finding {
   readonly problem: string
 }
 
-/** One recovery is one change, and a second one may be a true relapse. */
+/** One recovery is one change, and a second one may be a true relapse. So may a third, if each has its own cause. */
 const RECOVERIES_MAX = 2
 const STEP_US = 100 * US_PER_MS
 
 export function findFlap({ changes }: StatusHistory, run: Run): Finding | undefined {
   const actions = boundariesOf(run.interventions).map(({ at }) => at)
-  const recoveries = changes.filter((change, index) => isServing(change) && !isServing(changes[index - 1] ?? change))
+  const recoveries = changes.flatMap((change, index) => {
+    const before = changes[index - 1] ?? change
+    return isServing(change) && !isServing(before) ? { t: change.t, from: maskNumbers(before.says.en) } : []
+  })
   const flap = recoveries.find(({ t }, index) => {
-    const earlier = recoveries[index - RECOVERIES_MAX]
-    return earlier && !actions.some((at) => earlier.t < at && at <= t)
+    const series = recoveries.slice(Math.max(0, index - RECOVERIES_MAX), index + 1)
+    const isRepeated = new Set(series.map(({ from }) => from)).size < series.length
+    return series.length > RECOVERIES_MAX && isRepeated && !actions.some((at) => (series[0]?.t ?? 0) < at && at <= t)
   })
   return flap && { t: flap.t, problem: `it has recovered ${RECOVERIES_MAX + 1} times since the latest action` }
 }

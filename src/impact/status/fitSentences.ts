@@ -2,15 +2,19 @@
 import type { Topology } from '../../sim/model.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { sentenceNamer } from '../../text/nodeNames.ts'
-import { joinSentences } from '../../text/sentences.ts'
+import { inBoth, joinSentences } from '../../text/sentences.ts'
 
 const WORDS_MAX = 24
 /** Matches a word, and captures its id if it is a mention. A number and its unit are one word. */
 const WORD = /@([\w-]+)[^ ]*|\d[^ ]* (?:m?s|min)\b[^ ]*|[^ ]+/g
 
+const LATER_SENTENCES = /(?<=\.) .*/
+/** A text of fewer characters is not worth counting. */
+const SURELY_SHORT = 80
+
 type Fitter = (sentences: readonly [LocalizedText, ...(LocalizedText | undefined)[]]) => LocalizedText
 
-/** The first sentence always stays, and each of the others if it still fits. */
+/** The first text always stays, or at least its opening sentence, and each of the others if it still fits. */
 export function createFitter(topology: Topology): Fitter {
   const nameOf = sentenceNamer(topology, 'en')
   function countWords({ en }: LocalizedText): number {
@@ -19,9 +23,9 @@ export function createFitter(topology: Topology): Fitter {
     return count
   }
   return ([first, ...others]) => {
-    if (!others.some(Boolean)) return first
-    const kept = [first]
-    let room = WORDS_MAX - countWords(first)
+    if (first.en.length < SURELY_SHORT && !others.some(Boolean)) return first
+    const kept = [countWords(first) > WORDS_MAX ? inBoth((lang) => first[lang].replace(LATER_SENTENCES, '')) : first]
+    let room = WORDS_MAX - countWords(kept[0] as LocalizedText)
     for (const sentence of others) {
       const count = sentence ? countWords(sentence) : Infinity
       if (!sentence || count > room) continue

@@ -57,6 +57,11 @@ test('the mechanism yields to the effect beyond 24 words', () => {
   expect(at(9)).toMatch(/instead of 200 ms\.$/)
 })
 
+test('a ruling that several faults have made too long keeps its first sentence', () => {
+  const long = `It is slow. ${'Word after word, '.repeat(8)}and so on.`
+  expect(statusesOf({ status: () => say('degraded', long, long) }, [])(1)).toBe('degraded: It is slow.')
+})
+
 test('timeouts refute `working`', () => {
   const at = statusesOf({ status: () => FINE }, [], { callTimeout: 150 })
   expect(at(19)).toMatch(/: No fault is active\. The last 20 requests failed\.$/)

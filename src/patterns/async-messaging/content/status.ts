@@ -97,7 +97,8 @@ function withoutQueue(present: Now, settings: MessagingSettings): Ruling {
   const shortfall = findShortfall(present, settings, NEAR_CAPACITY)
   const strain = findStrain(present, ['shop', 'db'])
   const exposed = { en: 'No queue shields the customers.', fr: 'Aucune file ne protège les clients.' }
-  if (shortfall) return counting(joinClauses([strain?.brief, shortfall]), exposed)
+  // Under loss, fewer orders arrive than the shortfall says.
+  if (shortfall && !strain?.lossPercent) return counting(joinClauses([strain?.brief, shortfall]), exposed)
   if (strain) return counting(strain.clause)
   if (isOverdue(present, settings))
     return withBacklog(

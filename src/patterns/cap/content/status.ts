@@ -204,7 +204,8 @@ function withMajority(bank: Bank): Ruling {
       `${obstacle.fr}, donc certains clients ne sont pas servis, mais ${then.fr}.`,
     )
   }
-  const late = bank.openRequests().filter(({ invoked }) => t - invoked > settings.patience * US_PER_MS).length
+  const limitMs = settings.patience / (bank.wasWorking ? 1 : 2)
+  const late = bank.openRequests().filter(({ invoked }) => t - invoked > limitMs * US_PER_MS).length
   if (primary && late > 0) {
     const { en, fr } = counted(late, ['# request is', '# requests are'], ['# requête attend', '# requêtes attendent'])
     return say(

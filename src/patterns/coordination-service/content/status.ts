@@ -135,7 +135,7 @@ function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
       en: `The lock last took ${en} to change hands.`,
       fr: `Le dernier passage du verrou a pris ${fr}.`,
     }
-    return { level: 'degraded', says: toSentence(describeStrain(strain, out)), mechanism }
+    return counting(describeStrain(strain, out), mechanism)
   }
   if (strain) {
     const rule =

@@ -142,7 +142,8 @@ function findLag(present: Present, setup: Setup): Ruling | undefined {
   // A change may wait for one batch, and then travel in the next.
   const usualMs = 2 * (4 * maxLatencyMs(setup) + 2 * serviceTime + 2 * countTime)
   const quietMs = (present.t - (storeFields.changedAt(present.nodes.store).at ?? 0)) / US_PER_MS
-  const usualLag = quietMs > usualMs ? 0 : (present.wasWorking ? 3 : 0) + (requestRate * usualMs) / 1000
+  const mustBeLevel = quietMs > usualMs || !(catchUp || present.wasWorking)
+  const usualLag = mustBeLevel ? 0 : (present.wasWorking ? 3 : 0) + (requestRate * usualMs) / 1000
   if (lagOf(present, last) <= usualLag) return undefined
   const rule = catchUp
     ? { en: `@${feeder} catches up from its checkpoint.`, fr: `@${feeder} reprend à partir de son checkpoint.` }

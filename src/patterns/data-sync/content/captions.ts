@@ -78,7 +78,11 @@ const connectionsFold: TraceFold<Connections, SyncTrace> = {
     if ((event.type === 'node.restarted' || event.type === 'node.resumed') && event.node === 'server')
       return { ...before, answered: {} }
     if (event.type === 'message.sent' && event.from === 'server')
-      return { states, returning: withoutKey(returning, event.to), answered: answered && withKey(answered, event.to, true) }
+      return {
+        states,
+        returning: withoutKey(returning, event.to),
+        answered: answered && withKey(answered, event.to, true),
+      }
     if (event.type !== 'message.delivered' || states[event.from] !== 'offline') return before
     const hasWrites = Object.values(event.message.entries).some((versions) =>
       versions.some(({ place }) => place === null),

@@ -3,6 +3,7 @@
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
 import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
@@ -107,7 +108,7 @@ function findFault(present: Now, setup: Setup): Ruling | undefined {
   const impairment = findImpairment(present, paths, out)
   const busy = findBusyPool(present, setup)
   if (impairment) return explain(impairment, busy?.says)
-  if (!out) return busy
+  if (!out) return busy ?? findDuplicateReports(present, setup)
   const { en, fr } = mentionAll(spared)
   const effect = { en: `only ${en} can respond`, fr: `il ne reste que ${fr} pour répondre` }
   return busy?.level === null ? counting(out, busy.says) : explain({ level: 'partly-down', cause: out, effect })
@@ -153,6 +154,15 @@ function findBusyPool(present: Now, setup: Setup): Ruling | undefined {
       return say('degraded', `${waiting.en} for a connection to @${db}.`, `${waiting.fr} une connexion à @${db}.`)
   }
   return undefined
+}
+
+function findDuplicateReports(present: Now, setup: Setup): Ruling | undefined {
+  const copies = setup.reportRate > 0 && findDuplicates(present, [['reports', dbOf('reports', setup)]])
+  const cost = {
+    en: 'Each copy of a report holds a connection.',
+    fr: 'Chaque copie d’un rapport occupe une connexion.',
+  }
+  return copies ? counting(copies, cost) : undefined
 }
 
 function findUnpaid({ folded: { unpaid, open } }: Now): LocalizedText | undefined {

@@ -132,7 +132,9 @@ function findStaleness(shop: Shop): Ruling | undefined {
   const writer = writerOf(shop.variant)
   const isSilent = shop.variant === 'eventFed' && !shop.settings.events
   if (isSilent || !shop.canSend(writer, 'cache')) {
-    const [why, pourquoi] = isSilent ? ['sends no events to', 'n’envoie aucun événement à'] : ['cannot reach', 'ne peut pas joindre']
+    const [why, pourquoi] = isSilent
+      ? ['sends no events to', 'n’envoie aucun événement à']
+      : ['cannot reach', 'ne peut pas joindre']
     const { en, fr } = stale ?? { en: 'no stale price yet', fr: 'des prix encore à jour' }
     return say(
       'behind',

@@ -2,8 +2,8 @@
 
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { counting, explain, explainWith } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
