@@ -90,7 +90,7 @@ export interface StatusRules<State = unknown, T extends TraceTypes = TraceTypes>
   findLoss?(present: Present<State, T>): LocalizedText | undefined
   /**
    * Names the kind of a request, if they do not all take about as long, or returns null if its failure is no harm. The name
-   * is in the plural, and feminine in French: "reads", « lectures ».
+   * is in the plural, and feminine in French: "reads", « lectures ». It is asked again once the request has ended.
    */
   kindOf?(request: OperationSnapshot<T>): LocalizedText | null
   /** Returns the mark of a request whose outcome would give the wrong one, such as a fallback that counts as `ok`. */

@@ -38,7 +38,7 @@ export function describeHarm(recent: Recent, baseline: Baseline): LocalizedText 
     return counted(
       overdue,
       ['# request is overdue', '# requests are overdue'],
-      ['# requête tarde à aboutir', '# requêtes tardent à aboutir'],
+      ['une requête tarde à aboutir', '# requêtes tardent à aboutir'],
     )
   return slowness ?? findFailures(recent, groups, baseline, ENDED_MAX)
 }

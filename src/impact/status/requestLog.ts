@@ -73,6 +73,7 @@ export function createRequestLog({ markOf, kindOf }: Pick<StatusRules, 'markOf' 
       if (log.endedAt[index] === request.completed.t) return
       log.endedAt[index] = request.completed.t
       log.marks[index] = markOf?.(request) ?? MARK_OF_OUTCOME[request.completed.outcome]
+      if (kindOf) log.kinds[index] = kindOf(request)
       if (log.marks[index] !== 'refused') log.endOrder.push(index)
     },
     /** Forgets what happened at `t` or later. */

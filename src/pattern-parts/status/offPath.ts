@@ -28,7 +28,7 @@ export function findOffPathStrain(present: Present, out?: LocalizedText, heartbe
 }
 
 /** For when every request gets through. */
-export function findOffPathCut({ faults: { cuts } }: Present): Status | undefined {
+export function findOffPathCut({ faults: { cuts } }: Present, reason = OFF_PATH): Status | undefined {
   const [link] = cuts
-  return link && tolerating(describeFault({ kind: 'cut', link, from: 0 }), OFF_PATH)
+  return link && tolerating(describeFault({ kind: 'cut', link, from: 0 }), reason)
 }

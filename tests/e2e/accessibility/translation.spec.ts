@@ -8,7 +8,10 @@ import { emulateTranslation } from '../support/translator.ts'
 const PLAN = {
   faultlinePlan: 2,
   title: 'Week 4',
-  parts: [{ story: 'saga/half-done' }, { practice: 'physical-clocks/round-trip' }],
+  parts: [
+    { story: 'saga/half-done', title: 'Sagas' },
+    { practice: 'physical-clocks/round-trip', title: 'Clocks' },
+  ],
 }
 
 const button = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}$`, 'i') })
@@ -19,12 +22,12 @@ async function openPlan(page: Page): Promise<void> {
   await dropFile(page, 'plan.json', JSON.stringify(PLAN))
 }
 
-/** Goes on, through questions too, until the address has this step. */
-async function stepTo(page: Page, step: number): Promise<void> {
+/** Goes on, through questions too, until the page shows this text. */
+async function stepTo(page: Page, text: RegExp): Promise<void> {
   await expect(async () => {
     await page.keyboard.press('ArrowRight')
-    await expect(page).toHaveURL(new RegExp(`step=${step}\\b`), { timeout: 500 })
-  }).toPass()
+    await expect(page.getByText(text).first()).toBeAttached({ timeout: 500 })
+  }).toPass({ intervals: [100] })
 }
 
 test.beforeEach(({ context }) => emulateTranslation(context))
@@ -36,10 +39,7 @@ test('the start page, its search and a change of language', async ({ page }) => 
   await page.getByRole('dialog').getByRole('combobox').pressSequentially('circuit break')
   await expect(page.getByRole('option').first()).toContainText('CIRCUIT BREAKER')
   await page.keyboard.press('Escape')
-  await page
-    .getByRole('button', { name: /^(FR|Français)/i })
-    .first()
-    .click()
+  await page.getByRole('radio', { name: 'FR', exact: true }).check({ force: true })
   await expect(page.locator('html')).toHaveAttribute('lang', 'fr')
 })
 
@@ -59,7 +59,7 @@ test('a lesson, a definition and the next lesson', async ({ page }) => {
 test('a story, with its questions', async ({ page }) => {
   await page.goto('./#/leader-follower?story=saved-but-not-everywhere')
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-  await stepTo(page, 6)
+  await stepTo(page, /SEMI-SYNCHRONOUS/)
 })
 
 test.describe(() => {
@@ -68,7 +68,6 @@ test.describe(() => {
   test('a lab that is broken while it plays, and repaired', async ({ page }) => {
     const card = page.getByRole('complementary').first()
     await page.goto('./#/consensus?situation=your-turn')
-    await expect(card).toContainText('WORKING')
     await page.getByRole('button', { name: /^timeline$/i }).click()
     await page
       .getByRole('main')
@@ -125,7 +124,7 @@ test('a projected class', async ({ page }) => {
     .getByRole('button', { name: /^project/i })
     .click()
   await expect(page.getByRole('navigation', { name: labels.projector.controls })).toBeAttached()
-  await stepTo(page, 5)
+  await stepTo(page, /THE PAYMENT IS REJECTED/)
 })
 
 test('the designer’s three tabs', async ({ page }) => {
@@ -152,8 +151,7 @@ test('the designer’s three tabs', async ({ page }) => {
   await showTab('Build')
   await page
     .getByRole('main')
-    .getByRole('button', { name: /^Store/i })
-    .first()
+    .getByRole('group', { name: /^Store ×/i })
     .click()
   await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Store')
 })

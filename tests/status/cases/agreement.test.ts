@@ -81,7 +81,9 @@ test('two-phase commit counts the transfers that a very slow client gives up', a
 })
 
 test('a bank that loses its disk has lost its transfers', async () => {
-  expect(await lastOf('two-phase-commit', wipe('p1'), 12)).toMatch(/^some-failed: Bank A lost its transfers for good/)
+  expect(await lastOf('two-phase-commit', wipe('p1'), 12)).toMatch(
+    /^some-failed: Bank A lost its transfers with its disk/,
+  )
 })
 
 test('a bank that is cut off while in doubt does not read as a partial commit', async () => {

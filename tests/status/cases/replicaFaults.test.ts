@@ -51,7 +51,9 @@ describe('leader-follower', () => {
   test('a wiped follower says what it must copy, and is working once it has', async () => {
     const statusAt = await statusOf(wipe('f1'))
     expect(statusAt(4)).toMatch(/^behind: Server B lost its log, so it must copy \d+ entries from the leader\./)
-    expect(statusAt()).toBe('working: The disk on Server B was wiped, but that server has the leader’s log again.')
+    expect(statusAt()).toBe(
+      'working: The disk on Server B was wiped, but that server has copied the current leader’s log.',
+    )
   })
 
   test('a slow monitor is working, since no request waits for it', async () => {

@@ -55,8 +55,12 @@ export function statusRules(settings: GatewaySettings, variant: string): StatusR
     examines: ROUTE_FAULTS,
     absorbs: absorbedByCalls(callers, [], { ...offRoute(), duplicate }),
     // The filters are there to reject the bot's requests.
-    kindOf: ({ client, operation }) =>
-      (client !== 'bot' && KINDS[serviceOf(requestFieldsOf(operation, client).path) ?? '']) || null,
+    kindOf({ client, operation, invoked, completed }) {
+      // A failure that is too quick to have reached a service comes from the gateway's rate limit, with or without faults.
+      const isQuick = completed?.outcome === 'fail' && completed.t - invoked < 3 * settings.latency * US_PER_MS
+      if (client === 'bot' || (isQuick && variant === 'gateway')) return null
+      return KINDS[serviceOf(requestFieldsOf(operation, client).path) ?? ''] ?? null
+    },
     status: (present) => findFault(present, settings, variant) ?? withHealthyServices(present, settings, variant),
   }
 }

@@ -9,7 +9,7 @@ import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/stat
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
-import { counted, toSentence } from '../../../text/sentences.ts'
+import { counted } from '../../../text/sentences.ts'
 import type { LockSettings } from '../parameters.ts'
 import { clientFields, isHolding, isSessionOf } from '../protocol/client.ts'
 import { serviceFields, type Znode } from '../protocol/service.ts'
@@ -49,6 +49,8 @@ export function statusRules(settings: LockSettings): StatusRules<typeof fold.sta
     }),
     // The service never turns a request down. Only its own client does, if it is busy or is told to release the lock.
     markOf: ({ completed }) => (completed.outcome === 'fail' ? 'refused' : undefined),
+    // A request for the lock takes as long as the queue, whatever the faults.
+    kindOf: () => null,
     status: (present) => findStop(present, settings) ?? findDelay(present, settings) ?? withMovingQueue(present),
   }
 }

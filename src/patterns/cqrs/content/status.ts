@@ -98,7 +98,8 @@ function findOutage(present: Present, { feeder, readShare }: Setup): Ruling | un
     return explain({ level: 'stopped', cause, effect })
   }
   const lagging = projectionsOf(present).find((id) => findBreak(present, ['store', feeder, id]))
-  const ofFeed = lagging ? findBreak(present, ['store', feeder, lagging]) : undefined
+  // The feeder calls both the store and the projection.
+  const ofFeed = lagging ? (findBreak(present, [feeder, 'store']) ?? findBreak(present, [feeder, lagging])) : undefined
   const paths = [ofOrders ? [] : WRITE_PATH, ofQueries || feeder === 'broker' ? [] : ['client', 'queries']]
   const impairment = findImpairment(present, paths, ofOrders ?? ofQueries ?? ofFeed)
   if (impairment) return explain(impairment, findSlowFeed(present, feeder)?.lag)

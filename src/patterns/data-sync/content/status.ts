@@ -135,7 +135,7 @@ function findLag(present: Now, settings: SyncSettings): Status | undefined {
   if (strain) {
     const [en, fr] =
       strain.lossPercent > 0
-        ? ['Failed syncs are retried', 'Une synchronisation ratée est refaite']
+        ? ['Failed syncs are retried', 'Une synchronisation ratée est relancée']
         : ['Editing never waits for a sync', 'On modifie la liste sans attendre']
     return say('behind', `${strain.clause.en}. ${en}, and ${gap.en}.`, `${strain.clause.fr}. ${fr}, et ${gap.fr}.`)
   }

@@ -3,6 +3,7 @@
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
 import { explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import {
   describeStrain,
@@ -35,6 +36,11 @@ interface Watch extends Present<Observations, HeartbeatTrace> {
   readonly failed: readonly string[]
   /** On the messages that the monitor depends on. */
   readonly strain: Strain | undefined
+}
+
+const ONLY_HEARTBEATS = {
+  en: `only the heartbeats that @${MONITOR} receives matter`,
+  fr: `seuls comptent les heartbeats que reçoit @${MONITOR}`,
 }
 
 export function statusRules(settings: HeartbeatSettings, variant: string): StatusRules<Observations, HeartbeatTrace> {
@@ -197,11 +203,9 @@ function withRightBeliefs(watch: Watch): Status {
     )
   }
   const unused = findStrain(watch, [MONITOR, ...servers])
-  if (unused)
-    return tolerating(unused.clause, {
-      en: `only the heartbeats that @${MONITOR} receives matter`,
-      fr: `seuls comptent les heartbeats que reçoit @${MONITOR}`,
-    })
+  if (unused) return tolerating(unused.clause, ONLY_HEARTBEATS)
+  const cut = findOffPathCut(watch, ONLY_HEARTBEATS)
+  if (cut) return cut
   return say(
     'working',
     `Every server is running, and @${MONITOR} considers them all alive.`,

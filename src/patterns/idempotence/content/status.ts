@@ -39,7 +39,8 @@ export function statusRules(settings: IdempotenceSettings, variant: string): Sta
       if (trouble) return counting(trouble.cause, rule)
       const [duplicates] = present.faults.duplicates
       if (duplicates) return counting(describeDuplicates(duplicates), describeCopies(settings, variant))
-      return explainWith({ level: 'working', cause: describeClient(present, settings) }, rule)
+      const retrying = findRetries(present, settings)
+      return retrying ? counting(retrying, rule) : explainWith({ level: 'working', cause: REACHABLE }, rule)
     },
   }
 }
@@ -56,9 +57,11 @@ const describeDoubt = ({ canSend }: Now): LocalizedText =>
     ? { en: 'It can still take effect.', fr: 'Elle peut pourtant prendre effet.' }
     : { en: 'Its outcome stays unknown.', fr: 'Son résultat reste inconnu.' }
 
-function describeClient(present: Now, { callTimeout }: IdempotenceSettings): LocalizedText {
+const REACHABLE = { en: '@service is reachable', fr: '@service est joignable' }
+
+function findRetries(present: Now, { callTimeout }: IdempotenceSettings): LocalizedText | undefined {
   const late = present.openRequests().filter(({ invoked }) => present.t - invoked > callTimeout * US_PER_MS).length
-  if (late === 0) return { en: '@service is reachable', fr: '@service est joignable' }
+  if (late === 0) return undefined
   return counted(
     late,
     ['@client is retrying # request', '@client is retrying # requests'],

@@ -38,7 +38,10 @@ interface Cluster extends Present<Folded, ReplicationTrace> {
 const SERVERS = { en: 'servers', fr: 'serveurs' }
 const FOLLOWERS = { en: 'followers', fr: 'followers' }
 
-const COPIED = { en: 'that server has the leader’s log again', fr: 'ce serveur a de nouveau le journal du leader' }
+const COPIED = {
+  en: 'that server has copied the current leader’s log',
+  fr: 'ce serveur a recopié le journal du leader',
+}
 const BY_LOG = { en: 'the log orders the writes without clocks', fr: 'le journal ordonne les écritures sans horloge' }
 
 const reasonFor = absorbing({

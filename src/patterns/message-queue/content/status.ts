@@ -159,7 +159,7 @@ function findMissingAck(now: Now): Ruling | undefined {
     return say(
       'degraded',
       `@${deaf} still polls, but the messages that @queue sends it never arrive.`,
-      `@${deaf} interroge toujours @queue, mais ne reçoit jamais les messages qu’elle lui livre.`,
+      `@${deaf} interroge toujours @queue, mais ne reçoit jamais les messages qu’elle lui envoie.`,
     )
   if (out && missing.some((worker) => Object.values(folded.queue.handedOut).includes(worker))) {
     const [en, fr] =

@@ -37,7 +37,7 @@ const REASONS = {
   },
   inMemory: { en: 'Eureka keeps its list in memory', fr: 'Eureka garde sa liste en mémoire' },
   unchanged: { en: 'Consul writes to it only when its list changes', fr: 'Consul n’y écrit que si sa liste change' },
-  cached: { en: 'requests follow the cached list', fr: 'les requêtes suivent la liste en cache' },
+  cached: { en: 'requests follow the cached list', fr: 'les requêtes utilisent la liste en cache' },
 }
 
 export function statusRules(settings: RegistrySettings, variant: string): StatusRules<number | null, RegistryTrace> {

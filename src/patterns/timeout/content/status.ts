@@ -59,7 +59,7 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
       trouble,
       variant === 'deadline'
         ? { en: 'The servers then cancel it.', fr: 'Les serveurs l’annulent alors.' }
-        : { en: 'The servers work on for nothing.', fr: 'Les serveurs continuent pour rien.' },
+        : { en: 'The servers work on for nothing.', fr: 'Les serveurs continuent de travailler pour rien.' },
     )
   if (trouble && isFatal(trouble)) return explain(trouble)
   const blocked = findBlockedWorkers(present, settings)
@@ -68,7 +68,8 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
   const queued = queuedAt(present, 'shop')
   const cause = trouble?.cause ?? (load.arriving > load.capacity ? describeCapacity(present, load) : undefined)
   // Only a deadline removes a call from the queue once its client has given up.
-  const isHopeless = load.arriving > 1.2 * load.capacity && (1000 * queued) / load.capacity > 2 * route.timeoutMs
+  const isHopeless =
+    load.arriving > 1.2 * load.capacity && (1000 * (queued + 1)) / load.capacity > route.timeoutMs && queued > 0
   if (cause && isHopeless && variant === 'fixed' && trouble?.symptom !== 'errors') {
     const effect = {
       en: 'calls time out while they wait for a worker',

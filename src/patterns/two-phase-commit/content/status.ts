@@ -5,6 +5,7 @@ import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeIntactMemory, diskDamageFold } from '../../../pattern-parts/status/diskDamage.ts'
 import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
 import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { combineFolds, sinceLatestAction, violationFold } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -33,10 +34,14 @@ const REASONS: Partial<Record<InterventionKind, LocalizedText>> = {
   drift: ONLY_TIMEOUTS,
 }
 const EVERY_VOTE = { en: 'A commit waits for every vote.', fr: 'Un commit attend tous les votes.' }
+const THROUGH_COORDINATOR = {
+  en: 'votes and decisions go through @coordinator',
+  fr: 'les votes et les décisions passent par @coordinator',
+}
 const COMMITTING = say(
   'working',
   '@coordinator reaches every bank, and commits a transfer once all its banks vote yes.',
-  '@coordinator joint toutes les banques, et valide un virement dès que chaque banque concernée vote oui.',
+  '@coordinator peut joindre toutes les banques, et valide un virement dès que chaque banque concernée vote oui.',
 )
 
 /** The timeout that ended the latest transfer to time out. */
@@ -68,7 +73,7 @@ export function statusRules(settings: TwoPhaseSettings): StatusRules<typeof fold
       if (findLoss(present)) return undefined
       return {
         en: 'no transfer needed the records that it held',
-        fr: 'aucun virement n’avait besoin de son contenu perdu',
+        fr: 'aucun virement ne dépendait des données perdues',
       }
     },
     findLoss,
@@ -85,7 +90,7 @@ function findLoss({ folded: { disks, damage, isSplit } }: Now): LocalizedText | 
   const { en, fr } = formatAmount(surplus)
   return joinClauses([
     bank
-      ? { en: `@${bank} lost its transfers for good`, fr: `@${bank} a perdu ses virements pour de bon` }
+      ? { en: `@${bank} lost its transfers with its disk`, fr: `@${bank} a perdu ses virements avec son disque` }
       : isSplit && {
           en: 'a transfer has had two different outcomes',
           fr: 'un virement a connu deux issues différentes',
@@ -178,7 +183,8 @@ function withEnoughBanks(present: Now, settings: TwoPhaseSettings): Ruling {
     const waits = findStrain(present, ['coordinator', ...banks]) && EVERY_VOTE
     return counting(describeStrain(strain, out), expired ? rules[expired] : waits)
   }
-  if (!out) return doubt ? say('behind', doubt.en, doubt.fr) : COMMITTING
+  if (!out)
+    return doubt ? say('behind', doubt.en, doubt.fr) : (findOffPathCut(present, THROUGH_COORDINATOR) ?? COMMITTING)
   const [its, ses] = missing.length > 1 ? ['their', 'leurs'] : ['its', 'ses']
   const effect = { en: `${its} new transfers abort`, fr: `${ses} nouveaux virements sont annulés` }
   if (doubt) return explain({ level: 'partly-down', cause: out, effect }, doubt)
