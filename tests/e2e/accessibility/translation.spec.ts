@@ -94,7 +94,7 @@ test('a quiz', async ({ page }) => {
     await expect(page.getByRole('heading', { name: `Question ${number} of` })).toBeVisible()
     await button(page, 'Check').click()
     await expect(page.getByRole('alert')).toContainText('CHOOSE AN ANSWER')
-    await page.getByRole('radio').first().press('Space')
+    await page.getByRole('main').getByRole('radio').first().press('Space')
     await button(page, 'Check').click()
     await button(page, 'Next question').click()
   }
@@ -124,7 +124,7 @@ test('a projected class', async ({ page }) => {
     .getByRole('button', { name: /^project/i })
     .click()
   await expect(page.getByRole('navigation', { name: labels.projector.controls })).toBeAttached()
-  await stepTo(page, /THE PAYMENT IS REJECTED/)
+  await stepTo(page, /PART 2 OF 2/)
 })
 
 test('the designer’s three tabs', async ({ page }) => {
