@@ -1,7 +1,7 @@
 // Why a database has no working primary, and whether a failover will give it one. The rules are control/failover.ts's.
 
+import { formatMs } from '../../pattern-api/say.ts'
 import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
-import { formatMs } from '../../pattern-parts/status/say.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { CONTROL_PLANE, nodesIn } from '../control/configuration.ts'

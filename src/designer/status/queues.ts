@@ -1,8 +1,9 @@
 // Whether the workers process the messages that each queue has accepted.
+
+import { explain, say } from '../../pattern-api/say.ts'
 import type { Status } from '../../pattern-api/status.ts'
 import { describeWaiting } from '../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../pattern-parts/status/obstacles.ts'
-import { explain, say } from '../../pattern-parts/status/say.ts'
 
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'

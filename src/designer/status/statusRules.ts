@@ -1,10 +1,11 @@
 // The status of a design: what becomes of each route's requests, then of the queued messages, then the load.
+
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
+import { counting, explain, explainWith, say, tolerating } from '../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../pattern-api/status.ts'
 import { SECOND_RESPONSE } from '../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../pattern-parts/status/joinClauses.ts'
 import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, say, tolerating } from '../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'

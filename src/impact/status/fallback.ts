@@ -1,7 +1,8 @@
 // The ruling that every pattern shares, for when its own rules have none. It only names the faults.
+
+import { describeFault } from '../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
-import { describeFault } from '../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../pattern-parts/status/joinClauses.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'

@@ -1,9 +1,9 @@
 // The judge, with rules that are made for each test.
 import { expect, test } from 'vitest'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { counting, say } from '../../pattern-api/say.ts'
 import type { StatusRules } from '../../pattern-api/status.ts'
 import { absorbing } from '../../pattern-parts/status/absorbed.ts'
-import { counting, say } from '../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../pattern-parts/status/strain.ts'
 import { simulateSpec } from '../../pattern-parts/testing/simulate.ts'
 import { loadPattern } from '../../patterns/loadPattern.ts'

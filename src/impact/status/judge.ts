@@ -1,9 +1,9 @@
 // Gives the status of a run at one instant: the ruling of the pattern, within the faults that it has examined, or else the
 // fallback, and then what the marks show and the work that was lost. Times are in µs.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { describeFault } from '../../pattern-api/faultClauses.ts'
+import { tolerating } from '../../pattern-api/say.ts'
 import { isServing, type Present, type Ruling, type Status, type StatusRules } from '../../pattern-api/status.ts'
-import { describeFault } from '../../pattern-parts/status/faultClauses.ts'
-import { tolerating } from '../../pattern-parts/status/say.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { BLOCKING } from '../../sim/interventionCategory.ts'
 import { type Faults, findBarrier, selectsLink } from '../../sim/interventions/activeFaults.ts'

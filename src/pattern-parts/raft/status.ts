@@ -1,4 +1,6 @@
 // The status of a Raft cluster: whether a majority is left, who leads it, and whether the clients can reach that leader.
+
+import { counting, say, tolerating } from '../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
@@ -9,7 +11,6 @@ import { describeIntactMemory, diskDamageFold } from '../status/diskDamage.ts'
 import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../status/leaderClient.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf, promptPeers, roundTrip } from '../status/quorum.ts'
-import { counting, say, tolerating } from '../status/say.ts'
 import { combineFolds, sinceLatestAction, violationFold } from '../status/statusFolds.ts'
 import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS, type Strain } from '../status/strain.ts'
 import { electionsFold, successionFold, wipedLogsFold } from './succession.ts'

@@ -1,10 +1,11 @@
 // What a drifting clock, duplicates and extra traffic do to calls, and how a round robin shares them.
+
+import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
 import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { SECOND_RESPONSE } from './absorbed.ts'
-import { describeDuplicates } from './faultClauses.ts'
 import { type Route, timesOf } from './routes.ts'
 import type { Hop } from './strain.ts'
 

@@ -1,8 +1,9 @@
 // A full disk, in a pattern whose nodes crash at the first write that fails.
+
+import { describeFault } from '../../pattern-api/faultClauses.ts'
+import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import { toSentence } from '../../text/sentences.ts'
-import { describeFault } from './faultClauses.ts'
-import { explain } from './say.ts'
 
 /** Amends a ruling that ignores full disks. The `rareWriters` write nothing while the system is working. */
 export function withFullDisk(present: Present, ruling: Ruling, rareWriters: readonly string[] = []): Ruling {

@@ -1,8 +1,9 @@
 // What the client of a gatherer gets when parts of its response are missing.
+
+import { explain } from '../../pattern-api/say.ts'
 import type { EndedRequest, Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { GathererSettings } from '../roles/partialResults.ts'
-import { explain } from './say.ts'
 
 /** A response that hides its gaps is partial too. */
 export function markPartial({ completed: { outcome, value } }: EndedRequest, needed: number): 'partial' | undefined {

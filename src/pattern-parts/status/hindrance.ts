@@ -1,12 +1,13 @@
 // What is wrong in a system whose requests take several routes. An outage lets no call through, whereas a hindrance makes
 // calls late or unreliable, and leaves it to the marks to say how much.
+
+import { describeErrors, describeFault } from '../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
+import { type Explanation, explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeErrors, describeFault } from './faultClauses.ts'
-import { joinClauses } from './joinClauses.ts'
 import { findBreak, nodesOn, type Route } from './routes.ts'
-import { type Explanation, explain } from './say.ts'
 import { describeStrain, findStrainOn, type Hop } from './strain.ts'
 import { findTrouble } from './trouble.ts'
 

@@ -1,13 +1,13 @@
 // The clients of a leader: one that has not found it yet, and requests that reach it twice.
 
+import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
+import { explain, tolerating } from '../../pattern-api/say.ts'
 import type { Present, Status } from '../../pattern-api/status.ts'
 import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { leaderClientFields } from '../roles/leaderClient.ts'
 import { SECOND_RESPONSE } from './absorbed.ts'
-import { describeDuplicates } from './faultClauses.ts'
 import { predicateOf } from './obstacles.ts'
-import { explain, tolerating } from './say.ts'
 
 /** Returns a whole sentence if one of the `clients` sends its requests to a node that cannot lead it to the leader. */
 export function findMisledClient(

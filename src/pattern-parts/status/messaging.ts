@@ -1,12 +1,13 @@
 // What the systems that store messages for their readers have in common.
+
+import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
+import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
-import { describeDuplicates } from './faultClauses.ts'
 import { findObstacle } from './obstacles.ts'
-import { explain } from './say.ts'
 import { describeStrain, findStrainOn, type Hop, type Strain } from './strain.ts'
 
 export function describeWaiting(count: number): LocalizedText {

@@ -1,4 +1,7 @@
 // Replicas that each accept writes and exchange them later: which writes each one lacks, and how it catches up.
+
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
@@ -7,9 +10,7 @@ import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { maxLatencyMs } from '../topologies.ts'
-import { joinClauses } from './joinClauses.ts'
 import { findPeerObstacle } from './peerObstacle.ts'
-import { counting, explain, formatMs, say } from './say.ts'
 import { findStrain, type Strain } from './strain.ts'
 
 type Queue<Data> = SortedMap<{ readonly t: number; readonly write: Data }>

@@ -1,8 +1,9 @@
 // Faults on the nodes and links that no request goes through.
+
+import { describeFault } from '../../pattern-api/faultClauses.ts'
+import { counting, tolerating } from '../../pattern-api/say.ts'
 import type { Present, Ruling, Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeFault } from './faultClauses.ts'
-import { counting, tolerating } from './say.ts'
 import { describeStrain, findStrain, findStrainOn, type Hop } from './strain.ts'
 
 const OFF_PATH = { en: 'requests do not go that way', fr: 'les requêtes ne passent pas par là' }

@@ -1,9 +1,10 @@
 // Duplicates of requests that a server does not recognize, and so executes twice.
+
+import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
+import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeDuplicates } from './faultClauses.ts'
-import { explain } from './say.ts'
 import type { Hop } from './strain.ts'
 
 /** `hops` are the ways of those requests. */

@@ -1,4 +1,7 @@
 // The faults that make a system unreliable or late without stopping any part of it: loss, delay and slow nodes.
+
+import { aboutLinks, describeDelay, describeLoss, describeSlowness } from '../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
 import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind, LinkSelector } from '../../sim/intervention.ts'
 import { type Faults, selectsLink } from '../../sim/interventions/activeFaults.ts'
@@ -6,8 +9,6 @@ import { senderOfLinks } from '../../sim/interventions/nodeLinks.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { mentionAll } from '../../text/mentions.ts'
-import { aboutLinks, describeDelay, describeLoss, describeSlowness } from './faultClauses.ts'
-import { joinClauses } from './joinClauses.ts'
 
 /** The kinds that `findStrain` reads. */
 export const STRAINS: readonly InterventionKind[] = ['drop', 'delay', 'slow']

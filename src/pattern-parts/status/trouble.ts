@@ -1,4 +1,9 @@
 // What is wrong with the calls along a route. A pattern then adds what its own mechanism does about it.
+
+import { describeErrors } from '../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../pattern-api/joinClauses.ts'
+import type { Explanation } from '../../pattern-api/say.ts'
+import { formatMs } from '../../pattern-api/say.ts'
 import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { Json } from '../../sim/json.ts'
@@ -6,12 +11,8 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { withDecimalComma } from '../../text/punctuation.ts'
 import { counted } from '../../text/sentences.ts'
 import { shownFields } from '../node/shownFields.ts'
-import { describeErrors } from './faultClauses.ts'
-import { joinClauses } from './joinClauses.ts'
 import { describeMissing } from './obstacles.ts'
 import { bottleneckOf, findBreak, type Load, nodesOn, type Route, timesOf } from './routes.ts'
-import type { Explanation } from './say.ts'
-import { formatMs } from './say.ts'
 import type { Strain } from './strain.ts'
 import { findStrain, STRAINS } from './strain.ts'
 

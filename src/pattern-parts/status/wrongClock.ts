@@ -1,8 +1,9 @@
 // A wrong clock, in a store whose timestamps decide between two writes.
+
+import { describeFault } from '../../pattern-api/faultClauses.ts'
+import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeFault } from './faultClauses.ts'
-import { explain } from './say.ts'
 
 export const NO_CLOCKS: LocalizedText = {
   en: 'version vectors order the writes without clocks',

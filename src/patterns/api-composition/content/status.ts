@@ -1,12 +1,12 @@
 // The status: which parts of the page, or which offers, arrive before the deadline.
 
+import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
 import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { CompositionSettings } from '../parameters.ts'

@@ -1,12 +1,12 @@
 // The status: whether clients have a way in, which routes have a service behind them, and what the filters do.
 
+import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { nodesOn, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

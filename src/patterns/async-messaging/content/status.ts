@@ -1,13 +1,13 @@
 // The status: whether orders are confirmed, and who waits for the database, the customer or the queue.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, type Outlook, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { absorbingWithDisks, isBacklog } from '../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'

@@ -1,12 +1,12 @@
 // The status: which types of client can load a screen, and whether it has a price.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'

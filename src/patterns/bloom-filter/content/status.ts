@@ -1,11 +1,11 @@
 // The status: which lookups the filter can answer alone, and what becomes of those that need the store.
 
+import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { WRITES } from '../../../pattern-parts/status/requestKinds.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

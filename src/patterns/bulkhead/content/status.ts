@@ -1,10 +1,11 @@
 // The status: whether the trouble of one service stays in its own pool, or spreads to the calls for the other.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -1,12 +1,12 @@
 // The status: what the loyal generals decide, given the traitors and the messages that cannot arrive.
 
+import { describeFault } from '../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { explain, formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { explain, formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -1,15 +1,16 @@
 // The status: whether the master is repairing the chain, and otherwise whether writes and reads get through it.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { clientFields } from '../../../pattern-parts/roles/client.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { type Damage, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { hasSameJson } from '../../../sim/json.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'

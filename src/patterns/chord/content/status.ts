@@ -1,12 +1,12 @@
 // The status: whether the nodes' successors form one true ring, and what that means for lookups.
 
+import { describeFault } from '../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, formatMs, type Outlook, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
-import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findCutPair, findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { counting, formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

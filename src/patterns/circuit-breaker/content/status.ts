@@ -1,9 +1,10 @@
 // The status: whether the service can answer, and what the breaker does with the calls meanwhile.
+
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { describeCapacity, findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'

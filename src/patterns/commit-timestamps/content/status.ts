@@ -1,10 +1,10 @@
 // The status: the shards that reads and writes need, and what a wrong clock does to commit wait and to the timestamps.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { READS, WRITES } from '../../../pattern-parts/status/requestKinds.ts'
-import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

@@ -1,14 +1,15 @@
 // The status: what faults cost each model. Strong consistency loses requests, and the others let replicas fall behind.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { findDivergence } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { counting, say } from '../../../pattern-parts/status/say.ts'
 import { findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type ConsistencySettings, PEOPLE, PRIMARY } from '../parameters.ts'

@@ -1,13 +1,13 @@
 // The status: whether orders and queries are served, and how far the projections are behind the store.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk, findImpairment } from '../../../pattern-parts/status/hindrance.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'

@@ -1,11 +1,12 @@
 // The status: how many edits have yet to reach every editor. Typing is local, so its success says nothing.
+
+import { say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { type Damage, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
 import { explainLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

@@ -1,10 +1,11 @@
 // The status: which devices can sync, and how many items differ between the copies. Edits are local, and always succeed.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Damage, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'

@@ -1,14 +1,14 @@
 // The status: how far a fault or a heavy report spreads, to every service of a shared database or only to its owner.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
 import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'

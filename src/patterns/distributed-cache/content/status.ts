@@ -1,12 +1,12 @@
 // The status: whether reads and writes get through, and whether the cache holds stale prices.
 
+import { explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

@@ -1,13 +1,13 @@
 // The status: whether a snapshot can finish, and what the faults have cost for good. A transfer succeeds as soon as it
 // leaves its bank, so the requests say little.
 
+import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'

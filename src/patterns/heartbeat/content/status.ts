@@ -1,10 +1,10 @@
 // The status compares what the monitor believes with the truth. A crash that it has detected is `working`.
 
+import { explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
-import { explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import {
   describeStrain,
   findStrain,

@@ -1,11 +1,11 @@
 // The status: why the client retries, and whether a retry can make a deposit twice.
 
+import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
+import { counting, explain, explainWith } from '../../../pattern-api/say.ts'
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
-import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

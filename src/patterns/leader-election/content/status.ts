@@ -1,5 +1,6 @@
 // The status. Raft has shared rules. The bully and ring algorithms need no majority, and choose their leader by rank.
 
+import { counting, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { raftStatus } from '../../../pattern-parts/raft/status.ts'
@@ -7,7 +8,6 @@ import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed
 import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
 import { describeMissing, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
-import { counting, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import {
   describeStrain,
   findStrain,

@@ -1,10 +1,11 @@
 // The status: which load balancer gets the requests, and whether the servers that it believes healthy really are.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeDead,

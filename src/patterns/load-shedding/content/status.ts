@@ -1,9 +1,10 @@
 // The status: whether the server is overloaded, what it then sheds, and whether the rest is served in time.
+
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, deliveryRatio, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { bottleneckOf, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeCapacity,

@@ -1,10 +1,10 @@
 // The status: whether timestamps respect causality, and whether broadcasts get delivered. A request is a local event, so
 // it succeeds whatever happens to its messages.
 
+import { explain, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { explain, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { formatDuration } from '../../../text/durations.ts'

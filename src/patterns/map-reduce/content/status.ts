@@ -1,10 +1,10 @@
 // The status: whether the latest job can finish, and what it is waiting for.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'

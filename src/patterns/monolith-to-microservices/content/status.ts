@@ -1,8 +1,10 @@
 // The status: how far a fault reaches. It can be every page, one replica's share, or only what the cache does not hold.
 
+import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import {
   findFullDisk,
   findHindrance,
@@ -10,10 +12,8 @@ import {
   findOutage,
   type Hindrance,
 } from '../../../pattern-parts/status/hindrance.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, say } from '../../../pattern-parts/status/say.ts'
 import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
 import { selectsLink } from '../../../sim/interventions/activeFaults.ts'

@@ -1,15 +1,16 @@
 // The status: which sites serve their users, and which writes the leaders have yet to exchange.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

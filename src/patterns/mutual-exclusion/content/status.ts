@@ -1,10 +1,10 @@
 // The status: what keeps the peers out of the critical section. Each algorithm's obstacles are in status/.
 
+import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
+import { counting, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeDuplicates } from '../../../pattern-parts/status/faultClauses.ts'
 import { describeMissing } from '../../../pattern-parts/status/obstacles.ts'
-import { counting, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

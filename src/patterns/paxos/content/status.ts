@@ -1,11 +1,11 @@
 // The status: whether a proposer can still reach a majority of the acceptors, what is chosen, and who knows it.
 
+import { aboutLinks } from '../../../pattern-api/faultClauses.ts'
+import { counting, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { describeIntactMemory } from '../../../pattern-parts/status/diskDamage.ts'
-import { aboutLinks } from '../../../pattern-parts/status/faultClauses.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { describeTooFew, promptPeers } from '../../../pattern-parts/status/quorum.ts'
-import { counting, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -1,10 +1,10 @@
 // The status: how many nodes have the latest update, and whether it can still reach the others.
 
+import { type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { findFullDisk } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

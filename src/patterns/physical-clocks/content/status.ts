@@ -1,10 +1,10 @@
 // The status: whether the clients can correct their clocks, and how far the worst one is from true time.
 
+import { type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
-import { type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { joinSentences, toSentence } from '../../../text/sentences.ts'

@@ -1,9 +1,10 @@
 // The status: whether orders enter the pipeline, and which stage holds them up.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import {
   absorbingWithDisks,
   describeHindrance,
@@ -12,7 +13,6 @@ import {
 } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'

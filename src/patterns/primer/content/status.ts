@@ -1,13 +1,14 @@
 // The status of the ticket shop, at each stage of its growth: which requests can get through, and whether the servers keep up.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { absorbingCalls, describeTurn, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
 import { type Route, timesOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'

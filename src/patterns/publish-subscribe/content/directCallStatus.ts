@@ -1,9 +1,9 @@
 // The status without a bus: a sign-up needs a response from every handler in turn.
 
+import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../../pattern-api/status.ts'
 import { findDuplicates } from '../../../pattern-parts/status/messaging.ts'
 import { type Route, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { PubSubSettings } from '../parameters.ts'

@@ -1,5 +1,6 @@
 // The status: whether messages reach the broker, and whether each subscriber's session and QoS keep its copy.
 
+import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import {
@@ -11,7 +12,6 @@ import {
 } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'

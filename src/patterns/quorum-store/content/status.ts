@@ -1,4 +1,6 @@
 // The status: whether each key in use still has its quorums, and whether its replicas agree.
+
+import { counting, formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Damage, explainDamagedDisk, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
@@ -8,7 +10,6 @@ import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/off
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { counting, formatMs, type Outlook, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

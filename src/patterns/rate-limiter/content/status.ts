@@ -1,8 +1,9 @@
 // The status: what the limiter does with the traffic, and whether the service can take what it admits.
+
+import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'

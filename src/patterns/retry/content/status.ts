@@ -1,9 +1,10 @@
 // The status: whether an attempt can succeed, and whether retries hide the failures or add to the load.
+
+import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, deliveryRatio, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
 import { bottleneckOf, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, say } from '../../../pattern-parts/status/say.ts'
 import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { RetrySettings } from '../parameters.ts'

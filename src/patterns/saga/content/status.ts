@@ -1,12 +1,12 @@
 // The status: whether a saga can get through every step, and how many are left unfinished.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { absorbingWithDisks, findDuplicates } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
-import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'

@@ -1,12 +1,12 @@
 // The status: how the root makes up for a missing or slow leaf, by needing fewer parts or by asking another leaf.
 
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { clientTimeoutMs } from '../../../pattern-parts/roles/partialResults.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
 import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'

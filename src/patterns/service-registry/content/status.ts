@@ -1,10 +1,11 @@
 // The status: how the caller's list differs from the instances that can answer, and what keeps it that way.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'

@@ -1,11 +1,11 @@
 // The status: which keys the router can reach, how loaded their shards are, and how far a rebalancing has got.
 
+import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -1,9 +1,10 @@
 // The status: where log lines wait when they cannot be shipped, or what the proxy does about the calls that fail.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbingCalls, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { findBreak, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, formatMs, say, tolerating } from '../../../pattern-parts/status/say.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { findTrouble, isFatal, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

@@ -1,13 +1,14 @@
 // The status: who leads, whether it may and can sell, and whether the other servers lead the client to it.
+
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, formatMs, type Outlook, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
 import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
-import { counting, formatMs, type Outlook, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'

@@ -1,11 +1,11 @@
 // The status: whether windows fire, and whether they count the right events.
 
+import { explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

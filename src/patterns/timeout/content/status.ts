@@ -1,9 +1,10 @@
 // The status: whether a call gets through the chain in time, and how long the servers hold on to one that does not.
+
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbingCalls, deliveryRatio } from '../../../pattern-parts/status/callFaults.ts'
 import { type Load, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, type Hop } from '../../../pattern-parts/status/strain.ts'
 import {
   describeCapacity,

@@ -1,8 +1,9 @@
 // The status: whether orders commit, and where their events wait or are lost on the way to the warehouse.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import {
   absorbingWithDisks,
   describeHindrance,
@@ -12,7 +13,6 @@ import {
 } from '../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { counting, explain, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'

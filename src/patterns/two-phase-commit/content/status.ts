@@ -1,12 +1,12 @@
 // The status: a commit needs every vote, and a bank that has voted yes keeps its locks until it learns the decision.
 
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeIntactMemory, diskDamageFold } from '../../../pattern-parts/status/diskDamage.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
-import { counting, explain, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { combineFolds, sinceLatestAction, violationFold } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'

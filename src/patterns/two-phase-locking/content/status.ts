@@ -1,9 +1,9 @@
 // The status: what the transactions are waiting for, and whether anything will end that wait.
 
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { counting, explain, explainWith, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { SYNC_MS } from '../../../sim/interventions/slowdown.ts'

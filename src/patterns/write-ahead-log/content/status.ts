@@ -1,13 +1,14 @@
 // The status: whether the database is open, whether its disk keeps up, and what its log has saved or lost.
+
+import { describeFault } from '../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../pattern-api/joinClauses.ts'
+import { counting, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
 import { describeLostWrites, explainDamagedDisk } from '../../../pattern-parts/status/damageFold.ts'
-import { describeFault } from '../../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../../pattern-parts/status/joinClauses.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { counting, formatMs, say } from '../../../pattern-parts/status/say.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { handlingUs } from '../../../sim/interventions/slowdown.ts'

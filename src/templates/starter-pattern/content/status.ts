@@ -1,8 +1,9 @@
 // The status: one sentence about the present. The first case that applies wins, so the worst comes first.
+
+import { counting, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { counting, say } from '../../../pattern-parts/status/say.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

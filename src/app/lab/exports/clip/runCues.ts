@@ -30,7 +30,7 @@ const REREADING_S = 2.5
 const SHARED_WORDS = 0.75
 
 /** A brief count that ends a status, such as “2 orders are waiting.” It comes, goes and turns plural within an instant. */
-const TALLY = /(?<=\.) #(?: [^ .]+){1,4}\.$/
+const TALLY = /(?<=\.) #(?: [^ .]+){1,5}\.$/
 
 const gistOf = ({ says }: Status) => maskNumbers(says.en).replace(TALLY, '')
 

@@ -1,7 +1,8 @@
 // The obstacles of the central server: the server itself, and a lock that does not come back.
+
+import { say } from '../../../../pattern-api/say.ts'
 import type { Status } from '../../../../pattern-api/status.ts'
 import { describeMissing, describeOut, predicateOf } from '../../../../pattern-parts/status/obstacles.ts'
-import { say } from '../../../../pattern-parts/status/say.ts'
 import { serverFields } from '../../protocol/central.ts'
 import { SERVER } from '../../protocol/trace.ts'
 import { describeResending, type Group, isUnderWay, PEERS } from './group.ts'

@@ -1,7 +1,7 @@
 // What the statuses of the four algorithms read, and the clauses that they share.
-import type { Present } from '../../../../pattern-api/status.ts'
 
-import { formatMs } from '../../../../pattern-parts/status/say.ts'
+import { formatMs } from '../../../../pattern-api/say.ts'
+import type { Present } from '../../../../pattern-api/status.ts'
 import type { Strain } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'

@@ -1,8 +1,9 @@
 // The obstacles of the algorithms in which a peer needs an answer from every other: Ricart–Agrawala's and Lamport's.
+
+import { say } from '../../../../pattern-api/say.ts'
 import type { Status } from '../../../../pattern-api/status.ts'
 import { describeMissing } from '../../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../../pattern-parts/status/quorum.ts'
-import { say } from '../../../../pattern-parts/status/say.ts'
 import { peerFields } from '../../protocol/peer.ts'
 import { describeResending, type Group, isUnderWay, PEERS } from './group.ts'
 

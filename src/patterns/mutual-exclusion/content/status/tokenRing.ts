@@ -1,7 +1,8 @@
 // The obstacles of the token ring: a gap in the ring, and a token that is lost.
+
+import { formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Status } from '../../../../pattern-api/status.ts'
 import { describeMissing } from '../../../../pattern-parts/status/obstacles.ts'
-import { formatMs, say } from '../../../../pattern-parts/status/say.ts'
 import type { TraceFold } from '../../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { longestWaitMs } from '../../parameters.ts'

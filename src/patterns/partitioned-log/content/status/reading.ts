@@ -1,12 +1,12 @@
 // Whether each consumer group reads all the partitions, and keeps up with them.
 
+import { describeErrors } from '../../../../pattern-api/faultClauses.ts'
+import { joinClauses } from '../../../../pattern-api/joinClauses.ts'
+import { explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
-import { describeErrors } from '../../../../pattern-parts/status/faultClauses.ts'
-import { joinClauses } from '../../../../pattern-parts/status/joinClauses.ts'
 import { bothWays, describeHindrance, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
 import { describeOut, findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../../pattern-parts/status/routes.ts'
-import { explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
 import { findStrainOn, type Hop, type Strain } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { toSentence } from '../../../../text/sentences.ts'

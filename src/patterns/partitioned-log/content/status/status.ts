@@ -1,11 +1,11 @@
 // The status: whether each partition takes writes, and then whether each group reads them.
 
+import { say } from '../../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../../pattern-parts/status/absorbed.ts'
 import { absorbingWithDisks, findDuplicates } from '../../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../../pattern-parts/status/obstacles.ts'
 import { WRITES } from '../../../../pattern-parts/status/requestKinds.ts'
-import { say } from '../../../../pattern-parts/status/say.ts'
 import { type Hop, STRAINS } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../../text/sentences.ts'

@@ -1,9 +1,9 @@
 // Whether each partition takes writes, and which of Kafka's rules decides it.
 
+import { counting, explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
 import { bothWays, describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { counting, explain, formatMs, say } from '../../../../pattern-parts/status/say.ts'
 import { findStrainOn } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'

@@ -1,6 +1,6 @@
 // Joins whole clauses. The comma keeps “cannot reach A, and B is down” from reading as “A and B”.
-import type { LocalizedText } from '../../text/localizedText.ts'
-import { inBoth } from '../../text/sentences.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { inBoth } from '../text/sentences.ts'
 
 const AND = { en: 'and', fr: 'et' }
 const SUBJECT = /^@[\w-]+ (?!and |et )/

@@ -1,12 +1,12 @@
 // Says that a fault is in force, as a clause that mentions its node, or its link and the direction.
-import type { Intervention, LinkSelector } from '../../sim/intervention.ts'
-import { senderOfLinks } from '../../sim/interventions/nodeLinks.ts'
-import { frenchPercent, smallestSide } from '../../sim/interventions/wording/kindPhrases.ts'
-import { formatDuration } from '../../text/durations.ts'
-import type { LocalizedText } from '../../text/localizedText.ts'
-import { mentionAll } from '../../text/mentions.ts'
-import { withDecimalComma } from '../../text/punctuation.ts'
-import { counted } from '../../text/sentences.ts'
+import type { Intervention, LinkSelector } from '../sim/intervention.ts'
+import { senderOfLinks } from '../sim/interventions/nodeLinks.ts'
+import { frenchPercent, smallestSide } from '../sim/interventions/wording/kindPhrases.ts'
+import { formatDuration } from '../text/durations.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { mentionAll } from '../text/mentions.ts'
+import { withDecimalComma } from '../text/punctuation.ts'
+import { counted } from '../text/sentences.ts'
 
 type Forms = readonly [singular: string, plural: string]
 

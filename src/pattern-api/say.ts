@@ -1,10 +1,11 @@
-// Builds a status from its level and its words. `pattern-api/status.ts` defines the levels.
-import type { Level, Ruling, Status } from '../../pattern-api/status.ts'
-import { US_PER_MS } from '../../sim/time.ts'
-import { formatDuration } from '../../text/durations.ts'
-import { capitalize } from '../../text/grammar.ts'
-import type { LocalizedText } from '../../text/localizedText.ts'
-import { toSentence } from '../../text/sentences.ts'
+// Builds a status from its level and its words. `status.ts` defines the levels.
+
+import { US_PER_MS } from '../sim/time.ts'
+import { formatDuration } from '../text/durations.ts'
+import { capitalize } from '../text/grammar.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { toSentence } from '../text/sentences.ts'
+import type { Level, Ruling, Status } from './status.ts'
 
 /**
  * A level, or one of two ways to be `degraded`, or null to leave it to the marks.
@@ -13,7 +14,7 @@ import { toSentence } from '../../text/sentences.ts'
  */
 export type Outlook = Level | 'behind' | 'partly-down' | null
 
-/** The sentence gets its capital, so it may start with a clause from `obstacles.ts`. */
+/** The sentence gets its capital, so it may start with any clause. */
 export function say(outlook: Outlook, en: string, fr: string): Status {
   const says = { en: capitalize(en), fr: capitalize(fr) }
   return outlook === 'behind' || outlook === 'partly-down'
