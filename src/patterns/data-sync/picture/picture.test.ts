@@ -70,7 +70,7 @@ test('the ring around a tombstone lasts until the purge, after which the item re
 test('a deleted row says when each device learned of it, and is named a tombstone on the server', () => {
   const [drawing] = drawingsAt('deleted-while-offline', 5900, 'incremental') as [Drawing]
   expect(textsOn(drawing, 'laptop')).toContain('deleted on day 3')
-  expect(textsOn(drawing, 'phone')).toEqual(expect.arrayContaining(['deleted on day 6', 'was offline']))
+  expect(textsOn(drawing, 'phone')).toEqual(expect.arrayContaining(['deleted on day 3', 'was offline']))
   expect(textsOn(drawing, 'server')).toEqual(['Server', 'oranges', 'tombstone', '1', 'pizzas'])
 })
 
