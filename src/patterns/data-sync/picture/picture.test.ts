@@ -67,7 +67,7 @@ test('the ring around a tombstone lasts until the purge, after which the item re
   for (const drawing of drawingsAt('back-on-day-11', 13_500)) expect(textsOn(drawing, 'laptop')).toContain('zombie')
 })
 
-test('a deleted row says when each device learned of it, and is named a tombstone on the server', () => {
+test('a deleted row gives the day of the deletion, and is named a tombstone on the server', () => {
   const [drawing] = drawingsAt('deleted-while-offline', 5900, 'incremental') as [Drawing]
   expect(textsOn(drawing, 'laptop')).toContain('deleted on day 3')
   expect(textsOn(drawing, 'phone')).toEqual(expect.arrayContaining(['deleted on day 3', 'was offline']))
