@@ -1,5 +1,6 @@
 // Why a database has no working primary, and whether a failover will give it one. The rules are control/failover.ts's.
-import { formatMs } from '../../pattern-parts/status/levels.ts'
+
+import { formatMs } from '../../pattern-api/say.ts'
 import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -28,7 +29,7 @@ export function findPrimaryTrouble(now: Now, database: FailingOver): Trouble | u
     }
     return { harm: 'some', cause: obstacle, rule }
   }
-  const leaseEndMs = (now.folded[primary] ?? 0) + database.failover.detectMs
+  const leaseEndMs = (now.folded.renewals[primary] ?? 0) + database.failover.detectMs
   const hasLease = now.isRunning(primary) && now.t / US_PER_MS < leaseEndMs
   return { harm: hasLease ? 'some' : 'all', cause: obstacle, rule: refusal, isUnsure: hasLease }
 }

@@ -4,6 +4,7 @@ import type { PracticeCard } from '../../../practice/cards.ts'
 import { countRepeats, loadPractice, type Practice } from '../../../practice/findQuestion.ts'
 import { saveFile } from '../../ui/browser/saveFile.ts'
 import controls from '../../ui/components/controls.module.css'
+import { ForTeachers } from '../../ui/components/ForTeachers.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { drawVersions, type Version } from './drawVersions.ts'
 import css from './Handouts.module.css'
@@ -64,8 +65,7 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
   }
 
   return (
-    <details className={css.handouts}>
-      <summary>{texts.title}</summary>
+    <ForTeachers className={css.handouts}>
       <p>{texts.about}</p>
       <p>
         <strong>{texts.warning}</strong>
@@ -100,11 +100,11 @@ export function Handouts({ cards }: { readonly cards: readonly PracticeCard[] })
         </button>
       </form>
       <p role="status">
-        {job === 'failed' && texts.failed}
-        {isBusy && texts.progress(Math.min(job.done + 1, job.count), job.count)}
-        {job === null && drawn.repeats > 0 && texts.repeats(drawn.repeats, drawn.count)}
+        {job === 'failed' && <span>{texts.failed}</span>}
+        {isBusy && <span>{texts.progress(Math.min(job.done + 1, job.count), job.count)}</span>}
+        {job === null && drawn.repeats > 0 && <span>{texts.repeats(drawn.repeats, drawn.count)}</span>}
       </p>
       {printed && <Sheets {...printed} />}
-    </details>
+    </ForTeachers>
   )
 }

@@ -5,8 +5,6 @@ const en = {
   noQuestions: 'This plan has no story and no practice, so it has no quiz.',
   unknown: 'This browser has no course plan with this address. Ask for the link that “Copy quiz link” gives.',
   question: (number: number, count: number) => `Question ${number} of ${count}`,
-  soFar: 'The story so far',
-  moreSteps: (count: number) => `Show the next ${count} steps`,
   chooseFirst: 'Choose an answer first.',
   whatHappens: 'What happens',
   skip: 'Skip this question',
@@ -24,10 +22,10 @@ const en = {
   retry: 'Retry my misses',
   restart: 'Start a new quiz',
   noMark: 'This quiz gives no mark, and nobody else sees your score.',
-  forTeachers: 'For teachers',
   aboutLink:
     'Each student who opens the link gets a random draw of the questions. The answers are in the page, so for a marked test, open the plan and export its questions to Moodle.',
   copyLink: 'Copy quiz link',
+  openPlan: 'Open the plan',
 }
 
 const fr: typeof en = {
@@ -36,8 +34,6 @@ const fr: typeof en = {
   unknown:
     'Ce navigateur ne contient aucun plan de cours à cette adresse. Demandez le lien que donne « Copier le lien du quiz ».',
   question: (number, count) => `Question ${number} sur ${count}`,
-  soFar: 'Le début de l’histoire',
-  moreSteps: (count) => `Afficher les ${count} étapes suivantes`,
   chooseFirst: 'Choisissez d’abord une réponse.',
   whatHappens: 'Ce qui se passe',
   skip: 'Passer cette question',
@@ -55,10 +51,10 @@ const fr: typeof en = {
   retry: 'Reprendre mes erreurs',
   restart: 'Commencer un nouveau quiz',
   noMark: 'Ce quiz n’est pas noté, et personne d’autre ne voit votre score.',
-  forTeachers: 'Pour les enseignants',
   aboutLink:
     'Les questions sont tirées au sort pour chaque étudiant qui ouvre le lien. Les réponses sont dans la page : pour un test noté, ouvrez le plan et exportez ses questions vers Moodle.',
   copyLink: 'Copier le lien du quiz',
+  openPlan: 'Ouvrir le plan',
 }
 
 export const selfTestTexts = { en, fr }

@@ -1,8 +1,12 @@
 // The status: why the client retries, and whether a retry can make a deposit twice.
+
+import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
+import { counting, explain, explainWith } from '../../../pattern-api/say.ts'
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
-import { unsure, working } from '../../../pattern-parts/status/levels.ts'
-import { bottleneckOf, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { explain, explainWith, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -12,35 +16,31 @@ import type { IdempotenceTrace } from '../protocol/trace.ts'
 
 type Now = Present<Attempts, IdempotenceTrace>
 
-const TIMEOUTS = { en: 'attempts time out', fr: 'les tentatives expirent' }
-
 export function statusRules(settings: IdempotenceSettings, variant: string): StatusRules<Attempts, IdempotenceTrace> {
   // The service's role adds these settings.
   const service = serverStop('service', settings as IdempotenceSettings & Parameters<typeof serverStop>[1])
+  const rule = describeRetries(settings, variant)
+  const routeOf = (present: Now): Route => {
+    const perSecond = settings.requestRate * trafficOf(present)
+    return { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
+  }
+  const [usual, byRoute] = [absorbedByCalls([], ['service']), absorbingCalls((present: Now) => [routeOf(present)])]
   return {
     fold: attemptsFold,
-    examines: [...ROUTE_FAULTS, 'duplicate'],
+    examines: ROUTE_FAULTS,
+    absorbs: (kind, node, present) => (kind === 'drift' ? byRoute : usual)(kind, node, present),
+    findLoss: (present) => findDamage(present, variant),
     status(present) {
-      const perSecond = settings.requestRate * trafficOf(present)
-      const route = { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
-      const trouble = findTrouble(present, route)
-      const damage = describeDamage(present, variant)
-      const rule = damage ?? describeRetries(settings, variant)
-      const { arriving, capacity } = bottleneckOf(present, route)
-      const mayStorm = arriving * settings.maxAttempts > 2 * capacity
-      if (!trouble) {
-        const status = mayStorm && present.faults.duplicates.length > 0 ? unsure : working
-        return explainWith({ status, cause: describeClient(present, settings) }, rule)
-      }
-      if (trouble.symptom === 'broken')
-        return explain({ ...trouble, effect: describeGivingUp(settings) }, damage ?? describeDoubt(present))
-      if (trouble.symptom === 'failing') return explain(trouble, damage)
-      // A retry can get the stored response of an attempt that timed out.
-      if (trouble.symptom === 'tooSlow') return explain({ ...trouble, status: unsure, effect: TIMEOUTS }, rule)
-      const status = mayStorm || isFatal(trouble) ? unsure : trouble.status
-      return trouble.symptom === 'slow'
-        ? explain({ ...trouble, status }, rule)
-        : explainWith({ ...trouble, status }, rule)
+      const trouble = findTrouble(present, routeOf(present))
+      if (trouble?.symptom === 'broken')
+        return explain({ ...trouble, effect: describeGivingUp(settings) }, describeDoubt(present))
+      if (trouble?.symptom === 'failing') return explain(trouble)
+      // However slow the service is, a retry can get the stored response of an attempt that timed out.
+      if (trouble) return counting(trouble.cause, rule)
+      const [duplicates] = present.faults.duplicates
+      if (duplicates) return counting(describeDuplicates(duplicates), describeCopies(settings, variant))
+      const retrying = findRetries(present, settings)
+      return retrying ? counting(retrying, rule) : explainWith({ level: 'working', cause: REACHABLE }, rule)
     },
   }
 }
@@ -54,12 +54,14 @@ const describeGivingUp = ({ maxAttempts }: IdempotenceSettings) =>
 
 const describeDoubt = ({ canSend }: Now): LocalizedText =>
   canSend('client', 'service')
-    ? { en: 'It still takes effect.', fr: 'Elle prend pourtant effet.' }
+    ? { en: 'It can still take effect.', fr: 'Elle peut pourtant prendre effet.' }
     : { en: 'Its outcome stays unknown.', fr: 'Son résultat reste inconnu.' }
 
-function describeClient(present: Now, { callTimeout }: IdempotenceSettings): LocalizedText {
+const REACHABLE = { en: '@service is reachable', fr: '@service est joignable' }
+
+function findRetries(present: Now, { callTimeout }: IdempotenceSettings): LocalizedText | undefined {
   const late = present.openRequests().filter(({ invoked }) => present.t - invoked > callTimeout * US_PER_MS).length
-  if (late === 0) return { en: '@service is reachable', fr: '@service est joignable' }
+  if (late === 0) return undefined
   return counted(
     late,
     ['@client is retrying # request', '@client is retrying # requests'],
@@ -67,21 +69,26 @@ function describeClient(present: Now, { callTimeout }: IdempotenceSettings): Loc
   )
 }
 
-function describeDamage({ folded: { ledger, attempts } }: Now, variant: string): LocalizedText | undefined {
+function findDamage({ folded: { ledger, attempts } }: Now, variant: string): LocalizedText | undefined {
   if (ledger.addedAgain > 0)
     return counted(
       ledger.addedAgain,
-      ['The balance includes # duplicate deposit.', 'The balance includes # duplicate deposits.'],
-      ['Le solde compte # dépôt en trop.', 'Le solde compte # dépôts en trop.'],
+      ['the balance includes # duplicate deposit', 'the balance includes # duplicate deposits'],
+      ['le solde compte # dépôt en trop', 'le solde compte # dépôts en trop'],
     )
   const isKeyStuck =
     variant === 'keyFirst' && attempts.some(({ key, isInterrupted }) => key === 'reserved' && isInterrupted)
   if (!isKeyStuck) return undefined
   return {
-    en: 'A key stuck “in progress” blocks its deposit.',
-    fr: 'Une clé restée «\u00a0en cours\u00a0» bloque son dépôt.',
+    en: 'a key stuck “in progress” blocks its deposit',
+    fr: 'une clé restée «\u00a0en cours\u00a0» bloque son dépôt',
   }
 }
+
+const describeCopies = ({ key }: IdempotenceSettings, variant: string): LocalizedText =>
+  key && variant !== 'keyLast'
+    ? { en: 'A duplicated deposit is recognized by its key.', fr: 'Un dépôt dupliqué est reconnu à sa clé.' }
+    : { en: 'A duplicated deposit can count twice.', fr: 'Un dépôt dupliqué peut compter deux fois.' }
 
 function describeRetries({ key, oneKey, maxAttempts }: IdempotenceSettings, variant: string): LocalizedText {
   if (maxAttempts === 1)
