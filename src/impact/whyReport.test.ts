@@ -30,5 +30,5 @@ test('a skipped record is a failure, which committing after processing prevents'
   const lines = ['ask p1 send value=1 at 1s', 'crash c1 at 1.7s']
   const { impact } = await createWhyReport(...(await runOf('partitioned-log', lines, 12, settings)))
   expect(impact).toMatchObject({ kind: 'some-failed', status: { level: 'degraded' }, next: { kind: 'setting' } })
-  expect(impact?.says.en).toMatch(/1 record.* skipped.*after processing/i)
+  expect(impact?.says.en).toMatch(/skipped 1 record.*“After processing”/)
 })
