@@ -13,6 +13,8 @@ export const STARTER_TEST_FILES = [
   `tests/crosscheck/patterns/${STARTER.id}.ts`,
   `tests/recovery/patterns/${STARTER.id}.ts`,
   `tests/status/sentences/${STARTER.id}.md`,
+  `tests/status/unfelt/${STARTER.id}.md`,
+  `tests/status/withoutLevel/${STARTER.id}.txt`,
   `tests/patterns/solutions/${STARTER.id}.json`,
   `tests/patterns/explanations/${STARTER.id}.md`,
   `tests/patterns/impacts/${STARTER.id}.md`,

@@ -8,7 +8,7 @@ import { inTurn } from '../../src/pattern-api/requestButton.ts'
 import { US_PER_MS, US_PER_S } from '../../src/sim/time.ts'
 import { loadRecovery } from '../recovery/recovery.ts'
 import { healthyRun } from '../recovery/repairedRuns.ts'
-import { isExhaustive, sample } from '../tools/level.ts'
+import { sample } from '../tools/level.ts'
 import { shareWithoutLevel } from './checkHistory.ts'
 import { checkTrial, checkWording, createSentenceList } from './checkStatuses.ts'
 import { checkToolUse, listToolTrials } from './checkTools.ts'
@@ -64,15 +64,22 @@ export function testStatuses(pattern: Pattern): void {
     await expect(`${percent.toFixed(1)}%\n`).toMatchFileSnapshot(`${import.meta.dirname}/withoutLevel/${id}.txt`)
   })
 
-  test('a tool that is not felt gets its reason, as pinned', { tags: 'long' }, async () => {
-    const [check, trials] = [await loadLevelCheck(id), listToolTrials(pattern)]
-    const everyNth = trials.filter((_, index) => (index + id.length) % Math.ceil(trials.length / TOOL_SAMPLE) === 0)
-    const results = (isExhaustive() ? trials : everyNth).map((trial) => checkToolUse(pattern, check, trial))
+  const unfeltPin = `${import.meta.dirname}/unfelt/${id}.md`
+  async function describeUnfelt(trials: ReturnType<typeof listToolTrials>): Promise<string[]> {
+    const check = await loadLevelCheck(id)
+    const results = trials.map((trial) => checkToolUse(pattern, check, trial))
     expect(results.flatMap(({ problems }) => problems)).toEqual([])
-    const texts = results.filter(({ isFelt }) => !isFelt).map(({ text }) => text)
-    const pin = `${import.meta.dirname}/unfelt/${id}.md`
-    if (isExhaustive()) await expect(texts.join('')).toMatchFileSnapshot(pin)
-    else for (const text of texts) expect(readFileSync(pin, 'utf8')).toContain(text)
+    return results.filter(({ isFelt }) => !isFelt).map(({ text }) => text)
+  }
+
+  test('a tool that is not felt gets its reason, in a sample', { tags: 'long' }, async () => {
+    const trials = listToolTrials(pattern)
+    const everyNth = trials.filter((_, index) => (index + id.length) % Math.ceil(trials.length / TOOL_SAMPLE) === 0)
+    for (const text of await describeUnfelt(everyNth)) expect(readFileSync(unfeltPin, 'utf8')).toContain(text)
+  })
+
+  test('every tool that is not felt gets its reason, as pinned', { tags: ['long', 'exhaustive'] }, async () => {
+    await expect((await describeUnfelt(listToolTrials(pattern))).join('')).toMatchFileSnapshot(unfeltPin)
   })
 
   test('the sentences of the statuses are as pinned', { tags: ['long', 'exhaustive'] }, async () => {
