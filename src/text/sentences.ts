@@ -8,7 +8,8 @@ type Part = LocalizedText | false | null | undefined
 
 export const inBoth = (write: (lang: Language) => string): LocalizedText => ({ en: write('en'), fr: write('fr') })
 
-const wordsOf = (parts: readonly Part[], lang: Language): string[] => parts.flatMap((part) => (part ? part[lang] : []))
+const wordsOf = (parts: readonly Part[], lang: Language): string[] =>
+  parts.filter((part) => !!part).map((part) => part[lang])
 
 export const joinSentences = (parts: readonly Part[]): LocalizedText => inBoth((lang) => wordsOf(parts, lang).join(' '))
 
@@ -20,7 +21,7 @@ type Forms = readonly [singular: string, plural: string]
 
 /** Chooses the form that agrees with `count` in each language, and writes the number in place of `#`. */
 export function counted(count: number, en: Forms, fr: Forms): LocalizedText {
-  return inBoth((lang) => pluralize(lang, count, ...{ en, fr }[lang]).replace('#', String(count)))
+  return inBoth((lang) => pluralize(lang, count, ...(lang === 'en' ? en : fr)).replace('#', String(count)))
 }
 
 /** Gives a clause its capital and its full stop. A mention at its start is capitalized when it is resolved. */

@@ -15,7 +15,7 @@ import type { Trial } from './randomRuns.ts'
 
 const WORDS_MAX = 24
 /** Matches "@a is down", "@a and @b are paused" and "@a, which is down". */
-const SAID_TO_BE_OUT = /((?:@[\w-]+(?:, | and ))*@[\w-]+)(?:, which)? (?:is|are) (down|paused)\b/g
+const SAID_TO_BE_OUT = /((?:(?:@[\w-]+, )*@[\w-]+ and )?@[\w-]+)(?:, which)? (?:is|are) (down|paused)\b/g
 
 export interface CheckedRun {
   readonly history: StatusHistory

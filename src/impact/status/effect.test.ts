@@ -18,7 +18,7 @@ const some = (count: number, mark: Mark, ms = 650, kind: Ended['kind'] = REQUEST
 function recentOf(ended: ReturnType<typeof some>, waiting: ReturnType<typeof some> = [], gapMs = 1000): Recent {
   return {
     ended: ended.map((request, index) => ({ ...request, endedAt: NOW - index * gapMs * US_PER_MS })),
-    waiting: () => waiting,
+    countWaiting: (test = () => true) => waiting.filter(({ kind, duration }) => test(kind, duration)).length,
   }
 }
 
@@ -61,6 +61,12 @@ test.each([
   expect(describeHarm(recent, baseline)).toBeUndefined()
 })
 
+test('a single failure gives way to the duration of the others', () => {
+  const slow = some(9, 'succeeded', 2000)
+  expect(describeHarm(recentOf([...slow, ...some(1, 'failed')]), BASELINE)?.en).toMatch(/^requests take about 2 s/)
+  expect(describeHarm(recentOf([...slow, ...some(2, 'failed')]), BASELINE)?.en).toBe('2 of the last 11 requests failed')
+})
+
 test('a request is overdue once it has waited longer than usual, and than the others take now', () => {
   expect(describeHarm(recentOf([], some(2, 'waiting', 900)), BASELINE)?.en).toBe('2 requests are overdue')
   const slow = some(5, 'succeeded', 2000)
@@ -72,6 +78,8 @@ test.each([
   ['degraded', '', recentOf([...some(2, 'failed'), ...some(1, 'succeeded')])],
   [null, '', recentOf(some(9, 'failed'))],
   [null, '', recentOf(some(3, 'succeeded', 900), some(12, 'waiting'))],
+  ['degraded', 'drop 30% on * from 0s', recentOf(some(3, 'succeeded', 900), some(12, 'waiting'))],
+  [null, 'drop 30% on * from 0s', recentOf([], some(12, 'waiting'))],
   ['stopped', '', recentOf(some(10, 'failed'))],
   // At a high rate, ten failures in a row are only a moment.
   ['degraded', '', recentOf([...some(10, 'failed'), ...some(1, 'succeeded')], [], 2)],

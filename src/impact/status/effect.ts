@@ -31,8 +31,9 @@ const lateAfter = (usual: number) => 1.1 * usual + 10 * US_PER_MS
 export function describeHarm(recent: Recent, baseline: Baseline): LocalizedText | undefined {
   const groups = groupByKind(recent.ended)
   const failures = findFailures(recent, groups, baseline, COUNTED)
-  if (failures) return failures
   const slowness = findSlowness(groups, baseline)
+  // A single failure tells less than the duration of all the other requests.
+  if (failures && !(slowness && failuresIn(recent.ended).length === 1)) return failures
   const overdue = countOverdue(recent, groups, baseline)
   if (overdue >= (slowness ? MANY_OVERDUE : 1))
     return counted(
@@ -131,5 +132,5 @@ function countOverdue(recent: Recent, groups: readonly Group[], baseline: Baseli
     }),
   )
   if (limits.size === 0) return 0
-  return recent.waiting().filter(({ kind, duration }) => kind && duration > (limits.get(kind.en) ?? Infinity)).length
+  return recent.countWaiting((kind, duration) => kind !== null && duration > (limits.get(kind.en) ?? Infinity))
 }

@@ -1,4 +1,6 @@
 // What a run's lines have broken at an instant. Times are in µs.
+import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
+import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import { endTime, type Faults, faultsAt } from '../../sim/interventions/activeFaults.ts'
 import { expandAllHosts } from '../../sim/interventions/hosts.ts'
@@ -10,13 +12,27 @@ export interface FaultsInForce {
   readonly lines: readonly Intervention[]
 }
 
-export function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
+/** Returns the faults in force at any instant. It keeps its last answer, which holds until a line begins or ends. */
+export function followFaults(interventions: readonly Intervention[], topology: Topology): (t: number) => FaultsInForce {
+  const slowCallEnds = interventions.filter((line) => line.kind === 'slowCall').map(endOfSlowCall)
+  const changes = [...boundariesOf(interventions).map(({ at }) => at), ...slowCallEnds].sort((a, b) => a - b)
+  let last: { readonly period: number; readonly inForce: FaultsInForce } | undefined
+  return (t) => {
+    const period = partitionPoint(changes.length, (index) => (changes[index] as number) > t)
+    if (last?.period !== period) last = { period, inForce: faultsInForce(interventions, topology, t) }
+    return last.inForce
+  }
+}
+
+const endOfSlowCall = ({ at, byUs, calls }: Extract<Intervention, { kind: 'slowCall' }>) => at + byUs * calls
+
+function faultsInForce(interventions: readonly Intervention[], topology: Topology, t: number): FaultsInForce {
   const faults = faultsAt(expandAllHosts(interventions, topology.nodes), t)
   const { partition, skewUs } = faultsAt(interventions, t)
   const isInForce = (line: Intervention): boolean => {
     if ('from' in line) return line.from <= t && t < endTime(line, interventions)
     if (line.kind === 'partition') return line.groups === partition
-    if (line.kind === 'slowCall') return line.at <= t && t < line.at + line.byUs * line.calls
+    if (line.kind === 'slowCall') return line.at <= t && t < endOfSlowCall(line)
     // No repair undoes these.
     return (line.kind === 'diskLose' || line.kind === 'diskCorrupt') && line.at <= t
   }

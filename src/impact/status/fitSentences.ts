@@ -9,21 +9,25 @@ const WORDS_MAX = 24
 const WORD = /@([\w-]+)[^ ]*|\d[^ ]* (?:m?s|min)\b[^ ]*|[^ ]+/g
 
 const LATER_SENTENCES = /(?<=\.) .*/
-/** A text of fewer characters is not worth counting. */
-const SURELY_SHORT = 80
+/** The same few sentences come back at every frame, so this many keep their count. */
+const COUNTS_MAX = 100
 
 type Fitter = (sentences: readonly [LocalizedText, ...(LocalizedText | undefined)[]]) => LocalizedText
 
 /** The first text always stays, or at least its opening sentence, and each of the others if it still fits. */
 export function createFitter(topology: Topology): Fitter {
   const nameOf = sentenceNamer(topology, 'en')
+  const counts = new Map<string, number>()
   function countWords({ en }: LocalizedText): number {
-    let count = 0
+    if (counts.size > COUNTS_MAX) counts.clear()
+    let count = counts.get(en)
+    if (count !== undefined) return count
+    count = 0
     for (const [, id] of en.matchAll(WORD)) count += id ? nameOf(id).split(' ').length : 1
+    counts.set(en, count)
     return count
   }
   return ([first, ...others]) => {
-    if (first.en.length < SURELY_SHORT && !others.some(Boolean)) return first
     const kept = [countWords(first) > WORDS_MAX ? inBoth((lang) => first[lang].replace(LATER_SENTENCES, '')) : first]
     let room = WORDS_MAX - countWords(kept[0] as LocalizedText)
     for (const sentence of others) {
@@ -32,6 +36,6 @@ export function createFitter(topology: Topology): Fitter {
       kept.push(sentence)
       room -= count
     }
-    return joinSentences(kept)
+    return kept.length > 1 ? joinSentences(kept) : (kept[0] as LocalizedText)
   }
 }

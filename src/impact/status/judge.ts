@@ -120,6 +120,7 @@ function presentOf({ t, snapshot, folded, inForce: { faults }, previous }: Momen
   const isRunning = (node: string) => nodes[node]?.status === 'up'
   const canSend = (from: string, to: string) =>
     isRunning(from) && isRunning(to) && (from === to || isOpen(faults, from, to))
+  let open: readonly OperationSnapshot[] | undefined
   return {
     t,
     topology,
@@ -128,7 +129,7 @@ function presentOf({ t, snapshot, folded, inForce: { faults }, previous }: Momen
     flights,
     folded: folded.state,
     wasWorking: previous === undefined || isServing(previous),
-    openRequests: () => folded.open.values(),
+    openRequests: () => (open ??= folded.open.values()),
     isRunning,
     canSend,
     canTalk: (a, b) => canSend(a, b) && canSend(b, a),

@@ -14,13 +14,14 @@ const PILE_UP = 2
 const isServed = ({ mark }: Ended) => mark === 'succeeded' || mark === 'partial'
 
 /** For marks that show harm, or have done so since the latest action. */
-export function levelOfMarks({ ended, waiting }: Recent, { t, faults }: Present): Level | null {
-  // While requests pile up, the few that have ended say little about the next.
-  if (ended.length < FAILURES_TO_STOP && waiting().length > PILE_UP * ended.length) return null
+export function levelOfMarks({ ended, countWaiting }: Recent, { t, faults }: Present): Level | null {
   // Under faults that strike at random, the next request may always get through.
   const percents = [...faults.drops.map(({ percent }) => percent), ...Object.values(faults.fail)]
   const isRandom = percents.some((percent) => percent < 100)
   const latestServed = ended.findIndex(isServed)
+  // While requests pile up, the few that have ended say little about the next, unless only chance tells them apart.
+  const isPilingUp = ended.length < FAILURES_TO_STOP && countWaiting() > PILE_UP * ended.length
+  if (isPilingUp && !(isRandom && latestServed >= 0)) return null
   const failuresInARow = latestServed < 0 ? ended.length : latestServed
   if (isRandom ? failuresInARow < FAILURES_TO_STOP : latestServed >= 0 && failuresInARow < FAILURES_TO_DOUBT)
     return 'degraded'

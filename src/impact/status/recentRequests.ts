@@ -15,7 +15,8 @@ export interface Ended {
 export interface Recent {
   /** The latest first. They are taken in the order in which they ended, since successes end sooner than timeouts. */
   readonly ended: readonly Ended[]
-  waiting(): { readonly kind: LocalizedText | null; readonly duration: number }[]
+  /** Counts those that are still waiting, and for which `test` holds. */
+  countWaiting(test?: (kind: LocalizedText | null, duration: number) => boolean): number
 }
 
 /** How one kind of request went before the first fault. */
@@ -59,11 +60,13 @@ export function recentRequests(
   t: number,
   openRequests: () => readonly OperationSnapshot[],
 ): Recent {
-  const waiting = () =>
-    openRequests()
-      .filter(({ invoked }) => invoked >= since)
-      .map(({ id, invoked }) => ({ kind: log.kinds[id - 1] ?? null, duration: t - invoked }))
-  return { ended: endedBetween(log, since, t), waiting }
+  const countWaiting: Recent['countWaiting'] = (test = () => true) => {
+    let count = 0
+    for (const { id, invoked } of openRequests())
+      if (invoked >= since && test(log.kinds[id - 1] ?? null, t - invoked)) count += 1
+    return count
+  }
+  return { ended: endedBetween(log, since, t), countWaiting }
 }
 
 /** Counts the requests whose client gave up, among the latest that have ended, if they were sent at `from` or later. */

@@ -28,6 +28,14 @@ test('the status changes at the very instant of a fault', () => {
   expect(history.changes.at(-1)).toMatchObject({ t: 3_210_000, level: 'stopped' })
 })
 
+test('a status that may lag comes from the samples, which have the instant of each fault', () => {
+  const history = historyOf(['crash queue at 3.21s', 'restart queue at 5s'])
+  const levelsAround = (t: number) => [t - 1, t].map((at) => history.statusAt(at, US_PER_S)?.level)
+  expect(levelsAround(3_210_000)).toEqual(['working', 'stopped'])
+  for (const change of history.changes)
+    expect(history.statusAt(change.t, US_PER_S)?.says).toEqual(history.statusAt(change.t)?.says)
+})
+
 test('a mark does not give away how its request will end', () => {
   const history = historyOf(['crash queue at 3s'])
   expect(marksAt(history, 3.9 * US_PER_S)).toMatchObject({

@@ -1,5 +1,6 @@
 // The statuses and the marks of a run, computed once as its trace streams past, since a recording keeps only part of a
 // long trace. The status is sampled at each action and on a grid of virtual time. Times are in µs.
+import { type LocalizedText } from '../../text/localizedText.ts'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { isFaultIn } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
@@ -14,7 +15,7 @@ import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
 import { resolveMentions } from '../../text/mentions.ts'
-import { faultsInForce } from './faultsInForce.ts'
+import { followFaults } from './faultsInForce.ts'
 import { createJudge, type Folded, type Judged } from './judge.ts'
 import { type Baseline, measureBaseline, NO_BASELINE } from './recentRequests.ts'
 import { createRequestLog, type RequestLog } from './requestLog.ts'
@@ -32,10 +33,10 @@ export interface StatusHistory {
   /** Grows with each edit that changes what was known, so that a reader can tell when to drop what it has cached. */
   readonly editCount: number
   /**
-   * The status at exactly `t`, or the sample before it if the recording no longer has those events. Null if `t` has not
-   * been simulated yet.
+   * The status at exactly `t`, or the sample before it if the recording no longer has those events, or if it may be
+   * `toleranceUs` old. Null if `t` has not been simulated yet.
    */
-  statusAt(t: number): Status | null
+  statusAt(t: number, toleranceUs?: number): Status | null
   resolve(status: Status): Status
 }
 
@@ -70,10 +71,15 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   const saved: Cursor[] = [{ index: 0, t: -1, state: rules?.fold?.start, open: SortedMap.EMPTY }]
   let run = first
   let times = timesOf(first, pattern)
+  let faultsAt = followFaults(first.interventions, topology)
   let baseline: Baseline | undefined
   /** How far the trace has been read for the history, and where `statusAt` last stopped, so that playback continues from there. */
   let head = saved[0] as Cursor
   let lastRead = head
+  /** Several parts of the page ask for the same instant. */
+  let latest: { readonly t: number; readonly status: Status } | undefined
+  /** The next instant mostly has the same sentence. */
+  let named: { readonly unresolved: string; readonly says: LocalizedText } | undefined
   let nextSample = 0
   let knownUntil = -1
   let editCount = 0
@@ -117,7 +123,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
       t,
       snapshot: getRecording().snapshotAt(t),
       folded,
-      inForce: faultsInForce(run.interventions, topology, t),
+      inForce: faultsAt(t),
       since: latestOf(times.changes, t),
       baseline: baselineAt(t),
       previous: changeBefore(t),
@@ -153,7 +159,8 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     const t = Math.min(firstVisibleDifference(run.interventions, edited.interventions), edited.until + 1)
     run = edited
     times = timesOf(edited, pattern)
-    baseline = undefined
+    faultsAt = followFaults(edited.interventions, topology)
+    baseline = latest = undefined
     nextSample = Math.min(nextSample, t)
     if (t > knownUntil) return
     changes.length = partitionPoint(changes.length, (index) => (changes[index] as StatusChange).t >= t)
@@ -164,20 +171,26 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     editCount += 1
   }
 
-  function statusAt(t: number): Status | null {
+  function statusAt(t: number, toleranceUs = 0): Status | null {
     if (t >= knownUntil + 1) return null
+    if (t === latest?.t) return latest.status
     const recording = getRecording()
     const count = recording.countAt(t)
     const nearest = saved[Math.floor(count / SAVE_INTERVAL)]
-    if (!recording.isBuffered(t) || !nearest) {
+    if (toleranceUs >= GRID_US || !recording.isBuffered(t) || !nearest) {
       const change = changeBefore(Math.floor(t) + 1)
       return change ? resolve(change) : null
     }
     lastRead = advance(nearest.index < lastRead.index && lastRead.index <= count ? lastRead : nearest, count, false)
-    return resolve(judgeAt(t, lastRead))
+    latest = { t, status: resolve(judgeAt(t, lastRead)) }
+    return latest.status
   }
 
-  const resolve = (status: Status): Status => ({ ...status, says: resolveMentions(status.says, topology) })
+  function resolve(status: Status): Status {
+    const unresolved = status.says.en
+    if (named?.unresolved !== unresolved) named = { unresolved, says: resolveMentions(status.says, topology) }
+    return { ...status, says: named.says }
+  }
 
   return {
     changes,

@@ -7,12 +7,20 @@ import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import { US_PER_S } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
-import { describeIntactMemory, diskDamageFold } from '../status/diskDamage.ts'
-import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../status/leaderClient.ts'
+import { explainDamagedDisk, withDamage } from '../status/damageFold.ts'
+import { CLIENT_RETRIES, explainCopies, findMisledClient } from '../status/leaderClient.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
-import { describeTooFew, largestGroup, majorityOf, promptPeers, roundTrip } from '../status/quorum.ts'
-import { combineFolds, sinceLatestAction, violationFold } from '../status/statusFolds.ts'
-import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS, type Strain } from '../status/strain.ts'
+import { describeTooFew, largestGroup, majorityOf, promptPeers } from '../status/quorum.ts'
+import { combineFolds, sinceLatestAction } from '../status/statusFolds.ts'
+import {
+  describeStrain,
+  findStrain,
+  findStrainOn,
+  type Hop,
+  roundTrip,
+  STRAINS,
+  type Strain,
+} from '../status/strain.ts'
 import { electionsFold, successionFold, wipedLogsFold } from './succession.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
@@ -34,13 +42,9 @@ interface RaftOptions {
   lastIndexOf(node: NodeSnapshot | undefined): number
 }
 
-const fold = combineFolds({
-  succession: successionFold,
-  elections: sinceLatestAction(electionsFold),
-  wiped: wipedLogsFold,
-  damage: diskDamageFold,
-  hasLostEntry: violationFold('leader-completeness'),
-})
+const fold = withDamage(
+  combineFolds({ succession: successionFold, elections: sinceLatestAction(electionsFold), wiped: wipedLogsFold }),
+)
 
 type Folded = typeof fold.start
 
@@ -74,7 +78,7 @@ export function raftStatus(options: RaftOptions): StatusRules<Folded> {
     fold,
     examines: [...STRAINS, 'duplicate'],
     absorbs: (kind, node = '', { folded }) => REASONS[kind] ?? findDiskReason(kind, node, folded),
-    findLoss: ({ folded }) => (folded.hasLostEntry ? LOST_ENTRY : undefined),
+    findLoss: ({ folded }) => (folded.violated.includes('leader-completeness') ? LOST_ENTRY : undefined),
     status(present) {
       const servers = membersOf(present, options.role)
       const clients = membersOf(present, 'client').filter(present.isRunning)
@@ -93,15 +97,16 @@ export function raftStatus(options: RaftOptions): StatusRules<Folded> {
 }
 
 /** A server's first record, which corruption hits, is its term. */
-function findDiskReason(kind: InterventionKind, node: string, { damage }: Folded): LocalizedText | undefined {
+function findDiskReason(kind: InterventionKind, node: string, folded: Folded): LocalizedText | undefined {
   if (kind !== 'diskLose' && kind !== 'diskCorrupt') return undefined
-  if (!damage[node]?.hasRestarted) return describeIntactMemory(node)
-  return kind === 'diskLose'
-    ? { en: `@${node} has copied the log back from the leader`, fr: `@${node} a recopié le journal du leader` }
-    : {
-        en: `@${node} only forgot its term, which every heartbeat carries`,
-        fr: `@${node} n’a oublié que son mandat, que chaque heartbeat rappelle`,
-      }
+  const afterRestart =
+    kind === 'diskLose'
+      ? { en: `@${node} has copied the log back from the leader`, fr: `@${node} a recopié le journal du leader` }
+      : {
+          en: `@${node} only forgot its term, which every heartbeat carries`,
+          fr: `@${node} n’a oublié que son mandat, que chaque heartbeat rappelle`,
+        }
+  return explainDamagedDisk(folded, node, afterRestart)
 }
 
 /** The configuration in the server's own log. */
@@ -241,7 +246,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   const missing = members.filter((server) => !canTalk(leader, server))
   const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
   const hops = [...members, ...clients].flatMap((node) => roundTrip(leader, node))
-  const strained = strain && withStrain(cluster, leader, describeStrain(findStrainOn(cluster, hops) ?? strain, out))
+  const strained = strain && withStrain(cluster, leader, findStrainOn(cluster, hops) ?? strain, out)
   if (strained && strained.level !== 'working') return strained
   const { count, at } = cluster.folded.elections
   if (!strain && count >= UNSTABLE.elections && cluster.t - at < UNSTABLE.forUs)
@@ -258,7 +263,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
     fr: 'un follower ignore une entrée qu’il a déjà',
   }
   return (
-    findDuplicates(cluster, clients, leader, { reason, recognizesRequests: settings.sessions === true }) ??
+    explainCopies(cluster, clients, leader, { reason, recognizesRequests: settings.sessions === true }) ??
     say(
       'working',
       `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
@@ -267,7 +272,8 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   )
 }
 
-function withStrain(cluster: Cluster, leader: string, cause: LocalizedText): Ruling {
+function withStrain(cluster: Cluster, leader: string, strain: Strain, out: LocalizedText | false): Ruling {
+  const cause = describeStrain(strain, out)
   const members = membersFor(cluster, leader)
   const needed = majorityOf(members.length)
   const followers = counted(needed - 1, ['# follower', '# followers'], ['# follower', '# followers'])
@@ -278,12 +284,13 @@ function withStrain(cluster: Cluster, leader: string, cause: LocalizedText): Rul
       en: `Commits need the leader, @${leader}, and ${followers.en}.`,
       fr: `Un commit exige le leader, @${leader}, et ${followers.fr}.`,
     })
-  if (onRequests) return counting(cause, onRequests.lossPercent > 0 ? CLIENT_RETRIES : undefined)
+  if (onRequests)
+    return counting(describeStrain(onRequests, out), onRequests.lossPercent > 0 ? CLIENT_RETRIES : undefined)
   const heartbeatHops = members.map((server): Hop => [leader, server])
   if (!cluster.settings.preVote && findStrainOn(cluster, heartbeatHops))
     return counting(cause, {
-      en: 'Without Pre-Vote, a follower that times out deposes the leader.',
-      fr: 'Sans Pre-Vote, un follower dont le timeout expire destitue le leader.',
+      en: 'Without Pre-Vote, a follower that timed out would depose the leader.',
+      fr: 'Sans Pre-Vote, un follower dont le timeout expirerait destituerait le leader.',
     })
   return tolerating(cause, {
     en: `the leader, @${leader}, commits with the fastest ${needed} of ${members.length}`,
@@ -296,7 +303,11 @@ function findWipedFollower(cluster: Cluster, leader: string): Status | undefined
   const total = lastIndexOf(nodes[leader])
   for (const server of groupOf(cluster, leader)) {
     const copied = lastIndexOf(nodes[server])
-    if (!folded.damage[server]?.hasRestarted || copied >= Math.min(total, folded.wiped.byServer[server] ?? 0)) continue
+    if (
+      folded.damagedDisks[server]?.readAt === undefined ||
+      copied >= Math.min(total, folded.wiped.byServer[server] ?? 0)
+    )
+      continue
     const entries = counted(total, ['# entry', '# entries'], ['# entrée', '# entrées'])
     return say(
       'behind',

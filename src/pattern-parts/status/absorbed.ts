@@ -2,9 +2,11 @@
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
+export type Reasons = Partial<Record<InterventionKind, LocalizedText | undefined>>
+
 /** For reasons that depend only on the kind of fault. */
 export const absorbing =
-  (reasons: Partial<Record<InterventionKind, LocalizedText>>) =>
+  (reasons: Reasons) =>
   (kind: InterventionKind): LocalizedText | undefined =>
     reasons[kind]
 

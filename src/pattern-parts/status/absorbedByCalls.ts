@@ -2,9 +2,7 @@
 import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { ONLY_TIMEOUTS, SECOND_RESPONSE } from './absorbed.ts'
-
-type Reasons = Partial<Record<InterventionKind, LocalizedText | undefined>>
+import { ONLY_TIMEOUTS, type Reasons, SECOND_RESPONSE } from './absorbed.ts'
 
 /** The marks judge a clock whose rate is further than this from the true one. */
 const MILD_DRIFT = 0.25

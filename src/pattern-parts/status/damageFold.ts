@@ -1,11 +1,15 @@
 // Adds to a fold the damage that no snapshot shows: disks that were wiped or corrupted, and claims that were violated.
+
 import type { TraceFold } from '../../sim/replay/traceFold.ts'
 import type { TraceEvent, TraceTypes } from '../../sim/trace.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted } from '../../text/sentences.ts'
+import { withKey } from '../node/records.ts'
 
 interface DamagedDisk {
   readonly isWiped: boolean
+  /** The records that the node has not written again before its restart. */
+  readonly keys: readonly string[]
   /** When the node's next restart read it (µs). */
   readonly readAt?: number
 }
@@ -18,11 +22,16 @@ export interface Damage {
 
 function damageBy({ damagedDisks, violated }: Damage, event: TraceEvent<TraceTypes>): Partial<Damage> | undefined {
   if (event.type === 'claim.violated') return { violated: [...violated, event.claim] }
-  if (event.type === 'disk.lost' || event.type === 'disk.corrupted')
-    return { damagedDisks: { ...damagedDisks, [event.node]: { isWiped: event.type === 'disk.lost' } } }
-  if (event.type !== 'node.restarted') return undefined
+  if (event.type === 'disk.lost' || event.type === 'disk.corrupted') {
+    const keys = [...new Set([...(damagedDisks[event.node]?.keys ?? []), ...event.keys])]
+    return { damagedDisks: withKey(damagedDisks, event.node, { isWiped: event.type === 'disk.lost', keys }) }
+  }
+  if (event.type !== 'node.restarted' && event.type !== 'disk.synced') return undefined
   const disk = damagedDisks[event.node]
-  return disk && { damagedDisks: { ...damagedDisks, [event.node]: { readAt: event.t, ...disk } } }
+  if (!disk || disk.readAt !== undefined) return undefined
+  const change =
+    event.type === 'disk.synced' ? { keys: disk.keys.filter((key) => !event.keys.includes(key)) } : { readAt: event.t }
+  return { damagedDisks: withKey(damagedDisks, event.node, { ...disk, ...change }) }
 }
 
 export function withDamage<State extends object, T extends TraceTypes>(
@@ -37,6 +46,8 @@ export function withDamage<State extends object, T extends TraceTypes>(
   }
 }
 
+export const NOT_READ_YET: LocalizedText = { en: 'only a restart would read it', fr: 'seul un redémarrage le relirait' }
+
 /** Why a damaged disk does no harm: the node has not read it yet, or else the reason in `afterRestart`. */
 export function explainDamagedDisk(
   { damagedDisks }: Damage,
@@ -45,8 +56,7 @@ export function explainDamagedDisk(
 ): LocalizedText | undefined {
   const disk = damagedDisks[node]
   if (!disk) return { en: 'it was still empty', fr: 'il était encore vide' }
-  if (disk.readAt !== undefined) return afterRestart
-  return { en: 'only a restart would read it', fr: 'seul un redémarrage le relirait' }
+  return disk.readAt === undefined ? NOT_READ_YET : afterRestart
 }
 
 export const describeLostWrites = (count: number): LocalizedText =>

@@ -1,14 +1,14 @@
 // What is wrong in a system whose requests take several routes. An outage lets no call through, whereas a hindrance makes
 // calls late or unreliable, and leaves it to the marks to say how much.
 
-import { describeErrors, describeFault } from '../../pattern-api/faultClauses.ts'
+import { describeErrors } from '../../pattern-api/faultClauses.ts'
 import { joinClauses } from '../../pattern-api/joinClauses.ts'
-import { type Explanation, explain } from '../../pattern-api/say.ts'
-import type { Present, Ruling } from '../../pattern-api/status.ts'
+import type { Explanation } from '../../pattern-api/say.ts'
+import type { Present } from '../../pattern-api/status.ts'
 import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { findBreak, nodesOn, type Route } from './routes.ts'
-import { describeStrain, findStrainOn, type Hop } from './strain.ts'
+import { describeStrain, findStrainOn, type Hop, roundTrip } from './strain.ts'
 import { findTrouble } from './trouble.ts'
 
 /** A caller, and then the nodes that its call goes through. */
@@ -25,11 +25,7 @@ export function findOutage(present: Present, path: Path): LocalizedText | undefi
   return findBreak(present, path) ?? (failing ? describeErrors(failing, 100) : undefined)
 }
 
-const hopsOf = (path: Path): Hop[] =>
-  path.slice(1).flatMap((to, index): Hop[] => [
-    [path[index] as string, to],
-    [to, path[index] as string],
-  ])
+const hopsOf = (path: Path): Hop[] => path.slice(1).flatMap((to, index) => roundTrip(path[index] as string, to))
 
 /** Names the loss, delay, slow nodes and errors along the paths, after the outage elsewhere that is in `out`. */
 export function findImpairment(present: Present, paths: readonly Path[], out?: LocalizedText): Hindrance | undefined {
@@ -57,12 +53,4 @@ export function findHindrance(present: Present, routes: readonly Route[], out?: 
   if (load?.level === 'degraded' && !out) return load
   const trouble = load ?? impairment ?? troubles[0]
   return trouble && { level: null, cause: joinClauses([out, trouble.cause]) }
-}
-
-/** For the nodes that write to their disk in order to serve a request. */
-export function findFullDisk({ faults, isRunning }: Present, writers: readonly string[]): Ruling | undefined {
-  const node = writers.find((id) => faults.diskFull.includes(id) && isRunning(id))
-  if (!node) return undefined
-  const effect = { en: 'its next write will crash it', fr: 'sa prochaine écriture provoquera un crash' }
-  return explain({ level: null, cause: describeFault({ kind: 'diskFull', node, from: 0 }), effect })
 }

@@ -1,13 +1,14 @@
 // The clients of a leader: one that has not found it yet, and requests that reach it twice.
 
 import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
-import { explain, tolerating } from '../../pattern-api/say.ts'
-import type { Present, Status } from '../../pattern-api/status.ts'
-import { selectsLink } from '../../sim/interventions/activeFaults.ts'
+import { tolerating } from '../../pattern-api/say.ts'
+import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { leaderClientFields } from '../roles/leaderClient.ts'
 import { SECOND_RESPONSE } from './absorbed.ts'
+import { findDuplicates, findRepeats } from './duplicates.ts'
 import { predicateOf } from './obstacles.ts'
+import type { Hop } from './strain.ts'
 
 /** Returns a whole sentence if one of the `clients` sends its requests to a node that cannot lead it to the leader. */
 export function findMisledClient(
@@ -41,27 +42,27 @@ interface Copies {
 }
 
 /** Says what duplicates do to a cluster that is otherwise healthy, if there are any. */
-export function findDuplicates(
-  { faults }: Present,
+export function explainCopies(
+  present: Present,
   clients: readonly string[],
   leader: string,
   copies: Copies,
-): Status | undefined {
-  const onRequests = faults.duplicates.find(({ link }) => clients.some((client) => selectsLink(link, client, leader)))
-  const fault = onRequests ?? faults.duplicates[0]
+): Ruling | undefined {
+  const [fault] = present.faults.duplicates
   if (!fault) return undefined
-  const cause = describeDuplicates(fault)
-  if (onRequests && !copies.recognizesRequests) {
-    const effect = {
-      en: `the leader, @${leader}, accepts some writes twice`,
-      fr: `le leader, @${leader}, accepte certaines écritures deux fois`,
-    }
-    return explain({ level: 'working', cause, effect })
+  const requests = clients.map((client): Hop => [client, leader])
+  const onRequests = findDuplicates(present, requests)
+  if (!onRequests) {
+    const isOnResponses = clients.includes(fault.link.a) || clients.includes(fault.link.b)
+    return tolerating(describeDuplicates(fault), isOnResponses ? SECOND_RESPONSE : copies.reason)
   }
-  if (!clients.includes(fault.link.a) && !clients.includes(fault.link.b)) return tolerating(cause, copies.reason)
-  const known = {
-    en: 'the leader recognizes a request that it already has',
-    fr: 'le leader reconnaît une requête déjà reçue',
-  }
-  return tolerating(cause, onRequests ? known : SECOND_RESPONSE)
+  if (copies.recognizesRequests)
+    return tolerating(onRequests, {
+      en: 'the leader recognizes a request that it already has',
+      fr: 'le leader reconnaît une requête déjà reçue',
+    })
+  return findRepeats(present, requests, {
+    en: `the leader, @${leader}, accepts some writes twice`,
+    fr: `le leader, @${leader}, accepte certaines écritures deux fois`,
+  })
 }

@@ -1,14 +1,10 @@
 // What the systems that store messages for their readers have in common.
 
-import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
-import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
-import type { InterventionKind } from '../../sim/intervention.ts'
-import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { findObstacle } from './obstacles.ts'
-import { describeStrain, findStrainOn, type Hop, type Strain } from './strain.ts'
+import { describeStrain, findStrainOn, roundTrip, type Strain } from './strain.ts'
 
 export function describeWaiting(count: number): LocalizedText {
   if (count === 0) return { en: 'no message is waiting yet', fr: 'aucun message n’attend pour l’instant' }
@@ -36,31 +32,7 @@ export function describeHindrance(present: Present, strain: Strain): LocalizedTe
   return describeStrain(strain, broken && findObstacle(present, broken.a, broken.b))
 }
 
-export const bothWays = (a: string, b: string): Hop[] => [
-  [a, b],
-  [b, a],
-]
-
 /** The time of a request and its response, with the delays that are in force. */
 export function roundTripMs(present: Present, latencyMs: number, from: string, to: string): number {
-  return bothWays(from, to).reduce((sum, hop) => sum + latencyMs + (findStrainOn(present, [hop])?.delayMs ?? 0), 0)
-}
-
-/** Gives the `effect` of duplicates, if there are any on these hops. */
-export function findDuplicates({ faults }: Present, hops: readonly Hop[], effect: LocalizedText): Ruling | undefined {
-  const fault = faults.duplicates.find(({ link }) => hops.some((hop) => selectsLink(link, ...hop)))
-  return fault && explain({ level: 'degraded', cause: describeDuplicates(fault), effect })
-}
-
-const NOTHING_TO_WRITE = { en: 'it has nothing to write for now', fr: 'ce nœud n’a rien à écrire pour l’instant' }
-
-/** Like `absorbing`. A full disk crashes a node at its next write, so only the `idle` nodes, which write nothing, stay up. */
-export function absorbingWithDisks(
-  reasons: Partial<Record<InterventionKind, LocalizedText>>,
-  idle: readonly string[] = [],
-) {
-  return (kind: InterventionKind, node: string | undefined, { isRunning }: Present): LocalizedText | undefined => {
-    if (kind !== 'diskFull') return reasons[kind]
-    return node && (idle.includes(node) || !isRunning(node)) ? NOTHING_TO_WRITE : undefined
-  }
+  return roundTrip(from, to).reduce((sum, hop) => sum + latencyMs + (findStrainOn(present, [hop])?.delayMs ?? 0), 0)
 }

@@ -122,7 +122,7 @@ export function explainLag(
           en: 'Without anti-entropy, nothing resends what is missing.',
           fr: 'Sans anti-entropie, ce qui manque n’est jamais renvoyé.',
         }
-  return { ...say('behind', `${en}.`, `${fr}.`), mechanism }
+  return { ...say(lag ? 'behind' : 'degraded', `${en}.`, `${fr}.`), mechanism }
 }
 
 interface Peers {

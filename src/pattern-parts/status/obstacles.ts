@@ -3,7 +3,7 @@ import type { Present } from '../../pattern-api/status.ts'
 import { findBarrier } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
-type Network = Pick<Present, 'nodes' | 'topology' | 'isRunning' | 'canSend' | 'canTalk'>
+type Network = Pick<Present, 'nodes' | 'faults' | 'topology' | 'isRunning' | 'canSend' | 'canTalk'>
 
 /** The members that have one of these roles, whether or not they are running. */
 export function membersOf({ topology, nodes }: Network, ...roles: string[]): string[] {
@@ -19,10 +19,14 @@ const OUT = {
 }
 const CUT_OFF = { en: 'is cut off', fr: 'est injoignable' }
 
-/** "is down", "is paused", or "is cut off" for a node that is running. */
-export function predicateOf({ nodes }: Network, node: string): LocalizedText {
+/** "is down", "is paused", or "is cut off" for a node that is running. A single one-way cut gets its direction. */
+export function predicateOf({ nodes, faults: { partition, cuts } }: Network, node: string): LocalizedText {
   const status = nodes[node]?.status ?? 'away'
-  return status === 'up' ? CUT_OFF : OUT[status]
+  if (status !== 'up') return OUT[status]
+  const [cut, other] = cuts
+  if (partition || other || cut?.way !== 'one' || cut.a === '*' || cut.b === '*') return CUT_OFF
+  if (cut.a === node) return { en: `cannot reach @${cut.b}`, fr: `ne peut pas joindre @${cut.b}` }
+  return cut.b === node ? { en: `hears nothing from @${cut.a}`, fr: `ne reçoit rien de @${cut.a}` } : CUT_OFF
 }
 
 /** "@s1 is down", "@s1 is paused", or "@s1 is cut off" for a node that is running. */
@@ -45,7 +49,7 @@ export function findObstacle(present: Network, from: string, to: string): Locali
   const out = [to, from].find((node) => !present.isRunning(node))
   if (out) return describeOut(present, out)
   return present.canSend(from, to)
-    ? { en: `the replies of @${to} are lost`, fr: `les réponses de @${to} se perdent` }
+    ? { en: `@${to}’s replies to @${from} are lost`, fr: `les réponses de @${to} à @${from} se perdent` }
     : { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
 }
 

@@ -8,10 +8,6 @@ import { describeStrain, findStrain, findStrainOn, type Hop } from './strain.ts'
 
 const OFF_PATH = { en: 'requests do not go that way', fr: 'les requêtes ne passent pas par là' }
 
-/** The ways from each of these nodes to each of those, and back. */
-export const roundTrips = (these: readonly string[], those: readonly string[]): Hop[] =>
-  these.flatMap((a) => those.flatMap((b): Hop[] => [[a, b] as const, [b, a] as const]))
-
 interface Heartbeats {
   readonly hops: readonly Hop[]
   /** A sentence on what their loss or delay can set off. */

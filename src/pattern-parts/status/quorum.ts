@@ -2,7 +2,7 @@
 
 import type { Present } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { findStrainOn, type Hop } from './strain.ts'
+import { findStrainOn, roundTrip } from './strain.ts'
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1
 
@@ -16,11 +16,6 @@ export function largestGroup({ canTalk }: Pick<Present, 'canTalk'>, nodes: reado
 export function promptPeers(present: Present, node: string, peers: readonly string[]): string[] {
   return peers.filter((peer) => present.canTalk(node, peer) && !findStrainOn(present, roundTrip(node, peer)))
 }
-
-export const roundTrip = (a: string, b: string): Hop[] => [
-  [a, b],
-  [b, a],
-]
 
 /** "only 2 of 5 servers are running", where `count` of the `nodes` remain. The French `noun` is a masculine plural. */
 export function describeTooFew(

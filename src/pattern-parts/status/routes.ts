@@ -67,11 +67,11 @@ export function findBreak(present: Present, path: readonly string[]): LocalizedT
 const slowdownOf = ({ faults }: Present, node: string) => faults.slow[node] ?? 1
 const handlingMs = (present: Present, node: string) => handlingUs(slowdownOf(present, node)) / US_PER_MS
 
-/** The shortest, the mean and the longest time from a call to its response, without any wait in a queue. */
-export function timesOf(present: Present, route: Route): { minMs: number; meanMs: number; maxMs: number } {
+/** The shortest and the mean time from a call to its response, without any wait in a queue. */
+export function timesOf(present: Present, route: Route): { minMs: number; meanMs: number } {
   const path = nodesOn(route)
   const { extraMs = 0 } = route
-  const times = { minMs: extraMs, meanMs: extraMs, maxMs: extraMs }
+  const times = { minMs: extraMs, meanMs: extraMs }
   for (const [index, { id, workMs: medianMs = 0 }] of route.stops.entries()) {
     const caller = path[index] as string
     const { latencyMs = 0, jitterMs = 0 } =
@@ -83,7 +83,6 @@ export function timesOf(present: Present, route: Route): { minMs: number; meanMs
     const slowMs = medianMs * slowdownOf(present, id)
     times.minMs += fixedMs + 2 * Math.max(0, latencyMs - 4 * jitterMs) + workMs(slowMs, 0, route.settings)
     times.meanMs += fixedMs + 2 * latencyMs + meanWorkMs(slowMs, route.settings)
-    times.maxMs += fixedMs + 2 * (latencyMs + 4 * jitterMs) + workMs(slowMs, 0xffff_ffff, route.settings)
   }
   return times
 }

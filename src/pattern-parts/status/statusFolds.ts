@@ -28,9 +28,3 @@ export const sinceLatestAction = <State, T extends TraceTypes>(fold: TraceFold<S
     return isLine && !event.text.startsWith('ask ') ? fold.start : fold.next(state, event, id)
   },
 })
-
-/** True once the claim has been violated. */
-export const violationFold = (claim: string): TraceFold<boolean> => ({
-  start: false,
-  next: (isViolated, event) => isViolated || (event.type === 'claim.violated' && event.claim === claim),
-})

@@ -30,6 +30,15 @@ type Network = Pick<Present, 'faults' | 'topology' | 'canSend' | 'isRunning'>
 /** The way of a message. */
 export type Hop = readonly [from: string, to: string]
 
+export const roundTrip = (a: string, b: string): Hop[] => [
+  [a, b],
+  [b, a],
+]
+
+/** The ways from each of these nodes to each of those, and back. */
+export const roundTrips = (these: readonly string[], those: readonly string[]): Hop[] =>
+  these.flatMap((a) => those.flatMap((b) => roundTrip(a, b)))
+
 /** Returns the strain on the `nodes` that are running, and on the links between them, if there is any. */
 export function findStrain(network: Network, nodes: readonly string[]): Strain | undefined {
   const isUsed = (link: LinkSelector) =>
@@ -50,6 +59,8 @@ export function findStrainOn(network: Network, hops: readonly Hop[]): Strain | u
 export const describeStrain = (strain: Strain, out?: LocalizedText | false): LocalizedText =>
   out ? joinClauses([out, strain.brief]) : strain.clause
 
+const hasStrain = ({ drops, delays, slow }: Faults) => drops.length + delays.length + Object.keys(slow).length > 0
+
 const uses = ({ canSend }: Network, link: LinkSelector, [from, to]: Hop) =>
   from !== to && selectsLink(link, from, to) && canSend(from, to)
 
@@ -58,6 +69,7 @@ function strainOf(
   isUsed: (link: LinkSelector) => boolean,
   isInvolved: (node: string) => boolean,
 ): Strain | undefined {
+  if (!hasStrain(faults)) return undefined
   const drops = faults.drops.filter(({ link, percent }) => percent > 0 && isUsed(link))
   const delays = faults.delays.filter(({ link }) => isUsed(link))
   const slow = Object.entries(faults.slow).filter(([node, factor]) => factor > 1 && isInvolved(node) && isRunning(node))
@@ -95,8 +107,15 @@ function sharedLink([first, ...others]: readonly { readonly link: LinkSelector }
 
 function nameLoss(drops: Faults['drops']): LocalizedText {
   const link = sharedLink(drops)
-  if (!link) return { en: 'several links lose messages', fr: 'plusieurs liens perdent des messages' }
-  return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
+  if (link) return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
+  const isOfNode = ({ a, b }: LinkSelector) => a !== '*' && b === '*'
+  if (drops.length > 2 || !drops.every((drop) => isOfNode(drop.link)))
+    return { en: 'several links lose messages', fr: 'plusieurs liens perdent des messages' }
+  const { en, fr } = mentionAll(
+    drops.map((drop) => drop.link.a),
+    'de',
+  )
+  return { en: `the links of ${en} lose messages`, fr: `les liens ${fr} perdent des messages` }
 }
 
 /** One clause for the slow nodes, and one for the slow links. */

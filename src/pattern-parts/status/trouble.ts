@@ -11,6 +11,7 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { withDecimalComma } from '../../text/punctuation.ts'
 import { counted } from '../../text/sentences.ts'
 import { shownFields } from '../node/shownFields.ts'
+import { isBacklog } from './messaging.ts'
 import { describeMissing } from './obstacles.ts'
 import { bottleneckOf, findBreak, type Load, nodesOn, type Route, timesOf } from './routes.ts'
 import type { Strain } from './strain.ts'
@@ -57,6 +58,12 @@ export function describeDead(
     ? describeErrors(first as string, 100)
     : { en: `@${first} answers too late`, fr: `@${first} répond trop tard` }
 }
+
+/** For a server that is in trouble, and one of `count` in a round robin. */
+export const describeTurn = (server: string, count: number): LocalizedText => ({
+  en: `@${server} still gets 1 request in ${count}.`,
+  fr: `@${server} reçoit toujours une requête sur ${count}.`,
+})
 
 export function findTrouble(present: Present, route: Route): Trouble | undefined {
   const strain = findStrain(present, nodesOn(route))
@@ -137,7 +144,7 @@ function findHindrance(present: Present, route: Route, strain: Strain | undefine
   const { stop, capacity } = bottleneckOf(present, route)
   const server = route.stops.findLast(({ workers }) => workers !== undefined)?.id ?? stop.id
   const queued = queuedAt(present, server)
-  if ((1000 * queued) / capacity <= (present.wasWorking ? BACKLOG_MS : BACKLOG_MS / 2))
+  if (!isBacklog(present, (1000 * queued) / capacity, BACKLOG_MS))
     return strain && { symptom: 'slow', level: null, cause: strain.clause }
   const requests = counted(queued, ['# request', '# requests'], ['# requête', '# requêtes'])
   const backlog = { en: `@${server} has ${requests.en} in its queue`, fr: `@${server} a ${requests.fr} dans sa file` }

@@ -52,7 +52,7 @@ describe('leader-follower', () => {
     const statusAt = await statusOf(wipe('f1'))
     expect(statusAt(4)).toMatch(/^behind: Server B lost its log, so it must copy \d+ entries from the leader\./)
     expect(statusAt()).toBe(
-      'working: The disk on Server B was wiped, but that server has copied the current leader’s log.',
+      'working: The disk on Server B was wiped, but Server B has copied the log of the leader, Server A.',
     )
   })
 

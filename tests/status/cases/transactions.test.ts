@@ -27,10 +27,10 @@ test('with one bank down, transfers between the others commit', () => {
   expect(statusAt(twoPhaseCommit, run, 8 * US_PER_S)).toMatch(/^degraded: Bank A is down.*other banks can commit/)
 })
 
-test('without deadlock handling, the opening ends deadlocked for good', () => {
+test('without deadlock handling, the opening ends deadlocked', () => {
   const [opening] = twoPhaseLocking.situations.map((situation) => situationRun(twoPhaseLocking, situation)) as [Run]
   const run = { ...opening, parameters: { ...opening.parameters, handleDeadlocks: false } }
-  expect(statusAt(twoPhaseLocking, run, run.until)).toMatch(/^stopped: .*deadlocked for good/)
+  expect(statusAt(twoPhaseLocking, run, run.until)).toMatch(/^stopped: .*deadlocked/)
 })
 
 test('a deadlock lasts until its lost probe is resent, and more traffic is no advice', async () => {

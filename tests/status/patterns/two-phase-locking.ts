@@ -8,7 +8,7 @@ export const levelCheck: LevelCheck = {
   exceptions: [
     {
       why: 'A client that is still free blocks at its first transfer that needs a site or a lock that it cannot get.',
-      applies: (_, { says }) => /need that site|keeps its lock|deadlocked for good/.test(says.en),
+      applies: (_, { says }) => /need that site|keeps its lock|deadlocked/.test(says.en),
     },
   ],
 }

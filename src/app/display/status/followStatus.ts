@@ -1,4 +1,5 @@
 // Keeps a status on the playhead. Times of the run are in µs.
+import { type Frame } from '../../../view/frame.ts'
 import type { Status } from '../../../pattern-api/status.ts'
 import { frames } from '../../../session/playback/playback.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
@@ -10,6 +11,13 @@ import { type HeldStatus, holdStatus } from './holdStatus.ts'
 
 /** A playhead that skips more than this many seconds of playback was moved by the user. */
 const JUMP_S = 0.5
+
+/** During playback, a status may lag by this many seconds. At normal speed, the history's samples are then enough. */
+const LAG_S = 0.2
+
+export function statusOfFrame({ t, playing, pace }: Frame): Status | null {
+  return statusHistory()?.statusAt(t, playing ? pace.after(t, LAG_S) - t : 0) ?? null
+}
 
 interface FollowedStatus {
   /** It is held for long enough to be read. */
@@ -26,7 +34,8 @@ export function followStatus(run: Run, publish: (followed: FollowedStatus) => vo
   let last = { t: -1, tick: -1, playing: false, actionCount: -1 }
 
   function update(): void {
-    const { t, playing, pace } = frames.current()
+    const frame = frames.current()
+    const { t, playing, pace } = frame
     const tick = currentTick('text')
     const actionCount = actions.findLastIndex(({ at }) => at <= t) + 1
     const hasActed = actionCount !== last.actionCount
@@ -34,7 +43,7 @@ export function followStatus(run: Run, publish: (followed: FollowedStatus) => vo
     if (!hasActed && !isDue) return
     const session = useSession.getState()
     // Until an edit has been simulated, the sentence stays.
-    const status = session.run === run && !session.outdated && statusHistory()?.statusAt(t)
+    const status = session.run === run && !session.outdated && statusOfFrame(frame)
     if (!status) return
     const isExact = !playing || hasActed || t < last.t || pace.seconds(last.t, t) > JUMP_S
     held = holdStatus(isExact ? null : held, status, performance.now())

@@ -1,8 +1,9 @@
 // The badge beside the headline, which counts the claims or their violations, and opens their list.
+import { statusOfFrame } from '../../display/status/followStatus.ts'
 import { isGraded } from '../../../exercises/exercise.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isTask } from '../../../runs/isTask.ts'
-import { statusHistory, useSession } from '../../../session/store.ts'
+import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
@@ -30,7 +31,7 @@ export function ClaimsChip({ pattern }: { readonly pattern: Pattern }) {
   const summary = summarizeVerdicts(verdicts)
   // Every claim can hold although work has been lost, which a tick would seem to deny.
   const isHarmed = useAtPlayhead(
-    ({ t }) => summary.kind === 'held' && (statusHistory()?.statusAt(t)?.level ?? 'working') !== 'working',
+    (frame) => summary.kind === 'held' && (statusOfFrame(frame)?.level ?? 'working') !== 'working',
   )
   if (verdicts.length === 0) return null
   const { count } = summary

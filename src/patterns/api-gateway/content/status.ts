@@ -42,7 +42,7 @@ const KINDS: Readonly<Record<string, LocalizedText>> = {
   products: { en: 'Products requests', fr: 'requêtes vers Produits' },
   orders: { en: 'Orders requests', fr: 'requêtes vers Commandes' },
 }
-const ONLY_BOT = { en: 'Customers are not affected.', fr: 'Les visiteurs n’en pâtissent pas.' }
+const ONLY_BOT = { en: 'Customers are not affected.', fr: 'Les visiteurs ne sont pas touchés.' }
 const RETRY = { en: 'A failed read is retried once.', fr: 'Une lecture qui échoue est relancée une fois.' }
 const FAILS_FAST = { en: 'An open breaker returns 503 at once.', fr: 'Un disjoncteur ouvert renvoie aussitôt une 503.' }
 

@@ -26,7 +26,7 @@ const OWN_BITS = {
 const NO_WRITES = { en: 'lookups write nothing to it', fr: 'les recherches n’y écrivent rien' }
 const PASSING = {
   en: 'Keys that @filter rules out are unaffected.',
-  fr: 'Les clés que @filter écarte n’en pâtissent pas.',
+  fr: 'Les clés que @filter écarte ne sont pas touchées.',
 }
 
 export function statusRules(settings: BloomSettings, variant: string): StatusRules<Lookups, BloomTrace> {

@@ -4,7 +4,7 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
-import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
@@ -28,10 +28,7 @@ const KINDS = {
 export function statusRules(settings: BulkheadSettings, variant: string): StatusRules<unknown, BulkheadTrace> {
   return {
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) => [
-      frontRoute(present, settings),
-      ...SERVICES.map((id) => routeTo(present, id, settings)),
-    ]),
+    absorbs: absorbedByCalls(['client', 'app']),
     kindOf({ operation }) {
       const service = serviceOf(operation)
       return isService(service) ? KINDS[service] : null

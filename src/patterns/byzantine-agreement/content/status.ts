@@ -214,7 +214,11 @@ function describeSilence(army: Army): LocalizedText | undefined {
   const together = largestGroup(army, generals)
   const missing = generals.filter((id) => !together.includes(id))
   if (missing.length > 0) return describeMissing(army, missing, generals.length, GENERALS)
-  const cuts = generals.flatMap((a) => generals.filter((b) => a < b && !canTalk(a, b)))
-  if (cuts.length === 0) return undefined
-  return counted(cuts.length, ['# link is cut', '# links are cut'], ['# lien est coupé', '# liens sont coupés'])
+  const cuts = generals.flatMap((a) => generals.filter((b) => a < b && !canTalk(a, b)).map((b) => [a, b] as const))
+  const [first] = cuts
+  if (!first) return undefined
+  const [from, to] = army.canSend(...first) ? first.toReversed() : first
+  return cuts.length > 1
+    ? { en: `${cuts.length} links are cut`, fr: `${cuts.length} liens sont coupés` }
+    : { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
 }

@@ -4,13 +4,13 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
@@ -158,8 +158,8 @@ function findStrained(bank: Bank): Ruling | undefined {
   if (!strain) return undefined
   const mechanism = primary
     ? {
-        en: `The other ATMs wait for @${primary}, the primary.`,
-        fr: `Les autres distributeurs attendent le primaire, @${primary}.`,
+        en: `An ATM must consult @${primary}, the primary.`,
+        fr: `Un distributeur doit consulter le primaire, @${primary}.`,
       }
     : {
         en: 'A request takes two round trips to a majority.',

@@ -6,12 +6,19 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { clientFields } from '../../../pattern-parts/roles/client.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { type Damage, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
-import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
+import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import {
+  describeStrain,
+  findStrain,
+  findStrainOn,
+  type Hop,
+  roundTrips,
+  STRAINS,
+} from '../../../pattern-parts/status/strain.ts'
 import { hasSameJson } from '../../../sim/json.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'

@@ -2,7 +2,7 @@
 
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
@@ -36,7 +36,7 @@ const STATES: Readonly<Record<string, LocalizedText>> = {
 export function statusRules(settings: BreakerSettings, variant: string): StatusRules<unknown, BreakerTrace> {
   return {
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) => routesOf(present, settings)),
+    absorbs: absorbedByCalls(['client', 'breaker']),
     status: (present) => statusOf(present, settings, variant),
   }
 }

@@ -1,7 +1,7 @@
 // The status: the shards that reads and writes need, and what a wrong clock does to commit wait and to the timestamps.
 
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
-import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
+import { counting, explain, formatMs, say, explainWith } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { READS, WRITES } from '../../../pattern-parts/status/requestKinds.ts'
@@ -91,6 +91,11 @@ function findOutage(present: Present, strain: Strain | undefined): Ruling | unde
       `@${shard} valide encore les écritures de @${writer}, mais ses réponses se perdent\u00a0: @${writer} n’en sait rien.${canRead ? '' : ' Les lectures échouent.'}`,
     )
   }
+  if (canRead && missing.length + cuts.length === 0 && writes.includes(true))
+    return explainWith(
+      { level: 'partly-down', cause },
+      { en: 'The other clients still read and write.', fr: 'Les autres clients continuent de lire et d’écrire.' },
+    )
   if (canRead) {
     const effect = writes.includes(true)
       ? { en: 'only some writes succeed', fr: 'seule une partie des écritures aboutit' }

@@ -1,6 +1,6 @@
 // The status: whether the service can be reached, and whether a znode that its client cannot delete blocks the queue.
 
-import { counting, formatMs, say } from '../../../pattern-api/say.ts'
+import { counting, formatMs, say, explain } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
@@ -139,6 +139,17 @@ function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
     }
     return counting(describeStrain(strain, out), mechanism)
   }
+  const offline = CLIENTS.filter(
+    (id) => isRunning(id) && (folded.silenced.includes(id) || nodes[id]?.state === 'connecting'),
+  )
+  if (strain?.lossPercent && !out && offline.length > 0) {
+    const effect = counted(
+      offline.length,
+      ['# client is stalled until it reconnects', '# clients are stalled until they reconnect'],
+      ['# client est bloqué jusqu’à sa reconnexion', '# clients sont bloqués jusqu’à leur reconnexion'],
+    )
+    return explain({ level: null, cause: strain.clause, effect })
+  }
   if (strain) {
     const rule =
       strain.lossPercent > 0
@@ -157,9 +168,6 @@ function findDelay(present: Now, settings: LockSettings): Ruling | undefined {
       `${out.en}, so only the others can take the lock.`,
       `${out.fr}, donc seuls les autres peuvent prendre le verrou.`,
     )
-  const offline = CLIENTS.filter(
-    (id) => isRunning(id) && (folded.silenced.includes(id) || nodes[id]?.state === 'connecting'),
-  )
   if (offline.length === 0) return undefined
   const { en, fr } = counted(offline.length, ['# client has', '# clients have'], ['# client doit', '# clients doivent'])
   return say(

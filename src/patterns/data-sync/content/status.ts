@@ -4,7 +4,7 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Damage, withDamage } from '../../../pattern-parts/status/damageFold.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
@@ -67,7 +67,7 @@ function describeGap(present: Now): LocalizedText {
   return counted(
     count,
     ['the copies differ on # item', 'the copies differ on # items'],
-    ['les copies diffèrent sur # article', 'les copies diffèrent sur # articles'],
+    ['les copies diffèrent d’un article', 'les copies diffèrent de # articles'],
   )
 }
 
@@ -137,7 +137,7 @@ function findLag(present: Now, settings: SyncSettings): Status | undefined {
     const [en, fr] =
       strain.lossPercent > 0
         ? ['Failed syncs are retried', 'Une synchronisation ratée est relancée']
-        : ['Editing never waits for a sync', 'On modifie la liste sans attendre']
+        : ['Editing never waits for a sync', 'On modifie la liste sans attendre la synchronisation']
     return say('behind', `${strain.clause.en}. ${en}, and ${gap.en}.`, `${strain.clause.fr}. ${fr}, et ${gap.fr}.`)
   }
   // An edit needs one sync to reach the server, and another to reach each device.

@@ -5,8 +5,9 @@ import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { isBacklog } from '../../../pattern-parts/status/messaging.ts'
 import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
@@ -150,7 +151,7 @@ function findBusyPool(present: Now, setup: Setup): Ruling | undefined {
         `Les requêtes vers @${db} demandent ${count} connexions, mais il n’y en a que ${workers}.`,
       )
     }
-    if (waitMs > (present.wasWorking ? BACKLOG_MS : BACKLOG_MS / 2))
+    if (isBacklog(present, waitMs, BACKLOG_MS))
       return say('degraded', `${waiting.en} for a connection to @${db}.`, `${waiting.fr} une connexion à @${db}.`)
   }
   return undefined

@@ -3,7 +3,8 @@
 import { explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
+import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
 import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
@@ -28,7 +29,7 @@ interface Shop extends Present<Copies, CacheTrace> {
   readonly noWrites: LocalizedText | undefined
 }
 
-const HITS_SPARED = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache n’en pâtissent pas.' }
+const HITS_SPARED = { en: 'Cache hits are not affected.', fr: 'Les lectures que sert @cache ne sont pas touchées.' }
 
 export function statusRules(settings: CacheSettings, variant: string): StatusRules<Copies, CacheTrace> {
   const absorbs = absorbedByCalls(['client', ...APPS], ['db'], offRoute())
@@ -135,11 +136,13 @@ function findStaleness(shop: Shop): Ruling | undefined {
     const [why, pourquoi] = isSilent
       ? ['sends no events to', 'n’envoie aucun événement à']
       : ['cannot reach', 'ne peut pas joindre']
-    const { en, fr } = stale ?? { en: 'no stale price yet', fr: 'des prix encore à jour' }
+    const [en, fr] = stale
+      ? [stale.en, `Il contient ${stale.fr}`]
+      : ['no stale price yet', 'Aucun prix n’est encore périmé']
     return say(
-      'behind',
+      stale ? 'behind' : 'degraded',
       `@${writer} ${why} @cache, so writes do not refresh it. It holds ${en}.`,
-      `@${writer} ${pourquoi} @cache, que les écritures n’actualisent donc plus. Il contient ${fr}.`,
+      `@${writer} ${pourquoi} @cache, donc les écritures ne l’actualisent plus. ${fr}.`,
     )
   }
   if (!stale) return undefined

@@ -4,7 +4,6 @@ import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
 import { counting, explain, explainWith } from '../../../pattern-api/say.ts'
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { absorbingCalls } from '../../../pattern-parts/status/callFaults.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -24,11 +23,10 @@ export function statusRules(settings: IdempotenceSettings, variant: string): Sta
     const perSecond = settings.requestRate * trafficOf(present)
     return { from: 'client', stops: [service], perSecond, timeoutMs: settings.callTimeout, settings }
   }
-  const [usual, byRoute] = [absorbedByCalls([], ['service']), absorbingCalls((present: Now) => [routeOf(present)])]
   return {
     fold: attemptsFold,
     examines: ROUTE_FAULTS,
-    absorbs: (kind, node, present) => (kind === 'drift' ? byRoute : usual)(kind, node, present),
+    absorbs: absorbedByCalls(['client'], ['service']),
     findLoss: (present) => findDamage(present, variant),
     status(present) {
       const trouble = findTrouble(present, routeOf(present))

@@ -5,14 +5,14 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { raftStatus } from '../../../pattern-parts/raft/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { CLIENT_RETRIES, findDuplicates, findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
+import { CLIENT_RETRIES, explainCopies, findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
 import { describeMissing, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
 import {
   describeStrain,
   findStrain,
   findStrainOn,
   type Hop,
+  roundTrip,
   STRAINS,
   type Strain,
 } from '../../../pattern-parts/status/strain.ts'
@@ -161,7 +161,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
       `${out.fr}, mais @${leader} est le leader et accepte les écritures sans consulter aucun autre nœud.`,
     )
   const reason = { en: 'a second heartbeat changes nothing', fr: 'un heartbeat reçu deux fois ne change rien' }
-  const duplicates = findDuplicates(cluster, ['client'], leader, { reason, recognizesRequests: false })
+  const duplicates = explainCopies(cluster, ['client'], leader, { reason, recognizesRequests: false })
   if (duplicates) return duplicates
   return say(
     'working',

@@ -10,11 +10,11 @@ import {
   explainDamagedDisk,
   withDamage,
 } from '../../../pattern-parts/status/damageFold.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import { logLength, logOf } from '../claims/disks.ts'
@@ -39,10 +39,16 @@ interface Cluster extends Present<Folded, ReplicationTrace> {
 const SERVERS = { en: 'servers', fr: 'serveurs' }
 const FOLLOWERS = { en: 'followers', fr: 'followers' }
 
-const COPIED = {
-  en: 'that server has copied the current leader’s log',
-  fr: 'ce serveur a recopié le journal du leader',
-}
+const describeCopy = (server: string, leader: string): LocalizedText =>
+  server === leader
+    ? {
+        en: 'that server leads, and its followers match its log',
+        fr: 'ce serveur est le leader, et ses followers suivent son journal',
+      }
+    : {
+        en: `@${server} has copied the log of the leader, @${leader}`,
+        fr: `@${server} a recopié le journal du leader, @${leader}`,
+      }
 const BY_LOG = { en: 'the log orders the writes without clocks', fr: 'le journal ordonne les écritures sans horloge' }
 
 const reasonFor = absorbing({
@@ -61,7 +67,7 @@ export function statusRules(settings: ReplicationSettings, variant: string): Sta
     examines: [...STRAINS, 'diskLose', 'diskCorrupt', 'diskFull'],
     absorbs: (kind, node, { folded }) =>
       (kind === 'diskLose' || kind === 'diskCorrupt') && node && node !== 'monitor'
-        ? explainDamagedDisk(folded, node, COPIED)
+        ? explainDamagedDisk(folded, node, describeCopy(node, folded.session.leader))
         : reasonFor(kind),
     kindOf: readOrWrite,
     findLoss: ({ folded: { history } }) => (history.lost.size > 0 ? describeLostWrites(history.lost.size) : undefined),

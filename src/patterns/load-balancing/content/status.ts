@@ -3,12 +3,13 @@
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeDead,
+  describeTurn,
   findTrouble,
   isFatal,
   ROUTE_FAULTS,
@@ -47,9 +48,7 @@ export function statusRules(settings: LoadBalancingSettings, variant: string): S
   return {
     fold: addressFold,
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) =>
-      serversOf(settings).flatMap((server) => Object.values(routesVia(present, server, settings))),
-    ),
+    absorbs: absorbedByCalls(['client', PRIMARY, STANDBY]),
     status: (present) => (settings.standby && findFailover(present)) || statusOf(present, settings, variant),
   }
 }

@@ -2,7 +2,8 @@
 
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, deliveryRatio, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { deliveryRatio, findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { bottleneckOf, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
@@ -39,7 +40,7 @@ const COPIES_COST = { en: '@server processes every copy.', fr: '@server traite c
 export function statusRules(settings: SheddingSettings, variant: string): StatusRules<unknown, SheddingTrace> {
   return {
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) => routesOf(present, settings), { duplicate: ROOM_FOR_COPIES }),
+    absorbs: absorbedByCalls(Object.keys(KINDS), [], { duplicate: ROOM_FOR_COPIES }),
     kindOf: ({ client }) => KINDS[client] ?? null,
     status: (present) => statusOf(present, settings, variant),
   }

@@ -148,8 +148,8 @@ function describeDeliveries(present: Now, settings: ClockSettings, isTotal: bool
     return withQueue(
       present,
       'behind',
-      `${strain.clause.en}, and none is ever resent.`,
-      `${strain.clause.fr}, et aucun n’est jamais renvoyé.`,
+      `${strain.clause.en}. Nothing is resent.`,
+      `${strain.clause.fr}. Rien n’est renvoyé.`,
     )
   if (!settings.holdBack)
     return withQueue(

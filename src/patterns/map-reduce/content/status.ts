@@ -168,8 +168,8 @@ function describeJob(present: Now, settings: MapReduceSettings): Ruling {
     return withCount(
       present,
       null,
-      `${link.en}, so the tasks that need this link fail.`,
-      `${link.fr}, donc les tâches qui passent par ce lien échouent.`,
+      `${link.en}, so a task that needs this link would fail.`,
+      `${link.fr}, donc une tâche qui a besoin de ce lien échouerait.`,
     )
   const out = findMissingWorkers(present)
   const strain = findStrain(present, Object.keys(present.nodes))

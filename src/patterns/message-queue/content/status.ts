@@ -4,18 +4,12 @@ import { counting, explain, formatMs, say, tolerating } from '../../../pattern-a
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import {
-  absorbingWithDisks,
-  bothWays,
-  describeWaiting,
-  fallingBehind,
-  findDuplicates,
-  isBacklog,
-  roundTripMs,
-} from '../../../pattern-parts/status/messaging.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
+import { describeWaiting, fallingBehind, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -140,7 +134,8 @@ function findOverload(now: Now): Ruling | undefined {
   }
   const capacity = Math.floor(active.reduce((perMinute, worker) => perMinute + 60_000 / jobMs(worker), 0))
   const arriving = Math.round(60 * settings.requestRate * trafficOf(now))
-  if (arriving <= NEAR_CAPACITY * capacity) return undefined
+  // Only bursts build a backlog below the capacity.
+  if (arriving <= (settings.arrivals === 'regular' ? 1 : NEAR_CAPACITY) * capacity) return undefined
   const effect = {
     en: `capacity is ${capacity} messages a minute, while ${arriving} arrive`,
     fr: `la capacité est de ${capacity} messages par minute, pour ${arriving} qui arrivent`,
@@ -158,8 +153,8 @@ function findMissingAck(now: Now): Ruling | undefined {
   if (deaf)
     return say(
       'degraded',
-      `@${deaf} still polls, but the messages that @queue sends it never arrive.`,
-      `@${deaf} interroge toujours @queue, mais ne reçoit jamais les messages qu’elle lui envoie.`,
+      `@${deaf} still polls, but the messages that @queue sends it never arrive. ${settings.acknowledge ? `Each stays hidden for ${lease.en}` : 'They are lost'}.`,
+      `@${deaf} interroge toujours @queue, mais les messages qu’elle lui envoie se perdent. ${settings.acknowledge ? `Chacun reste masqué pendant ${lease.fr}` : 'Ils sont perdus'}.`,
     )
   if (out && missing.some((worker) => Object.values(folded.queue.handedOut).includes(worker))) {
     const [en, fr] =
@@ -184,9 +179,9 @@ function findMissingAck(now: Now): Ruling | undefined {
   }
   if (!settings.acknowledge) {
     const effect = { en: 'some are processed twice', fr: 'certains sont traités deux fois' }
-    return findDuplicates(
+    return findRepeats(
       now,
-      ['producer', ...active].flatMap((id) => bothWays(id, 'queue')),
+      ['producer', ...active].flatMap((id) => roundTrip(id, 'queue')),
       effect,
     )
   }

@@ -3,12 +3,12 @@
 import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import {
-  absorbingWithDisks,
   describeHindrance,
   describeWaiting,
   fallingBehind,
-  findDuplicates,
   isBacklog,
   roundTripMs,
 } from '../../../pattern-parts/status/messaging.ts'
@@ -77,7 +77,7 @@ export function statusRules(settings: VersioningSettings, variant: string): Stat
         findMismatch(now) ??
         findHinderedProducer(now) ??
         findAbsence(now) ??
-        findDuplicates(
+        findRepeats(
           now,
           PRODUCERS.map((id): Hop => [id, 'topic']),
           twice,

@@ -1,22 +1,17 @@
 // The status: how far a fault reaches. It can be every page, one replica's share, or only what the cache does not hold.
 
-import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import {
-  findFullDisk,
-  findHindrance,
-  findImpairment,
-  findOutage,
-  type Hindrance,
-} from '../../../pattern-parts/status/hindrance.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
+import { findHindrance, findImpairment, findOutage, type Hindrance } from '../../../pattern-parts/status/hindrance.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
+import type { Hop } from '../../../pattern-parts/status/strain.ts'
 import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
-import { selectsLink } from '../../../sim/interventions/activeFaults.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
@@ -121,19 +116,19 @@ function listObstacles(present: Now, routes: readonly Route[], { copies }: ShopS
 
 function describeReach(present: Now, journeys: readonly Routed[], { isLossy }: Hindrance): LocalizedText | undefined {
   const affected = journeys.filter(({ routes }) => findImpairment(present, routes.map(nodesOn)))
-  if (affected.length === 0 || affected.length === journeys.length) return undefined
+  if (isLossy || affected.length === 0 || affected.length === journeys.length) return undefined
   const percent = Math.round(100 * affected.reduce((sum, { share }) => sum + share, 0))
   const share = frenchPercent(percent)
-  return isLossy
-    ? { en: `About ${percent}% of requests go that way.`, fr: `Environ ${share} des requêtes passent par là.` }
-    : { en: `This delays about ${percent}% of requests.`, fr: `Cela retarde environ ${share} des requêtes.` }
+  return { en: `This delays about ${percent}% of requests.`, fr: `Cela retarde environ ${share} des requêtes.` }
 }
 
 /** A proxy ignores the copy of a request that it is handling, but a server does not. */
-function findRepeatedOrders({ faults }: Now): Ruling | undefined {
-  const fault = faults.duplicates.find(({ link }) => WRITERS.some((id) => selectsLink(link, 'gateway', id)))
-  const effect = { en: 'a duplicated order is stored twice', fr: 'une commande dupliquée est enregistrée deux fois' }
-  return fault && explain({ level: 'degraded', cause: describeDuplicates(fault), effect })
+function findRepeatedOrders(present: Now): Ruling | undefined {
+  const hops = WRITERS.map((id): Hop => ['gateway', id])
+  return findRepeats(present, hops, {
+    en: 'a duplicated order is stored twice',
+    fr: 'une commande dupliquée est enregistrée deux fois',
+  })
 }
 
 function withoutServers(present: Now, settings: ShopSettings, variant: string, obstacles: LocalizedText[]): Ruling {

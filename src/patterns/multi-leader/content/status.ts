@@ -5,13 +5,12 @@ import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { roundTrips } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
@@ -157,7 +156,7 @@ function withWritesFlowing(present: Now, settings: MultiLeaderSettings): Status 
     ? say(
         'working',
         `${lead.en} When two conflict, timestamps decide which one is kept.`,
-        `${lead.fr} En cas de conflit, les horodatages décident laquelle est gardée.`,
+        `${lead.fr} En cas de conflit, les horodatages désignent celle qui est gardée.`,
       )
     : say(
         'working',

@@ -4,6 +4,7 @@ import { describeDuplicates } from '../../../pattern-api/faultClauses.ts'
 import { counting, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
+import { isBacklog } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing } from '../../../pattern-parts/status/obstacles.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -86,8 +87,7 @@ function withoutObstacle(group: Group): Ruling {
     )
   const waiting = describeWaiting(group)
   const [oldest] = group.openRequests()
-  const limitMs = longestWaitMs(settings) / (group.wasWorking ? 1 : 2)
-  if (oldest && t - oldest.invoked > limitMs * US_PER_MS)
+  if (oldest && isBacklog(group, t - oldest.invoked, longestWaitMs(settings) * US_PER_MS))
     return say(
       'degraded',
       `The peers are catching up, one turn at a time, and ${waiting.en}.`,

@@ -112,7 +112,8 @@ function describeMessage({ from, message }: MessageSent<PaxosTrace>, before: His
     en: `@${from} rejects ballot ${number}, because it has made a promise for ballot ${message.promised}.`,
     fr: `@${from} refuse le scrutin ${number}, car il a fait une promesse pour le scrutin ${message.promised}.`,
   }
-  return { node: from, says, once: `rejected ${number}`, explains: ['termination'] }
+  const staysTrue = ({ ballotCount }: History) => ballotCount === after.ballotCount
+  return { node: from, says, staysTrue, once: `rejected ${number}`, explains: ['termination'] }
 }
 
 function describePhaseTwo(node: string, ballot: Ballot, value: Value): Caption {

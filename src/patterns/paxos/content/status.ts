@@ -3,7 +3,7 @@
 import { aboutLinks } from '../../../pattern-api/faultClauses.ts'
 import { counting, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { describeIntactMemory } from '../../../pattern-parts/status/diskDamage.ts'
+import { NOT_READ_YET } from '../../../pattern-parts/status/damageFold.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { describeTooFew, promptPeers } from '../../../pattern-parts/status/quorum.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -67,7 +67,7 @@ const acceptorsOf = (present: Now, proposer: string) =>
 
 function findDiskReason(kind: InterventionKind, node: string, { nodes, folded }: Now): LocalizedText | undefined {
   if ((kind !== 'diskLose' && kind !== 'diskCorrupt') || folded.lastAccepted[node] === undefined) return undefined
-  if (nodes[node]?.disk[STATE_KEY]?.corrupted !== false) return describeIntactMemory(node)
+  if (nodes[node]?.disk[STATE_KEY]?.corrupted !== false) return NOT_READ_YET
   return { en: `@${node} has since voted in another ballot`, fr: `@${node} a voté depuis dans un autre scrutin` }
 }
 

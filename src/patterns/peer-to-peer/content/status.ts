@@ -3,7 +3,7 @@
 import { type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { findFullDisk } from '../../../pattern-parts/status/hindrance.ts'
+import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
@@ -78,7 +78,7 @@ function withCount({ folded, peers: { length } }: Network, level: Outlook, en: s
   const count = counted(
     folded.informed,
     [`# of ${length} nodes has it`, `# of ${length} nodes have it`],
-    [`# nœud sur ${length} l’a`, `# nœuds sur ${length} l’ont`],
+    [`# nœud sur ${length} l’a reçue`, `# nœuds sur ${length} l’ont reçue`],
   )
   return say(level, `${en} ${count.en}.`, `${fr} ${count.fr}.`)
 }

@@ -4,9 +4,8 @@ import { type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { roundTrip } from '../../../pattern-parts/status/quorum.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
-import { findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findStrain, findStrainOn, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { joinSentences, toSentence } from '../../../text/sentences.ts'
 import { exceeds, type Reading, readingsFold } from '../claims/readings.ts'
 import { describeError, formatMs } from '../claims/wording.ts'
@@ -200,6 +199,6 @@ function describeAccuracy(clocks: Clocks): Ruling {
   return say(
     'working',
     `${en}, but no client depends on another. Every running clock is within ${target.en} of true time.`,
-    `${fr}, mais aucun client ne dépend d’un autre. Toute horloge en marche est à moins de ${target.fr} de l’heure exacte.`,
+    `${fr}, mais aucun client ne dépend d’un autre. Toutes les horloges actives sont à moins de ${target.fr} de l’heure exacte.`,
   )
 }

@@ -5,12 +5,8 @@ import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import {
-  absorbingWithDisks,
-  describeHindrance,
-  isBacklog,
-  roundTripMs,
-} from '../../../pattern-parts/status/messaging.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
+import { describeHindrance, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'

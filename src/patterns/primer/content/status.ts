@@ -5,12 +5,13 @@ import { counting, explain, formatMs, say, tolerating } from '../../../pattern-a
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
-import { absorbingCalls, describeTurn, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
 import { type Route, timesOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
-import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
+import { describeTurn, NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
@@ -65,11 +66,10 @@ export function statusRules(settings: PrimerSettings, variant: string): StatusRu
   const servers = serversOf(settings, variant)
   const store = hasReplica(variant) && settings.readFromReplica ? REPLICA : DATABASE
   const reader = hasDatabase(variant) ? store : undefined
-  const routes = servers.flatMap((server) => routesVia(server, reader, settings, variant))
   return {
     fold: suspectsFold,
     examines: [...STRAINS, 'traffic', 'skew'],
-    absorbs: absorbingCalls(() => routes),
+    absorbs: absorbedByCalls([CLIENT, BALANCER], [DATABASE, REPLICA]),
     ...(reader === REPLICA && { kindOf: ({ operation }) => (operation.type === 'buy' ? PURCHASES : READS) }),
     status(present) {
       const reachable = servers.filter((id) => present.canTalk(hasBalancer(variant) ? BALANCER : CLIENT, id))

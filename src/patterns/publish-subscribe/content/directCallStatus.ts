@@ -2,7 +2,7 @@
 
 import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../../pattern-api/status.ts'
-import { findDuplicates } from '../../../pattern-parts/status/messaging.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { type Route, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { mentionAll } from '../../../text/mentions.ts'
@@ -42,7 +42,7 @@ export function directCallStatus(present: Present, settings: PubSubSettings): Ru
     en: 'a handler processes some sign-ups twice',
     fr: 'un service traite certaines inscriptions deux fois',
   }
-  const duplicates = findDuplicates(
+  const duplicates = findRepeats(
     present,
     HANDLERS.map((id) => ['users', id]),
     twice,

@@ -3,8 +3,8 @@
 import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import {
-  absorbingWithDisks,
   describeHindrance,
   describeWaiting,
   fallingBehind,

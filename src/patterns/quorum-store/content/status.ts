@@ -3,14 +3,14 @@
 import { counting, formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Damage, explainDamagedDisk, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -189,8 +189,8 @@ const ROUND_TRIP = {
   fr: 'Toute requête qui passe par là attend davantage, quel que soit le quorum.',
 }
 const COORDINATOR = {
-  en: 'Each replica coordinates some requests, which have to wait for it.',
-  fr: 'Chaque réplica coordonne une partie des requêtes, qui doivent alors l’attendre.',
+  en: 'Each replica coordinates some requests, so those take longer.',
+  fr: 'Chaque réplica coordonne une partie des requêtes, qui prennent alors plus de temps.',
 }
 
 /** Strain, or a cut between two replicas, while every coordinator has its quorums. */

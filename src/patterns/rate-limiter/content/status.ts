@@ -2,7 +2,8 @@
 
 import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -20,7 +21,7 @@ const COPIES_COUNT = {
 }
 
 export function statusRules(settings: RateLimiterSettings): StatusRules<unknown, RateLimiterTrace> {
-  const usualReason = absorbingCalls((present: Now) => [routeOf(present, settings)])
+  const usualReason = absorbedByCalls(['client'])
   return {
     examines: ROUTE_FAULTS,
     absorbs(kind, node, present) {

@@ -2,7 +2,8 @@
 
 import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, deliveryRatio, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { deliveryRatio, findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
 import { bottleneckOf, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
@@ -22,10 +23,7 @@ export function statusRules(settings: RetrySettings): StatusRules<Affected, Retr
   return {
     fold: lastingActionFold('failForGood'),
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls(
-      (present: Now) => [routeOf(present, settings)],
-      settings.idempotencyKey ? { duplicate: SAME_KEY } : {},
-    ),
+    absorbs: absorbedByCalls(['client'], [], settings.idempotencyKey ? { duplicate: SAME_KEY } : {}),
     status: (present) => statusOf(present, settings),
   }
 }

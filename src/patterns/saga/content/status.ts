@@ -4,7 +4,8 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { absorbingWithDisks, findDuplicates } from '../../../pattern-parts/status/messaging.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
 import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -170,7 +171,7 @@ function findSetback(present: Now, setup: Setup): Ruling | undefined {
   if (strain) return counting(strain.clause, strain.lossPercent > 0 ? retry : undefined)
   if (deduplication) return undefined
   const twice = { en: 'some steps run twice', fr: 'certaines étapes s’exécutent deux fois' }
-  return findDuplicates(
+  return findRepeats(
     present,
     services.map((id): Hop => [hub, id]),
     twice,

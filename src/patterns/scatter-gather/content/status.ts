@@ -84,7 +84,7 @@ function describeHedging(waitMs: number): LocalizedText {
   const { en, fr } = formatMs(waitMs)
   return {
     en: `@root asks another leaf for a part that takes over ${en}.`,
-    fr: `@root demande à une autre feuille toute partie qui tarde plus de ${fr}.`,
+    fr: `@root demande à une autre feuille tout résultat partiel qui met plus de ${fr} à arriver.`,
   }
 }
 
@@ -106,6 +106,6 @@ function withHealthyLeaves(
   return say(
     'working',
     `${en} hedges any part that takes over ${delay.en}.`,
-    `${fr} redemande ailleurs toute partie qui tarde plus de ${delay.fr}.`,
+    `${fr} redemande ailleurs tout résultat partiel qui met plus de ${delay.fr} à arriver.`,
   )
 }

@@ -3,11 +3,11 @@
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, describeTurn } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { describeTurn, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -65,15 +65,11 @@ export function statusRules(settings: RegistrySettings, variant: string): Status
   }
 }
 
-const usualReason = absorbingCalls((now: Discovery) =>
-  now.instances.flatMap((id) => ['client', now.caller].map((from) => ({ ...routeTo(now, id), from }))),
-)
-
 function findExcuse(now: Discovery, kind: InterventionKind, node: string | undefined): LocalizedText | undefined {
   const { caller, instances, offered, settings } = now
   if (kind === 'diskFull') return isConsul(settings) ? REASONS.unchanged : REASONS.inMemory
   const isAboutLeases = (kind === 'drift' || kind === 'skew') && node !== 'client' && node !== caller
-  if (!isAboutLeases) return usualReason(kind, node, now)
+  if (!isAboutLeases) return absorbedByCalls(['client', caller])(kind, node, now)
   const { left = [] } = registryFields.of(now.nodes.registry)
   return offered.length === instances.length && left.every((ms) => ms > 0) ? REASONS.renewed : undefined
 }

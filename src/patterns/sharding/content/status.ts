@@ -3,7 +3,8 @@
 import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findFullDisk, findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
+import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
@@ -89,10 +90,15 @@ function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Rul
   const [shard, ...others] = out || atFront ? [] : shards.filter((id) => findHindrance(present, [routeTo(id)]))
   if (!shard || others.length > 0) return explain(hindrance)
   const { length } = keysOn(present, shard)
-  return explain(hindrance, {
-    en: `This affects ${length} of ${total} keys.`,
-    fr: `Cela touche ${length} ${length > 1 ? 'clés' : 'clé'} sur ${total}.`,
-  })
+  const keys = `${length} ${length > 1 ? 'clés' : 'clé'} sur ${total}`
+  const reach = hindrance.isLossy
+    ? { en: `This affects ${length} of ${total} keys.`, fr: `Cela touche ${keys}.` }
+    : {
+        en: `Requests for ${length} of ${total} keys wait for it.`,
+        fr: `Les requêtes pour ${keys} doivent l’attendre.`,
+      }
+  // The other shards still serve their keys.
+  return explain({ ...hindrance, level: length < total && settings.hotKey < 100 ? 'degraded' : hindrance.level }, reach)
 }
 
 const keysOn = ({ folded }: Now, shard: string) => folded.activity.places[shard]?.filter((key) => key !== null) ?? []

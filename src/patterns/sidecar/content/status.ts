@@ -3,7 +3,8 @@
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
-import { absorbingCalls, findDuplicates } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { findBreak, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import { findTrouble, isFatal, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
@@ -28,9 +29,9 @@ export function statusRules(settings: SidecarSettings, variant: string): StatusR
   return {
     fold: history,
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) =>
-      isProxy ? Object.values(proxyRoutes(present, settings)) : [orderRoute(present, settings)],
-    ),
+    absorbs: isProxy
+      ? absorbedByCalls(['client', 'app', 'sidecar', 'sidecar2'])
+      : absorbedByCalls(['client'], ['app', 'sidecar', 'volume']),
     findLoss: ({ folded: { totals } }) => (totals.lost > 0 ? describeLostLines(totals.lost) : undefined),
     status: (present) => (isProxy ? ofProxy : ofLogShipper)(present, settings),
   }

@@ -4,12 +4,19 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, formatMs, type Outlook, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { withFullDisk } from '../../../pattern-parts/status/fullDiskCrash.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { findOffPathCut, findOffPathStrain, roundTrips } from '../../../pattern-parts/status/offPath.ts'
+import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
-import { findRepeats } from '../../../pattern-parts/status/repeatedRequests.ts'
-import { describeStrain, findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import {
+  describeStrain,
+  findStrain,
+  findStrainOn,
+  type Hop,
+  roundTrips,
+  STRAINS,
+} from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { historyFold, type WriteHistory } from '../claims/history.ts'
@@ -188,6 +195,10 @@ function withoutSeller(cluster: Cluster): Ruling {
 }
 
 const SOLD_TWICE = { en: 'some requests are counted as two sales', fr: 'certaines requêtes comptent pour deux ventes' }
+const FORWARDED = {
+  en: 'Some requests go through a follower, which forwards them.',
+  fr: 'Certaines requêtes passent par un follower, qui les transmet.',
+}
 const FALSE_ALARM = {
   en: 'If its heartbeats fail, a healthy leader is replaced.',
   fr: 'Faute de heartbeats, un leader qui fonctionne est remplacé.',
@@ -208,7 +219,10 @@ function findStrained(cluster: Cluster, leader: string, out: LocalizedText | und
   const { servers, nodes, variant } = cluster
   const hops = [...requestHops(cluster, leader), ...roundTrips([leader], ['storage', 'client'])]
   const strain = out ? findStrain(cluster, Object.keys(nodes)) : findStrainOn(cluster, hops)
-  if (strain) return counting(describeStrain(strain, out))
+  if (strain) {
+    const isOfFollowers = !out && !findStrainOn(cluster, roundTrips([leader], ['storage', 'client']))
+    return counting(describeStrain(strain, out), isOfFollowers ? FORWARDED : undefined)
+  }
   const voters = variant === 'manual' ? [] : variant === 'lease' ? ['lock'] : servers
   return findOffPathStrain(cluster, undefined, { hops: roundTrips([leader], voters), risk: FALSE_ALARM })
 }

@@ -3,7 +3,8 @@
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
-import { absorbingCalls, deliveryRatio } from '../../../pattern-parts/status/callFaults.ts'
+import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
+import { deliveryRatio } from '../../../pattern-parts/status/duplicates.ts'
 import { type Load, nodesOn, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, type Hop } from '../../../pattern-parts/status/strain.ts'
 import {
@@ -32,10 +33,14 @@ const SAME_CALL = {
   fr: 'un serveur ignore toute copie d’un appel qu’il est en train de traiter',
 }
 
+const usualReason = absorbedByCalls(['client', 'shop', 'payment'], [], { duplicate: SAME_CALL })
+
 export function statusRules(settings: TimeoutSettings, variant: string): StatusRules<unknown, TimeoutTrace> {
   return {
     examines: ROUTE_FAULTS,
-    absorbs: absorbingCalls((present: Now) => routesOf(present, settings, variant), { duplicate: SAME_CALL }),
+    // The client's timeout leaves little margin here, so the marks judge a clock that shortens it.
+    absorbs: (kind, node, present) =>
+      kind === 'drift' && (present.faults.drift.client ?? 1) > 1 ? undefined : usualReason(kind, node, present),
     status: (present) => statusOf(present, settings, variant),
   }
 }

@@ -4,13 +4,9 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import {
-  absorbingWithDisks,
-  describeHindrance,
-  fallingBehind,
-  findDuplicates,
-  isBacklog,
-} from '../../../pattern-parts/status/messaging.ts'
+import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
+import { describeHindrance, fallingBehind, isBacklog } from '../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findBreak } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -168,7 +164,7 @@ function flowing(present: Now, settings: Setup): Ruling {
   const twice = { en: 'some orders ship twice', fr: 'certaines commandes sont expédiées deux fois' }
   const duplicates =
     !deduplicate &&
-    findDuplicates(
+    findRepeats(
       present,
       [
         [variant === 'dualWrite' ? 'service' : 'relay', 'broker'],

@@ -4,10 +4,10 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { describeIntactMemory, diskDamageFold } from '../../../pattern-parts/status/diskDamage.ts'
+import { explainDamagedDisk, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
-import { combineFolds, sinceLatestAction, violationFold } from '../../../pattern-parts/status/statusFolds.ts'
+import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
@@ -54,12 +54,11 @@ const timeoutFold: TraceFold<'client' | 'vote' | null> = {
   },
 }
 
-const fold = combineFolds({
-  disks: disksFold,
-  damage: diskDamageFold,
-  isSplit: violationFold('atomic'),
-  expired: sinceLatestAction(timeoutFold),
-})
+const fold = withDamage(combineFolds({ disks: disksFold, expired: sinceLatestAction(timeoutFold) }))
+const NOT_NEEDED = {
+  en: 'no transfer needed the records that it held',
+  fr: 'aucun virement ne dépendait des données perdues',
+}
 
 type Now = Present<typeof fold.start>
 
@@ -69,12 +68,7 @@ export function statusRules(settings: TwoPhaseSettings): StatusRules<typeof fold
     examines: [...STRAINS, 'fail', 'diskLose', 'diskCorrupt'],
     absorbs(kind, node = '', present) {
       if (kind !== 'diskLose' && kind !== 'diskCorrupt') return REASONS[kind]
-      if (!present.folded.damage[node]?.hasRestarted) return describeIntactMemory(node)
-      if (findLoss(present)) return undefined
-      return {
-        en: 'no transfer needed the records that it held',
-        fr: 'aucun virement ne dépendait des données perdues',
-      }
+      return explainDamagedDisk(present.folded, node, findLoss(present) ? undefined : NOT_NEEDED)
     },
     findLoss,
     status: (present) => findOutage(present, settings) ?? withEnoughBanks(present, settings),
@@ -83,19 +77,21 @@ export function statusRules(settings: TwoPhaseSettings): StatusRules<typeof fold
 
 const banksOf = (present: Present) => membersOf(present, 'participant')
 
-function findLoss({ folded: { disks, damage, isSplit } }: Now): LocalizedText | undefined {
-  const [bank] = Object.entries(damage).find(([, { keys, hasRestarted }]) => hasRestarted && keys.some(isAccount)) ?? []
+function findLoss({ folded: { disks, damagedDisks, violated } }: Now): LocalizedText | undefined {
+  const isSplit = violated.includes('atomic')
+  const [bank] =
+    Object.entries(damagedDisks).find(([, { keys, readAt }]) => readAt !== undefined && keys.some(isAccount)) ?? []
   const surplus = Math.abs(netChange(disks))
   if (!bank && !surplus && !isSplit) return undefined
   const { en, fr } = formatAmount(surplus)
   return joinClauses([
     bank
-      ? { en: `@${bank} lost its transfers with its disk`, fr: `@${bank} a perdu ses virements avec son disque` }
+      ? { en: `@${bank} lost its transfers with its disk`, fr: `@${bank} a perdu son disque, et donc ses virements` }
       : isSplit && {
           en: 'a transfer has had two different outcomes',
           fr: 'un virement a connu deux issues différentes',
         },
-    surplus > 0 && { en: `the banks’ total is off by ${en}`, fr: `le total des banques est faux de ${fr}` },
+    surplus > 0 && { en: `the banks’ total is off by ${en}`, fr: `le total des banques présente un écart de ${fr}` },
   ])
 }
 

@@ -96,8 +96,8 @@ function findBlockage(present: Now, rule: string): Status | undefined {
   const out = missing.length > 0 && describeMissing(present, missing, SITES.length, { en: 'sites', fr: 'sites' })
   const deadlock = rule === 'none' && findDeadlock(present)
   if (deadlock) {
-    const en = `the transactions ${deadlock} are deadlocked for good`
-    const cause = joinPhrases([out, { en, fr: `les transactions ${deadlock} sont interbloquées pour de bon` }])
+    const en = `the transactions ${deadlock} are deadlocked`
+    const cause = joinPhrases([out, { en, fr: `les transactions ${deadlock} sont interbloquées` }])
     return explainWith({ level, cause }, { en: 'Deadlock handling is off.', fr: 'Rien ne traite les interblocages.' })
   }
   const blocked = stuck.length > 0 ? describeStuck(stuck.length, clients.length) : undefined

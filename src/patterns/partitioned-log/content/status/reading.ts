@@ -4,10 +4,10 @@ import { describeErrors } from '../../../../pattern-api/faultClauses.ts'
 import { joinClauses } from '../../../../pattern-api/joinClauses.ts'
 import { explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
-import { bothWays, describeHindrance, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
+import { describeHindrance, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
 import { describeOut, findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../../pattern-parts/status/routes.ts'
-import { findStrainOn, type Hop, type Strain } from '../../../../pattern-parts/status/strain.ts'
+import { findStrainOn, type Hop, roundTrip, type Strain } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { toSentence } from '../../../../text/sentences.ts'
 import { CONTROLLER, DATABASE, groupOf, groupsOf } from '../../protocol/config.ts'
@@ -91,8 +91,11 @@ function findHinderedReads(now: Now, anywhere: Strain): Ruling | undefined {
     if (!leader) return []
     const readers = consumers.filter((id) => assignedTo(now, id).includes(index))
     return [
-      ...[...producers, ...leader.isr, ...readers].flatMap((id) => bothWays(id, leader.id)),
-      ...readers.flatMap((id) => [...bothWays(id, DATABASE), ...(config.commitBefore ? bothWays(id, CONTROLLER) : [])]),
+      ...[...producers, ...leader.isr, ...readers].flatMap((id) => roundTrip(id, leader.id)),
+      ...readers.flatMap((id) => [
+        ...roundTrip(id, DATABASE),
+        ...(config.commitBefore ? roundTrip(id, CONTROLLER) : []),
+      ]),
     ]
   })
   const strain = findStrainOn(now, hops)

@@ -3,7 +3,8 @@
 import { say } from '../../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../../pattern-parts/status/absorbed.ts'
-import { absorbingWithDisks, findDuplicates } from '../../../../pattern-parts/status/messaging.ts'
+import { findRepeats } from '../../../../pattern-parts/status/duplicates.ts'
+import { absorbingWithDisks } from '../../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../../pattern-parts/status/obstacles.ts'
 import { WRITES } from '../../../../pattern-parts/status/requestKinds.ts'
 import { type Hop, STRAINS } from '../../../../pattern-parts/status/strain.ts'
@@ -104,7 +105,7 @@ function findDuplicateRecords(now: Now): Ruling | undefined {
     ...(config.idempotence ? [] : producers.flatMap((id) => brokers.map((broker): Hop => [id, broker]))),
     ...(config.idempotentConsumer ? [] : consumers.map((id): Hop => [id, DATABASE])),
   ]
-  return findDuplicates(now, hops, {
+  return findRepeats(now, hops, {
     en: 'without idempotence, some records are stored twice',
     fr: 'faute d’idempotence, certains messages sont stockés deux fois',
   })

@@ -2,9 +2,9 @@
 
 import { counting, explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
-import { bothWays, describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
+import { describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
 import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { findStrainOn } from '../../../../pattern-parts/status/strain.ts'
+import { findStrainOn, roundTrip } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'
 import { brokerFields } from '../../protocol/broker/fields.ts'
@@ -130,7 +130,7 @@ export function findHinderedWrites(now: Now): Ruling | undefined {
     findStrainOn(
       now,
       partitions.flatMap(({ acting: [leader] }) =>
-        leader ? peersOf(leader.isr).flatMap((id) => bothWays(id, leader.id)) : [],
+        leader ? peersOf(leader.isr).flatMap((id) => roundTrip(id, leader.id)) : [],
       ),
     )
   const ofProducers = config.acks !== '0' ? strainBetween(() => producers) : undefined
