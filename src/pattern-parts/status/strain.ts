@@ -95,7 +95,7 @@ function strainOf(
     lossPercent: Math.max(0, ...drops.map(({ percent }) => percent)),
     delayMs: Math.max(0, ...delays.map(({ byUs }) => byUs)) / US_PER_MS,
     slowdown: Math.max(1, ...slow.map(([, factor]) => factor)),
-    clause: (count === 1 && only) || brief,
+    clause: (count === 1 && only) || (count === 2 && nameLossyPair(drops)) || brief,
     brief,
   }
 }
@@ -107,14 +107,15 @@ function sharedLink([first, ...others]: readonly { readonly link: LinkSelector }
 
 function nameLoss(drops: Faults['drops']): LocalizedText {
   const link = sharedLink(drops)
-  if (link) return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
-  const isOfNode = ({ a, b }: LinkSelector) => a !== '*' && b === '*'
-  if (drops.length > 2 || !drops.every((drop) => isOfNode(drop.link)))
-    return { en: 'several links lose messages', fr: 'plusieurs liens perdent des messages' }
-  const { en, fr } = mentionAll(
-    drops.map((drop) => drop.link.a),
-    'de',
-  )
+  if (!link) return { en: 'several links lose messages', fr: 'plusieurs liens perdent des messages' }
+  return aboutLinks(link, ['loses messages', 'lose messages'], ['perd des messages', 'perdent des messages'])
+}
+
+/** For two faults that each cover the links of a node, as the loss tool's do. */
+function nameLossyPair(drops: Faults['drops']): LocalizedText | undefined {
+  const nodes = new Set(drops.filter(({ link }) => link.a !== '*' && link.b === '*').map(({ link }) => link.a))
+  if (nodes.size !== 2) return undefined
+  const { en, fr } = mentionAll([...nodes], 'de')
   return { en: `the links of ${en} lose messages`, fr: `les liens ${fr} perdent des messages` }
 }
 
