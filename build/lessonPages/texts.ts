@@ -1,5 +1,3 @@
-// The texts of the plain HTML lessons.
-
 const en = {
   language: 'English',
   lessons: 'Lessons',

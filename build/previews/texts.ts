@@ -1,5 +1,3 @@
-// The texts of link previews.
-
 const en = {
   home: 'Break distributed systems',
   about:

@@ -1,4 +1,3 @@
-// The values that nodes store.
 import { range } from 'd3-array'
 import { flow, node, ring, row, values, valueToken } from '../../src/drawing/kit.ts'
 import type { Specimen } from '../specimen.ts'

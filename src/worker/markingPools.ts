@@ -1,4 +1,3 @@
-// The pools of workers that mark a class in the browser.
 import type { MarkingJob } from '../marking/jobs.ts'
 import type { LinkResult } from '../marking/linkResult.ts'
 import type { LinkJob } from '../marking/verifyLink.ts'

@@ -1,4 +1,3 @@
-// A pool of workers for a search.
 import { stopAtFirstTimeLimit, withTimeLimit } from '../runs/timeLimit.ts'
 import { createPool, type Runner } from '../runs/workerPool.ts'
 import type { Attempt, AttemptResult } from '../search/attempt.ts'

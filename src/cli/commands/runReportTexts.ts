@@ -1,4 +1,3 @@
-// The texts of the report that `run` prints.
 import type { Report } from '../../runs/report.ts'
 
 const en = {

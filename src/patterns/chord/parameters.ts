@@ -1,5 +1,3 @@
-// The parameters of ring maintenance.
-
 import type { SettingsOf } from '../../pattern-api/parameter.ts'
 import { arrivals, jitter, latency, number, requestRate, safeguard } from '../../pattern-parts/parameters.ts'
 

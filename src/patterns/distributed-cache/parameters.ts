@@ -1,5 +1,3 @@
-// The parameters of the distributed cache.
-
 import type { SettingsOf, SettingsWarning } from '../../pattern-api/parameter.ts'
 import { commonParameters, number, safeguard, serverParameters, toggle } from '../../pattern-parts/parameters.ts'
 

@@ -1,5 +1,3 @@
-// The parameters of the clock and broadcast variants.
-
 import type { SettingsOf } from '../../pattern-api/parameter.ts'
 import { commonParameters, number, safeguard } from '../../pattern-parts/parameters.ts'
 import { ids } from '../../pattern-parts/topologies.ts'

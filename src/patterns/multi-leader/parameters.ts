@@ -1,5 +1,3 @@
-// The parameters of multi-leader replication.
-
 import type { SettingsOf } from '../../pattern-api/parameter.ts'
 import { choice, commonParameters, number, safeguard } from '../../pattern-parts/parameters.ts'
 

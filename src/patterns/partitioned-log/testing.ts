@@ -1,5 +1,3 @@
-// Helpers for this pattern’s tests.
-
 import { resolveSettings } from '../../pattern-api/settings.ts'
 import { type RunSpec, simulateSpec } from '../../pattern-parts/testing/simulate.ts'
 import type { Settings } from '../../sim/run.ts'

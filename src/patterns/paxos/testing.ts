@@ -1,4 +1,3 @@
-// Helpers for this pattern's tests.
 import type { Json } from '../../sim/json.ts'
 import { eventsOfType } from '../../sim/testing.ts'
 import type { TraceEvent } from '../../sim/trace.ts'

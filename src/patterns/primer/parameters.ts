@@ -1,4 +1,3 @@
-// The parameters of the primer's ticket shop.
 import type { SettingsOf } from '../../pattern-api/parameter.ts'
 import {
   callTimeout,

@@ -1,5 +1,3 @@
-// Helpers for this pattern's tests.
-
 import { type RunResult, type RunSpec, simulateSpec } from '../../pattern-parts/testing/simulate.ts'
 import { foldTrace } from '../../pattern-parts/views/folds.ts'
 import { advanceSnapshot, initialSnapshot, type RunSnapshot } from '../../sim/replay/runSnapshot.ts'

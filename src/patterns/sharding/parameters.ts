@@ -1,5 +1,3 @@
-// The parameters of the sharding pattern.
-
 import type { SettingsOf, SettingsWarning } from '../../pattern-api/parameter.ts'
 import { callTimeout, commonParameters, number, safeguard, serverParameters } from '../../pattern-parts/parameters.ts'
 

@@ -1,5 +1,3 @@
-// Helpers for this pattern's tests.
-
 import { finalStates, type RunResult, scriptRunner } from '../../pattern-parts/testing/simulate.ts'
 import type { Settings } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'

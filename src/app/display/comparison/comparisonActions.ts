@@ -1,4 +1,3 @@
-// Starts and ends a comparison.
 import { type Comparison, defaultComparison } from '../../../runs/comparison.ts'
 import { useSession } from '../../../session/store.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'

@@ -1,4 +1,3 @@
-// Opens and closes the explanation of a violation.
 import { flushSync } from 'react-dom'
 import { useSession } from '../../../session/store.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'

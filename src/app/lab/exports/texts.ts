@@ -1,5 +1,3 @@
-// The texts of the Export dialog.
-
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 

@@ -1,5 +1,3 @@
-// The palette command that adds a note.
-
 import { type Command, type CommandContext, untranslated } from '../../ui/commands/command.ts'
 import { toLocalizedText } from '../../ui/i18n/messages.ts'
 import { startNewNote } from './startNewNote.ts'

@@ -1,4 +1,3 @@
-// Palette commands for playback.
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import { type Command, type CommandContext, untranslated } from '../../ui/commands/command.ts'

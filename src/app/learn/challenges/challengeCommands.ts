@@ -1,4 +1,3 @@
-// Palette commands for the challenges of the open pattern.
 import type { Command, CommandContext } from '../../ui/commands/command.ts'
 import { showChallenge } from './showChallenge.ts'
 

@@ -1,5 +1,3 @@
-// The built-in course plans.
-
 import { BLANK_PAGE } from '../../../exercises/blank-page/card.ts'
 import type { ExerciseCard } from '../../../exercises/exercise.ts'
 import { exerciseCards } from '../../../exercises/registry.ts'

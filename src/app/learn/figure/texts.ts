@@ -1,4 +1,3 @@
-// The texts around a lesson's figure.
 const en = {
   play: 'Play',
   pause: 'Pause',

@@ -1,4 +1,3 @@
-// Palette commands that open the glossary.
 import type { Term } from '../../../pattern-api/term.ts'
 import { GLOSSARY_LINK } from '../../../session/navigation/router.ts'
 import type { Command } from '../../ui/commands/command.ts'

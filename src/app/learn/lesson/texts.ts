@@ -1,5 +1,3 @@
-// The texts of the lesson page.
-
 const en = {
   allLessons: 'All lessons',
   contents: 'Contents',

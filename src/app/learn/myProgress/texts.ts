@@ -1,5 +1,3 @@
-// The texts of the progress dialog.
-
 const en = {
   empty: 'Read a lesson or start a story, and its topic will appear here.',
   counts: (done: number, left: number) => `${done} done · ${left} left`,

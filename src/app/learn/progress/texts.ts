@@ -1,4 +1,3 @@
-// The texts of the learner's progress and of the review.
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const countEn = (count: number, singular: string, plural: string) =>

@@ -1,4 +1,3 @@
-// Prints a walkthrough's worksheet.
 import { useEffect, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'

@@ -1,5 +1,3 @@
-// The texts of the links to the project.
-
 const en = {
   source: 'Source code',
   report: 'Report a problem with this run',

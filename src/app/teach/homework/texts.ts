@@ -1,5 +1,3 @@
-// The texts for setting homework.
-
 import { frFormat } from '../../../text/interfaceFormats.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 

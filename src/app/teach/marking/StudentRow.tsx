@@ -1,4 +1,3 @@
-// One student's row in the table of results.
 import { memo, useEffect, useRef, useState } from 'react'
 import { type Adjustment, clearOutdated, confirmOutdated } from '../../../marking/adjustment.ts'
 import { describeDoubts } from '../../../marking/doubts.ts'

@@ -1,4 +1,3 @@
-// The texts that only the projector shows.
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const en = {

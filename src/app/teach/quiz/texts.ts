@@ -1,5 +1,3 @@
-// The texts of the quiz's page.
-
 const en = {
   failed: 'The questions could not be prepared.',
   noQuestions: 'This plan has no story and no practice, so it has no quiz.',

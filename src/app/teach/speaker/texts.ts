@@ -1,4 +1,3 @@
-// The texts of the speaker window.
 import { enFormat, frFormat } from '../../../text/interfaceFormats.ts'
 
 const en = {

@@ -1,4 +1,3 @@
-// React hooks for media queries.
 import { useCallback, useMemo, useSyncExternalStore } from 'react'
 
 /** Matches small screens, where the side panels become bottom sheets. The stylesheets repeat this query. */

@@ -1,5 +1,3 @@
-// What went wrong, for each claim of the API gateway pattern.
-
 import { arrowOf, barOf, deadlineAt, thinOut } from '../../../pattern-parts/accounts/diagrams.ts'
 import { operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { findHoldUp } from '../../../pattern-parts/accounts/holdUp.ts'

@@ -1,5 +1,3 @@
-// The claims of the API gateway pattern, and the faults that each one tolerates.
-
 import { targetsNode } from '../../../pattern-parts/claims/monitors.ts'
 import { succeedDespite } from '../../../pattern-parts/claims/succeedDespite.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'

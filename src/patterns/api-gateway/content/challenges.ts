@@ -1,4 +1,3 @@
-// The challenges of the API gateway pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { inOrder, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { GatewaySettings } from '../parameters.ts'

@@ -1,5 +1,3 @@
-// The ids of the nodes.
-
 export const CLIENTS: readonly string[] = ['client', 'bot']
 
 export const SERVICES: readonly string[] = ['users', 'products', 'orders']

@@ -1,5 +1,3 @@
-// What went wrong, for each claim of the backend for frontend pattern.
-
 import { arrowOf, barOf } from '../../../pattern-parts/accounts/diagrams.ts'
 import { causesOf, operationOf, required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'

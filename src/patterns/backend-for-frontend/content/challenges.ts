@@ -1,4 +1,3 @@
-// The challenges of the backend for frontend pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { allOf, enters, happens, once, violates } from '../../../pattern-parts/goals.ts'
 import type { BffSettings } from '../parameters.ts'

@@ -1,5 +1,3 @@
-// The challenges, from easiest to hardest.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { NETWORK, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { BloomSettings } from '../parameters.ts'

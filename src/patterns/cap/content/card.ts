@@ -1,4 +1,3 @@
-// The catalogue card of the CAP theorem.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// Snapshots of the captions.
 import { expect, test } from 'vitest'
 import { captionsOf, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'

@@ -1,5 +1,3 @@
-// The challenges, from easiest to hardest.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { enters, NETWORK, once, times, typedConditions } from '../../../pattern-parts/goals.ts'
 import type { BreakerSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The catalogue entry.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// The few words of the picture.
 import type { LocalizedText } from '../../../text/localizedText.ts'
 
 export const TEXTS = {

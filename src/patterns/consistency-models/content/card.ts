@@ -1,4 +1,3 @@
-// The catalogue card of the consistency models.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

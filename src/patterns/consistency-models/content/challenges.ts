@@ -1,4 +1,3 @@
-// The challenges of the consistency models, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, NETWORK, violates } from '../../../pattern-parts/goals.ts'
 import type { ConsistencySettings } from '../parameters.ts'

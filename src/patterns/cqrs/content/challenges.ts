@@ -1,4 +1,3 @@
-// The challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, happens, LOSS, once, violates } from '../../../pattern-parts/goals.ts'
 import type { CqrsSettings } from '../parameters.ts'

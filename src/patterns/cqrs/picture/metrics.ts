@@ -1,5 +1,3 @@
-// The metrics of a run.
-
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import type { CqrsSettings } from '../parameters.ts'

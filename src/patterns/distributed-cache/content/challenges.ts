@@ -1,5 +1,3 @@
-// The challenges, from easiest to hardest.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, inOrder, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { CacheSettings } from '../parameters.ts'

@@ -1,5 +1,3 @@
-// The monitors of the three claims.
-
 import { finishesInTime } from '../../../pattern-parts/claims/finishesInTime.ts'
 import { exercisedBy, type Monitor, safetyMonitor } from '../../../sim/claim.ts'
 import type { EventRef } from '../../../sim/interventions/disturbance.ts'

@@ -1,4 +1,3 @@
-// The challenges of the distributed snapshot pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import { INITIAL_BALANCE, type SnapshotSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The glossary terms that the distributed snapshot pattern introduces.
 import type { Term } from '../../../pattern-api/term.ts'
 
 const example = (situation: string) => ({ pattern: 'distributed-snapshot', situation })

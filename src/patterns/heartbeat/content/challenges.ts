@@ -1,4 +1,3 @@
-// The challenges of the failure detector.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, happens, violates } from '../../../pattern-parts/goals.ts'
 import type { HeartbeatSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The messages between the monitor and the servers.
 export const MONITOR = 'n1'
 
 export type Heartbeat = { readonly type: 'heartbeat' }

@@ -1,5 +1,3 @@
-// The challenges of the idempotence pattern, from easiest to hardest.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { LOSS, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { IdempotenceSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The chart of the replication lag.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { chartFromFold } from '../../../pattern-parts/views/folds.ts'
 import { logLength } from '../claims/disks.ts'

@@ -1,5 +1,3 @@
-// The metrics of a run.
-
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { countIn } from '../../../sim/persistentMap.ts'
 import { US_PER_MS } from '../../../sim/time.ts'

@@ -1,4 +1,3 @@
-// The catalogue card of load shedding.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// The challenges of load shedding, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { happens, times, violates } from '../../../pattern-parts/goals.ts'
 import type { SheddingSettings } from '../parameters.ts'

@@ -1,5 +1,3 @@
-// The captions of the broadcast variants.
-
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { type Deliveries, type Delivery, deliveriesFold, findMissingCause, newDelivery } from '../claims/deliveries.ts'

@@ -1,4 +1,3 @@
-// The challenges of logical clocks, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, violates } from '../../../pattern-parts/goals.ts'
 import type { ClockSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The captions of the clock variants.
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
 import {

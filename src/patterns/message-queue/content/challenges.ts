@@ -1,4 +1,3 @@
-// The challenges of the message queue, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { happens, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
 import type { QueueSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The metrics and the charts.
 import type { Chart } from '../../../pattern-api/chart.ts'
 import { countChart } from '../../../pattern-api/defaultCharts.ts'
 import type { Metrics } from '../../../pattern-api/metrics.ts'

@@ -1,4 +1,3 @@
-// The catalogue card of Paxos.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// The challenges of Paxos.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { inOrder, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { PaxosSettings } from '../parameters.ts'

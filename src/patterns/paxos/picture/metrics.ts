@@ -1,5 +1,3 @@
-// The metrics of a run.
-
 import type { Metrics } from '../../../pattern-api/metrics.ts'
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'

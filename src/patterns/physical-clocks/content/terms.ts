@@ -1,4 +1,3 @@
-// The glossary terms of clock synchronization.
 import type { Term } from '../../../pattern-api/term.ts'
 
 const example = (situation: string) => ({ pattern: 'physical-clocks', situation })

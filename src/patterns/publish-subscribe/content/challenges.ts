@@ -1,4 +1,3 @@
-// The challenges of publish-subscribe, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { LOSS, violates } from '../../../pattern-parts/goals.ts'
 import type { PubSubSettings } from '../parameters.ts'

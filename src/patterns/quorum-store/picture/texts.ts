@@ -1,4 +1,3 @@
-// The picture's words.
 import type { LocalizedText } from '../../../text/localizedText.ts'
 
 export const TEXTS = {

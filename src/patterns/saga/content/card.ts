@@ -1,4 +1,3 @@
-// The saga's entry in the catalogue.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,5 +1,3 @@
-// What went wrong, for each claim of the service registry pattern.
-
 import { arrowOf, deadlineAt } from '../../../pattern-parts/accounts/diagrams.ts'
 import { required } from '../../../pattern-parts/accounts/events.ts'
 import { explainFailedOperation } from '../../../pattern-parts/accounts/failedOperation.ts'

@@ -1,4 +1,3 @@
-// The challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { ends, happens, LOSS, times, violates } from '../../../pattern-parts/goals.ts'
 import type { RegistrySettings } from '../parameters.ts'

@@ -1,5 +1,3 @@
-// The challenges, from easiest to hardest.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { ends, NETWORK, times, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { ShardingSettings } from '../parameters.ts'

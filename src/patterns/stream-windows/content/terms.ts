@@ -1,4 +1,3 @@
-// The glossary terms of stream windows.
 import type { Term } from '../../../pattern-api/term.ts'
 
 const example = (situation: string) => ({ pattern: 'stream-windows', situation })

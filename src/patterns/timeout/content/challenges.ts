@@ -1,4 +1,3 @@
-// The challenges of the timeout pattern, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, ends, times, violates } from '../../../pattern-parts/goals.ts'
 import type { TimeoutSettings } from '../parameters.ts'

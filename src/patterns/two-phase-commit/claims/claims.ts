@@ -1,5 +1,3 @@
-// The claims of two-phase commit, and their assumptions.
-
 import { ALL_BUT_DISK_LOSS, type Claim, exercisedBy } from '../../../sim/claim.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'
 import { isAccount } from '../protocol/accounts.ts'

@@ -1,5 +1,3 @@
-// The challenges of two-phase commit.
-
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { allOf, DELAY, enters, LOSS, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import type { TwoPhaseSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The captions of crashes and recoveries.
 import { expect, test } from 'vitest'
 import { captionsOf, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'

@@ -1,4 +1,3 @@
-// The grammar of each kind of intervention.
 import type { AskArgument, Intervention } from '../../intervention.ts'
 import * as errorTexts from './errorTexts.ts'
 import { expected } from './errorTexts.ts'

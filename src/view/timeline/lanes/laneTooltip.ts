@@ -1,4 +1,3 @@
-// The tooltip text for a point on a lane.
 import { operationTitle, type Wording } from '../../../sim/interventions/wording/wording.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import { formatInstant } from '../../../text/axisTime.ts'

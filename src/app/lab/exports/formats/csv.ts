@@ -1,4 +1,3 @@
-// Exports the charts as a CSV table.
 import type { Chart } from '../../../../pattern-api/chart.ts'
 import { BYTE_ORDER_MARK, formatCsvLine } from '../../../../runs/files/csvLine.ts'
 import { createTraceBuffer } from '../../../../sim/replay/traceBuffer.ts'

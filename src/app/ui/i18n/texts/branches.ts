@@ -1,4 +1,3 @@
-// The texts of branches.
 import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 
 const en = {

@@ -1,4 +1,3 @@
-// The texts of claims and their verdicts.
 import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 
 const en = {

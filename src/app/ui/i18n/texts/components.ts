@@ -1,5 +1,3 @@
-// The texts of shared controls.
-
 const en = {
   close: 'Close',
   copied: 'Copied',

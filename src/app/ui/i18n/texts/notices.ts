@@ -1,4 +1,3 @@
-// The texts of notices and run limits.
 import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 
 const en = {

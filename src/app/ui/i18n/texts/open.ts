@@ -1,4 +1,3 @@
-// The texts of the Open dialog.
 import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 
 const en = {

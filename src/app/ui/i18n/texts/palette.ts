@@ -1,5 +1,3 @@
-// The texts of the command palette.
-
 import { withDe } from '../../../../text/grammar.ts'
 import { enFormat, frFormat } from '../../../../text/interfaceFormats.ts'
 

@@ -1,5 +1,3 @@
-// The texts of the parameters panel.
-
 const en = {
   parameters: {
     all: 'All parameters',

@@ -1,5 +1,3 @@
-// The texts of the view switch and of the picture.
-
 const en = {
   stageViews: {
     label: 'View',
