@@ -1,13 +1,15 @@
-// Tests stale reads, lost writes and the session guarantees on hand-written histories, and on random ones against a
+// Tests stale reads and the session guarantees on hand-written histories, and on random ones against a
 // literal implementation of the definitions.
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { HELD, type Monitor, NOT_EXERCISED } from '../claim.ts'
 import type { TraceEvent } from '../trace.ts'
-import { noLostWrites } from './lostWrites.ts'
 import { monotonicReads } from './monotonicReads.ts'
-import { countStaleReads, noStaleReads, readYourWrites } from './staleReads.ts'
+import { noStaleReads, readYourWrites } from './staleReads.ts'
 import { type CallSpec, parseHistory, toyAccess, traceOf } from './testHistories.ts'
+
+const staleMonitor = noStaleReads(toyAccess)
+const countsOf = (trace: readonly TraceEvent[]) => trace.reduce(staleMonitor.next, staleMonitor.start)
 
 /** Returns 'held' or, for a violation, the ids of the operations in the evidence. */
 function verdictOf<State>({ start, next, judge }: Monitor<State>, trace: readonly TraceEvent[]): unknown {
@@ -75,16 +77,15 @@ describe('stale reads', () => {
   test('only successful reads are counted', () => {
     const text =
       'a put x 1 | 0-1\n b get x - | 2-3\n b get x 1 | 4-5\n b get x - | 6-7?\n b get x - | 8-9\n b get x - | 10-'
-    expect(countStaleReads(parseHistory(text), toyAccess)).toMatchObject({ reads: 3, missed: 2 })
+    expect(countsOf(parseHistory(text))).toMatchObject({ reads: 3, missed: 2 })
   })
 
   test('a read counts as stale once the write that it returned has failed, and not before', () => {
     const trace = parseHistory(
       'a put x 1 | 0-1\n a put x 2 | 2-8!\n b get x 2 | 4-5\n c get x 2 | 5-6\n c get x 1 | 6-7',
     )
-    const counts = (events: readonly TraceEvent[]) => countStaleReads(events, toyAccess)
-    expect(counts(trace.slice(0, -1))).toMatchObject({ reads: 3, missed: 0 })
-    expect(counts(trace)).toMatchObject({ reads: 3, missed: 2 })
+    expect(countsOf(trace.slice(0, -1))).toMatchObject({ reads: 3, missed: 0 })
+    expect(countsOf(trace)).toMatchObject({ reads: 3, missed: 2 })
   })
 })
 
@@ -178,38 +179,6 @@ test.each<[string, Monitor<unknown>, string]>([
   expect(judge(trace.reduce(next, start))).toEqual(HELD)
 })
 
-describe('lost writes', () => {
-  const checkLost = (text: string) => verdictOf(noLostWrites(toyAccess, 100_000), parseHistory(text))
-  const twoWrites = 'w put x 1 | 0-1\n w put x 2 | 2-3\n'
-
-  test.each([
-    ['is missed once', `${twoWrites} a get x 1 | 10-11`, 'held'],
-    [
-      'is missed for a long time',
-      `${twoWrites} a get x 1 | 10-11\n a get x 1 | 50-51\n b get x 1 | 110-111`,
-      [0, 1, 2, 4],
-    ],
-    ['is seen between two misses', `${twoWrites} a get x 1 | 10-11\n a get x 2 | 50-51\n b get x 1 | 110-111`, 'held'],
-    [
-      'is seen, then missed for a long time',
-      `${twoWrites} a get x 2 | 10-11\n a get x 1 | 50-51\n b get x 1 | 150-151`,
-      [0, 1, 3, 4],
-    ],
-    [
-      'is missed, then overwritten',
-      `${twoWrites} a get x 1 | 10-11\n w put x 3 | 20-21\n a get x 3 | 50-51\n b get x 3 | 150-151`,
-      'held',
-    ],
-    ['is never read', twoWrites, 'held'],
-    ['is never acknowledged', 'w put x 1 | 0-1\n w put x 2 | 2-3?\n a get x 1 | 10-11\n a get x 1 | 200-201', 'held'],
-    [
-      'is seen late, while a newer write is still missing',
-      `${twoWrites} a get x 1 | 10-11\n w put x 3 | 20-21\n a get x 2 | 90-91\n a get x 2 | 150-151`,
-      'held',
-    ],
-  ])('judges a write that %s', (_, text, expected) => expect(checkLost(text)).toEqual(expected))
-})
-
 /** Random histories of distinct writes, in which a read returns one value, siblings or nothing. */
 const histories = (clients: readonly string[], lengths: { minLength?: number; maxLength: number }) =>
   fc
@@ -278,7 +247,7 @@ test('the checks for stale reads and read-your-writes agree with their definitio
       const missed = reads.filter((read) =>
         calls.some((call) => call.write && precedes(call, read) && isTooOld(read, call, calls)),
       )
-      expect(countStaleReads(trace, toyAccess)).toMatchObject({ reads: reads.length, missed: missed.length })
+      expect(countsOf(trace)).toMatchObject({ reads: reads.length, missed: missed.length })
       const missesOwnWrite = reads.some((read) =>
         calls.some(
           (call) => call.write && call.client === read.client && precedes(call, read) && isTooOld(read, call, calls),

@@ -2,7 +2,7 @@
 import { HELD, type Monitor, NOT_EXERCISED } from '../claim.ts'
 import { EMPTY, lookUp, type PersistentMap, put, without } from '../persistentMap.ts'
 import { SortedMap } from '../sortedMap.ts'
-import type { TraceEvent, TraceTypes } from '../trace.ts'
+import type { TraceTypes } from '../trace.ts'
 import { type AccessOf, type Call, type CallEvent, NO_PENDING_CALLS, type PendingCalls, trackCall } from './calls.ts'
 import { NO_SESSIONS, nextSessions, type Sessions, sessionKeyOf } from './sessions.ts'
 import { missesWrite, NO_WRITES, nextWrites, sourcesOf, type WriteIndex } from './writes.ts'
@@ -81,18 +81,6 @@ export function noStaleReads<T extends TraceTypes>(accessOf: AccessOf<T>): Monit
  */
 export function readYourWrites<T extends TraceTypes>(accessOf: AccessOf<T>): Monitor<ReadsState, T> {
   return createReadMonitor(accessOf, sessionKeyOf)
-}
-
-/** Counts the completed reads in a trace, and how many of them were stale. */
-export function countStaleReads<T extends TraceTypes>(
-  trace: Iterable<TraceEvent<T>>,
-  accessOf: AccessOf<T>,
-): Pick<ReadsState, 'reads' | 'missed'> {
-  const { start, next } = noStaleReads(accessOf)
-  let state = start
-  let id = 0
-  for (const event of trace) state = next(state, event, id++)
-  return state
 }
 
 function createReadMonitor<T extends TraceTypes>(
