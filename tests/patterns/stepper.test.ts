@@ -23,9 +23,10 @@ vi.mock(import('../../src/sim/machine/stepper.ts'), async (load) => {
     createStepper: (machine, maxSteps): Stepper => {
       const step = createStepper(machine, maxSteps)
       return (snapshot, event) => {
-        // Returning null makes the kernel fall back to XState.
+        // The kernel silently falls back to XState if this returns null or throws, so a step counts until it has a result.
+        control.xstateSteps += 1
         const result = control.forceXState ? null : step(snapshot, event)
-        if (result === null) control.xstateSteps += 1
+        if (result) control.xstateSteps -= 1
         return result
       }
     },

@@ -47,6 +47,7 @@ function tryFastStep(step: Stepper, snapshot: AnyMachineSnapshot, event: Machine
     return step(snapshot, event)
   } catch {
     // Fall back to XState, which either supports the step or throws its own error. Steps are pure, so this is safe.
+    // It is also slow, so tests/patterns/stepper.test.ts fails if a pattern comes this way.
     return null
   }
 }
