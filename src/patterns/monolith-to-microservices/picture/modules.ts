@@ -34,7 +34,7 @@ import type { ShopSettings } from '../parameters.ts'
 import { hasReplicas, pageWorkMs } from '../protocol/architectures.ts'
 import { SHARE_KEY, shareRecords } from '../protocol/facade.ts'
 import { type ShopTrace, timers } from '../protocol/trace.ts'
-import type { Activity } from './measurements.ts'
+import type { Activity } from './activity.ts'
 
 export type Props = SceneProps<Activity, ShopSettings, ShopTrace>
 

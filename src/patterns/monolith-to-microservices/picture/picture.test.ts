@@ -7,7 +7,7 @@ import { captionsOf, simulateSpec, situationSpec } from '../../../pattern-parts/
 import { foldTrace } from '../../../pattern-parts/views/folds.ts'
 import type { ShopSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
-import { activityFold } from './measurements.ts'
+import { activityFold } from './activity.ts'
 import { picture } from './picture.tsx'
 
 const shop = picture as Picture<unknown>

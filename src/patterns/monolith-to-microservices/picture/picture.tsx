@@ -33,7 +33,7 @@ import type { ShopSettings } from '../parameters.ts'
 import { BOTTLENECK_QUEUE, calleesOf, hasCache, QUEUE_SIZE } from '../protocol/architectures.ts'
 import { orderRecords } from '../protocol/servers.ts'
 import type { ShopTrace } from '../protocol/trace.ts'
-import { type Activity, activityFold, RESULTS_SHOWN, serversOf } from './measurements.ts'
+import { type Activity, activityFold, RESULTS_SHOWN, serversOf } from './activity.ts'
 import { migratedShare, modulesOf, type Props, tokenOf } from './modules.ts'
 import { perSecond, worstLatencyUs } from './traffic.ts'
 
