@@ -4,6 +4,7 @@
 //   npm run test:all                  the quick and the slow stages, with a sample of the cases (see tools/level.ts)
 //   npm run test:exhaustive           the same stages, with every case
 //   npm test -- lint types            the named stages; `quick`, `slow` and `all` name groups
+//   npm test -- changed               the quick checks that the uncommitted and unpushed changes can affect
 //   npm test -- pattern saga          the quick checks of one pattern (see `patternStages`)
 //   npm run test:exhaustive -- long   every case of the named stages
 //   npm run test:exhaustive -- saga   every test of one pattern, one exercise or the designer (see tools/subjects.ts)
@@ -89,11 +90,11 @@ const patternStages = (id) => ({
 })
 
 /** The stages for the tests of one subject. A runner that is given no file would run them all, so it is left out. */
-function subjectStages({ own, shared, titles, browser }) {
+function subjectStages({ own, shared, titles, browser = [] }, filter = '') {
   const stage = (command, files, count) => files.length > 0 && { command: `${command} ${files.join(' ')}`, count }
   const stages = {
-    own: stage(vitest('own'), own, countVitest),
-    shared: stage(`${vitest('shared')} --testNamePattern "${titles.source}"`, shared, countSelected),
+    own: stage(`${vitest('own')} ${filter}`, own, filter ? countSelected : countVitest),
+    shared: stage(`${vitest('shared')} ${filter} --testNamePattern "${titles.source}"`, shared, countSelected),
     e2e: stage(playwright, browser, countPlaywright),
   }
   return Object.fromEntries(Object.entries(stages).filter(([, selected]) => selected))
@@ -133,7 +134,7 @@ function countPlaywright({ stats, suites }) {
 
 /** Runs a stage and returns its test counts and its time, with a reason if it failed. */
 async function runStage(name, isAlone) {
-  const { command, count } = stages[name]
+  const { command, count, mayBeEmpty } = stages[name]
   const isLive = isTerminal && isAlone
   if (isLive) console.log(`\n── ${name} ──`)
   const start = performance.now()
@@ -149,7 +150,7 @@ async function runStage(name, isAlone) {
   const time = `${((performance.now() - start) / 1000).toFixed(1)} s`
   const counts =
     count && existsSync(reportPath(name)) ? count(JSON.parse(readFileSync(reportPath(name), 'utf8'))) : null
-  const isEmpty = count && !counts?.passed && !counts?.skipped
+  const isEmpty = count && !mayBeEmpty && !counts?.passed && !counts?.skipped
   const failure = status !== 0 ? 'it failed' : isEmpty ? 'no test ran' : null
   if (!isLive && failure) console.log(Buffer.concat(output).toString())
   if (!isLive)
@@ -172,6 +173,7 @@ function batchStages(names) {
 async function selectStages([first, ...others]) {
   if (first === undefined) return stagesNamed(isExhaustive ? groups.all : groups.quick)
   if (isExhaustive && !Object.hasOwn({ ...allStages, ...groups }, first)) return stagesOfSubject([first, ...others])
+  if (first === 'changed') return stagesOfChanges()
   return first === 'pattern' ? stagesOfPattern(others[0] ?? '') : stagesNamed([first, ...others])
 }
 
@@ -185,6 +187,26 @@ async function stagesOfSubject(words) {
   } catch (error) {
     exitWithError(error.message)
   }
+}
+
+async function stagesOfChanges() {
+  const { findAffected, listChangedFiles } = await tsImport('./tools/changed.ts', import.meta.url)
+  const files = listChangedFiles(root)
+  const affected = findAffected(files)
+  if (affected === 'everything') {
+    console.log('Shared code has changed, so every quick stage runs.')
+    return stagesNamed(groups.quick)
+  }
+  console.log(
+    `Changed files: ${files.length}. Test files that they can affect: ${affected.own.length + affected.shared.length}.`,
+  )
+  const code = files.filter((file) => /\.(tsx?|css|json)$/.test(file))
+  const existing = code.filter((file) => existsSync(join(root, file))).map((file) => `"${file}"`)
+  const lint = { ...quick.lint, command: `${quick.lint.command} --no-errors-on-unmatched ${existing.join(' ')}` }
+  const tests = subjectStages(affected, `${tagged('!long')} --passWithNoTests`)
+  // A test file may have only long tests.
+  for (const stage of Object.values(tests)) stage.mayBeEmpty = true
+  return { ...(code.length > 0 && { lint, types: quick.types, unused: quick.unused }), ...tests }
 }
 
 async function stagesOfPattern(id) {
@@ -202,7 +224,7 @@ function stagesNamed(words) {
   const unknown = names.filter((name) => !(name in allStages))
   if (unknown.length > 0)
     exitWithError(
-      `There is no stage ${unknown.join(', ')}. Stages: ${[...groups.all, ...Object.keys(groups)].join(', ')}.`,
+      `There is no stage ${unknown.join(', ')}. Stages: ${[...groups.all, ...Object.keys(groups), 'changed'].join(', ')}.`,
     )
   // Otherwise both would build, at the same time.
   if (names.includes('package') && names.includes('engines')) names.push('build')

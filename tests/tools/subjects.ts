@@ -77,13 +77,36 @@ export function findSubject(words: readonly string[]): Subject {
   throw new Error(unknownName({ en: noun, fr: noun }, name, [...known]).en)
 }
 
+/** Returns the subject in whose folder the file is, or after which it is named under tests/, as a pin is. */
+export function subjectOfFile(file: string): Subject | undefined {
+  if (DESIGNER.folders.some((folder) => file.startsWith(folder))) return DESIGNER
+  const [top, area, ...rest] = file.split('/')
+  const names = top === 'tests' ? rest.map((name) => name.split('.')[0]) : top === 'src' ? rest.slice(0, 1) : []
+  const [ids, subjectOf] = area === 'exercises' ? [exerciseIds, exerciseSubject] : [patternIds, patternSubject]
+  const id =
+    top === 'tests' || area === 'exercises' || area === 'patterns' ? ids.find((one) => names.includes(one)) : undefined
+  return id === undefined ? undefined : subjectOf(id)
+}
+
+export function mergeSubjects(subjects: readonly Subject[]): Subject {
+  const all = <Item>(itemsOf: (subject: Subject) => readonly Item[]) => [...new Set(subjects.flatMap(itemsOf))]
+  return {
+    names: all(({ names }) => names),
+    folders: all(({ folders }) => folders),
+    lists: all(({ lists }) => lists),
+    specs: all(({ specs }) => specs),
+  }
+}
+
+export const readSource = (file: string): string => readFileSync(join(ROOT, file), 'utf8')
+
 export function findTests({ names, folders, lists, specs }: Subject): SubjectTests {
   const mention = new RegExp(anyOf(names), 'i')
   const own: string[] = []
   const shared: string[] = []
   const browser: string[] = []
   for (const file of listTestFiles()) {
-    const source = readFileSync(join(ROOT, file), 'utf8')
+    const source = readSource(file)
     // The released cases are listed in data files, where a mention would not be seen.
     const isOwn = [...folders, 'tests/compat/'].some((folder) => file.startsWith(folder))
     const isOfAnotherPattern = !isOwn && file.startsWith('src/patterns/')
@@ -103,7 +126,7 @@ function anyOf(names: readonly string[]): string {
   return `(?<![\\w-])(${names.join('|')})(?![\\w-])`
 }
 
-function listTestFiles(): string[] {
+export function listTestFiles(): string[] {
   return ['src', 'build', 'gallery', 'record', 'tests']
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)),
