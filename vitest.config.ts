@@ -54,7 +54,10 @@ export default defineConfig({
         name: 'long',
         description: 'Takes about a second or more, counting all its cases. `npm test` leaves it to a slow stage.',
       },
-      { name: 'exhaustive', description: 'A slow, further case of what another test covers. CI leaves it out.' },
+      {
+        name: 'exhaustive',
+        description: 'A slow, further case of what another test covers. Only `test:exhaustive` includes it.',
+      },
     ],
     // Keeps transformed modules on disk, so that each worker and each later run does not transform them again.
     experimental: { fsModuleCache: true },

@@ -5,7 +5,8 @@ name: Exhaustive tests
 on:
   schedule:
     - cron: "17 3 * * 1"
-  workflow_call:
+  push:
+    tags: ["v*"]
   workflow_dispatch:
 
 permissions:

@@ -1,4 +1,4 @@
-# Once the tests pass, offers the site as a zip and publishes it to GitHub Pages, if Pages is on.
+# Once `npm test` and the package's test pass, offers the site as a zip and publishes it to GitHub Pages, if Pages is on.
 name: Publish
 
 on:
@@ -13,15 +13,24 @@ concurrency:
   group: pages
 
 jobs:
-  tests:
-    uses: ./.github/workflows/tests.yml
-
-  # Those tests take a sample, and a published site must never give a wrong mark or break a gesture that they left out.
-  exhaustive:
-    uses: ./.github/workflows/exhaustive.yml
+  # The slow and the exhaustive stages have their own workflows, so that a fork gets its site without waiting for them.
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      matrix:
+        stages: [quick, package]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: lts/*
+          cache: npm
+      - run: npm ci
+      - run: npm test -- ${{ matrix.stages }}
 
   build:
-    needs: [tests, exhaustive]
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: read

@@ -1,9 +1,10 @@
-# Runs for each pull request. On `main`, the Publish workflow calls it.
+# Runs for each pull request and for each push to `main`. Publishing does not wait for it.
 name: Tests
 
 on:
   pull_request:
-  workflow_call:
+  push:
+    branches: [main]
   workflow_dispatch:
 
 permissions:
@@ -33,7 +34,7 @@ jobs:
         run: |
           npx playwright install --with-deps --only-shell chromium
           sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg
-      # If Firefox or WebKit is missing or does not start, its tests are skipped and the run gets a warning.
+      # If Firefox or WebKit is missing or does not start, the run fails.
       - run: npm test -- ${{ matrix.stages }}
         env:
           # The runner comes with Firefox.

@@ -40,6 +40,8 @@ export function testInBrowser(name: string, { packages, otherSystems, isInstalle
       })
     }
     if (session) page = createPage(session)
+    // Equal traces in every browser are a promise, so on GitHub an untested browser is a failure.
+    else if (process.env.GITHUB_ACTIONS) throw new Error(warning)
     else console.warn(warning)
   })
   beforeEach(({ task, skip }) => {

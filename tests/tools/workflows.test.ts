@@ -4,8 +4,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 
 interface Job {
-  readonly uses?: string
-  readonly needs?: readonly string[]
+  readonly needs?: string
   readonly strategy?: { readonly matrix: { readonly stages?: readonly string[] } }
   readonly steps?: readonly { readonly if?: string; readonly run?: string }[]
 }
@@ -22,10 +21,12 @@ test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg wherever it runs the 
   for (const { stage, condition } of conditions) expect(condition).toContain(`'${stage}'`)
 })
 
-test('the site is only built once both of those workflows have passed', () => {
+test('the site is published after the quick stages and the package’s test, and waits for no other', () => {
   const jobs: Record<string, Job> = parse(readFileSync('.github/workflows/publish.yml', 'utf8')).jobs
-  expect(jobs.build?.needs?.map((id) => jobs[id]?.uses)).toEqual([
-    './.github/workflows/tests.yml',
-    './.github/workflows/exhaustive.yml',
-  ])
+  expect(jobs[jobs.build?.needs ?? '']?.strategy?.matrix.stages).toEqual(['quick', 'package'])
+})
+
+test('the exhaustive tests run for each release and each week', () => {
+  const { on } = parse(readFileSync('.github/workflows/exhaustive.yml', 'utf8'))
+  expect(on).toMatchObject({ push: { tags: ['v*'] }, schedule: [{ cron: expect.any(String) }] })
 })
