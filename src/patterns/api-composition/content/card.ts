@@ -1,4 +1,3 @@
-// The catalogue entries, which are available before the pattern loads.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// Goals for a learner to reach with their own traitors and faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { NETWORK, violates } from '../../../pattern-parts/goals.ts'
 import type { ByzantineSettings } from '../parameters.ts'

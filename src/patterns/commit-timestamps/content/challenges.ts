@@ -1,4 +1,3 @@
-// Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, once, typedConditions, violates } from '../../../pattern-parts/goals.ts'
 import { US_PER_S } from '../../../sim/time.ts'

@@ -1,4 +1,3 @@
-// Three challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { enters, LOSS, times, violates } from '../../../pattern-parts/goals.ts'
 import type { ConsensusSettings } from '../parameters.ts'

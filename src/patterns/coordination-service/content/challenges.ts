@@ -1,4 +1,3 @@
-// Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, LOSS, violates } from '../../../pattern-parts/goals.ts'
 import type { LockSettings } from '../parameters.ts'

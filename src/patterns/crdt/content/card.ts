@@ -1,4 +1,3 @@
-// The catalogue card of collaborative editing.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

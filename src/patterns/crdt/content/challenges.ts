@@ -1,4 +1,3 @@
-// Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { happens, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
 import type { CrdtSettings } from '../parameters.ts'

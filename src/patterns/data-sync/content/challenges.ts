@@ -1,4 +1,3 @@
-// The challenges of data synchronization, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { enters, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
 import type { SyncSettings } from '../parameters.ts'

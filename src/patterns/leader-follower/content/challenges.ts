@@ -1,4 +1,3 @@
-// The challenges of leader-follower replication, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { DELAY, LOSS, NETWORK, violates } from '../../../pattern-parts/goals.ts'
 import type { ReplicationSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The challenges of multi-leader replication, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { NETWORK, violates } from '../../../pattern-parts/goals.ts'
 import type { MultiLeaderSettings } from '../parameters.ts'

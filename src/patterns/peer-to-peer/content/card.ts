@@ -1,4 +1,3 @@
-// The catalogue entry for peer-to-peer gossip.
 import type { Card } from '../../../pattern-api/definePattern.ts'
 
 export const card: Card = {

@@ -1,4 +1,3 @@
-// Three challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { LOSS, NETWORK, violates } from '../../../pattern-parts/goals.ts'
 import type { QuorumSettings } from '../parameters.ts'

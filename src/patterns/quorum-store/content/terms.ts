@@ -1,4 +1,3 @@
-// The glossary terms that leaderless replication introduces.
 import type { Term } from '../../../pattern-api/term.ts'
 
 const example = (situation: string) => ({ pattern: 'quorum-store', situation })

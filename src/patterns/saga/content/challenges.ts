@@ -1,4 +1,3 @@
-// Three challenges, from easiest to hardest.
 import type { Challenge } from '../../../pattern-api/challenge.ts'
 import { enters, LOSS, NETWORK, once, violates } from '../../../pattern-parts/goals.ts'
 import type { SagaSettings } from '../parameters.ts'

@@ -1,4 +1,3 @@
-// The glossary terms that this pattern introduces.
 import type { Term } from '../../../pattern-api/term.ts'
 
 const pattern = 'transactional-outbox'

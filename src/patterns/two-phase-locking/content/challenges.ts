@@ -1,4 +1,3 @@
-// Goals for a learner to reach with their own faults, from easiest to hardest.
 import type { Challenge, Condition } from '../../../pattern-api/challenge.ts'
 import { DELAY, once, violates } from '../../../pattern-parts/goals.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
