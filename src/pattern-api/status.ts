@@ -74,7 +74,7 @@ export interface Present<State = unknown, T extends TraceTypes = TraceTypes> {
 export type EndedRequest<T extends TraceTypes = TraceTypes> = Required<OperationSnapshot<T>>
 
 export interface StatusRules<State = unknown, T extends TraceTypes = TraceTypes> {
-  /** Normally the picture's own fold. Each event must cost it little, however long the run is. */
+  /** What the rules remember, often shared with the picture. Each event must cost it little, however long the run is. */
   readonly fold?: TraceFold<State, T>
   /**
    * The kinds of fault that the rules take into account, besides crashes, pauses, partitions and cuts. While any other
