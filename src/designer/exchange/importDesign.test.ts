@@ -208,6 +208,47 @@ test('the ids, and so the runs, do not depend on the language of the import', ()
   expect(idsIn('en')).toEqual(idsIn('fr'))
 })
 
+describe('a job queue', () => {
+  test.each([
+    'API -->|enqueue| q[Redis cache] -->|jobs| w[Celery worker]',
+    'API --> q[Redis cache] --> w[Worker]',
+    'API & w[Sidekiq] --> q[(Cache Redis)]',
+    'API <--> q["Valkey<br>cache and queue"] <--> w[Worker]',
+    'API -->|push job| q[Redis] --> w[Thumbnails]',
+    'API -->|publish| q[Cache]; w[Alerts] -->|subscribe| q',
+    'API --> q[Redis cache] --> w[Worker] & DB',
+    'API & w[Worker] --> q[Redis] & Cache; w --> DB',
+  ])('is found in a cache, in %s', (body) => {
+    const { design, sourceKeys = [], notes } = importDesign(`graph LR\nUser --> API --> DB; ${body}`, 'en')
+    const [queue, worker] = ['q', 'w'].map((key) => design?.components[sourceKeys.indexOf(key)])
+    const targetsOf = (id?: string) => design?.connections.filter(({ from }) => from === id).map(({ to }) => to)
+    expect([queue?.kind, worker?.kind]).toEqual(['queue', 'worker'])
+    expect(targetsOf(queue?.id)).toEqual([worker?.id])
+    expect(targetsOf('api')).toEqual(expect.arrayContaining(['db', queue?.id]))
+    expect(targetsOf('api')).not.toContain(worker?.id)
+    expect(notes.map(({ why }) => why.en).join()).not.toMatch(/after a miss|not interpreted/)
+  })
+
+  test.each([
+    'API -->|read jobs| c[Redis cache]',
+    'API -->|publish invalidations| c[Redis cache]',
+    'API & w[Refresh worker] --> c[Redis cache]; w --> DB',
+    'API & Worker --> c[Memcached]; Worker --> DB',
+    'API --> MQ & c[Redis cache] --> Worker --> DB',
+  ])('is not found in %s', (body) => {
+    const { design, sourceKeys = [] } = importDesign(`graph LR\nUser --> API --> DB; ${body}`, 'en')
+    expect(design?.components[sourceKeys.indexOf('c')]?.kind).toBe('cache')
+    expect(design?.connections).not.toContainEqual(expect.objectContaining({ from: 'api', to: 'worker' }))
+  })
+
+  test('is added where only an arrow’s label has it', () => {
+    const { wiring, notes } = chart('User --> API -->|enqueue| Worker')
+    expect(wiring).toEqual(['API > Queue (Worker)', 'Queue (Worker) > Worker', 'User > API'])
+    expect(notes).toContain('Worker: A queue was added')
+    expect(chart('User --> API --> Worker -->|publish| MQ').wiring).toContain('API > Worker')
+  })
+})
+
 describe('CDNs and third parties', () => {
   test.each([
     ['User --> x[CloudFront] --> LB --> API', 'cdn'],
@@ -216,14 +257,27 @@ describe('CDNs and third parties', () => {
     ['User --> x[CDN] --> S3', 'gateway'],
     ['User --> Web --> x[Akamai] --> API', 'service'],
     ['User --> x[CDN purge service] --> API', 'service'],
-    ...['Stripe', 'PayPal API', 'SMS gateway (Twilio)', 'External tax service', 'Banque externe'].map((name) => [
-      `User --> API --> x["${name}"]`,
-      'third-party',
-    ]),
+    ...[
+      'Stripe',
+      'PayPal API',
+      'SMS gateway (Twilio)',
+      'External tax service',
+      'Banque externe',
+      'OpenRouter',
+      'OpenAI GPT-4o',
+      'Google Maps API',
+      'Auth0',
+      'AWS SES',
+      'Anthropic<br>Summaries',
+    ].map((name) => [`User --> API --> x["${name}"]`, 'third-party']),
     ...['Stripe adapter', 'SendGrid service', 'External API connector', 'Payments'].map((name) => [
       `User --> API --> x[${name}]`,
       'service',
     ]),
+    ['User --> API --> x[Bank]:::external', 'third-party'],
+    ['User --> API --> x; subgraph s[Third-party APIs]; x[Shipping gateway]; end', 'third-party'],
+    ['User --> API --> x; subgraph External network; x[Bank]; end', 'service'],
+    ['User --> API --> Kafka --> x[SendGrid]', 'third-party'],
     ['User --> API --> x[Stripe × 2]', 'service'],
     ['User --> API --> x[Stripe] --> DB', 'service'],
     ['User --> GW --> x[External API]', 'service'],
@@ -232,6 +286,22 @@ describe('CDNs and third parties', () => {
     const { design, sourceKeys = [] } = importDesign(`graph LR\n${body}`, 'en')
     expect(design?.components[sourceKeys.indexOf('x')]?.kind).toBe(kind)
     expect(design?.connections.length).toBeGreaterThanOrEqual(body.split('-->').length - 1)
+  })
+
+  test.each([
+    ['API --> Stripe -->|webhook| API', 'Stripe → API: A third party makes no calls'],
+    ['API & User --> Stripe', 'User → Stripe: A client’s own calls'],
+    ['API --> x[OpenRouter] --> Claude', 'Claude: Only a third party calls it'],
+  ])('in %s, only the API’s call remains, and the user is told', (body, note) => {
+    const { kinds, wiring, notes } = chart(`User --> API; ${body}`)
+    expect(Object.values(kinds)).toEqual(['client', 'service', 'third-party'])
+    expect(wiring).toHaveLength(2)
+    expect(notes).toContain(note)
+  })
+
+  test('a service that could be a third party is said to be taken for the user’s own', () => {
+    const { notes } = chart('User --> GW --> API & Okta; API --> a[Acme API] & b[Web × 2] & Orders; Orders --> DB')
+    expect(notes.match(/^.*(?=: Assumed to be part of your own system)/gm)).toEqual(['Okta', 'Acme API'])
   })
 
   test('a container is a third party only if it is a mock', () => {

@@ -81,6 +81,18 @@ export const startOrder: LocalizedText = {
   en: 'Depending on a worker only sets the order in which they start. It is not a call.',
   fr: 'Dépendre d’un worker ne fixe que l’ordre de démarrage. Ce n’est pas un appel.',
 }
+export const workerStartOrder: LocalizedText = {
+  en: 'A worker that depends on its application is assumed only to start after it, and not to call it.',
+  fr: 'Un worker qui dépend de son application est supposé démarrer après elle, sans l’appeler.',
+}
+export const clientToThirdParty: LocalizedText = {
+  en: 'A client’s own calls to a third party do not go through your system.',
+  fr: 'Les appels directs d’un client à un service tiers ne passent pas par votre système.',
+}
+export const behindThirdParty: LocalizedText = {
+  en: 'Only a third party calls it, so its faults count as those of that third party.',
+  fr: 'Seul un service tiers l’appelle : ses pannes comptent donc comme celles de ce service.',
+}
 export const annotation: LocalizedText = {
   en: 'Annotations and junctions are not components.',
   fr: 'Les annotations et les jonctions ne sont pas des composants.',
@@ -160,8 +172,20 @@ export const subgraphArrows: LocalizedText = {
   fr: 'Les flèches d’un sous-graphe ont été reliées aux composants qu’il contient.',
 }
 export const cacheAsQueue: LocalizedText = {
-  en: 'Imported as a queue, because a worker depends on it.',
-  fr: 'Importé comme file, car un worker en dépend.',
+  en: 'Imported as a queue, because jobs or messages seem to go through it. If it also caches data, add a cache to the design.',
+  fr: 'Importé comme file, car des tâches ou des messages semblent y transiter. S’il sert aussi de cache, ajoutez-en un à l’architecture.',
+}
+export const addedQueue: LocalizedText = {
+  en: 'A queue was added in front of this worker, because its arrow carries jobs.',
+  fr: 'Une file a été ajoutée devant ce worker, car sa flèche transporte des tâches.',
+}
+export const storeOfApplication: LocalizedText = {
+  en: 'The file does not give this connection. The worker is assumed to share it with its application.',
+  fr: 'Le fichier n’indique pas cette connexion. Le worker est supposé la partager avec son application.',
+}
+export const assumedOwn: LocalizedText = {
+  en: 'Assumed to be part of your own system. If another company runs it, change its kind to third party.',
+  fr: 'Supposé faire partie de votre système. Si une autre entreprise l’exploite, choisissez le type « service tiers ».',
 }
 export const mergedReplicas = (name: string): LocalizedText => ({
   en: `Merged as the replicas of “${name}”.`,
@@ -230,8 +254,8 @@ export const republishing: LocalizedText = {
   fr: 'Ce que ce worker publie est ignoré : une file n’a pas de topics, il recevrait donc ses propres messages. Pour enchaîner des workers, donnez une file à chaque étape.',
 }
 export const readFromStore: LocalizedText = {
-  en: 'Reversed, because the reader is the one that calls the database.',
-  fr: 'Sens inversé, car c’est le lecteur qui appelle la base de données.',
+  en: 'Reversed, because the reader is the one that makes the call.',
+  fr: 'Sens inversé, car c’est le lecteur qui fait l’appel.',
 }
 export const clientAsService: LocalizedText = {
   en: 'Imported as a service, because it receives requests.',

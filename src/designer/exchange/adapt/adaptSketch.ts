@@ -11,9 +11,10 @@ import {
   skipResponses,
 } from './callRules.ts'
 import { settleClient, skipIdleClient, splitClient, withClients } from './clientRules.ts'
-import { findCdn, findThirdParty } from './providerRules.ts'
+import { findCdn, findThirdParty, skipSubcontractor } from './providerRules.ts'
 import {
   addConsumers,
+  addQueue,
   findConsumer,
   pullFromQueue,
   settleBroker,
@@ -31,6 +32,7 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     skipResponses,
     skipIdleClient,
     settleBroker,
+    addQueue,
     readFromStore,
     findConsumer,
     pullFromQueue,
@@ -39,6 +41,7 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     addConsumers,
     lookAside,
     findThirdParty,
+    skipSubcontractor,
     settleProxy,
     settleCache,
     splitClient,

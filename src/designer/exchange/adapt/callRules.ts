@@ -30,10 +30,10 @@ export const skipResponses: Rule = (box, sketch) => {
   }
 }
 
-/** An arrow from a database shows where its data goes. The request goes the other way. */
+/** An arrow from a database, or from a cache to a worker, shows where its data goes. The request goes the other way. */
 export const readFromStore: Rule = (box, sketch) => {
-  if (box.kind !== 'database') return null
-  const readers = targetsOf(sketch, box).filter(is('service', 'worker'))
+  if (!is('cache', 'database')(box)) return null
+  const readers = targetsOf(sketch, box).filter(box.kind === 'cache' ? is('worker') : is('service', 'worker'))
   return {
     removed: readers.map((reader) => arrowBetween(box, reader)),
     added: readers.map((reader) => arrowBetween(reader, box)),

@@ -56,8 +56,8 @@ export function withClients(sketch: Sketch, lang: Language): Sketch {
 
 /** Databases, their poolers and the services behind another often publish a port too, but only for developers. */
 function entrancesOf(sketch: Sketch): Box[] {
-  const servers = sketch.boxes.filter((box) => isProxy(box) || is('cdn', 'service')(box))
-  const isUncalled = (box: Box) => sourcesOf(sketch, box).length === 0
+  const servers = sketch.boxes.filter((box) => (isProxy(box) || is('cdn', 'service')(box)) && !box.isBackground)
+  const isUncalled = (box: Box) => sourcesOf(sketch, box).every((source) => source.isBackground)
   const published = servers.filter((box) => box.isPublic && !isDatabaseProxy(sketch, box))
   const isBehind = (box: Box, others: readonly Box[]) =>
     others.some((other) => other !== box && reachedFrom(sketch, other).includes(box))
@@ -66,7 +66,10 @@ function entrancesOf(sketch: Sketch): Box[] {
     published.filter((box) => !isBehind(box, box.kind === 'service' ? published : proxies)),
     published.slice(0, 1),
     servers.filter((box) => isUncalled(box) && targetsOf(sketch, box).length > 0),
-    [...servers, ...sketch.boxes.filter(is('queue', 'database'))].slice(0, 1),
+    [...servers, ...(['queue', 'service', 'database'] as const).flatMap((kind) => sketch.boxes.filter(is(kind)))].slice(
+      0,
+      1,
+    ),
   ]
   return choices.find((boxes) => boxes.length > 0) ?? []
 }

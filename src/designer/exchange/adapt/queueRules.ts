@@ -1,15 +1,45 @@
 import { COMPONENTS_MAX } from '../../document/limits.ts'
 import * as texts from '../importTexts.ts'
-import { adapted, arrowBetween, arrowName, type Box, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import { mayHoldJobs, namesThirdParty } from '../sketch/guessKind.ts'
+import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 import { convert, is, isCallable, type Rule } from './rule.ts'
 
 /** A worker without a queue takes its jobs from the Redis that it uses, as with Celery or Sidekiq. */
 export const settleBroker: Rule = (box, sketch) => {
-  if (box.kind !== 'cache' || /cache/i.test(box.name)) return null
+  if (box.kind !== 'cache' || box.isKindChosen) return null
+  const isCalledCache = /cache/i.test(box.name)
   const needsQueue = (worker: Box) =>
     sourcesOf(sketch, worker).every((source) => source === box) && !targetsOf(sketch, worker).some(is('queue'))
-  const workers = [...sourcesOf(sketch, box), ...targetsOf(sketch, box)].filter(is('worker'))
-  return workers.some(needsQueue) ? convert(box, 'queue', texts.cacheAsQueue) : null
+  // What is called a cache is the last place to look for jobs, and the worker may only be there to fill it.
+  const isOnlyBroker = (worker: Box) =>
+    mayHoldJobs(cluesOf(box)) &&
+    !/warm|refresh|invalidat/i.test(worker.name) &&
+    !targetsOf(sketch, worker).some((other) => other.kind === 'cache' && !/cache/i.test(other.name))
+  const callers = sourcesOf(sketch, box)
+  const workers = [...callers.filter((caller) => !isCalledCache || isOnlyBroker(caller)), ...targetsOf(sketch, box)]
+  if (!box.hasJobArrow && !workers.filter(is('worker')).some(needsQueue)) return null
+  // An arrow to a database belongs to its other use, as a cache.
+  const databases = targetsOf(sketch, box).filter(is('database'))
+  return {
+    boxes: [{ ...box, kind: 'queue' }],
+    removed: databases.map((database) => arrowBetween(box, database)),
+    added: callers.flatMap((caller) => databases.map((database) => arrowBetween(caller, database))),
+    notes: [adapted(box.name, texts.cacheAsQueue)],
+  }
+}
+
+/** In `API -->|enqueue| Worker`, the queue is only implied. */
+export const addQueue: Rule = (box, sketch) => {
+  const producers = sourcesOf(sketch, box)
+  if (box.kind !== 'worker' || !box.hasJobArrow || producers.length === 0 || !producers.every(is('service')))
+    return null
+  const queue: Box = { key: `${box.key}\nqueue`, name: `Queue (${box.name})`, kind: 'queue' }
+  return {
+    boxes: [queue, box],
+    removed: producers.map((producer) => arrowBetween(producer, box)),
+    added: [...producers.map((producer) => arrowBetween(producer, queue)), arrowBetween(queue, box)],
+    notes: [adapted(box.name, texts.addedQueue)],
+  }
 }
 
 /** A Compose file does not say who consumes a queue. A service that no request can reach is taken to do so. */
@@ -37,8 +67,10 @@ export const settleWorker: Rule = (box, sketch) => {
   const sources = sourcesOf(sketch, box)
   const isConsumer = sources.length === 1 && sources.every(is('queue'))
   const isProducer = targetsOf(sketch, box).some((target) => sources.includes(target))
-  if (box.kind === 'service' && isConsumer && !isProducer) return { boxes: [{ ...box, kind: 'worker' }] }
-  return box.kind === 'worker' && !isConsumer ? convert(box, 'service', texts.workerAsService) : null
+  const isOwn = !box.isOutside && !namesThirdParty(box.name)
+  if (box.kind === 'service' && isConsumer && !isProducer && isOwn) return { boxes: [{ ...box, kind: 'worker' }] }
+  if (box.kind !== 'worker' || isConsumer) return null
+  return convert({ ...box, isBackground: sources.length === 0 && !box.isPublic }, 'service', texts.workerAsService)
 }
 
 /** A design's queue has no topics, so a service that both publishes to it and consumes from it would never stop. */

@@ -10,7 +10,10 @@ const TOOL_IMAGE = /(?:^|\/)(?:(?:prom|prometheus(?:community)?|grafana|jaegertr
 
 const lastPart = (image: string): string => image.slice(image.lastIndexOf('/') + 1)
 
-const WORKER_COMMAND = /(?<![-\w.])(?:worker|sidekiq|rqworker|queue:work|messenger:consume)\b/
+const WORKER_PROGRAMS =
+  `worker sidekiq rqworker queue:work queue:listen artisan.horizon messenger:consume jobs:work resque:work
+  good_job solid_queue:start bin/jobs dramatiq run_huey huey_consumer qcluster process_tasks arq`.split(/\s+/)
+const WORKER_COMMAND = new RegExp(`(?<![-\\w.])(?:${WORKER_PROGRAMS.join('|')})\\b`)
 const SCHEDULER_COMMAND = /(?<![-\w.])(?:(?:celery)?beat|rqscheduler|crond?|supercronic|clockwork|schedule:work)\b/
 
 /** A worker may also schedule its own jobs, as in `celery worker --beat`. */
@@ -47,5 +50,6 @@ export function kindOfService(service: ComposeService): Kind {
   if (product) return product === 'cache' && STORES.includes(named) ? (named ?? product) : product
   if (WORKER_COMMAND.test(command)) return 'worker'
   if (isScheduler(service)) return 'service'
+  if (/worker$/i.test(name) && !service.hasPorts) return 'worker'
   return named === undefined || named === 'client' ? 'service' : named
 }

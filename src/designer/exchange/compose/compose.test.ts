@@ -339,6 +339,50 @@ describe('a worker', () => {
     expect(notes).toContain('web → jobs: Depending on a worker only sets the order')
   })
 
+  const APPLICATION = ['web: { build: ., depends_on: [db, kv] }', 'db: { image: postgres }', 'kv: { image: redis }']
+
+  test.each([
+    'command: python manage.py rqworker, depends_on: [web]',
+    'command: php artisan horizon, depends_on: [web, kv]',
+    'command: dramatiq shop.tasks, depends_on: [web, db]',
+    'command: bundle exec sidekiq, env_file: .env',
+  ])('shares the queue and the database of its application, and gets no users, with %s', (fields) => {
+    const { wiring, notes } = imported(compose(...APPLICATION, `jobs: { build: ., ${fields} }`))
+    expect(wiring).toEqual(['Users > web', 'jobs > db', 'kv > jobs', 'web > db', 'web > kv'])
+    expect(notes).toContain('The worker is assumed to share it')
+  })
+
+  test('shares only the queue of an application with other code', () => {
+    const { wiring } = imported(compose(...APPLICATION, 'mailworker: { build: ./mail, depends_on: [web] }'))
+    expect(wiring).toEqual(['Users > web', 'kv > mailworker', 'web > db', 'web > kv'])
+  })
+
+  test('takes its jobs from a Redis that is called a cache only if there is no other', () => {
+    const kindsWith = (...stores: string[]) =>
+      imported(
+        compose(
+          `web: { build: ., depends_on: [db, ${stores}] }`,
+          'worker: { build: ., depends_on: [web] }',
+          'db: { image: postgres }',
+          ...stores.map((store) => `${store}: { image: redis }`),
+        ),
+      ).kinds
+    expect(kindsWith('cache')).toMatchObject({ cache: 'queue', worker: 'worker' })
+    expect(kindsWith('cache', 'kv')).toMatchObject({ cache: 'cache', kv: 'queue', worker: 'worker' })
+  })
+
+  test.each(['db', 'web'])('has no traffic without a broker, when it depends on %s', (dependency) => {
+    const { wiring, notes } = imported(
+      compose(
+        'web: { build: ./a, depends_on: [db] }',
+        `worker: { depends_on: [${dependency}] }`,
+        'db: { image: mysql }',
+      ),
+    )
+    expect(wiring.filter((arrow) => arrow.startsWith('Users'))).toEqual(['Users > web'])
+    expect(notes).toContain('worker: No path leads here')
+  })
+
   test('is called by a service that has its address, or that has no broker', () => {
     expect(withQueue('web: { ports: [80], environment: { JOBS_URL: "http://jobs" } }').wiring).toContain('web > jobs')
     expect(imported(compose('web: { ports: [80], depends_on: [worker] }', 'worker:')).wiring).toContain('web > worker')

@@ -2,10 +2,20 @@
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { mentionsNginx } from '../sketch/guessKind.ts'
-import { ARROWS_MAX, type Arrow, type Box, type ImportNote, type Kind, type Sketch, skipped } from '../sketch/sketch.ts'
+import {
+  ARROWS_MAX,
+  type Arrow,
+  adapted,
+  type Box,
+  type ImportNote,
+  type Kind,
+  type Sketch,
+  skipped,
+} from '../sketch/sketch.ts'
 import { kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
+import { borrowedBy } from './workerWiring.ts'
 
 export function readCompose(text: string): Sketch | { readonly why: LocalizedText } {
   const file = readComposeFile(text)
@@ -13,16 +23,20 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
   const { name, services, notes } = file
   const boxes: Box[] = []
   const arrows: Arrow[] = []
+  const usedBy = new Map(services.map((service) => [service, findUsed(service, services)]))
   for (const from of services) {
     const ownNotes = unreadParts(from, services)
     const addressed = addressedBy(from, services)
-    for (const to of services) {
-      const isCalled = addressed.includes(to) || from.dependencies.includes(to.name)
-      if (to === from || !isCalled || isLabelledFor(to, from)) continue
-      const onlyStartsAfter = !addressed.includes(to) && isQueueWorker(to, services)
-      const why = onlyStartsAfter ? texts.startOrder : whyUnreachable(from, to, services)
-      if (why) ownNotes.push(skipped(`${from.name} → ${to.name}`, why))
+    const { applications, stores } = borrowedBy(from, services, (service) => usedBy.get(service) ?? [])
+    for (const to of [...(usedBy.get(from) ?? []), ...stores]) {
+      const subject = `${from.name} → ${to.name}`
+      const whyOrder = applications.includes(to)
+        ? texts.workerStartOrder
+        : isQueueWorker(to, services) && texts.startOrder
+      const why = (!addressed.includes(to) && whyOrder) || whyUnreachable(from, to, services)
+      if (why) ownNotes.push(skipped(subject, why))
       else arrows.push({ from: from.name, to: to.name })
+      if (!why && stores.includes(to)) ownNotes.push(adapted(subject, texts.storeOfApplication))
     }
     boxes.push({ ...boxOf(from), whySkipped: reasonToSkip(from, services), notes: ownNotes })
   }
@@ -60,6 +74,13 @@ function boxOf(service: ComposeService): Box {
     isNginx: mentionsNginx(image || `${name} ${build}`),
     ...(replicas && { replicas }),
   }
+}
+
+function findUsed(from: ComposeService, services: readonly ComposeService[]): ComposeService[] {
+  const addressed = addressedBy(from, services)
+  return services.filter(
+    (to) => to !== from && (addressed.includes(to) || from.dependencies.includes(to.name)) && !isLabelledFor(to, from),
+  )
 }
 
 function addressedBy(caller: ComposeService, services: readonly ComposeService[]): ComposeService[] {

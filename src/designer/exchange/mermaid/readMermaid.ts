@@ -3,7 +3,7 @@ import { parseDocument } from 'yaml'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { is } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
-import { kindOfName, mentionsNginx, wordsOf } from '../sketch/guessKind.ts'
+import { kindOfName, mentionsNginx, namesOutside, wordsOf } from '../sketch/guessKind.ts'
 import { isTool, namesScheduler } from '../sketch/guessTool.ts'
 import {
   type Access,
@@ -29,15 +29,26 @@ interface Flowchart {
   readonly edges: (Arrow & { readonly link: Link })[]
   /** The nodes in each subgraph, at any depth. */
   readonly members: Map<string, Set<string>>
+  /** The ids of the subgraphs that gather third parties. */
+  readonly outsideGroups: string[]
   readonly notes: ImportNote[]
 }
 
 export function readMermaid(source: FlowchartSource): Sketch | { readonly why: LocalizedText } {
   const chart = collect(source)
   if (!chart) return { why: texts.tooLarge }
-  const { nodes, edges, members, notes } = chart
+  const { nodes, edges, members, outsideGroups, notes } = chart
   const isGroup = (id: string) => (members.get(id)?.size ?? 0) > 0
-  const boxes = [...nodes.values()].filter(({ id }) => !isGroup(id)).map(boxOf)
+  const withContext = (box: Box): Box => {
+    // What a worker publishes says nothing about how it gets its own work.
+    const own = edges.filter(({ from, to }) => to === box.key || (from === box.key && box.kind !== 'worker'))
+    const isOutside = box.isOutside || outsideGroups.some((id) => members.get(id)?.has(box.key))
+    return { ...box, isOutside, hasJobArrow: own.some(({ link }) => carriesJobs(link)) }
+  }
+  const boxes = [...nodes.values()]
+    .filter(({ id }) => !isGroup(id))
+    .map(boxOf)
+    .map(withContext)
   const boxesAt = (id: string) => boxes.filter(({ key }) => key === id || members.get(id)?.has(key))
   /** An arrow to a subgraph leads to the nodes that no other node in it points to. */
   const entrancesOf = (id: string) => {
@@ -56,6 +67,9 @@ export function readMermaid(source: FlowchartSource): Sketch | { readonly why: L
         arrows.push(arrowBetween(caller, callee))
         // A store's commands are not HTTP methods, although some have the same names.
         if (![caller, callee].some(is('database', 'cache'))) incoming.get(callee)?.push(link)
+        const impliesQueue =
+          [caller, callee].some(is('cache')) || (caller.kind === 'service' && callee.kind === 'worker')
+        if (impliesQueue && carriesJobs(link)) understood.add(link)
         if (!consumes(box, target, link)) continue
         understood.add(link)
         notes.push(adapted(arrowName(box, target), texts.pulledFromQueue))
@@ -83,7 +97,7 @@ export function readMermaid(source: FlowchartSource): Sketch | { readonly why: L
 
 /** Returns null if the flowchart is too large. As in Mermaid, a node's last label counts. */
 function collect(source: FlowchartSource): Flowchart | null {
-  const chart: Flowchart = { nodes: new Map(), edges: [], members: new Map(), notes: [] }
+  const chart: Flowchart = { nodes: new Map(), edges: [], members: new Map(), outsideGroups: [], notes: [] }
   const { nodes, edges, members, notes } = chart
   const openSubgraphs: string[] = []
   const declare = (node: FlowNode) => {
@@ -99,6 +113,7 @@ function collect(source: FlowchartSource): Flowchart | null {
       declare(statement.node)
       members.set(statement.node.id, new Set())
       openSubgraphs.push(statement.node.id)
+      if (namesOutside(boxOf(statement.node).name)) chart.outsideGroups.push(statement.node.id)
     } else {
       const { groups, links } = statement
       if (groups.flat().length > BOXES_MAX) return null
@@ -134,6 +149,7 @@ function boxOf(node: FlowNode): Box {
     heading: decodeEntities(lines[0] ?? ''),
     kind: exactKind ?? guessKind(node, lines.map(decodeEntities)),
     isExact: exactKind !== undefined,
+    isOutside: namesOutside(node.className ?? ''),
     ...(replicas && { replicas }),
     ...(!exactKind && { isNginx: mentionsNginx(`${node.id} ${label}`), whySkipped: reasonToSkip(node, lines) }),
   }
@@ -185,12 +201,25 @@ const DEPTH: Readonly<Record<Kind, number>> = {
   'third-party': 5,
 }
 
-const CONSUMING = /^(?:(?:consume|subscribe|poll|pull|read|listen|receive|dequeue)s?|consomme|lit|ecoute|s abonne)\b/
+const CONSUMING =
+  /^(?:(?:consume|subscribe|poll|pull|pop|read|listen|receive|dequeue)s?|consomme|lit|ecoute|s abonne)\b/
 const PRODUCING = /\b(?:publi|produ|write|send|push|emit|enqueue|ecrit|envoie)/
+
+const QUEUEING =
+  /\b(?:(?:en|de)?queue[sd]?|publish(?:es)?|subscribes?|consumes?|pub ?sub|bull ?mq|[lr]push|b[lr]pop|xadd)\b/
+/** “Read jobs” may be about a job board. */
+const JOBS =
+  /^(?:(?:push|pop|add|send|dispatch|schedule|submit|pull|poll|async|background)(?:e?s)? (?:job|task)s?|jobs?)$/
+
+function carriesJobs({ label }: Link): boolean {
+  const words = wordsOf(linesOf(label).join(' '))
+  return (QUEUEING.test(words) || JOBS.test(words)) && !/cach|invalidat/.test(words)
+}
 
 /** True if the label of an arrow to a queue says that messages are only taken from it. */
 function consumes(from: Box, to: Box, link: Link): boolean {
-  if (to.kind !== 'queue' || (from.kind !== 'service' && from.kind !== 'worker')) return false
+  const isQueue = to.kind === 'queue' || (to.kind === 'cache' && carriesJobs(link))
+  if (!isQueue || (from.kind !== 'service' && from.kind !== 'worker')) return false
   const words = wordsOf(linesOf(link.label).join(' '))
   return CONSUMING.test(words) && !PRODUCING.test(words)
 }

@@ -14,6 +14,7 @@ import { watchNewBacklog } from '../../editing/objectives.ts'
 import { reaches } from '../../editing/reach.ts'
 import { reroute } from '../../editing/reroute.ts'
 import { receivedRoutes } from '../../editing/routes.ts'
+import { assumedOwnNotes } from '../adapt/providerRules.ts'
 import { is, isProxy } from '../adapt/rule.ts'
 import * as texts from '../importTexts.ts'
 import { applyAccess } from './applyAccess.ts'
@@ -80,6 +81,7 @@ export function buildDesign(sketch: Sketch): EditResult & { readonly notes: read
     ...unreachedNotes(design),
     ...assumedReadNotes(design, knownRoutes),
     ...assumedCallNotes(design, guessed.map(idOf)),
+    ...assumedOwnNotes(sketch),
   )
   const counted = sketch.boxes.filter(({ replicas }) => replicas).map((box) => componentPlace(idOf(box)))
   return { ...checkEdit(markGuesses(design, (place, field) => field === 'replicas' && counted.includes(place))), notes }

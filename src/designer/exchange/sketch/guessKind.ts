@@ -48,6 +48,9 @@ export function wordsOf(name: string): string {
 
 export const mentionsNginx = (text: string): boolean => /nginx|openresty/i.test(text)
 
+/** True for Redis and its forks. Memcached has no lists or streams. */
+export const mayHoldJobs = (text: string): boolean => /redis|valkey|key.?db|dragonfly/i.test(text)
+
 const POOLER_NAMES = anyOf(POOLERS)
 export const namesPooler = (name: string): boolean => wordsOf(name).search(POOLER_NAMES) >= 0
 
@@ -60,8 +63,16 @@ const CDNS = anyOf('cdn cloud.?front fastly akamai')
 /** A “CDN purge service” is not one. */
 export const namesCdn = (name: string): boolean => wordsOf(name).search(CDNS) >= 0 && kindOfName(name) !== 'service'
 
-const VENDORS = anyOf('stripe pay.?pal adyen braintree twilio send.?grid mailgun')
-const VENDOR_DETAILS = anyOf('api gateway provider payment paiement e.?mail mail sms mock')
+/** It leaves out the brands that are everyday words, such as Square and Segment. */
+const VENDORS =
+  anyOf(`stripe pay.?pal adyen braintree mollie klarna plaid razorpay twilio vonage send.?grid mailgun mailchimp
+  mailjet postmark brevo resend ses fcm apns one.?signal open.?ai open.?router chat.?gpt gpt anthropic claude gemini mistral
+  cohere groq deep.?seek bedrock hugging.?face eleven.?labs deepgram deep.?l auth.0 okta cognito firebase google git.?hub
+  slack discord telegram whats.?app facebook algolia mapbox cloudinary salesforce hub.?spot zendesk shopify re.?captcha
+  turnstile`)
+const VENDOR_DETAILS =
+  anyOf(`api rest gateway provider payment paiement checkout billing e.?mail mail sms push mock aws amazon
+  azure cloudflare ai llm model embedding whisper auth o.?auth sso map translate com io \\d+(?:.o)?`)
 const OUTSIDE_NAME =
   /^(?:external|third party|3 rd party)\b.*\b(?:api|service|system|provider|gateway)s?$|\bextern(?:al|e)$/
 
@@ -69,8 +80,16 @@ const OUTSIDE_NAME =
 export function namesThirdParty(name: string): boolean {
   const words = wordsOf(name)
   const rest = words.replace(VENDORS, '').replace(VENDOR_DETAILS, '')
-  return OUTSIDE_NAME.test(words) || (words.search(VENDORS) >= 0 && rest.trim() === '')
+  return OUTSIDE_NAME.test(words) || (mentionsVendor(name) && rest.trim() === '')
 }
+
+export const mentionsVendor = (name: string): boolean => wordsOf(name).search(VENDORS) >= 0
+
+const OUTSIDE_GROUP =
+  /^(?:\w+ (?:externes?|tiers)|(?:externals?|third part(?:y|ies)|3 rd party|saas)(?: (?:api|service|system|provider|dependencie|integration)s?)?)$/
+
+/** True for the title of a subgraph, or a class, that gathers what other companies run. */
+export const namesOutside = (title: string): boolean => OUTSIDE_GROUP.test(wordsOf(title))
 
 export function kindOfProduct(name: string): Kind | undefined {
   return lastMatch(wordsOf(name), PRODUCTS)

@@ -28,6 +28,12 @@ export interface Box {
   /** The image that it runs, or what that is built from. */
   readonly software?: string
   readonly isNginx?: boolean
+  /** True if the label of one of its arrows speaks of queued jobs or messages. */
+  readonly hasJobArrow?: boolean
+  /** True for a worker that became a service although nothing calls it. Users do not call it either. */
+  readonly isBackground?: boolean
+  /** True if its subgraph or its class says that another company runs it. */
+  readonly isOutside?: boolean
   /** What its requests do. Set only if every arrow to it names an HTTP method. */
   readonly access?: Access | undefined
   /** Why it is left out, unless the user keeps it. */
