@@ -9,8 +9,7 @@ import { US_PER_MS } from '../sim/time.ts'
 import type { OpenOptions } from './state.ts'
 
 export function situationToOpen(pattern: Pattern, situation: Situation): { run: Run; options: OpenOptions } {
-  const comparison = pairOf(situation)
-  const options = { ...situationOptions(situation), allowsTakeOver: true, ...(comparison && { comparison }) }
+  const options = { ...situationOptions(situation), allowsTakeOver: true, comparison: pairOf(situation) }
   return { run: situationRun(pattern, situation), options }
 }
 
@@ -19,13 +18,9 @@ export function stepToOpen(pattern: Pattern, stepRef: StepRef): { run: Run; opti
   const walkthrough = findStory(pattern, stepRef.id)
   const step = walkthrough?.steps[stepRef.step]
   if (!walkthrough || !step) return { run: defaultRun(pattern), options: {} }
-  const comparison = stepComparison(step)
   const openStep = { ...stepRef, stepId: stepIdInAddress(walkthrough, stepRef.step) }
   const options = { atUs: (step.fromMs ?? 0) * US_PER_MS, playing: false, walkthrough: openStep }
-  return {
-    run: stepRun(pattern, walkthrough, stepRef.step),
-    options: { ...options, ...(comparison && { comparison }) },
-  }
+  return { run: stepRun(pattern, walkthrough, stepRef.step), options: { ...options, comparison: stepComparison(step) } }
 }
 
 /** Returns the start time and speed that the situation recommends. */

@@ -148,9 +148,9 @@ export interface OpenOptions {
   readonly playing?: boolean
   readonly allowsTakeOver?: boolean
   readonly whatIf?: WhatIf | undefined
-  readonly excerpt?: Excerpt
+  readonly excerpt?: Excerpt | undefined
   /** Opens the run next to a twin. */
-  readonly comparison?: Comparison
+  readonly comparison?: Comparison | null | undefined
   readonly why?: OpenWhy
   /** The walkthrough step that the run belongs to. */
   readonly walkthrough?: OpenStep

@@ -109,8 +109,8 @@ export function createHistoryEntries({ session, playback, browser, debounce }: H
     if (!history || link === '' || activeId === null) return
     const { speed: currentSpeed, autoSpeed } = playback.usePlayback.getState()
     const speed = autoSpeed ? ('auto' as const) : currentSpeed
-    const comparison = store.getState().comparison
-    const current = { link, playheadUs: playback.playhead(), speed, history, comparison }
+    const { comparison, opening } = store.getState()
+    const current = { link, playheadUs: playback.playhead(), speed, history, comparison, excerpt: opening.excerpt }
     const text = serializeSession(current)
     browser.writeEntry(activeId, text)
     // Merely hiding or closing an idle tab must not replace the session that another tab has saved since.

@@ -53,13 +53,12 @@ async function openValidLink(session: SessionActions, link: ValidLink, options: 
   const position = atUs === null ? {} : { atUs, playing: false }
   // A challenge starts paused, and so does a run from another engine version, which may play differently here.
   const paused = otherEngine === null && !run.challenge ? {} : { playing: false }
-  const twinOptions = comparison ? { comparison } : {}
   const why = explainedClaim ? { why: { claim: explainedClaim, shouldSeek: atUs === null }, playing: false } : {}
   const linkOptions = {
     ...start,
     ...position,
     ...paused,
-    ...twinOptions,
+    comparison,
     ...why,
     allowsTakeOver: link.namesSituation ?? false,
   }

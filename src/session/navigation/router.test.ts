@@ -36,6 +36,26 @@ describe('on page load', () => {
     expect([state().status, browser.hash()]).toEqual(['start', '#/?plan=copies'])
   })
 
+  test('keeps a link’s excerpt through a reload: in the address, and after an edit for the clip’s dialog', async () => {
+    const excerpt = { fromUs: 500_000, toUs: 2_000_000, title: 'Week 3', closing: 'It recovers.' }
+    const first = openTab((await writeLink(defaultRun(toyPattern), toyPattern, { excerpt })).hash)
+    const { browser } = first
+    const link = browser.hash()
+    async function load(tab = openTab('', null, undefined, browser)) {
+      await tab.router.openInitial()
+      await tab.flush()
+      return tab
+    }
+    await load(first)
+
+    const reloaded = await load()
+    expect([reloaded.state().opening.excerpt, browser.hash()]).toEqual([excerpt, link])
+    reloaded.state().addInterventions(crash)
+    await reloaded.flush()
+    expect(browser.hash()).not.toContain('closing')
+    expect((await load()).state().opening.excerpt).toEqual(excerpt)
+  })
+
   test('plays a pattern from a link with only its id, and writes the full link of the run to the URL', async () => {
     const { router, state, playback, browser, flush } = openTab('#/toy')
     await router.openInitial()

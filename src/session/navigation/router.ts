@@ -118,14 +118,15 @@ function captureLocation(browser: Browser): () => boolean {
   return () => browser.entryId() === entryId && browser.hash() === hash
 }
 
-function toOpenOptions({ history, playheadUs, speed, comparison }: RestoredSession): OpenOptions {
+function toOpenOptions({ history, playheadUs, speed, comparison, excerpt }: RestoredSession): OpenOptions {
   return {
     history,
     atUs: playheadUs,
     playing: false,
     allowsTakeOver: true,
+    comparison,
+    excerpt,
     ...(speed !== null && { speed }),
-    ...(comparison && { comparison }),
   }
 }
 

@@ -6,6 +6,7 @@ import { type Comparison, printComparison } from '../../runs/comparison.ts'
 import { patternFor } from '../../runs/designOfRun.ts'
 import type { PatternLoader } from '../../runs/draft.ts'
 import { draftFromFields, toRunFile } from '../../runs/files/runFile.ts'
+import type { Excerpt } from '../../runs/links/excerpt.ts'
 import { type PartialReadResult, readPartially } from '../../runs/partialRead.ts'
 import type { Run } from '../../sim/run.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -25,6 +26,8 @@ export interface SessionToSave {
   readonly speed: number | 'auto'
   readonly history: EditHistory
   readonly comparison: Comparison | null
+  /** The one that the run was opened with. After an edit the link has none, but the clip's dialog still starts from it. */
+  readonly excerpt?: Excerpt | undefined
 }
 
 export interface RestoredSession extends Omit<SessionToSave, 'link' | 'speed'> {
@@ -84,7 +87,7 @@ export function serializeSummary({ link, playheadUs }: Pick<SessionToSave, 'link
   return JSON.stringify({ link, playheadUs })
 }
 
-function serializeInFull({ link, playheadUs, speed, history, comparison }: SessionToSave): string {
+function serializeInFull({ link, playheadUs, speed, history, comparison, excerpt }: SessionToSave): string {
   const runIndexes = new Map<Run, RunIndex>()
   const indexOf = (run: Run) => {
     const index = runIndexes.get(run) ?? runIndexes.size
@@ -101,6 +104,7 @@ function serializeInFull({ link, playheadUs, speed, history, comparison }: Sessi
     past: past.map((move) => toSavedMove(move, indexOf)),
     future: future.map((move) => toSavedMove(move, indexOf)),
     compare: comparison ? printComparison(comparison) : [],
+    excerpt,
     // This must come last, because the `indexOf` calls above fill `runIndexes`.
     runs: [...runIndexes.keys()].map(toRunFile),
   }
@@ -189,6 +193,7 @@ export async function parseSession(
       future: future.slice(0, future.includes(null) ? future.indexOf(null) : undefined).filter((move) => move !== null),
     },
     comparison: currentResult?.comparison ?? null,
+    excerpt: parseExcerpt(saved.excerpt),
     ignored: [...usable.flatMap((result) => result?.leftOut ?? []), ...listUnknownClaims(savedBranches, resolver)],
   }
 }
@@ -254,6 +259,13 @@ function parseMove(value: unknown, resolver: Resolver): Move | null {
     default:
       return null
   }
+}
+
+function parseExcerpt(value: unknown): Excerpt | undefined {
+  const fields = Object.entries(Object(value)).filter(([name, field]) =>
+    name.endsWith('Us') ? isNonNegativeInteger(field) : typeof field === 'string',
+  )
+  return fields.length > 0 ? Object.fromEntries(fields) : undefined
 }
 
 function parseName(name: unknown): string | null {

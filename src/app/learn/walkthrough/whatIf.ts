@@ -22,7 +22,7 @@ export function startWhatIf(): void {
     atUs: playhead(),
     speed: 'auto',
     playing: false,
-    ...(comparison && { comparison }),
+    comparison,
   })
 }
 
