@@ -14,11 +14,12 @@ const MAX_TEXT_WIDTH = 860
 const STYLES: Readonly<Record<Paragraph['style'], { weight: number; size: number; colour: string }>> = {
   heading: { weight: 600, size: 22, colour: 'var(--ink-soft)' },
   title: { weight: 650, size: 34, colour: 'var(--ink)' },
+  closing: { weight: 600, size: 32, colour: 'var(--ink)' },
   body: { weight: 500, size: 26, colour: 'var(--ink)' },
   note: { weight: 450, size: 22, colour: 'var(--ink-soft)' },
   warning: { weight: 650, size: 22, colour: 'var(--ink)' },
   violation: { weight: 650, size: 28, colour: 'var(--danger)' },
-  signature: { weight: 700, size: 34, colour: 'var(--ink)' },
+  signature: { weight: 650, size: 20, colour: 'var(--ink-soft)' },
 }
 /** In multiples of a paragraph's font size. */
 const LEADING = 1.3

@@ -103,7 +103,7 @@ export function writeRunScript(
   const texts = [
     ['violation', twin ? undefined : describeViolation(run, verdictsAt(toUs), language)],
     ['title', !closing && status?.level && LEVEL_NAMES[status.level][language]],
-    ['body', closing ?? status?.saysAt(toUs)],
+    [closing ? 'closing' : 'body', closing ?? status?.saysAt(toUs)],
   ] as const
   const paragraphs = [...texts.flatMap(([style, text]) => (text ? { style, text } : [])), ...SIGNATURE]
   const board = { showsPictures: true, paragraphs }

@@ -75,7 +75,7 @@ export interface Board {
 
 export interface Paragraph {
   readonly text: string
-  readonly style: 'heading' | 'title' | 'body' | 'note' | 'warning' | 'violation' | 'signature'
+  readonly style: 'heading' | 'title' | 'closing' | 'body' | 'note' | 'warning' | 'violation' | 'signature'
 }
 
 /** A stretch that is played with one commentary. If it is empty, the picture is held. */
