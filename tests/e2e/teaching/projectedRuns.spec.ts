@@ -9,6 +9,7 @@ import { writePlanLink } from '../../../src/runs/plans/planLink.ts'
 import { findViolations } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
+import { holdRequests } from '../support/slowLoading.ts'
 import { unfoldForTeachers } from './unfoldForTeachers.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -143,6 +144,16 @@ test('a “what if?” changes settings, in type that the class can read, and th
   await page.keyboard.press('PageDown')
   await expect(page.getByText(/^Step \d/)).toBeVisible()
   await expect(page.getByRole('main')).not.toContainText('n7')
+})
+
+test('presses count while a class’s first story is loading', async ({ page }) => {
+  const release = await holdRequests(page, /\/assets\/(?:WalkthroughPlayer|leader-election|pattern)[\w.-]*\.js/)
+  await projectPlan(page, [{ ...part, kind: 'story', pattern: 'leader-election', id: 'one-leader-or-two' }])
+  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft'])
+    await page.keyboard.press(key)
+  await expect(page.getByText(/^Step \d/)).toHaveCount(0)
+  release()
+  await expect(page.getByText(/^Step 3 of/)).toBeVisible()
 })
 
 test('a right answer that comes after the end is said to be too late, and can be replayed earlier @exhaustive', async ({

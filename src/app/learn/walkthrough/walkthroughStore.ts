@@ -217,6 +217,13 @@ function runOfSide({ useStore, recording }: Pick<Side, 'useStore' | 'recording'>
   return { run, pattern, recording: recording(), frontier: effectiveFrontier }
 }
 
+/** True while the open step cannot move on, because its screen is loading, or its start or its end is being simulated. */
+export function isStepLoading(): boolean {
+  const { phase, isReady } = useWalkthroughStore.getState()
+  if (!isReady || !activeStep?.span || activeStep.stepRef !== useSession.getState().walkthrough) return true
+  return phase === 'playing' && activeStep.startTimer === undefined && playhead() >= activeStep.span.to
+}
+
 export function recordAnswer(step: number, choice: number): void {
   useWalkthroughStore.setState(({ answers }) => ({ answers: { ...answers, [step]: choice } }))
 }

@@ -1,5 +1,5 @@
 // Lets a presentation remote move through the course plan from its cover, a part that the lab shows or a “what
-// if?”. A story has its own keys.
+// if?”. A story has its own keys, once it has loaded.
 
 import { useLayoutEffect } from 'react'
 import { useSession } from '../../../session/store.ts'
@@ -8,7 +8,7 @@ import { isDisabledKey } from '../../ui/state/characterKeys.ts'
 import { screenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { openSpeaker } from '../speaker/openSpeaker.ts'
-import { goToNextSlide, goToPreviousSlide, slidePosition } from './clicker.ts'
+import { goToNextSlide, goToPreviousSlide, isSlideLoading, slidePosition } from './clicker.ts'
 
 /**
  * Starts listening to the remote, before the slide is painted. The listener outlives the component, because a key can
@@ -43,8 +43,9 @@ function onKeyDown(event: KeyboardEvent): void {
   if (event.key === 'Tab') wasFocusedByPointer = false
   const action = KEY_ACTIONS[event.key]
   if (!action || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey || isDisabledKey(event)) return
-  if (!screenHas('slides') || useUiStore.getState().dialog !== null || useSession.getState().walkthrough) return
-  if ((!isWhatIf() && !slidePosition()) || document.querySelector('[role=menu], dialog[open]')) return
+  if (!screenHas('slides') || useUiStore.getState().dialog !== null) return
+  const isOwnSlide = !useSession.getState().walkthrough && (isWhatIf() || slidePosition() !== null)
+  if (!(isOwnSlide || isSlideLoading()) || document.querySelector('[role=menu], dialog[open]')) return
   // A setting that is being typed keeps its keys, however it was reached.
   if (event.target instanceof Element && event.target.matches(':read-write') && !event.key.startsWith('Page')) return
   // A slider, a toolbar or a drawing that was reached by keyboard needs the arrow keys.

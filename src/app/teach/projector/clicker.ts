@@ -13,8 +13,15 @@ import { findPlan, followPart } from '../../learn/course/followedPart.ts'
 import { builtInSceneOf } from '../../learn/course/formerTasks.ts'
 import { currentPlanPosition, type PlanPosition, planIdFromHash, planLink } from '../../learn/course/navigation.ts'
 import { openingStory } from '../../learn/course/openingStory.ts'
-import { goBack, goForward, useWalkthroughStore, walkthroughOf } from '../../learn/walkthrough/walkthroughStore.ts'
+import {
+  goBack,
+  goForward,
+  isStepLoading,
+  useWalkthroughStore,
+  walkthroughOf,
+} from '../../learn/walkthrough/walkthroughStore.ts'
 import { endWhatIf, isWhatIf } from '../../learn/walkthrough/whatIf.ts'
+import { screenHas } from '../../ui/state/screenMode.ts'
 
 /** A plan's cover is at index -1. */
 export function slidePosition(): PlanPosition | null {
@@ -22,17 +29,69 @@ export function slidePosition(): PlanPosition | null {
   return plan ? { plan, index: -1 } : currentPlanPosition()
 }
 
-export function goToNextSlide(): void {
-  if (isWhatIf()) endWhatIf()
-  else if (useSession.getState().walkthrough && useWalkthroughStore.getState().phase !== 'ended') goForward()
-  else void openAdjacentPart(1)
+export const goToNextSlide = (): void => press(moveForward)
+export const goToPreviousSlide = (): void => press(moveBack)
+
+/** A press that comes while a slide is loading waits for it, so that each one counts. */
+const waitingPresses: (() => void)[] = []
+/** True from a press that leads to another part, until the session starts to open it. */
+let isLeavingPart = false
+
+export function isSlideLoading(): boolean {
+  const { pendingPatternId, walkthrough, status } = useSession.getState()
+  return isLeavingPart || pendingPatternId !== null || (walkthrough !== null && status !== 'failed' && isStepLoading())
 }
 
-export function goToPreviousSlide(): void {
+function press(move: () => void): void {
+  waitingPresses.push(move)
+  takeWaitingPresses()
+}
+
+function takeWaitingPresses(): void {
+  if (!screenHas('slides')) waitingPresses.length = 0
+  while (waitingPresses.length > 0 && !isSlideLoading()) waitingPresses.shift()?.()
+}
+
+// The stores' other subscribers must see a change before a press makes the next one.
+for (const store of [useSession, useWalkthroughStore])
+  store.subscribe(() => waitingPresses.length > 0 && queueMicrotask(takeWaitingPresses))
+
+function moveForward(): void {
+  if (isWhatIf()) endWhatIf()
+  else if (useSession.getState().walkthrough && useWalkthroughStore.getState().phase !== 'ended') goForward()
+  else void leavePart(1)
+}
+
+function moveBack(): void {
   const { walkthrough } = useSession.getState()
   if (isWhatIf()) endWhatIf()
   else if (walkthrough && (walkthrough.step > 0 || useWalkthroughStore.getState().phase === 'ended')) goBack()
-  else void openAdjacentPart(-1)
+  else void leavePart(-1)
+}
+
+async function leavePart(offset: 1 | -1): Promise<void> {
+  isLeavingPart = true
+  try {
+    await openAdjacentPart(offset)
+  } finally {
+    isLeavingPart = false
+    takeWaitingPresses()
+  }
+}
+
+/** One of these changes when the router opens a link, or refuses it with a notice. */
+const SIGNS_OF_ARRIVAL = ['status', 'opening', 'walkthrough', 'lesson', 'fallbacks'] as const
+
+function navigate(link: string): Promise<void> {
+  return new Promise((resolve) => {
+    if (link === location.hash) return resolve()
+    const unsubscribe = useSession.subscribe((now, before) => {
+      if (SIGNS_OF_ARRIVAL.every((field) => now[field] === before[field])) return
+      unsubscribe()
+      resolve()
+    })
+    location.hash = link
+  })
 }
 
 /** A task's slide opens paused at the scene that its instructions describe. */
@@ -57,7 +116,7 @@ async function openAdjacentPart(offset: 1 | -1): Promise<void> {
   const current = plan.parts[position.index]
   const ownPrediction = offset < 0 && current && !useSession.getState().walkthrough ? openingStory(current) : null
   const index = ownPrediction ? position.index : position.index + offset
-  if (index === -1) return location.assign(planLink(plan))
+  if (index === -1) return navigate(planLink(plan))
   const found = plan.parts[index]
   if (!found) return
   const part = ownPrediction ?? (offset > 0 ? openingStory(found) : null) ?? found
@@ -73,7 +132,7 @@ async function openAdjacentPart(offset: 1 | -1): Promise<void> {
   // The user may have gone elsewhere while the pattern was loading.
   if (slidePosition()?.index !== position.index) return
   followPart(plan, index)
-  location.hash = link
+  await navigate(link)
 }
 
 /** Returns the step's id, or null if the pattern fails to load. Opening the link then reports the failure. */
