@@ -17,10 +17,13 @@ export interface Embed {
 /** Its height leaves room for a drawing and a status, even on a phone. */
 const DEFAULT_SIZE = { width: 960, height: 600 }
 
+/** As the value of `embed`, it makes the frame leave out its own link to the same page. */
+export const HAS_LINK_BELOW = 'nolink'
+
 /** `page` is the app's address, without a query or a fragment. */
 export function embedCode(page: string, { hash, title, figure, size = DEFAULT_SIZE }: Embed, lang: Language): string {
   const frame = element('iframe', {
-    src: `${page}?embed${figure === undefined ? '' : `&figure=${figure}`}&lang=${lang}${hash}`,
+    src: `${page}?embed${figure === undefined ? `=${HAS_LINK_BELOW}` : `&figure=${figure}`}&lang=${lang}${hash}`,
     title: `${title[lang]} · Faultline`,
     ...size,
     loading: 'lazy',

@@ -46,6 +46,7 @@ const en = {
     htmlHelp: 'Keep the link under the frame, because some sites, including Moodle 4.5, stop the frame from running.',
     linkUnderFrame: (title: string) => `Open “${title}” in a new tab`,
     fullPage: 'Open in Faultline',
+    ownRun: 'Open your run',
     copyEmbed: 'Copy the HTML',
   },
 
@@ -116,6 +117,7 @@ const fr: typeof en = {
     htmlHelp: 'Gardez le lien sous le cadre, car certains sites, dont Moodle 4.5, empêchent le cadre de fonctionner.',
     linkUnderFrame: (title) => `Ouvrir « ${title} » dans un nouvel onglet`,
     fullPage: 'Ouvrir dans Faultline',
+    ownRun: 'Ouvrir votre exécution',
     copyEmbed: 'Copier le HTML',
   },
 

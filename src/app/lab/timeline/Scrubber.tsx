@@ -21,11 +21,13 @@ interface Props {
   readonly run: Run
   /** Shows the markers, but does not let the user move or delete them. */
   readonly readOnly?: boolean
+  /** Shows the totals with their words, or not at all. */
+  readonly needsWords?: boolean
   /** The part of the run to show, instead of all of it. */
   readonly view?: TimeRange | undefined
 }
 
-export function Scrubber({ pattern, run, readOnly = false, view }: Props) {
+export function Scrubber({ pattern, run, readOnly = false, needsWords = false, view }: Props) {
   const { language } = useMessages()
   const element = useRef<HTMLDivElement>(null)
   const { width } = useSize(element)
@@ -35,6 +37,7 @@ export function Scrubber({ pattern, run, readOnly = false, view }: Props) {
     runs: useTrackRuns(),
     isComparing,
     hasRequests: useHasRequests(pattern),
+    needsWords,
     interventions: run.interventions,
     width,
     slowUs: slowTimeOf(pattern),

@@ -37,7 +37,7 @@ export function EmbeddedLab() {
   const run = useSession((session) => session.run)
   const comparison = useSession((session) => session.comparison)
   const isUnapproved = useSession((session) => session.status === 'unapproved')
-  const isNarrow = useMedia('(max-width: 28rem)')
+  const isNarrow = useMedia('(max-width: 48rem)')
   const view = useExcerptView(run?.until ?? 0)
   useShortcuts()
   useHeldOutOfView()
@@ -72,7 +72,7 @@ export function EmbeddedLab() {
       <div className={css.bottom}>
         {!isUnapproved && <EmbeddedFaults pattern={pattern} />}
         <PlaybackBar isFolded={isNarrow}>
-          <Scrubber pattern={pattern} run={run} view={view} readOnly />
+          <Scrubber pattern={pattern} run={run} view={view} readOnly needsWords />
           <LinkToRun pattern={pattern} run={run} comparison={comparison} />
         </PlaybackBar>
       </div>
@@ -91,5 +91,6 @@ interface LinkProps {
 function LinkToRun({ pattern, run, comparison }: LinkProps) {
   const pausedAtUs = usePlayback(({ playing, playheadUs }) => (playing || playheadUs === 0 ? null : playheadUs))
   const link = useLink(run, pattern, { atUs: pausedAtUs, comparison, excerpt: useSession(openExcerpt) })
-  return <FullPageLink hash={link ? new URL(link.url).hash : location.hash} />
+  const isEdited = useSession(({ past }) => past.length > 0)
+  return <FullPageLink hash={link ? new URL(link.url).hash : location.hash} isOwnRun={isEdited} />
 }

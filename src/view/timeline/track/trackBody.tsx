@@ -22,14 +22,25 @@ const TOTALS = {
     { form: 'line', px: 170 },
   ],
 }
+/** A reader who has not seen the lab cannot tell what the symbols mean, so the words take room from the track. */
+const WORDED_TOTALS = {
+  one: [{ form: 'words', px: 124 }],
+  two: [
+    { form: 'named worded line', px: 500 },
+    { form: 'worded line', px: 330 },
+  ],
+}
 const NO_TOTALS = { form: 'hidden', px: 0 }
 const TRACK_MIN_PX = 220
+const WORDED_TRACK_MIN_PX = 100
 
 interface Options {
   /** One run, or the two of a comparison. A run that is not open yet is left out. */
   readonly runs: readonly TrackRun[]
   readonly isComparing: boolean
   readonly hasRequests: boolean
+  /** Hides the totals if there is no room for their words. */
+  readonly needsWords?: boolean
   readonly interventions: readonly Intervention[]
   /** The width of the whole timeline, in px. */
   readonly width: number
@@ -41,10 +52,12 @@ interface Options {
 }
 
 export function createTrackBody(options: Options): TimelineBody {
-  const { runs, isComparing, hasRequests, interventions, width, slowUs, ...common } = options
+  const { runs, isComparing, hasRequests, needsWords, interventions, width, slowUs, ...common } = options
   const count = isComparing ? 'two' : 'one'
-  const forms = hasRequests || isComparing ? TOTALS[count] : []
-  const totals = forms.find(({ px }) => width - px >= TRACK_MIN_PX) ?? NO_TOTALS
+  const [allForms, trackMinPx] =
+    needsWords && hasRequests ? [WORDED_TOTALS, WORDED_TRACK_MIN_PX] : [TOTALS, TRACK_MIN_PX]
+  const forms = hasRequests || isComparing ? allForms[count] : []
+  const totals = forms.find(({ px }) => width - px >= trackMinPx) ?? NO_TOTALS
   const markWidth = width - totals.px < 2 * TRACK_MIN_PX ? 3 : 4
   const shape: TrackShape = { ...TRACK_ROOM[count], markWidth, slowUs }
   const requestTimes = new Set(interventions.filter((other) => isRequestOrAction(categoryOf(other))).map(startTime))
