@@ -38,7 +38,7 @@ const OUTAGE = { duration: US_PER_S, sent: 2 }
 const SLOW = { ratio: 1.25, margin: 10 * US_PER_MS }
 
 /** The duration above which something is slower than what took `usual`. */
-const slowAfter = (usual: number) => usual * SLOW.ratio + SLOW.margin
+export const slowAfter = (usual: number) => usual * SLOW.ratio + SLOW.margin
 
 /** `unsent` counts the requests that clients could not send, because they were down. */
 export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind {

@@ -15,6 +15,8 @@ export interface Observation {
   readonly t: number
   /** The ids of the claims that are violated by then. */
   readonly violated: readonly string[]
+  /** The ids of those that hold and have been tested, as far as the run has been simulated. */
+  readonly held: readonly string[]
   /** About how many events there are by then. */
   readonly eventCount: number
 }
@@ -56,11 +58,13 @@ export function createObserver(first: Run, pattern: Pattern): Observer {
       isReached = done || simulation.now >= end
     }
     const isViolated = ({ verdict, at = 0 }: ClaimVerdict) => verdict === 'violated' && at <= end
-    const violated = simulation.verdicts().filter(isViolated)
+    const isHeld = ({ verdict, untested, undecided }: ClaimVerdict) => verdict === 'held' && !untested && !undecided
+    const verdicts = simulation.verdicts()
     return {
       history,
       t: Math.min(end, simulation.now),
-      violated: violated.map(({ id }) => id),
+      violated: verdicts.filter(isViolated).map(({ id }) => id),
+      held: verdicts.filter(isHeld).map(({ id }) => id),
       eventCount: recording.total * Math.min(1, end / (simulation.now || 1)),
     }
   }

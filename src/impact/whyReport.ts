@@ -1,10 +1,8 @@
 // What `why --json` prints and the library's `why` returns: the impact of a run's faults, then each of its violations.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import type { Level } from '../pattern-api/status.ts'
-import { fullTrace } from '../runs/fullTrace.ts'
 import { writeLink } from '../runs/links/link.ts'
 import { reportViolations, type Violations } from '../runs/why/violationReport.ts'
-import { JsonHash } from '../sim/jsonHash.ts'
 import type { Run } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
@@ -14,6 +12,7 @@ import { type Comparer, createComparer } from './comparer.ts'
 import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, isOngoing } from './kind.ts'
 import { findNextStep, type NextStep } from './nextStep.ts'
+import { haveSameMessages } from './sameMessages.ts'
 import { describeLatestAction, describePast } from './story.ts'
 
 export interface Why extends Violations {
@@ -71,7 +70,7 @@ export async function reportImpact(
   if (!difference) return null
   // A system can be stopped for a while without any message finding out. Comparing the traces is slow, so it comes last.
   const isAsUsual = !isOngoing(difference.kind) && difference.run.requests.median === difference.healthy.requests.median
-  const kind = isAsUsual && isUntouched(run, pattern) ? 'untouched' : difference.kind
+  const kind = isAsUsual && haveSameMessages(run, healthyRunOf(run, pattern), pattern) ? 'untouched' : difference.kind
   const { level, says } = difference.run.status
   const action = describeLatestAction(run, pattern, difference.t)
   const step = await findStep?.(comparer, run, run.until)
@@ -93,24 +92,4 @@ export async function reportImpact(
     says: joinSentences([says, past.en !== '' && past, step?.says]),
     ...(next && { next }),
   }
-}
-
-/** True if every message and every response is the same, and comes at the same time, as without the faults. */
-function isUntouched(run: Run, pattern: Pattern): boolean {
-  return checksumOf(run, pattern) === checksumOf(healthyRunOf(run, pattern), pattern)
-}
-
-function checksumOf(run: Run, pattern: Pattern): string {
-  const hash = new JsonHash()
-  const paused = new Set<string>()
-  for (const event of fullTrace(run, pattern)) {
-    if (event.type === 'node.paused') paused.add(event.node)
-    if (event.type === 'node.resumed' || event.type === 'node.crashed') paused.delete(event.node)
-    if (event.type === 'message.sent') hash.addValue([event.t, event.message])
-    // A message is delivered on time even if its receiver is paused.
-    if (event.type === 'message.delivered') hash.addValue([event.t, paused.has(event.to)])
-    if (event.type === 'operation.completed') hash.addValue([event.t, event.value])
-    if (event.type === 'claim.violated') hash.addValue(event.claim)
-  }
-  return hash.digest()
 }

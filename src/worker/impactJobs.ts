@@ -1,19 +1,26 @@
-// The job that finds the next step. Its worker keeps its comparer, so a later instant or an edit resumes from a checkpoint.
+// The jobs that find the next step, and the outcome of a “what if?”. The first keeps its comparer, so that a later instant or
+// an edit resumes from a checkpoint.
 import { type Comparer, createComparer } from '../impact/comparer.ts'
 import { findNextStep, findSafetyStep, type NextStep } from '../impact/nextStep.ts'
+import { describeWhatIf, type WhatIfOutcome } from '../impact/whatIf.ts'
+import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
 import type { Run } from '../sim/run.ts'
-import { canReuseSimulation, type ImpactJob } from './protocol.ts'
+import { canReuseSimulation, type ImpactJob, type WhatIfJob } from './protocol.ts'
 
 let kept: { readonly run: Run; readonly comparer: Comparer } | undefined
 /** The safeguard or the search that was found for a run, or that there is none. It holds at every instant. */
 let safetyStep: { readonly runAsText: string; readonly step: NextStep | null } | undefined
 
-async function comparerFor(run: Run): Promise<Comparer> {
-  if (kept && canReuseSimulation(kept.run, run)) return kept.comparer
+async function patternOf(run: Run): Promise<Pattern> {
   const pattern = await loadRunnablePattern(run)
   if (!pattern) throw new Error(`There is no pattern ${run.pattern}.`)
-  kept = { run, comparer: createComparer(run, pattern) }
+  return pattern
+}
+
+async function comparerFor(run: Run): Promise<Comparer> {
+  if (kept && canReuseSimulation(kept.run, run)) return kept.comparer
+  kept = { run, comparer: createComparer(run, await patternOf(run)) }
   return kept.comparer
 }
 
@@ -25,4 +32,8 @@ async function rememberSafetyStep(comparer: Comparer, run: Run): Promise<NextSte
   const runAsText = JSON.stringify(run)
   if (safetyStep?.runAsText !== runAsText) safetyStep = { runAsText, step: await findSafetyStep(comparer, run) }
   return safetyStep.step
+}
+
+export async function runWhatIfJob({ story, run }: WhatIfJob): Promise<WhatIfOutcome> {
+  return describeWhatIf(story, run, await patternOf(run))
 }

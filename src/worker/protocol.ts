@@ -76,6 +76,12 @@ export interface ImpactJob {
   readonly t: number
 }
 
+/** A story's run, and the version of it that a “what if?” has made. */
+export interface WhatIfJob {
+  readonly story: Run
+  readonly run: Run
+}
+
 /** A job for a worker that searches, grades, marks or explains. Such a worker is sent one job at a time. */
 export type ToJobWorker =
   | { readonly type: 'attempt'; readonly attempt: Attempt }
@@ -85,6 +91,7 @@ export type ToJobWorker =
   | { readonly type: 'judgeDesign'; readonly job: DesignJob }
   | { readonly type: 'testViolation'; readonly job: ViolationJob }
   | { readonly type: 'findNextStep'; readonly job: ImpactJob }
+  | { readonly type: 'describeWhatIf'; readonly job: WhatIfJob }
   | { readonly type: 'findCode'; readonly job: CodeJob }
 
 /** Every job ends with `result` or `failed`. Before that, a `grade` job sends each `check`, in order. */

@@ -63,6 +63,10 @@ async function runJob(request: ToJobWorker): Promise<unknown> {
     const { runNextStepJob } = await import('./impactJobs.ts')
     return runNextStepJob(request.job)
   }
+  if (request.type === 'describeWhatIf') {
+    const { runWhatIfJob } = await import('./impactJobs.ts')
+    return runWhatIfJob(request.job)
+  }
   const { gradeAnswer } = await import('../runs/grading/gradeAnswer.ts')
   for await (const check of gradeAnswer(request.answer)) respond({ type: 'check', check })
   return null
@@ -79,6 +83,7 @@ self.onmessage = async ({ data }: MessageEvent<ToWorker | ToJobWorker>) => {
     data.type !== 'judgeDesign' &&
     data.type !== 'findCode' &&
     data.type !== 'findNextStep' &&
+    data.type !== 'describeWhatIf' &&
     data.type !== 'testViolation'
   )
     return receive(data)

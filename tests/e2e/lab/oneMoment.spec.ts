@@ -39,7 +39,9 @@ test('an outdated caption goes, and the status takes its place only while no car
   await expect(page.getByRole('banner').getByText(status)).toBeVisible()
 })
 
-test('the projector tells a partition in a sentence, and names the violation of a story', async ({ page }) => {
+test('the projector tells a partition in a sentence, and a “what if?” ends on what its fault or variant did', async ({
+  page,
+}) => {
   await page.goto('./#/leader-follower?story=saved-but-not-everywhere&step=4')
   const { next, showAnswer, whatIf } = labOf(page).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
@@ -50,9 +52,17 @@ test('the projector tells a partition in a sentence, and names the violation of 
   await page.getByRole('button', { name: /^Server A, / }).press('i')
   await expect(card).toContainText('A network partition separates Server A from the other nodes.')
   await page.keyboard.press('End')
-  await expect(page.getByRole('banner')).toContainText('A network partition separates Server A from the other nodes.')
+  await expect(page.getByRole('banner')).toContainText('With or without your change, the claim “Durability across')
   await expect(card).toContainText('1 claim violated')
   await expect(card).not.toContainText('Working')
+
+  await page.keyboard.press('Control+z')
+  await page.getByRole('button', { name: 'Parameters' }).press('Enter')
+  await page.getByRole('combobox', { name: 'Variant' }).selectOption('sync')
+  await expect(card).toContainText('Variant: Synchronous')
+  await page.getByRole('button', { name: 'Parameters' }).press('Enter')
+  await page.keyboard.press('End')
+  await expect(page.getByRole('banner')).toContainText('“Durability across failover” is no longer violated')
 })
 
 test('claims that hold get no tick while orders are being lost', async ({ page }) => {

@@ -46,6 +46,9 @@ test('a story is embedded in the chosen language, and its reader always gets bac
   const entries = await page.evaluate(() => history.length)
 
   await embedded.getByRole('button', { name: french.walkthrough.whatIf }).click()
+  await embedded.getByRole('combobox', { name: french.parameters.variant }).selectOption('timed')
+  await embedded.getByRole('slider').press('End')
+  await expect(embedded.getByText(/votre modification/i)).toBeVisible()
   await embedded.getByRole('button', { name: french.walkthrough.resume }).click()
   await expect(embedded.getByText(french.walkthrough.step(3, 6))).toBeAttached()
   await expect(caption).toBeVisible()
@@ -108,9 +111,13 @@ test('a reader who crashes a node before its author does sees no warning, unlike
   }
 })
 
-test('an embedded run answers the faults of its author', async ({ page }) => {
+test('an embedded run answers the faults of its author, and has totals in words and a link', async ({ page }) => {
+  await page.setViewportSize({ width: 560, height: 600 })
   await page.goto('./?embed#/consensus?do=crash+s1+at+1s&do=crash+s2+at+1s&do=crash+s3+at+1s&until=8s&at=5s')
   await expect(page.getByRole('region', { name: 'Status' })).toContainText('Stopped')
+  await expect(page.getByRole('listitem').getByText('succeeded')).toHaveCSS('clip-path', 'none')
+  await expect(page.getByRole('listitem').getByText('succeeded')).toBeInViewport()
+  await expect(page.getByRole('link', { name: labOf(page).labels.share.fullPage })).toHaveAttribute('target', '_blank')
 })
 
 test('an embed has its author’s stretch and texts, invites a fault, and plays on after one', async ({
@@ -158,7 +165,7 @@ test('an embed has its author’s stretch and texts, invites a fault, and plays 
   await expect(embedded.getByRole('timer')).not.toHaveText(/^2\.000/)
 })
 
-test('the embed code shows the run in another page, takes a fault, links to the full page, and fits even in 480 × 320', async ({
+test('the embed code shows the run in another page, takes a fault, links to the reader’s run, and fits even in 480 × 320', async ({
   page,
   visitor,
   baseURL,
@@ -176,13 +183,15 @@ test('the embed code shows the run in another page, takes a fault, links to the 
   await visitor.goto(new URL('slide.html', baseURL).href)
   const frame = visitor.locator('iframe')
   const embedded = frame.contentFrame()
-  const fullPageLink = embedded.getByRole('link', { name: labels.share.fullPage })
-  await expect(fullPageLink).toHaveAttribute('href', /^\/\?lang=en#\/leader-election\?.*seed=7/)
-  await expect(fullPageLink).toHaveAttribute('target', '_blank')
+  await expect(embedded.getByRole('button', { name: /^n2, / })).toBeVisible()
+  await expect(embedded.getByRole('link')).toHaveCount(0)
 
   await embedded.getByRole('button', { name: /^n2, / }).press('Enter')
   await embedded.getByRole('menuitem', { name: /^Crash/ }).click()
   await expect(embedded.getByRole('region', { name: 'Status' })).toContainText(/Working|Degraded/)
+  const ownRunLink = embedded.getByRole('link', { name: labels.share.ownRun })
+  await expect(ownRunLink).toHaveAttribute('href', /^\/\?lang=en#\/leader-election\?.*seed=7.*crash\+n2/)
+  await expect(ownRunLink).toHaveAttribute('target', '_blank')
   await embedded.getByRole('button', { name: labels.playback.undo }).click()
   await expect(embedded.getByRole('region', { name: 'Status' })).toHaveCount(0)
 

@@ -16,6 +16,7 @@ import { useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
 import { isFault } from '../../../sim/interventionCategory.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
+import { inBoth } from '../../../text/sentences.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import type { Frame } from '../../../view/frame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
@@ -30,7 +31,9 @@ import { Conclusion } from './Conclusion.tsx'
 import type { NarrationContext } from './describeEvent.ts'
 import { formatCaption } from './formatCaption.ts'
 import { LastEvent } from './LastEvent.tsx'
+import { narrationTexts } from './texts.ts'
 import { useVariantTitle } from './useVariantTitle.ts'
+import { useChangedStory, useWhatIfOutcome } from './whatIfOutcome.ts'
 
 type Props = Omit<NarrationContext, 'm'>
 type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
@@ -39,20 +42,27 @@ type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
 const STATUS_MIN_S = 3
 
 export function Caption({ pattern, topology }: Props) {
-  const concluded = usePlayback((playback) => playback.concluded)
+  const whatIf = useChangedStory(pattern)
+  const outcome = useWhatIfOutcome(whatIf)
+  // A “what if?” has its sentence however the playhead got to its end.
+  const isWhatIfOver = useAtPlayhead(({ t }) => whatIf !== null && t >= whatIf.run.until)
+  const concluded = usePlayback((playback) => playback.concluded) ?? (isWhatIfOver ? 'end' : null)
   const container = useRef<HTMLDivElement>(null)
   // The conclusion's buttons disappear when they are pressed. Without this, the focus would return to the top of the page.
   const keepFocus = () => container.current?.focus({ preventScroll: true })
   return (
     <div ref={container} className={css.container} tabIndex={-1}>
       {/* A live region is only announced if it existed before its content. */}
-      <div aria-live="polite">{concluded && <Conclusion concluded={concluded} onLeave={keepFocus} />}</div>
-      {!concluded && <CurrentCaption pattern={pattern} topology={topology} />}
+      <div aria-live="polite">
+        {concluded && <Conclusion concluded={concluded} whatIf={outcome} onLeave={keepFocus} />}
+      </div>
+      {!concluded && <CurrentCaption pattern={pattern} topology={topology} isStoryChanged={whatIf !== null} />}
     </div>
   )
 }
 
-function CurrentCaption({ pattern, topology }: Props) {
+function CurrentCaption({ pattern, topology, isStoryChanged }: Props & { readonly isStoryChanged: boolean }) {
+  const violatedInStory = useSession(({ opening }) => opening.whatIf?.violatedInStory)
   const step = useShownStep((shown) => shown.step)
   const explainedClaim = useSession(({ why }) => why?.claim)
   const caption = useAtPlayhead(({ t }) => captionAt(captions(), t))
@@ -62,7 +72,12 @@ function CurrentCaption({ pattern, topology }: Props) {
   if (!unanswered && isHeadline(caption)) {
     // Several claims can be violated at one instant.
     const explained = headlines().find(({ claim, t }) => claim === explainedClaim && t === caption.t)
-    return explained ? <Headline says={explained.says} /> : <Headline says={caption.says} claim={caption.claim} />
+    if (explained) return <Headline says={explained.says} />
+    // Its account would present the story's own violation as the result of the user's change.
+    const isOwn = isStoryChanged && violatedInStory?.includes(caption.claim)
+    const repeated = isOwn && pattern.claims.find(({ id }) => id === caption.claim)
+    const says = repeated ? inBoth((lang) => narrationTexts[lang].asInStory(repeated.title[lang])) : caption.says
+    return <Headline says={says} claim={caption.claim} />
   }
   // A claim stays violated after its headline has gone, so its explanation stays within reach.
   const violation = explainedClaim === undefined && lastViolation

@@ -1,16 +1,19 @@
 // Says what a run has shown, and offers what to do next: the user's turn after a situation, or more of an edited run.
 
+import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Headline } from '../../../session/playback/headlines.ts'
 import { headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import type { Presentation } from '../../../session/playback/presentation.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
 import { claimAppliesTo } from '../../../sim/assumptions.ts'
 import { claimStatusOf } from '../../../sim/replay/claimStatus.ts'
+import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
+import { useSideNames } from '../comparison/useSideNames.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
 import { statusTexts } from '../status/texts.ts'
 import { WhyButton } from '../why/WhyButton.tsx'
@@ -21,11 +24,13 @@ import { narrationTexts } from './texts.ts'
 
 interface Props {
   readonly concluded: Presentation | 'end'
+  /** What a “what if?” has changed by its end. */
+  readonly whatIf: WhatIfOutcome | 'pending' | null
   /** Called when a button is pressed, which removes the conclusion. */
   onLeave(): void
 }
 
-export function Conclusion({ concluded, onLeave }: Props) {
+export function Conclusion({ concluded, whatIf, onLeave }: Props) {
   const text = useText()
   const texts = useTexts(narrationTexts)
   const { replay, playOn } = usePlayback.getState()
@@ -34,6 +39,10 @@ export function Conclusion({ concluded, onLeave }: Props) {
   const handsOver = useSession(offersYourTurn) && concluded !== 'end' && allowsTurn
   const canPlayOn = useSession(({ limit }) => limit === null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
+  if (!conclusion && whatIf === 'pending') return null
+  const outcome = conclusion || whatIf === 'pending' ? null : whatIf
+  const claim = (outcome ?? violation)?.claim
+  const ending = outcome ? <Change {...outcome} /> : <Ending violation={violation} />
   const leaveWith = (action: () => void) => () => {
     onLeave()
     action()
@@ -41,11 +50,11 @@ export function Conclusion({ concluded, onLeave }: Props) {
   return (
     <div className={css.conclusion} data-conclusion>
       <div className={css.texts}>
-        <p className={css.says}>{conclusion ? text(conclusion) : <Ending violation={violation} />}</p>
+        <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
         <Suggestion />
       </div>
       <div className={css.buttons}>
-        {violation && <WhyButton claim={violation.claim} />}
+        {claim && <WhyButton claim={claim} />}
         {handsOver && (
           <button type="button" className={controls.primary} onClick={leaveWith(startYourTurn)}>
             {texts.yourTurn}
@@ -62,6 +71,13 @@ export function Conclusion({ concluded, onLeave }: Props) {
       </div>
     </div>
   )
+}
+
+/** Of two runs side by side, it names the one that it is about. */
+function Change({ says }: WhatIfOutcome) {
+  const sentence = keepUnitsWithNumbers(useText()(says))
+  const runName = useSideNames().open
+  return <span>{runName ? `${runName} · ${sentence}` : sentence}</span>
 }
 
 /** How an edited run or an excerpt has ended: its first violation, or else its level and its claims. The card has the sentence. */

@@ -78,6 +78,7 @@ const en = {
   startAgain: 'Start again',
   replay: 'Replay',
   playOn: 'Continue',
+  asInStory: (claim: string) => `The claim “${claim}” is violated, as in the story.`,
 }
 
 const fr: typeof en = {
@@ -151,6 +152,7 @@ const fr: typeof en = {
   startAgain: 'Recommencer',
   replay: 'Revoir',
   playOn: 'Continuer',
+  asInStory: (claim) => `La propriété «\u202f${claim}\u202f» est violée, comme dans l’histoire.`,
 }
 
 export const narrationTexts = { en, fr }

@@ -3,9 +3,11 @@ import { useEffect } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/toolset.ts'
+import { VariantPicker } from '../../lab/parameters/VariantPicker.tsx'
 import { ToolOptions } from '../../lab/stage/ToolBand.tsx'
 import { Strip } from '../../lab/status/Strip.tsx'
 import { EndWhatIfButton } from '../../learn/walkthrough/EndWhatIfButton.tsx'
+import { useOffersVariants } from '../../learn/walkthrough/useOffersVariants.ts'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
@@ -15,6 +17,8 @@ const putToolAway = () => useUiStore.setState({ tool: SELECT_TOOL, markedNodes: 
 
 export function EmbeddedFaults({ pattern }: { readonly pattern: Pattern }) {
   const m = useMessages()
+  const offersVariants = useOffersVariants(pattern)
+  const variant = useSession(({ run }) => run?.variant)
   // A menu can start a partition or mark nodes. The strip then says how to go on, until there is an edit to answer.
   const hasTool = useUiStore(({ tool }) => tool.kind !== 'select')
   const hasMarks = useUiStore(({ markedNodes }) => markedNodes.length > 0)
@@ -31,6 +35,7 @@ export function EmbeddedFaults({ pattern }: { readonly pattern: Pattern }) {
       </Strip>
       <div className={css.endWhatIf}>
         <EndWhatIfButton />
+        {offersVariants && variant && <VariantPicker pattern={pattern} variant={variant} />}
       </div>
     </>
   )

@@ -24,10 +24,10 @@ export function ProjectedDrawing({ pattern }: { readonly pattern: Pattern }) {
   const stepRef = useWhatIf()?.stepRef
   const story = walkthroughOf(pattern, stepRef ?? null)
   const step = stepRef && story?.steps[stepRef.step]
-  const nodeCount = useSession(({ topology }) => topology?.nodes.length)
-  const [scriptedCount] = useState(nodeCount)
-  // A story has no place for the nodes that a setting adds.
-  const places = nodeCount === scriptedCount ? story?.places : undefined
+  const nodeIds = useSession(({ topology }) => topology?.nodes.map(({ id }) => id).join())
+  const [scriptedIds] = useState(nodeIds)
+  // A story has no place for the nodes that a setting or a variant brings.
+  const places = nodeIds === scriptedIds ? story?.places : undefined
   const draw = (side: Side) => <RunDrawing pattern={pattern} side={side} step={step} places={places} />
   if (comparison?.pair) return <Pair situation={comparison.pair}>{draw}</Pair>
   if (!comparison || !stepRef) return draw(openSide)

@@ -6,13 +6,11 @@ import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { Caption } from '../../display/narration/Caption.tsx'
-import { useVerdicts } from '../../lab/claims/useVerdicts.ts'
 import { StatusWatch } from '../../lab/status/StatusWatch.tsx'
-import { useOwnLines } from '../../lab/status/useOwnLines.ts'
 import { LazyWhyPanel } from '../../lab/why/LazyWhyPanel.tsx'
 import { useRunPosition } from '../../learn/course/navigation.ts'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
-import { useText, useTexts } from '../../ui/i18n/messages.ts'
+import { useText } from '../../ui/i18n/messages.ts'
 import { asksForWork } from './brief.ts'
 import { ProjectedDrawing } from './ProjectedDrawing.tsx'
 import { ProjectedMarks } from './ProjectedMarks.tsx'
@@ -23,7 +21,6 @@ import { ProjectorTools } from './ProjectorTools.tsx'
 import { ShrinkToFit } from './ShrinkToFit.tsx'
 import css from './Slides.module.css'
 import { TaskColumn } from './TaskColumn.tsx'
-import { projectorTexts } from './texts.ts'
 import { type Attempt, useAttempt } from './useAttempt.ts'
 import { usePartBrief } from './usePartBrief.ts'
 
@@ -54,24 +51,11 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   const hasTwoRuns = useSession(({ comparison }) => Boolean(whatIf ? comparison : comparison?.pair))
   const isExplaining = useSession(({ why }) => why !== null)
   const position = useRunPosition(whatIf ? null : run)
-  const violated = useVerdicts(pattern).filter(({ status }) => status.kind === 'violated')
-  const ownLines = useOwnLines(pattern)
-  // The caption would present the story's own violation as the result of the teacher's fault.
-  const repeatsStory =
-    whatIf &&
-    ownLines !== null &&
-    violated.length > 0 &&
-    violated.every(({ claim }) => whatIf.violatedInStory.includes(claim.id))
   const review = attempt?.isRevealed ? attempt.review : null
   const brief = usePartBrief(position?.part, run)
   const hasTask = position ? asksForWork(position.part, brief) : attempt !== undefined
   const card = (
-    <ProjectedStatus
-      pattern={pattern}
-      run={run}
-      place={hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'}
-      ownLines={repeatsStory ? null : ownLines}
-    />
+    <ProjectedStatus pattern={pattern} run={run} place={hasTask ? 'task' : hasTwoRuns ? 'below' : 'beside'} />
   )
   const drawing = (
     <div className={css.run}>
@@ -86,11 +70,7 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
   )
   const caption = (
     <ShrinkToFit className={css.runCaption}>
-      {repeatsStory && !isExplaining ? (
-        <OwnFault name={ownLines} />
-      ) : (
-        topology && <Caption pattern={pattern} topology={topology} />
-      )}
+      {topology && <Caption pattern={pattern} topology={topology} />}
     </ShrinkToFit>
   )
   const marks = <ProjectedMarks pattern={pattern} run={run} />
@@ -112,15 +92,5 @@ function RunSlide({ pattern, run, attempt }: SlideProps & { readonly attempt?: A
     >
       {drawing}
     </ProjectorFrame>
-  )
-}
-
-function OwnFault({ name }: { readonly name: string }) {
-  const { violatedInStory } = useTexts(projectorTexts)
-  return (
-    <>
-      <p className={css.title}>{name}</p>
-      <p className={css.planPosition}>{violatedInStory}</p>
-    </>
   )
 }

@@ -13,6 +13,7 @@ import { statusTexts } from '../../display/status/texts.ts'
 import { useViolation } from '../../lab/claims/useViolation.ts'
 import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
 import { takeStep } from '../../lab/status/takeStep.ts'
+import { useOwnLines } from '../../lab/status/useOwnLines.ts'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectedStatus.module.css'
@@ -23,14 +24,13 @@ interface Props {
   readonly run: Run
   /** It goes below a drawing that needs the whole width, and in the column of a task. */
   readonly place: 'beside' | 'below' | 'task'
-  /** The teacher's latest fault, unless the headline names it. */
-  readonly ownLines: string | null
 }
 
-export function ProjectedStatus({ pattern, run, place, ownLines }: Props) {
+export function ProjectedStatus({ pattern, run, place }: Props) {
   const m = useMessages()
   const { title, invitation, about } = useTexts(statusTexts)
   const whatIf = useWhatIf()
+  const ownLines = useOwnLines(pattern)
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
   const runTitle = useSideNames().open
@@ -68,6 +68,8 @@ function ChangedSettings({ pattern, run }: Pick<Props, 'pattern' | 'run'>) {
   // A situation that an edit has led to brings settings that the teacher did not choose.
   const reached = useSession(({ origin }) => (origin?.isEdited ? undefined : origin?.situation))
   if (reached && past.length > 0) return <p>{reached.title[language]}</p>
-  const changes = listChanges(openedRunOf(run, past), run, pattern).filter(({ kind }) => kind === 'parameter')
+  const changes = listChanges(openedRunOf(run, past), run, pattern).filter(
+    ({ kind }) => kind === 'variant' || kind === 'parameter',
+  )
   return changes.length > 0 && <p>{changes.map(describe).join(' · ')}</p>
 }

@@ -8,12 +8,14 @@ import type { Run } from '../../../sim/run.ts'
 import { playToResult } from '../../display/playback/playToResult.ts'
 import { adjustableParameters } from '../../lab/parameters/adjustable.ts'
 import { ParameterRows } from '../../lab/parameters/ParametersPanel.tsx'
+import { VariantPicker } from '../../lab/parameters/VariantPicker.tsx'
 import { PlaybackBar } from '../../lab/playbackBar/PlaybackBar.tsx'
 import { ToolBand } from '../../lab/stage/ToolBand.tsx'
 import { Scrubber } from '../../lab/timeline/Scrubber.tsx'
 import { TaskSettings } from '../../learn/challenges/TaskSettings.tsx'
 import { challengeTexts } from '../../learn/challenges/texts.ts'
 import { EndWhatIfButton } from '../../learn/walkthrough/EndWhatIfButton.tsx'
+import { useOffersVariants } from '../../learn/walkthrough/useOffersVariants.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import css from './ProjectorTools.module.css'
@@ -30,6 +32,7 @@ export function ProjectorTools({ pattern, run, attempt }: Props) {
   const m = useMessages()
   const { taskSettings } = useTexts(projectorTexts)
   const comparison = useSession((session) => session.comparison)
+  const offersVariants = useOffersVariants(pattern)
   // Changing the parameter that two runs compare would only make them the same.
   const parameters = attempt
     ? []
@@ -47,8 +50,9 @@ export function ProjectorTools({ pattern, run, attempt }: Props) {
       <PlaybackBar isFolded>
         <Scrubber pattern={pattern} run={run} />
         {attempt && <PlayAttemptButton {...attempt} />}
-        {parameters.length > 0 && (
+        {(offersVariants || parameters.length > 0) && (
           <Settings title={m.parameters.protocol}>
+            {offersVariants && <VariantPicker pattern={pattern} variant={run.variant} />}
             <ParameterRows parameters={parameters} pattern={pattern} run={run} isBrief />
           </Settings>
         )}

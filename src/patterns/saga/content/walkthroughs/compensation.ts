@@ -23,7 +23,8 @@ export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
   minutes: 3,
   run: {
     variant: 'orchestration',
-    parameters: { ...SCRIPTED, readShare: 0 },
+    // A “what if?” keeps the example, where a choreography would default to another.
+    parameters: { ...SCRIPTED, readShare: 0, example: 'order' },
     untilMs: 3000,
     interventions: ['ask client order at 20ms', 'do payment refuseNext at 600ms', 'ask client order at 620ms'],
   },
@@ -32,7 +33,7 @@ export const compensation: Walkthrough<SagaSettings, SagaTrace> = {
     {
       id: 'local-transactions',
       // Quick transactions leave more of the step's time to the messages.
-      run: { parameters: { ...SCRIPTED, readShare: 0, serviceTime: 20 } },
+      run: { parameters: { ...SCRIPTED, readShare: 0, example: 'order', serviceTime: 20 } },
       fromMs: 19,
       until: (now) => now.t > 100 * US_PER_MS && hasOutcome(now),
       speed: 0.031,

@@ -18,7 +18,8 @@ export const isolationAndRecovery: Walkthrough<SagaSettings, SagaTrace> = {
   minutes: 4,
   run: {
     variant: 'orchestration',
-    parameters: SCRIPTED,
+    // A “what if?” keeps the example, where a choreography would default to another.
+    parameters: { ...SCRIPTED, example: 'order' },
     untilMs: 4000,
     interventions: [
       'do payment refuseNext at 10ms',
@@ -237,7 +238,7 @@ export const isolationAndRecovery: Walkthrough<SagaSettings, SagaTrace> = {
     {
       id: 'progress-log',
       run: {
-        parameters: { ...SCRIPTED, readShare: 0 },
+        parameters: { ...SCRIPTED, readShare: 0, example: 'order' },
         interventions: [
           'do payment refuseNext at 10ms',
           'ask client order at 20ms',

@@ -1,0 +1,41 @@
+// What a “what if?” has changed in its story's run. A worker compares the two after each edit, ahead of the playhead.
+import { useEffect, useMemo, useState } from 'react'
+import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
+import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { stepRun } from '../../../pattern-api/initialRuns.ts'
+import { findStory } from '../../../pattern-api/prediction.ts'
+import { isSameUpToEnd } from '../../../runs/situationOf.ts'
+import { openedRunOf } from '../../../session/origin.ts'
+import { useSession } from '../../../session/store.ts'
+import type { Run } from '../../../sim/run.ts'
+import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
+import type { WhatIfJob } from '../../../worker/protocol.ts'
+import { createJobSlot } from '../status/jobSlot.ts'
+
+/** Returns the open run and its story's own, or null unless it is a “what if?” in which something has been changed. */
+export function useChangedStory(pattern: Pattern): WhatIfJob | null {
+  const stepRef = useSession(({ opening }) => opening.whatIf?.stepRef)
+  const run = useSession((session) => session.run)
+  const opened = useSession(({ past }) => run && openedRunOf(run, past))
+  return useMemo(() => {
+    const walkthrough = findStory(pattern, stepRef?.id)
+    // Another design is another pattern, with claims of its own.
+    if (!run || !stepRef || !walkthrough || run.design !== opened?.design) return null
+    const story: Run = stepRun(pattern, walkthrough, stepRef.step)
+    return isSameUpToEnd(run, story, pattern) ? null : { story, run }
+  }, [pattern, stepRef, run, opened])
+}
+
+/** Returns null if there is no job, or if the worker has failed. */
+export function useWhatIfOutcome(job: WhatIfJob | null): WhatIfOutcome | 'pending' | null {
+  const [slot] = useState(() => createJobSlot(createWhatIfRunner()))
+  const [answer, setAnswer] = useState<{ readonly job: WhatIfJob; readonly outcome: WhatIfOutcome | null }>()
+  useEffect(() => {
+    if (!job) return
+    const publish = (outcome: WhatIfOutcome | null) => setAnswer({ job, outcome })
+    slot.start(job, publish, () => publish(null))
+  }, [slot, job])
+  useEffect(() => slot.close, [slot])
+  if (!job) return null
+  return answer?.job === job ? answer.outcome : 'pending'
+}

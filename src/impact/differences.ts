@@ -1,0 +1,189 @@
+// Lists how the result of a run differs from that of another, each difference as a clause. Times are in µs.
+import type { Level } from '../pattern-api/status.ts'
+import { quote } from '../runs/why/texts.ts'
+import type { Claim } from '../sim/claim.ts'
+import type { Intervention } from '../sim/intervention.ts'
+import { US_PER_MS } from '../sim/time.ts'
+import { formatDuration } from '../text/durations.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { counted } from '../text/sentences.ts'
+import { isMoreThanChance } from './chance.ts'
+import { slowAfter } from './kind.ts'
+import type { RequestSummary } from './requestSummary.ts'
+import type { StatusChange } from './status/statusHistory.ts'
+
+/** What a run has come to by `t`. */
+export interface Result {
+  readonly t: number
+  readonly faults: readonly Intervention[]
+  readonly violated: readonly Claim[]
+  /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
+  readonly held: readonly Claim[]
+  readonly level: Level | null
+  readonly changes: readonly StatusChange[]
+  readonly requests: RequestSummary
+}
+
+interface Finding {
+  readonly clause: LocalizedText
+  /** The id of the violated claim that it names. */
+  readonly claim?: string
+}
+
+interface Difference extends Finding {
+  readonly kind: 'harm' | 'gain' | 'claimKept'
+}
+
+type Comparison = (before: Result, after: Result) => Difference | undefined
+
+const COMPARISONS: readonly Comparison[] = [
+  findNewViolation,
+  findKeptClaim,
+  compareFailures,
+  comparePartials,
+  compareLevels,
+  compareSuccesses,
+  compareLatencies,
+]
+
+/** The most telling comes first. The time spent in trouble would only repeat the others, so it is a last resort. */
+export function listDifferences(before: Result, after: Result): Difference[] {
+  const differences = COMPARISONS.flatMap((compare) => compare(before, after) ?? [])
+  return differences.length > 0 ? differences : [compareTroubledTimes(before, after) ?? []].flat()
+}
+
+/** Says what two runs without a difference have in common. They may still differ in ways that are not measured here. */
+export function describeCommonResult(before: Result, after: Result): Finding {
+  const [claim] = after.violated
+  if (claim) return describeViolated(claim)
+  if (after.level && after.level === before.level) {
+    const { en, fr } = LEVEL_WORDS[after.level]
+    return { clause: { en: `the system ends up ${en}`, fr: `le système finit ${fr}` } }
+  }
+  if (before.violated.length === 0)
+    return { clause: { en: 'no claim is violated', fr: 'aucune propriété n’est violée' } }
+  return { clause: { en: 'about as many requests succeed', fr: 'à peu près autant de requêtes aboutissent' } }
+}
+
+function findNewViolation(before: Result, after: Result): Difference | undefined {
+  const claim = after.violated.find((violated) => !before.violated.includes(violated))
+  return claim && { ...describeViolated(claim), kind: 'harm' }
+}
+
+function describeViolated({ id, title }: Claim): Finding {
+  const { en, fr } = quote(title)
+  return { clause: { en: `the claim ${en} is violated`, fr: `la propriété ${fr} est violée` }, claim: id }
+}
+
+/** Liveness is only required once the faults have ended, so a further fault would seem to cure its violation. */
+function findKeptClaim(before: Result, after: Result): Difference | undefined {
+  const knownFaults = before.faults.map((fault) => JSON.stringify(fault))
+  const hasNewFault = after.faults.some((fault) => !knownFaults.includes(JSON.stringify(fault)))
+  const claim = before.violated.find((one) => after.held.includes(one) && (one.kind === 'safety' || !hasNewFault))
+  if (!claim) return undefined
+  const { en, fr } = quote(claim.title)
+  const clause = { en: `the claim ${en} is no longer violated`, fr: `la propriété ${fr} n’est plus violée` }
+  return { clause, kind: 'claimKept' }
+}
+
+type Forms = readonly [none: string, one: string, several: string]
+
+function describeCount(count: number, was: number, [noneEn, ...en]: Forms, [noneFr, ...fr]: Forms): LocalizedText {
+  const now = count === 0 ? { en: noneEn, fr: noneFr } : counted(count, en, fr)
+  const then = was === 0 ? { en: 'none', fr: 'd’aucune' } : { en: was, fr: `de ${was}` }
+  return { en: `${now.en} instead of ${then.en}`, fr: `${now.fr} au lieu ${then.fr}` }
+}
+
+/** Fewer failures are no gain if the requests only wait instead, or are no longer sent. */
+function judgeFailures(was: number, is: number, before: Result, after: Result): Difference['kind'] | undefined {
+  if (isMoreThanChance(is, was)) return 'harm'
+  const hasMoreSuccesses = after.requests.counts.succeeded > before.requests.counts.succeeded
+  return isMoreThanChance(was, is) && hasMoreSuccesses ? 'gain' : undefined
+}
+
+function compareFailures(before: Result, after: Result): Difference | undefined {
+  const failuresOf = ({ requests: { counts } }: Result) => counts.failed + counts.unknown
+  const [was, is] = [failuresOf(before), failuresOf(after)]
+  const kind = judgeFailures(was, is, before, after)
+  const en: Forms = ['no request fails', '# request fails', '# requests fail']
+  const fr: Forms = ['aucune requête n’échoue', '# requête échoue', '# requêtes échouent']
+  return kind && { kind, clause: describeCount(is, was, en, fr) }
+}
+
+function comparePartials(before: Result, after: Result): Difference | undefined {
+  const [was, is] = [before.requests.counts.partial, after.requests.counts.partial]
+  const kind = judgeFailures(was, is, before, after)
+  const en: Forms = ['no response is incomplete', '# response is incomplete', '# responses are incomplete']
+  const fr: Forms = ['aucune réponse n’est incomplète', '# réponse est incomplète', '# réponses sont incomplètes']
+  return kind && { kind, clause: describeCount(is, was, en, fr) }
+}
+
+/** Of many requests, a few more or fewer are always on their way at the end. */
+const SUCCESS_MARGIN = 0.1
+
+function compareSuccesses(before: Result, after: Result): Difference | undefined {
+  const [was, is] = [before.requests.counts.succeeded, after.requests.counts.succeeded]
+  if (Math.abs(is - was) <= SUCCESS_MARGIN * Math.max(was, is)) return undefined
+  const en: Forms = ['no request succeeds', '# request succeeds', '# requests succeed']
+  const fr: Forms = ['aucune requête n’aboutit', '# requête aboutit', '# requêtes aboutissent']
+  return { kind: is < was ? 'harm' : 'gain', clause: describeCount(is, was, en, fr) }
+}
+
+/** From the best to the worst. */
+const LEVEL_WORDS: Readonly<Record<Level, LocalizedText>> = {
+  working: { en: 'working', fr: 'en service' },
+  degraded: { en: 'degraded', fr: 'dégradé' },
+  stopped: { en: 'stopped', fr: 'à l’arrêt' },
+}
+
+function compareLevels(before: Result, after: Result): Difference | undefined {
+  if (!before.level || !after.level || before.level === after.level) return undefined
+  const [was, is] = [LEVEL_WORDS[before.level], LEVEL_WORDS[after.level]]
+  const levels = Object.keys(LEVEL_WORDS)
+  return {
+    kind: levels.indexOf(after.level) > levels.indexOf(before.level) ? 'harm' : 'gain',
+    clause: {
+      en: `the system ends up ${is.en} instead of ${was.en}`,
+      fr: `le système finit ${is.fr} au lieu d’être ${was.fr}`,
+    },
+  }
+}
+
+const LATENCIES = [
+  ['median', { en: 'the median latency is', fr: 'la latence médiane est de' }],
+  ['slowest', { en: 'the highest latency is', fr: 'la latence maximale est de' }],
+] as const
+
+/** Only the requests that succeed have a latency, so both runs must have about as many. */
+function compareLatencies(before: Result, after: Result): Difference | undefined {
+  if (compareSuccesses(before, after)) return undefined
+  for (const [measure, { en, fr }] of LATENCIES) {
+    const [was, is] = [before.requests[measure], after.requests[measure]]
+    if (Math.max(was, is) > slowAfter(Math.min(was, is))) return describeDurations({ en, fr }, was, is)
+  }
+  return undefined
+}
+
+function describeDurations({ en, fr }: LocalizedText, was: number, is: number): Difference {
+  const [then, now] = [formatDuration(was), formatDuration(is)]
+  const clause = { en: `${en} ${now.en} instead of ${then.en}`, fr: `${fr} ${now.fr} au lieu de ${then.fr}` }
+  return { kind: is > was ? 'harm' : 'gain', clause }
+}
+
+/** The status is sampled, so a shorter difference means nothing. */
+const TROUBLE_MARGIN_US = 200 * US_PER_MS
+
+function compareTroubledTimes(before: Result, after: Result): Difference | undefined {
+  if ([...before.changes, ...after.changes].some(({ level }) => level === null)) return undefined
+  const [was, is] = [troubledTimeOf(before), troubledTimeOf(after)]
+  if (Math.max(was, is) <= slowAfter(Math.min(was, is)) + TROUBLE_MARGIN_US) return undefined
+  const subject = { en: 'the system is degraded or stopped for', fr: 'le système est dégradé ou à l’arrêt pendant' }
+  return describeDurations(subject, was, is)
+}
+
+function troubledTimeOf({ changes, t }: Result): number {
+  return changes.reduce(
+    (sum, change, index) => (change.level === 'working' ? sum : sum + (changes[index + 1]?.t ?? t) - change.t),
+    0,
+  )
+}

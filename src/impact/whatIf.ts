@@ -1,0 +1,89 @@
+// Says in one sentence what a “what if?” has changed, by simulating its run and the story's own up to the same instant.
+// Times are in µs.
+import type { Pattern } from '../pattern-api/definePattern.ts'
+import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { startTime } from '../sim/intervention.ts'
+import type { Run } from '../sim/run.ts'
+import type { LocalizedText } from '../text/localizedText.ts'
+import { counted, inBoth, joinPhrases, toSentence } from '../text/sentences.ts'
+import { describeCommonResult, listDifferences, type Result } from './differences.ts'
+import { faultsUntil } from './faults.ts'
+import { createObserver } from './observer.ts'
+import { summarizeRequests } from './requestSummary.ts'
+import { haveSameMessages } from './sameMessages.ts'
+
+export interface WhatIfOutcome {
+  readonly says: LocalizedText
+  /** The id of the violated claim that it names, if there is one. */
+  readonly claim?: string | undefined
+}
+
+const NO_EFFECT: LocalizedText = {
+  en: 'Your change alters no message and no response in this run.',
+  fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+}
+
+const OTHER_REQUESTS: LocalizedText = {
+  en: 'This variant does not take the story’s requests, so the two runs cannot be compared.',
+  fr: 'Cette variante n’accepte pas les requêtes de l’histoire : les deux exécutions ne sont donc pas comparables.',
+}
+
+/** `run` is an edited version of `story`, and may be longer. */
+export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOutcome {
+  const after = play(run, pattern)
+  const original = { ...story, until: after.t }
+  const before = play(original, pattern)
+  if (run.variant !== story.variant && before.takesRequests && !after.takesRequests) return { says: OTHER_REQUESTS }
+
+  const differences = listDifferences(before, after)
+  const [main] = differences
+  if (!main) {
+    if (haveSameMessages(original, run, pattern)) return { says: NO_EFFECT }
+    const { clause, claim } = describeCommonResult(before, after)
+    const { en, fr } = clause
+    return { says: { en: `With or without your change, ${en}.`, fr: `Avec ou sans votre modification, ${fr}.` }, claim }
+  }
+  // A gain is never told without its price, nor a violation without the one that it replaces.
+  const other = differences.find(({ kind }) => (main.kind === 'harm' ? kind === 'claimKept' : kind === 'harm'))
+  const change = describeChange(original, run, pattern)
+  const but = other && { en: `, but ${other.clause.en}`, fr: `, mais ${other.clause.fr}` }
+  const says = toSentence(inBoth((lang) => `${change[lang]}, ${main.clause[lang]}${but?.[lang] ?? ''}`))
+  return { says, claim: main.claim }
+}
+
+function play(run: Run, pattern: Pattern): Result & { readonly takesRequests: boolean } {
+  const { history, t, violated, held } = createObserver(run, pattern)(run, run.until)
+  const { marks, sentAt, endedAt } = history.requests
+  return {
+    t,
+    faults: faultsUntil(run, pattern, t),
+    violated: pattern.claims.filter(({ id }) => violated.includes(id)),
+    held: pattern.claims.filter(({ id }) => held.includes(id)),
+    level: history.statusAt(t)?.level ?? null,
+    changes: history.changes,
+    requests: summarizeRequests(history.requests, 0, t),
+    // A client fails a request on the spot if its variant has no such operation.
+    takesRequests: marks.some((mark, index) => mark !== 'failed' || endedAt[index] !== sentAt[index]),
+  }
+}
+
+/**
+ * A fault takes over from the story's later ones, and a setting drops the lines of the nodes that it removes. A difference
+ * may only come from their absence, so the sentence counts them.
+ */
+function describeChange(story: Run, { interventions }: Run, pattern: Pattern): LocalizedText {
+  const dropped = story.interventions.filter(
+    (line) => !interventions.some((kept) => kept.kind === line.kind && startTime(kept) === startTime(line)),
+  )
+  const faultCount = dropped.filter((line) => isFaultIn(pattern, line)).length
+  const requestCount = dropped.filter(({ kind }) => kind === 'ask').length
+  if (faultCount + requestCount === 0) return { en: 'with your change', fr: 'avec votre modification' }
+  const { en, fr } = joinPhrases([
+    faultCount > 0 && counted(faultCount, ['# fault', '# faults'], ['# panne', '# pannes']),
+    requestCount > 0 && counted(requestCount, ['# request', '# requests'], ['# requête', '# requêtes']),
+  ])
+  return {
+    en: `with your change, which cancels ${en} of the story`,
+    fr: `avec votre modification, qui annule ${fr} de l’histoire`,
+  }
+}
