@@ -44,7 +44,14 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     REPLICATION,
     4,
     { fault: 'partition leader | client,f1,f2,monitor at 1170ms' },
-    'With or without your change, the claim “Durability across failover” is violated.',
+    'Your change violates no further claim, and “Durability across failover” is violated with or without it.',
+  ],
+  [
+    'a recovery that no longer happens, instead of the story’s own lost write',
+    REPLICATION,
+    4,
+    { parameters: { rewind: false } },
+    'With your change, the system is not back to normal at the end, unlike in the story.',
   ],
   [
     'a safeguard that the run never needs',
@@ -87,7 +94,7 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
 
 test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {
   const { says } = await tryWhatIf('paxos/dueling-proposers', 3, { fault: 'delay +400ms on learner->* from 298ms' })
-  expect(says.en).not.toContain('no longer')
+  expect(says.en).toBe('Your change causes no new violation.')
 })
 
 test('only a violation that the sentence names can be explained', async () => {

@@ -2,14 +2,16 @@
 // Times are in µs.
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { isServing } from '../pattern-api/status.ts'
+import { quote } from '../runs/why/texts.ts'
 import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { counted, inBoth, joinPhrases, toSentence } from '../text/sentences.ts'
-import { describeCommonResult, listDifferences, type Result } from './differences.ts'
 import { faultsUntil } from './faults.ts'
 import { createObserver } from './observer.ts'
 import { summarizeRequests } from './requestSummary.ts'
+import { describeCommonEnding, listDifferences, type Result } from './runResult.ts'
 import { haveSameMessages } from './sameMessages.ts'
 
 export interface WhatIfOutcome {
@@ -21,6 +23,11 @@ export interface WhatIfOutcome {
 const NO_EFFECT: LocalizedText = {
   en: 'Your change alters no message and no response in this run.',
   fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+}
+
+const NO_NEW_VIOLATION: LocalizedText = {
+  en: 'Your change causes no new violation.',
+  fr: 'Votre modification ne provoque aucune nouvelle violation.',
 }
 
 const OTHER_REQUESTS: LocalizedText = {
@@ -37,12 +44,7 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
 
   const differences = listDifferences(before, after)
   const [main] = differences
-  if (!main) {
-    if (haveSameMessages(original, run, pattern)) return { says: NO_EFFECT }
-    const { clause, claim } = describeCommonResult(before, after)
-    const { en, fr } = clause
-    return { says: { en: `With or without your change, ${en}.`, fr: `Avec ou sans votre modification, ${fr}.` }, claim }
-  }
+  if (!main) return haveSameMessages(original, run, pattern) ? { says: NO_EFFECT } : describeSameResult(before, after)
   // A gain is never told without its price, nor a violation without the one that it replaces.
   const other = differences.find(({ kind }) => (main.kind === 'harm' ? kind === 'claimKept' : kind === 'harm'))
   const change = describeChange(original, run, pattern)
@@ -51,15 +53,34 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
   return { says, claim: main.claim }
 }
 
+/** It only says what the two runs have in common, since they may differ in ways that are not measured. */
+function describeSameResult(before: Result, after: Result): WhatIfOutcome {
+  const [claim] = after.violated
+  if (!claim) {
+    const ending = describeCommonEnding(before, after)
+    if (!ending) return { says: NO_NEW_VIOLATION }
+    const { en, fr } = ending
+    return { says: { en: `With or without your change, ${en}.`, fr: `Avec ou sans votre modification, ${fr}.` } }
+  }
+  const { en, fr } = quote(claim.title)
+  const says = {
+    en: `Your change violates no further claim, and ${en} is violated with or without it.`,
+    fr: `Votre modification ne viole aucune propriété de plus, et ${fr} est violée avec ou sans elle.`,
+  }
+  return { says, claim: claim.id }
+}
+
 function play(run: Run, pattern: Pattern): Result & { readonly takesRequests: boolean } {
   const { history, t, violated, held } = createObserver(run, pattern)(run, run.until)
   const { marks, sentAt, endedAt } = history.requests
+  const status = history.statusAt(t)
   return {
     t,
     faults: faultsUntil(run, pattern, t),
     violated: pattern.claims.filter(({ id }) => violated.includes(id)),
     held: pattern.claims.filter(({ id }) => held.includes(id)),
-    level: history.statusAt(t)?.level ?? null,
+    level: status?.level ?? null,
+    isServing: status !== null && isServing(status),
     changes: history.changes,
     requests: summarizeRequests(history.requests, 0, t),
     // A client fails a request on the spot if its variant has no such operation.

@@ -52,7 +52,7 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
   await page.getByRole('button', { name: /^Server A, / }).press('i')
   await expect(card).toContainText('A network partition separates Server A from the other nodes.')
   await page.keyboard.press('End')
-  await expect(page.getByRole('banner')).toContainText('With or without your change, the claim “Durability across')
+  await expect(page.getByRole('banner')).toContainText('Your change violates no further claim, and “Durability')
   await expect(card).toContainText('1 claim violated')
   await expect(card).not.toContainText('Working')
 

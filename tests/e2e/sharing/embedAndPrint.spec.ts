@@ -47,7 +47,7 @@ test('a story is embedded in the chosen language, and its reader always gets bac
 
   await embedded.getByRole('button', { name: french.walkthrough.whatIf }).click()
   await embedded.getByRole('combobox', { name: french.parameters.variant }).selectOption('timed')
-  await embedded.getByRole('slider').press('End')
+  await embedded.getByRole('slider', { name: timelineTexts.fr.playhead }).press('End')
   await expect(embedded.getByText(/votre modification/i)).toBeVisible()
   await embedded.getByRole('button', { name: french.walkthrough.resume }).click()
   await expect(embedded.getByText(french.walkthrough.step(3, 6))).toBeAttached()

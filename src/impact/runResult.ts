@@ -1,4 +1,4 @@
-// Lists how the result of a run differs from that of another, each difference as a clause. Times are in µs.
+// Lists how the result of a run differs from that of a story's own run, each difference as a clause. Times are in µs.
 import type { Level } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
@@ -20,18 +20,17 @@ export interface Result {
   /** It leaves out the claims that the run has not tested, and those that its variant does not make. */
   readonly held: readonly Claim[]
   readonly level: Level | null
+  /** True if only the work that it has lost may keep it from being `working`. */
+  readonly isServing: boolean
   readonly changes: readonly StatusChange[]
   readonly requests: RequestSummary
 }
 
-interface Finding {
+interface Difference {
+  readonly kind: 'harm' | 'gain' | 'claimKept'
   readonly clause: LocalizedText
   /** The id of the violated claim that it names. */
   readonly claim?: string
-}
-
-interface Difference extends Finding {
-  readonly kind: 'harm' | 'gain' | 'claimKept'
 }
 
 type Comparison = (before: Result, after: Result) => Difference | undefined
@@ -42,6 +41,7 @@ const COMPARISONS: readonly Comparison[] = [
   compareFailures,
   comparePartials,
   compareLevels,
+  compareRecoveries,
   compareSuccesses,
   compareLatencies,
 ]
@@ -52,27 +52,21 @@ export function listDifferences(before: Result, after: Result): Difference[] {
   return differences.length > 0 ? differences : [compareTroubledTimes(before, after) ?? []].flat()
 }
 
-/** Says what two runs without a difference have in common. They may still differ in ways that are not measured here. */
-export function describeCommonResult(before: Result, after: Result): Finding {
-  const [claim] = after.violated
-  if (claim) return describeViolated(claim)
+/** A clause on what two runs without a difference have in common, if `after` violates no claim. */
+export function describeCommonEnding(before: Result, after: Result): LocalizedText | undefined {
   if (after.level && after.level === before.level) {
     const { en, fr } = LEVEL_WORDS[after.level]
-    return { clause: { en: `the system ends up ${en}`, fr: `le système finit ${fr}` } }
+    return { en: `the system ends up ${en}`, fr: `le système finit ${fr}` }
   }
-  if (before.violated.length === 0)
-    return { clause: { en: 'no claim is violated', fr: 'aucune propriété n’est violée' } }
-  return { clause: { en: 'about as many requests succeed', fr: 'à peu près autant de requêtes aboutissent' } }
+  return before.violated.length === 0 ? { en: 'no claim is violated', fr: 'aucune propriété n’est violée' } : undefined
 }
 
 function findNewViolation(before: Result, after: Result): Difference | undefined {
   const claim = after.violated.find((violated) => !before.violated.includes(violated))
-  return claim && { ...describeViolated(claim), kind: 'harm' }
-}
-
-function describeViolated({ id, title }: Claim): Finding {
-  const { en, fr } = quote(title)
-  return { clause: { en: `the claim ${en} is violated`, fr: `la propriété ${fr} est violée` }, claim: id }
+  if (!claim) return undefined
+  const { en, fr } = quote(claim.title)
+  const clause = { en: `the claim ${en} is violated`, fr: `la propriété ${fr} est violée` }
+  return { clause, kind: 'harm', claim: claim.id }
 }
 
 /** Liveness is only required once the faults have ended, so a further fault would seem to cure its violation. */
@@ -89,7 +83,9 @@ function findKeptClaim(before: Result, after: Result): Difference | undefined {
 type Forms = readonly [none: string, one: string, several: string]
 
 function describeCount(count: number, was: number, [noneEn, ...en]: Forms, [noneFr, ...fr]: Forms): LocalizedText {
-  const now = count === 0 ? { en: noneEn, fr: noneFr } : counted(count, en, fr)
+  if (count === 0)
+    return { en: `${noneEn}, against ${was} in the story`, fr: `${noneFr}, contre ${was} dans l’histoire` }
+  const now = counted(count, en, fr)
   const then = was === 0 ? { en: 'none', fr: 'd’aucune' } : { en: was, fr: `de ${was}` }
   return { en: `${now.en} instead of ${then.en}`, fr: `${now.fr} au lieu ${then.fr}` }
 }
@@ -145,6 +141,22 @@ function compareLevels(before: Result, after: Result): Difference | undefined {
     clause: {
       en: `the system ends up ${is.en} instead of ${was.en}`,
       fr: `le système finit ${is.fr} au lieu d’être ${was.fr}`,
+    },
+  }
+}
+
+/** Lost work leaves both runs `degraded` for good, although only one of them may be back to normal. */
+function compareRecoveries(before: Result, after: Result): Difference | undefined {
+  if (before.level !== 'degraded' || after.level !== 'degraded' || before.isServing === after.isServing)
+    return undefined
+  const [kind, en, fr] = after.isServing
+    ? (['gain', 'is back to normal', 'est revenu à la normale'] as const)
+    : (['harm', 'is not back to normal', 'n’est pas revenu à la normale'] as const)
+  return {
+    kind,
+    clause: {
+      en: `the system ${en} at the end, unlike in the story`,
+      fr: `le système ${fr} à la fin, contrairement à l’histoire`,
     },
   }
 }
