@@ -147,8 +147,8 @@ test('a “what if?” changes settings, in type that the class can read, and th
 })
 
 test('presses count while a class’s first story is loading', async ({ page }) => {
-  const release = await holdRequests(page, /\/assets\/(?:WalkthroughPlayer|leader-election|pattern)[\w.-]*\.js/)
   await projectPlan(page, [{ ...part, kind: 'story', pattern: 'leader-election', id: 'one-leader-or-two' }])
+  const release = await holdRequests(page, '**/assets/*.js')
   for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft'])
     await page.keyboard.press(key)
   await expect(page.getByText(/^Step \d/)).toHaveCount(0)

@@ -41,7 +41,8 @@ type ShownCaption = Omit<TimedCaption, 'index' | 'transitUs'>
 /** The least time for which the status takes a caption's place during playback, in wall-clock seconds. */
 const STATUS_MIN_S = 3
 
-export function Caption({ pattern, topology }: Props) {
+/** `runName` is that of the open run, if another is drawn beside it. */
+export function Caption({ pattern, topology, runName }: Props & { readonly runName?: string }) {
   const whatIf = useChangedStory(pattern)
   const outcome = useWhatIfOutcome(whatIf)
   // A “what if?” has its sentence however the playhead got to its end.
@@ -54,7 +55,7 @@ export function Caption({ pattern, topology }: Props) {
     <div ref={container} className={css.container} tabIndex={-1}>
       {/* A live region is only announced if it existed before its content. */}
       <div aria-live="polite">
-        {concluded && <Conclusion concluded={concluded} whatIf={outcome} onLeave={keepFocus} />}
+        {concluded && <Conclusion concluded={concluded} whatIf={outcome} runName={runName} onLeave={keepFocus} />}
       </div>
       {!concluded && <CurrentCaption pattern={pattern} topology={topology} isStoryChanged={whatIf !== null} />}
     </div>

@@ -13,7 +13,6 @@ import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
-import { useSideNames } from '../comparison/useSideNames.ts'
 import { useAtPlayhead } from '../playback/useFrame.ts'
 import { statusTexts } from '../status/texts.ts'
 import { WhyButton } from '../why/WhyButton.tsx'
@@ -26,11 +25,13 @@ interface Props {
   readonly concluded: Presentation | 'end'
   /** What a “what if?” has changed by its end. */
   readonly whatIf: WhatIfOutcome | 'pending' | null
+  /** Of two runs side by side, the one that `whatIf` is about. */
+  readonly runName: string | undefined
   /** Called when a button is pressed, which removes the conclusion. */
   onLeave(): void
 }
 
-export function Conclusion({ concluded, whatIf, onLeave }: Props) {
+export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const text = useText()
   const texts = useTexts(narrationTexts)
   const { replay, playOn } = usePlayback.getState()
@@ -42,7 +43,8 @@ export function Conclusion({ concluded, whatIf, onLeave }: Props) {
   if (!conclusion && whatIf === 'pending') return null
   const outcome = conclusion || whatIf === 'pending' ? null : whatIf
   const claim = (outcome ?? violation)?.claim
-  const ending = outcome ? <Change {...outcome} /> : <Ending violation={violation} />
+  const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
+  const ending = change ?? <Ending violation={violation} />
   const leaveWith = (action: () => void) => () => {
     onLeave()
     action()
@@ -71,13 +73,6 @@ export function Conclusion({ concluded, whatIf, onLeave }: Props) {
       </div>
     </div>
   )
-}
-
-/** Of two runs side by side, it names the one that it is about. */
-function Change({ says }: WhatIfOutcome) {
-  const sentence = keepUnitsWithNumbers(useText()(says))
-  const runName = useSideNames().open
-  return <span>{runName ? `${runName} · ${sentence}` : sentence}</span>
 }
 
 /** How an edited run or an excerpt has ended: its first violation, or else its level and its claims. The card has the sentence. */
