@@ -23,7 +23,9 @@ import type { RunEvent } from './runEvents.ts'
 export interface WhatIf {
   /** The step that the run was taken from, and that comes back afterwards. */
   readonly stepRef: StepRef
-  /** The claims that the step's own run was seen to violate, before or after the instant on screen. */
+  /** The step's own run. */
+  readonly story: Run
+  /** The claims that it was seen to violate, before or after the instant on screen. */
   readonly violatedInStory: readonly string[]
 }
 

@@ -112,8 +112,8 @@ describe('the user’s first fault', () => {
 
   test('stops the script of a story in a “what if?”, but a second fault does not', async () => {
     const { session, pattern, lines } = await start(opening)
-    const whatIf = { stepRef: { id: 'story', step: 1 }, violatedInStory: [] }
-    await session().open({ ...situationRun(pattern, opening), seed: 99 }, { whatIf })
+    const story = { ...situationRun(pattern, opening), seed: 99 }
+    await session().open(story, { whatIf: { stepRef: { id: 'story', step: 1 }, story, violatedInStory: [] } })
     session().addInterventions(crashAt(1_000_000))
     session().addInterventions({ kind: 'pause', node: 'n2', from: 500_000, to: 600_000 })
     expect(lines()).toEqual(['crash n2 at 1s', 'pause n2 from 500ms to 600ms'])

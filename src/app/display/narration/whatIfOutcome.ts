@@ -2,28 +2,21 @@
 import { useEffect, useMemo, useState } from 'react'
 import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { stepRun } from '../../../pattern-api/initialRuns.ts'
-import { findStory } from '../../../pattern-api/prediction.ts'
 import { isSameUpToEnd } from '../../../runs/situationOf.ts'
-import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
-import type { Run } from '../../../sim/run.ts'
 import { createWhatIfRunner } from '../../../worker/impactRunner.ts'
 import type { WhatIfJob } from '../../../worker/protocol.ts'
 import { createJobSlot } from '../status/jobSlot.ts'
 
 /** Returns the open run and its story's own, or null unless it is a “what if?” in which something has been changed. */
 export function useChangedStory(pattern: Pattern): WhatIfJob | null {
-  const stepRef = useSession(({ opening }) => opening.whatIf?.stepRef)
+  const story = useSession(({ opening }) => opening.whatIf?.story)
   const run = useSession((session) => session.run)
-  const opened = useSession(({ past }) => run && openedRunOf(run, past))
   return useMemo(() => {
-    const walkthrough = findStory(pattern, stepRef?.id)
     // Another design is another pattern, with claims of its own.
-    if (!run || !stepRef || !walkthrough || run.design !== opened?.design) return null
-    const story: Run = stepRun(pattern, walkthrough, stepRef.step)
+    if (!run || !story || run.design !== story.design) return null
     return isSameUpToEnd(run, story, pattern) ? null : { story, run }
-  }, [pattern, stepRef, run, opened])
+  }, [pattern, story, run])
 }
 
 /** Returns null if there is no job, or if the worker has failed. */

@@ -18,7 +18,7 @@ export function startWhatIf(): void {
   if (!run || !walkthrough || !useWalkthroughStore.getState().isReady) return
   useUiStore.setState(NOTHING_PICKED)
   void open(run, {
-    whatIf: { stepRef: walkthrough, violatedInStory: headlines().map(({ claim }) => claim) },
+    whatIf: { stepRef: walkthrough, story: run, violatedInStory: headlines().map(({ claim }) => claim) },
     atUs: playhead(),
     speed: 'auto',
     playing: false,
