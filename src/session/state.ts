@@ -23,7 +23,9 @@ import type { RunEvent } from './runEvents.ts'
 export interface WhatIf {
   /** The step that the run was taken from, and that comes back afterwards. */
   readonly stepRef: StepRef
-  /** The claims that the step's own run was seen to violate, before or after the instant on screen. */
+  /** The step's own run. */
+  readonly story: Run
+  /** The claims that it was seen to violate, before or after the instant on screen. */
   readonly violatedInStory: readonly string[]
 }
 
@@ -148,9 +150,9 @@ export interface OpenOptions {
   readonly playing?: boolean
   readonly allowsTakeOver?: boolean
   readonly whatIf?: WhatIf | undefined
-  readonly excerpt?: Excerpt
+  readonly excerpt?: Excerpt | undefined
   /** Opens the run next to a twin. */
-  readonly comparison?: Comparison
+  readonly comparison?: Comparison | null | undefined
   readonly why?: OpenWhy
   /** The walkthrough step that the run belongs to. */
   readonly walkthrough?: OpenStep

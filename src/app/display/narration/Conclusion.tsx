@@ -1,11 +1,13 @@
 // Says what a run has shown, and offers what to do next: the user's turn after a situation, or more of an edited run.
 
+import type { WhatIfOutcome } from '../../../impact/whatIf.ts'
 import type { Headline } from '../../../session/playback/headlines.ts'
 import { headlines, playhead, usePlayback } from '../../../session/playback/playback.ts'
 import type { Presentation } from '../../../session/playback/presentation.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
 import { claimAppliesTo } from '../../../sim/assumptions.ts'
 import { claimStatusOf } from '../../../sim/replay/claimStatus.ts'
+import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -21,11 +23,15 @@ import { narrationTexts } from './texts.ts'
 
 interface Props {
   readonly concluded: Presentation | 'end'
+  /** What a “what if?” has changed by its end. */
+  readonly whatIf: WhatIfOutcome | 'pending' | null
+  /** Of two runs side by side, the one that `whatIf` is about. */
+  readonly runName: string | undefined
   /** Called when a button is pressed, which removes the conclusion. */
   onLeave(): void
 }
 
-export function Conclusion({ concluded, onLeave }: Props) {
+export function Conclusion({ concluded, whatIf, runName, onLeave }: Props) {
   const text = useText()
   const texts = useTexts(narrationTexts)
   const { replay, playOn } = usePlayback.getState()
@@ -34,6 +40,11 @@ export function Conclusion({ concluded, onLeave }: Props) {
   const handsOver = useSession(offersYourTurn) && concluded !== 'end' && allowsTurn
   const canPlayOn = useSession(({ limit }) => limit === null)
   const conclusion = concluded === 'end' ? null : concluded.conclusion
+  if (!conclusion && whatIf === 'pending') return null
+  const outcome = conclusion || whatIf === 'pending' ? null : whatIf
+  const claim = (outcome ?? violation)?.claim
+  const change = outcome && `${runName ? `${runName} · ` : ''}${keepUnitsWithNumbers(text(outcome.says))}`
+  const ending = change ?? <Ending violation={violation} />
   const leaveWith = (action: () => void) => () => {
     onLeave()
     action()
@@ -41,11 +52,11 @@ export function Conclusion({ concluded, onLeave }: Props) {
   return (
     <div className={css.conclusion} data-conclusion>
       <div className={css.texts}>
-        <p className={css.says}>{conclusion ? text(conclusion) : <Ending violation={violation} />}</p>
+        <p className={css.says}>{conclusion ? text(conclusion) : ending}</p>
         <Suggestion />
       </div>
       <div className={css.buttons}>
-        {violation && <WhyButton claim={violation.claim} />}
+        {claim && <WhyButton claim={claim} />}
         {handsOver && (
           <button type="button" className={controls.primary} onClick={leaveWith(startYourTurn)}>
             {texts.yourTurn}
