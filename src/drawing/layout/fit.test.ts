@@ -25,6 +25,15 @@ describe('the form', () => {
     expect(fitIn(200, 344)).toMatchObject({ isTall: true, isCompact: true, scale: 0.8 })
   })
 
+  test('can keep the orientation that it has in another area', () => {
+    const [wide, tall] = [
+      { width: 1000, height: 700 },
+      { width: 300, height: 700 },
+    ]
+    expect(chooseFit({ ...tall, maxScale: 1, turnsAsIn: wide }, measure).isTall).toBe(false)
+    expect(chooseFit({ ...wide, maxScale: 1, turnsAsIn: tall }, measure).isTall).toBe(true)
+  })
+
   test('is low only in a wide area in which no other would be legible', () => {
     const measureColumn = ({ isLow }: Fit) => (isLow ? { width: 600, height: 200 } : { width: 300, height: 370 })
     const isLowIn = (width: number, height: number) => chooseFit({ width, height, maxScale: 1 }, measureColumn).isLow

@@ -39,6 +39,8 @@ export const MAX_SCALE = 1.5
 export interface Area extends Size {
   /** How far the picture may be enlarged to fill the area. Any room that remains widens its gaps. */
   readonly maxScale: number
+  /** The picture is wide or tall as it would be at this size, so that it does not turn when its area shrinks. */
+  readonly turnsAsIn?: Size | undefined
 }
 
 export interface ScaledFit extends Fit {
@@ -67,7 +69,8 @@ export function chooseFit(area: Area, measure: (fit: Fit) => Size, preference: P
     scaleOf({ isTall: true, isCompact: true }, 0) >= SMALLEST_PREFERRED_SCALE
   // A projector sets no limit.
   const isProjected = area.maxScale === Number.POSITIVE_INFINITY
-  const forms = FORMS.filter(({ isTall }) => (isTall ? !staysWide : !staysTall))
+  const model = area.turnsAsIn && chooseFit({ ...area.turnsAsIn, maxScale: area.maxScale }, measure, preference)
+  const forms = FORMS.filter(({ isTall }) => (model ? isTall === model.isTall : isTall ? !staysWide : !staysTall))
   const needsLowForm =
     area.height < LOW_HEIGHT && area.width > 2 * area.height && forms.every((form) => scaleOf(form, 0) < LEGIBLE_SCALE)
   const candidates = (needsLowForm ? [...forms, LOW_FORM] : forms).map((form) => {

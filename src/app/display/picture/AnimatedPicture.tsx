@@ -25,6 +25,8 @@ export interface PictureOptions {
   readonly side: Side
   /** A projector enlarges the picture without limit. */
   readonly isProjected?: boolean
+  /** See `Area`. Must be referentially stable. */
+  readonly turnsAsIn?: Size | undefined
   /** The ids of the nodes and parts to draw attention to. */
   readonly highlighted: readonly string[]
   /** Must be referentially stable. */
@@ -55,14 +57,14 @@ interface Props extends PictureOptions {
 }
 
 export function AnimatedPicture(props: Props) {
-  const { picture, side, pattern, topology, settings, variant, foldAt, size, isProjected } = props
+  const { picture, side, pattern, topology, settings, variant, foldAt, size, isProjected, turnsAsIn } = props
   const { selectedPart, selectedMessage, violationMarks, onSelectPart, buttonActions, onType } = props
   const { language: lang } = useMessages()
   const reducesMotion = useMedia('(prefers-reduced-motion: reduce)')
   const highlighted = useStableList(props.highlighted)
   const hidden = useStableList(props.hidden ?? [])
   const maxScale = isProjected ? Number.POSITIVE_INFINITY : MAX_SCALE
-  const area = useMemo(() => ({ ...size, maxScale }), [size, maxScale])
+  const area = useMemo(() => ({ ...size, maxScale, turnsAsIn }), [size, maxScale, turnsAsIn])
   const momentOf = useMemo(() => {
     const run = { patternStyles: pattern, topology, settings, variant }
     const build = createMomentBuilder({

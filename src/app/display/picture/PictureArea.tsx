@@ -1,6 +1,7 @@
 // Shows a pattern's picture in a story or on the projector.
 
 import type { ReactNode } from 'react'
+import type { Size } from '../../../drawing/canvas/geometry.ts'
 import type { Side } from '../../../session/side.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
@@ -16,11 +17,12 @@ interface Props {
   readonly highlighted?: readonly string[]
   /** The ids of the nodes and parts to leave out. */
   readonly hidden?: readonly string[] | undefined
+  readonly turnsAsIn?: Size | undefined
   /** Renders a layer on top of the picture. */
   readonly renderLayer?: LayerRenderer | undefined
 }
 
-export function PictureArea({ side, highlighted = [], hidden, renderLayer }: Props) {
+export function PictureArea({ side, highlighted = [], hidden, turnsAsIn, renderLayer }: Props) {
   const picture = usePicture(side)
   const isProjected = useScreenHas('slides')
   return (
@@ -31,6 +33,7 @@ export function PictureArea({ side, highlighted = [], hidden, renderLayer }: Pro
           side={side}
           picture={picture}
           isProjected={isProjected}
+          turnsAsIn={turnsAsIn}
           highlighted={highlighted}
           hidden={hidden}
           selectedPart={highlighted[0]}

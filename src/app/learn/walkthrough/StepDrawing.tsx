@@ -1,4 +1,5 @@
 // One run as a story draws it: the pattern's picture, the network or both.
+import type { Size } from '../../../drawing/canvas/geometry.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Step, Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { Side } from '../../../session/side.ts'
@@ -19,6 +20,7 @@ export interface DrawingOptions {
 interface Props extends DrawingOptions {
   readonly pattern: Pattern
   readonly side: Side
+  readonly turnsAsIn?: Size | undefined
   /** Renders a layer on top of the picture. */
   readonly renderLayer?: LayerRenderer
 }
@@ -32,6 +34,7 @@ export function StepDrawing({
   nodes,
   parts,
   hides,
+  turnsAsIn,
   renderLayer,
 }: Props) {
   return (
@@ -42,6 +45,7 @@ export function StepDrawing({
             side={side}
             highlighted={[...(nodes ?? []), ...(parts ?? [])]}
             hidden={hides}
+            turnsAsIn={turnsAsIn}
             renderLayer={renderLayer}
           />
         </div>

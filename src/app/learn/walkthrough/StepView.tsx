@@ -1,5 +1,6 @@
 // The drawing of a step: the pattern's picture, the network or both, for one run or for a run and its twin.
 import { useRef } from 'react'
+import type { Size } from '../../../drawing/canvas/geometry.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
@@ -17,9 +18,11 @@ interface Props {
   readonly pattern: Pattern
   readonly walkthrough: Walkthrough
   readonly stepRef: StepRef
+  /** See `StepSides`. */
+  readonly turnsAsIn?: Size | undefined
 }
 
-export function StepView({ pattern, walkthrough, stepRef }: Props) {
+export function StepView({ pattern, walkthrough, stepRef, turnsAsIn }: Props) {
   // Highlights appear together with the caption that names them.
   const captioned = useWalkthroughStore(({ phase }) => captionedStep(walkthrough, stepRef.step, phase))
   const step = walkthrough.steps[stepRef.step]
@@ -31,14 +34,15 @@ export function StepView({ pattern, walkthrough, stepRef }: Props) {
   return (
     <div className={css.frame}>
       <div ref={view} className={css.view}>
-        <StepSides step={step}>
-          {(side) => (
+        <StepSides step={step} turnsAsIn={turnsAsIn}>
+          {(side, pictureSize) => (
             <StepDrawing
               pattern={pattern}
               side={side}
               shows={shows}
               fields={fields}
               hides={hides}
+              turnsAsIn={pictureSize}
               places={walkthrough.places}
               nodes={crash ? [crash.node] : captioned?.nodes}
               parts={captioned?.parts}

@@ -17,6 +17,8 @@ const TITLE_HEIGHT = 36
 const REDUCED_FORM_WORTH = 0.8
 /** The network adapts to any shape, so only the area's width divided by its height matters. */
 const MAX_STACKED_RATIO = 1.15
+/** Of the height, for a picture that is above the network. */
+const PICTURE_SHARE = 3 / 5
 
 /** Returns true if the step's two drawings are larger when they are stacked in `area`. */
 export function useStacking(step: Step | undefined, area: Size): boolean {
@@ -26,10 +28,17 @@ export function useStacking(step: Step | undefined, area: Size): boolean {
     const { width, height } = area
     if (!step?.twin || height <= 2 * TITLE_HEIGHT) return false
     if (step.shows !== 'picture' || !picture || picture === 'loading') return width / height < MAX_STACKED_RATIO
-    const rate = (size: Size) => ratePicture(picture, step, language, size)
-    const sideBySide = rate({ width: width / 2, height: height - TITLE_HEIGHT })
-    return rate({ width, height: height / 2 - TITLE_HEIGHT }) > sideBySide
+    const rate = (isStacked: boolean) => ratePicture(picture, step, language, pictureSizeIn(area, step, isStacked))
+    return rate(true) > rate(false)
   }, [step, area, picture, language])
+}
+
+/** Returns about how much of `area` each of the step's pictures gets. */
+export function pictureSizeIn({ width, height }: Size, { twin, shows }: Step, isStacked: boolean): Size {
+  const share = shows === 'both' ? PICTURE_SHARE : 1
+  if (!twin) return { width, height: share * height }
+  if (isStacked) return { width, height: share * (height / 2 - TITLE_HEIGHT) }
+  return { width: width / 2, height: share * (height - TITLE_HEIGHT) }
 }
 
 /** A picture's size depends only on the settings and on what is hidden, so the start of the run is enough. */

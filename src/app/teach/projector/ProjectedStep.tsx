@@ -1,10 +1,12 @@
 // A story's step in projector mode: the lead-in or the short caption, the drawing, the terms that the caption leaves
 // out, and the question for a show of hands. In a course plan, the first step also has the part's title.
+import { useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Walkthrough } from '../../../pattern-api/walkthrough.ts'
 import type { StepRef } from '../../../runs/links/walkthroughLink.ts'
 import { termsMissingFromShortCaption } from '../../../runs/walkthroughs/projectedTerms.ts'
 import { useSession } from '../../../session/store.ts'
+import { useSize } from '../../../view/useSize.ts'
 import { findPlanPosition, walkthroughTitle } from '../../learn/course/navigation.ts'
 import { TextWithTerms } from '../../learn/glossary/TextWithTerms.tsx'
 import { Headline } from '../../learn/walkthrough/narration/Headline.tsx'
@@ -67,8 +69,20 @@ export function ProjectedStep(props: Props) {
       hasSlides
       onReplay={replayStep}
     >
-      <StepView {...props} />
+      <SteadyStepView {...props} />
     </ProjectorFrame>
+  )
+}
+
+/** A question takes room from the drawing, which must shrink without turning. */
+function SteadyStepView(props: Props) {
+  const fullRoom = useRef<HTMLDivElement>(null)
+  const size = useSize(fullRoom)
+  return (
+    <>
+      <div ref={fullRoom} className={css.fullRoom} />
+      <StepView {...props} turnsAsIn={size.width > 0 ? size : undefined} />
+    </>
   )
 }
 
