@@ -1,10 +1,9 @@
 // Films a page one frame at a time. The page's clock stands still between frames and while the page is loading, so a
 // slow machine takes longer but loses no frame.
 import type { Locator, Page } from '@playwright/test'
+import type { FrameSize } from './options.ts'
 import { CLOCK_SCRIPT, type ClockWindow } from './pageClock.ts'
 
-export const FRAMES_PER_SECOND = 25
-const FRAME_MS = 1000 / FRAMES_PER_SECOND
 /** In real time. */
 const LOADING_TIMEOUT_MS = 300_000
 const LOADING_POLL_MS = 20
@@ -18,6 +17,11 @@ interface Slide {
   readonly caption: string
 }
 
+interface CameraSettings {
+  readonly fps: number
+  readonly size?: FrameSize
+}
+
 export interface Camera {
   /** The length of the film so far. */
   seconds(): number
@@ -27,18 +31,31 @@ export interface Camera {
   shoot(): Promise<Slide>
   /** Films for `ms`, during which `pageMs` pass in the page. A difference shortens or stretches one of its waits. */
   roll(ms: number, pageMs?: number): Promise<void>
+  /** Films until the film has this length, if it is shorter. */
+  rollUntil(seconds: number): Promise<void>
+  /** Films until playback stops. The frame before that is held until the film has the length `minSeconds`. */
+  rollWhilePlaying(minSeconds: number): Promise<void>
 }
 
 /** Call it before the page is opened. `onFrame` receives a JPEG, which is the same object if nothing has changed. */
-export async function createCamera(page: Page, onFrame: (jpeg: Buffer) => Promise<void>): Promise<Camera> {
+export async function createCamera(page: Page, { fps, size }: CameraSettings, onFrame: (jpeg: Buffer) => Promise<void>): Promise<Camera> {
   await page.addInitScript(CLOCK_SCRIPT)
   const devTools = await page.context().newCDPSession(page)
+  const viewport = page.viewportSize()
+  if (size && viewport && size.width !== viewport.width) {
+    // A screenshot ignores the scale that Playwright sets, because that belongs to another session.
+    const deviceScaleFactor = size.width / viewport.width
+    await devTools.send('Emulation.setDeviceMetricsOverride', { ...viewport, deviceScaleFactor, mobile: false })
+  }
+  const frameMs = 1000 / fps
+  const seconds = () => frameCount / fps
   let frameCount = 0
-  let picture: Buffer | null = null
+  let picture: Buffer = Buffer.alloc(0)
+  let isOutdated = true
 
   async function tick(ms: number): Promise<Slide> {
     const { hasChanged, ...slide } = await page.evaluate(tickAndRead, [ms, CAPTION] as const)
-    if (hasChanged) picture = null
+    isOutdated ||= hasChanged
     if (slide.state === 'failed') throw new Error('The run could not be simulated.')
     return slide
   }
@@ -58,22 +75,43 @@ export async function createCamera(page: Page, onFrame: (jpeg: Buffer) => Promis
     return Buffer.from((await devTools.send('Page.captureScreenshot', options)).data, 'base64')
   }
 
-  async function shoot(pageMs = FRAME_MS): Promise<Slide> {
-    let slide = await tick(pageMs)
-    if (slide.state === 'loading') slide = await waitUntil(({ state }) => state !== 'loading')
-    picture ??= await capture()
+  async function advance(pageMs: number): Promise<Slide> {
+    const slide = await tick(pageMs)
+    return slide.state === 'loading' ? waitUntil(({ state }) => state !== 'loading') : slide
+  }
+
+  async function repeatFrame(): Promise<void> {
     frameCount += 1
     await onFrame(picture)
+  }
+
+  async function addFrame(): Promise<void> {
+    if (isOutdated) picture = await capture()
+    isOutdated = false
+    await repeatFrame()
+  }
+
+  async function shoot(pageMs = frameMs): Promise<Slide> {
+    const slide = await advance(pageMs)
+    await addFrame()
     return slide
   }
 
   return {
-    seconds: () => frameCount / FRAMES_PER_SECOND,
+    seconds,
     waitFor: async (element) => void (await waitUntil(async () => (await element.count()) > 0)),
     shoot,
     async roll(ms, pageMs) {
-      const count = Math.ceil(ms / FRAME_MS)
-      for (let index = 0; index < count; index++) await shoot(pageMs === undefined ? FRAME_MS : pageMs / count)
+      const count = Math.ceil((ms * fps) / 1000)
+      for (let index = 0; index < count; index++) await shoot(pageMs === undefined ? frameMs : pageMs / count)
+    },
+    async rollUntil(endSeconds) {
+      while (seconds() < endSeconds) await shoot()
+    },
+    async rollWhilePlaying(minSeconds) {
+      while ((await advance(frameMs)).state === 'playing') await addFrame()
+      while (seconds() < minSeconds) await repeatFrame()
+      await addFrame()
     },
   }
 }

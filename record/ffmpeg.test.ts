@@ -6,8 +6,9 @@ import { join } from 'node:path'
 import { createCanvas } from '@napi-rs/canvas'
 import { PNG } from 'pngjs'
 import { expect, test } from 'vitest'
-import { FRAMES_PER_SECOND } from './camera.ts'
-import { copyWithChapters, findVideoFormats, saveFrame, startEncoder, VIDEO_FORMATS } from './ffmpeg.ts'
+import { requireMediaPrograms } from '../tests/tools/mediaPrograms.ts'
+import { assembleVideo, saveFrame, startEncoder, VIDEO_FORMATS } from './ffmpeg.ts'
+import { DEFAULT_FPS } from './timing.ts'
 
 /** Each is held for a second. */
 const COLOURS = [
@@ -20,30 +21,26 @@ const CHAPTERS = [
 ]
 
 test('both videos hold each still frame, with its colours and chapters', { tags: ['long'] }, async (context) => {
-  if (findVideoFormats().length < VIDEO_FORMATS.length) {
-    context.task.meta.warning =
-      'The encoding of videos was not tested, because ffmpeg with H.264 and VP9 is not installed. On Debian, run `sudo apt-get install ffmpeg`.'
-    context.skip(context.task.meta.warning)
-  }
+  requireMediaPrograms()
   const folder = mkdtempSync(join(tmpdir(), 'faultline videos '))
   context.onTestFinished(() => rmSync(folder, { recursive: true }))
   const paths = { from: join(folder, 'draft'), to: join(folder, 'film') }
-  const encoder = startEncoder(paths.from, VIDEO_FORMATS)
+  const encoder = startEncoder(paths.from, VIDEO_FORMATS, DEFAULT_FPS)
   for (const jpeg of COLOURS.map(paintJpeg))
-    for (let frame = 0; frame < FRAMES_PER_SECOND; frame++) await encoder.write(jpeg)
+    for (let frame = 0; frame < DEFAULT_FPS; frame++) await encoder.write(jpeg)
   await encoder.close()
-  for (const format of VIDEO_FORMATS) copyWithChapters(format, paths, CHAPTERS, COLOURS.length)
+  for (const format of VIDEO_FORMATS) assembleVideo(format, paths, CHAPTERS, COLOURS.length)
 
   for (const [extension, codec] of Object.entries({ mp4: 'h264', webm: 'vp9' })) {
     const video = `${paths.to}.${extension}`
     const { streams, chapters } = probe(video)
     expect(streams[0]).toMatchObject({ codec_name: codec, pix_fmt: 'yuv420p', color_space: 'bt709' })
-    expect(Number(streams[0].nb_read_frames)).toBe(COLOURS.length * FRAMES_PER_SECOND)
+    expect(Number(streams[0].nb_read_frames)).toBe(COLOURS.length * DEFAULT_FPS)
     expect(chapters).toMatchObject(
       CHAPTERS.map(({ startSeconds, text }) => ({ start_time: startSeconds.toFixed(6), tags: { title: text } })),
     )
     for (const [index, colour] of COLOURS.entries()) {
-      saveFrame(video, index + 1 - 1 / FRAMES_PER_SECOND, `${paths.to}.png`)
+      saveFrame(video, index + 1 - 1 / DEFAULT_FPS, `${paths.to}.png`)
       const { data } = PNG.sync.read(readFileSync(`${paths.to}.png`))
       // To within 5 of 255, which the wrong colour matrix would exceed.
       expect([...data.subarray(0, 3)]).toEqual(colour.map((value) => expect.closeTo(value, -1)))
@@ -51,6 +48,12 @@ test('both videos hold each still frame, with its colours and chapters', { tags:
   }
   // The index comes before the frames.
   expect(readFileSync(`${paths.to}.mp4`, 'latin1').match(/moov|mdat/g)).toEqual(['moov', 'mdat'])
+})
+
+test('a failed encoder says why', { tags: ['long'] }, async () => {
+  requireMediaPrograms()
+  const encoder = startEncoder(join(tmpdir(), 'no such folder', 'draft'), VIDEO_FORMATS, DEFAULT_FPS)
+  await expect(encoder.write(paintJpeg([0, 0, 0])).then(encoder.close)).rejects.toThrow('No such file or directory')
 })
 
 function paintJpeg(colour: readonly number[]): Buffer {

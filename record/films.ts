@@ -9,10 +9,11 @@ import { primer, registry } from '../src/patterns/registry.ts'
 import { DESIGN_CARD } from '../src/runs/designCard.ts'
 import { decodeText } from '../src/runs/files/decodeText.ts'
 import { findLinks } from '../src/runs/links/findLinks.ts'
-import { readLink } from '../src/runs/links/link.ts'
+import { readLink, writeLink } from '../src/runs/links/link.ts'
+import { loadPatternOf } from '../src/runs/patternOfRun.ts'
 import { isPlanFile, isPlanLink } from '../src/runs/plans/isPlan.ts'
 import { partLink } from '../src/runs/plans/partLink.ts'
-import type { PlanContent, PlanPart } from '../src/runs/plans/plan.ts'
+import { type PlanContent, type PlanPart, untranslated } from '../src/runs/plans/plan.ts'
 import { readPlanLink } from '../src/runs/plans/planLink.ts'
 import { readPlanFile } from '../src/runs/plans/readPlan.ts'
 import { partFromFile, partFromLink } from '../src/runs/plans/savedRun.ts'
@@ -74,7 +75,18 @@ async function linkFilms(link: string): Promise<Film[]> {
   const part = orThrow(await partFromLink(link))
   if (part.kind === 'story')
     return (await storyFilms(part.pattern)).filter(({ name }) => name === `${part.pattern}-${part.id}`)
-  return [runFilm(`${part.pattern}-run`, part)]
+  return [runFilm(`${part.pattern}-run`, await withExcerpt(part, link))]
+}
+
+/** A part drops the stretch, the title and the closing sentence that the link's author chose. A film needs them. */
+async function withExcerpt(part: PlanPart, link: string): Promise<PlanPart> {
+  const result = await readLink(link)
+  if (part.kind !== 'run' || !result.ok || !result.excerpt) return part
+  const { run, atUs, comparison = null, excerpt } = result
+  const pattern = await loadPatternOf(run)
+  if (!pattern) return part
+  const { hash } = await writeLink(run, pattern, { atUs, comparison, excerpt })
+  return { ...part, link: hash, title: excerpt.title ? untranslated(excerpt.title) : part.title }
 }
 
 async function fileFilm(path: string): Promise<Film> {

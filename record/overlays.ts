@@ -17,10 +17,8 @@ const fr: typeof en = {
 
 const TEXTS = { en, fr }
 
-/** The most that fits on the two lines of the headline. */
-export const MAX_HEADLINE_LENGTH = 130
-
-const HEADLINE = '[data-slide-state] > header'
+const SLIDE = '[data-slide-state]'
+const HEADLINE = `${SLIDE} > header`
 
 const STYLE = `
   /* Buttons are of no use in a video, and links would lead to the recorder's own server. */
@@ -41,6 +39,11 @@ const STYLE = `
     color: var(--accent-ink); background: var(--accent); font-size: 1.6em; font-weight: 700;
   }
 
+  [data-film-byline]::after {
+    content: attr(data-film-byline);
+    grid-area: strip; padding: 0.6em 1.25em; border-top: 1px solid var(--line); color: var(--ink-soft);
+  }
+
   .film-card {
     position: fixed; inset: 0; z-index: 100; display: grid; place-content: center; gap: 0.6em;
     background: var(--paper); font-size: 4vh; text-align: center;
@@ -54,9 +57,14 @@ export async function addFilmStyle(page: Page): Promise<void> {
   await page.addStyleTag({ content: STYLE })
 }
 
+/** Shows a line for the course or the author, below the title card. Null removes it. */
+export function showByline(page: Page, text: string | null): Promise<void> {
+  return setAttribute(page, SLIDE, 'data-film-byline', text)
+}
+
 /** Shows a text in place of the slide's headline. Null brings the headline back. */
 export function coverHeadline(page: Page, text: string | null): Promise<void> {
-  return setOnHeadline(page, 'data-film-text', text)
+  return setAttribute(page, HEADLINE, 'data-film-text', text)
 }
 
 /** Asks for the viewer's answer, in place of the headline. */
@@ -66,7 +74,7 @@ export function showPrompt(page: Page, lang: Language): Promise<void> {
 
 /** Shows the seconds that are left to answer, beside the prompt. Null removes them. */
 export function showCountdown(page: Page, seconds: number | null): Promise<void> {
-  return setOnHeadline(page, 'data-film-count', seconds === null ? null : String(seconds))
+  return setAttribute(page, HEADLINE, 'data-film-count', seconds === null ? null : String(seconds))
 }
 
 export async function showLastCard(page: Page, lang: Language): Promise<void> {
@@ -76,11 +84,11 @@ export async function showLastCard(page: Page, lang: Language): Promise<void> {
   await page.evaluate((html) => document.body.insertAdjacentHTML('beforeend', html), card)
 }
 
-function setOnHeadline(page: Page, attribute: string, value: string | null): Promise<void> {
+function setAttribute(page: Page, selector: string, attribute: string, value: string | null): Promise<void> {
   return page
-    .locator(HEADLINE)
+    .locator(selector)
     .evaluate(
-      (headline, [name, text]) => (text === null ? headline.removeAttribute(name) : headline.setAttribute(name, text)),
+      (element, [name, text]) => (text === null ? element.removeAttribute(name) : element.setAttribute(name, text)),
       [attribute, value] as const,
     )
 }

@@ -1,47 +1,42 @@
-// Presents a film on the projector as a teacher would, with the same keys, and leaves time to read every text. The
-// subtitles only repeat what is on screen, so the film can be watched without them.
+// Presents a film on the projector as a teacher would, with the same keys, and leaves time to hear or to read every
+// text. The subtitles only repeat what is on screen, so the film can be watched without them.
 import type { Page } from '@playwright/test'
-import { openingStory } from '../src/app/learn/course/openingStory.ts'
 import { planTexts } from '../src/app/teach/plans/texts.ts'
-import { loadBrief } from '../src/app/teach/projector/brief.ts'
 import { FOR_TEACHERS } from '../src/app/ui/i18n/forTeachers.ts'
-import { challengeAfterStory, findStory } from '../src/pattern-api/prediction.ts'
-import type { Question, Step } from '../src/pattern-api/walkthrough.ts'
-import type { PlanPart, StoryPart } from '../src/runs/plans/plan.ts'
 import { writePlanLink } from '../src/runs/plans/planLink.ts'
-import type { StepSpan } from '../src/runs/walkthroughs/evaluateStep.ts'
-import { loadStoryPattern } from '../src/runs/walkthroughs/loadStoryPattern.ts'
-import { rehearse } from '../src/runs/walkthroughs/rehearsal.ts'
 import { leadInDelayMs } from '../src/runs/walkthroughs/stepTiming.ts'
 import type { Language } from '../src/text/localizedText.ts'
-import { stripMarkup } from '../src/text/markup.ts'
-import { type Camera, createCamera, FRAMES_PER_SECOND } from './camera.ts'
-import type { Film } from './films.ts'
-import {
-  addFilmStyle,
-  coverHeadline,
-  MAX_HEADLINE_LENGTH,
-  showCountdown,
-  showLastCard,
-  showPrompt,
-} from './overlays.ts'
-import { splitAtClauses, toSubtitles } from './subtitles.ts'
-import { CARD_MS, FADE_MS, leadInWaitMs, readingMs } from './timing.ts'
+import type { Utterance } from './audio.ts'
+import { type Camera, createCamera } from './camera.ts'
+import { createNarrator, type Narrator } from './narrator.ts'
+import type { FrameSize } from './options.ts'
+import { addFilmStyle, coverHeadline, showByline, showCountdown, showLastCard, showPrompt } from './overlays.ts'
+import type { PartScript, Script } from './script.ts'
+import type { Line, QuestionScript, StepScript, StoryScript } from './storyScript.ts'
+import { toSubtitles } from './subtitles.ts'
+import { CARD_MS, FADE_MS, leadInWaitMs, MIN_LEAD_IN_MS, readingMs } from './timing.ts'
+import type { Voice } from './voice.ts'
 import type { Cue } from './vtt.ts'
 
 export interface FilmOptions {
   /** The page must already have this locale. */
   readonly lang: Language
   readonly baseUrl: string
+  readonly fps: number
+  /** Of the picture. By default, that of the page. */
+  readonly size?: FrameSize
   /** The film is cut at this length. */
   readonly maxSeconds: number
   /** The length of the countdown after each question. */
   readonly pauseSeconds: number
+  readonly voice?: Voice | undefined
+  readonly byline?: string | undefined
   /** `position` says which part and step are being recorded. */
   onFrame(jpeg: Buffer, position: string): Promise<void>
 }
 
 export interface Tracks {
+  readonly utterances: readonly Utterance[]
   readonly subtitles: readonly Cue[]
   /** One for each part of a plan, or for each step of a story. */
   readonly chapters: readonly Cue[]
@@ -50,13 +45,10 @@ export interface Tracks {
   readonly posterSeconds: number
 }
 
-interface Studio {
+interface Studio extends FilmOptions {
   readonly page: Page
   readonly camera: Camera
-  readonly lang: Language
-  readonly pauseSeconds: number
-  /** Subtitles a text until the next one. An empty text clears it. */
-  subtitle(text: string): void
+  readonly narrator: Narrator
   /** Offers the last frame as the poster. The first offer is taken. */
   offerPoster(): void
   onStep(title: string, index: number, count: number): void
@@ -64,44 +56,44 @@ interface Studio {
 
 class TimeIsUp extends Error {}
 
-export async function recordFilm(page: Page, film: Film, options: FilmOptions): Promise<Tracks> {
-  const { plan, link } = film
-  const { lang, baseUrl, maxSeconds, pauseSeconds, onFrame } = options
-  const texts: Cue[] = []
+export async function recordFilm(page: Page, script: Script, options: FilmOptions): Promise<Tracks> {
+  const { plan, link } = script.film
+  const { lang, baseUrl, fps, maxSeconds, voice, onFrame } = options
   const chapters: Cue[] = []
   const position = { part: '', step: '' }
   let posterSeconds: number | undefined
-  const camera: Camera = await createCamera(page, async (jpeg) => {
+  const camera: Camera = await createCamera(page, options, async (jpeg) => {
     await onFrame(jpeg, [position.part, position.step].filter(Boolean).join(', '))
     if (camera.seconds() >= maxSeconds) throw new TimeIsUp()
   })
-  const addCue = (cues: Cue[], text: string) => void cues.push({ startSeconds: camera.seconds(), text })
-  const lastFrameSeconds = () => camera.seconds() - 1 / FRAMES_PER_SECOND
+  const narrator = createNarrator(voice, camera.seconds)
+  const addChapter = (text: string) => void chapters.push({ startSeconds: camera.seconds(), text })
+  const lastFrameSeconds = () => camera.seconds() - 1 / fps
   const studio: Studio = {
+    ...options,
     page,
     camera,
-    lang,
-    pauseSeconds,
-    subtitle: (text) => addCue(texts, text),
+    narrator,
     offerPoster() {
       posterSeconds ??= lastFrameSeconds()
     },
     onStep(title, index, count) {
       position.step = `step ${index + 1} of ${count}`
-      if (link) addCue(chapters, title)
+      if (link) addChapter(title)
     },
   }
   try {
     await page.goto(baseUrl + (await writePlanLink(plan)).hash)
-    addCue(chapters, plan.title[lang])
-    await showCover(studio)
-    for (const [index, part] of plan.parts.entries()) {
+    addChapter(plan.title[lang])
+    await showCover(studio, script.cover)
+    for (const [index, partScript] of script.parts.entries()) {
+      const { part } = partScript
       Object.assign(position, { part: link ? '' : `part ${index + 1} of ${plan.parts.length}`, step: '' })
       if (link) await page.evaluate((hash) => location.assign(hash), link)
       else await page.keyboard.press('PageDown')
       await camera.waitFor(page.locator(link ? '[data-slide-state] footer' : `[data-plan-part="${index}"]`))
-      if (!link || part.kind !== 'story') addCue(chapters, part.title[lang])
-      await showPart(studio, part)
+      if (!link || part.kind !== 'story') addChapter(part.title[lang])
+      await showPart(studio, partScript)
     }
     studio.offerPoster()
     await showLastCard(page, lang)
@@ -111,14 +103,15 @@ export async function recordFilm(page: Page, film: Film, options: FilmOptions): 
   }
   const seconds = camera.seconds()
   return {
-    subtitles: toSubtitles(texts, seconds),
+    utterances: narrator.utterances,
+    subtitles: toSubtitles(narrator.texts, seconds),
     chapters,
     seconds,
     posterSeconds: posterSeconds ?? lastFrameSeconds(),
   }
 }
 
-async function showCover({ page, camera, lang }: Studio): Promise<void> {
+async function showCover({ page, camera, narrator, lang, byline }: Studio, lines: readonly Line[]): Promise<void> {
   const fold = page.getByRole('dialog').getByText(FOR_TEACHERS[lang], { exact: true })
   await camera.waitFor(fold)
   await fold.press('Enter')
@@ -129,67 +122,74 @@ async function showCover({ page, camera, lang }: Studio): Promise<void> {
   await page.evaluate(() => Reflect.deleteProperty(Element.prototype, 'requestFullscreen'))
   await project.press('Enter')
   await camera.waitFor(page.locator('[data-slide-state]'))
+  await showByline(page, byline || null)
+  for (const line of lines) await narrator.say(line)
   await camera.roll(CARD_MS)
+  if (byline) await camera.rollUntil(readingMs(byline) / 1000)
+  await camera.rollUntil(narrator.doneSeconds())
+  await showByline(page, null)
 }
 
 /** Work for the class is only read out, since playing its run could give the answer away. */
-async function showPart(studio: Studio, part: PlanPart): Promise<void> {
-  const story = openingStory(part)
+async function showPart(studio: Studio, { part, title, story, closing, brief }: PartScript): Promise<void> {
+  const { page, camera, narrator } = studio
+  if (title) await narrator.say(title)
   if (story) await showStory(studio, story)
   if (part.kind === 'story') return
-  if (story) await studio.camera.waitFor(studio.page.locator('[data-projector-tools]'))
-  const { paragraphs, goals = [] } = await loadBrief(part, studio.lang)
-  if (part.kind === 'run') await playRun(studio)
-  for (const text of [...paragraphs, ...goals]) await hold(studio, text)
+  if (story) await camera.waitFor(page.locator('[data-projector-tools]'))
+  if (part.kind === 'run') await playRun(studio, closing)
+  for (const line of brief) await hold(studio, line)
+  await camera.rollUntil(narrator.doneSeconds())
 }
 
-async function showStory(studio: Studio, { pattern: patternId, id }: StoryPart): Promise<void> {
-  const { page, lang } = studio
-  const pattern = await loadStoryPattern(patternId, id, { language: lang })
-  const story = findStory(pattern, id)
-  if (!pattern || !story) throw new Error(`The pattern ${patternId} has no story ${id}.`)
-  const { steps } = rehearse(pattern, story)
-  for (const [index, { shortCaption, outcomes, ...span }] of steps.entries()) {
-    const step = story.steps[index] as Step
-    studio.onStep(stripMarkup(shortCaption[lang]), index, steps.length)
-    await playStep(studio, step, span)
-    await hold(studio, shortCaption[lang])
+async function showStory(studio: Studio, { steps, ending }: StoryScript): Promise<void> {
+  const { page } = studio
+  for (const [index, step] of steps.entries()) {
+    const { caption, explanation, question } = step
+    studio.onStep(caption.text, index, steps.length)
+    await playStep(studio, step)
+    await hold(studio, caption)
     studio.offerPoster()
-    // An open question has no right answer, so each answer is discussed.
-    for (const { right, why } of outcomes ?? []) if (right !== false) await explainAnswer(studio, why[lang])
-    if (step.question) {
+    await explainAnswer(studio, explanation)
+    if (question) {
       // The verdict on the previous question comes first.
-      if (outcomes) await page.keyboard.press('PageDown')
-      await ask(studio, step.question)
+      if (explanation.length > 0) await page.keyboard.press('PageDown')
+      await ask(studio, question)
     }
     await page.keyboard.press('PageDown')
   }
-  // A prediction has no ending.
-  if (!challengeAfterStory(id)) await hold(studio, story.limits[lang])
+  if (ending) await hold(studio, ending)
 }
 
-/** The page's own wait before a step is made to last as long as the film's. */
-async function playStep({ camera, lang, subtitle }: Studio, step: Step, span: StepSpan): Promise<void> {
-  subtitle(step.leadIn[lang])
+/** The page's own wait before a step is made to last as long as the film's. A spoken step plays while it is spoken. */
+async function playStep({ camera, narrator, lang }: Studio, { step, span, leadIn }: StepScript): Promise<void> {
+  const startSeconds = await narrator.say(leadIn)
+  if (startSeconds === undefined) narrator.subtitle(leadIn.text)
+  const waitMs =
+    startSeconds === undefined
+      ? leadInWaitMs(step, span, lang)
+      : 1000 * (startSeconds - camera.seconds()) + MIN_LEAD_IN_MS
   await camera.roll(FADE_MS)
-  await camera.roll(leadInWaitMs(step, span, lang) - FADE_MS, Math.max(0, leadInDelayMs(step.leadIn, lang) - FADE_MS))
-  while ((await camera.shoot()).state === 'playing');
+  await camera.roll(waitMs - FADE_MS, Math.max(0, leadInDelayMs(step.leadIn, lang) - FADE_MS))
+  await camera.rollWhilePlaying(narrator.doneSeconds())
 }
 
 /** The projector leaves it to the teacher to say why an answer is right. A film says it in the headline. */
-async function explainAnswer(studio: Studio, why: string): Promise<void> {
-  for (const text of splitAtClauses(why, MAX_HEADLINE_LENGTH)) {
-    await coverHeadline(studio.page, text)
-    await hold(studio, text)
+async function explainAnswer(studio: Studio, explanation: readonly Line[]): Promise<void> {
+  for (const line of explanation) {
+    await coverHeadline(studio.page, line.text)
+    await hold(studio, line)
   }
   await coverHeadline(studio.page, null)
 }
 
-/** The answers get no time of their own, because they stay on screen until the next step has played. */
-async function ask(studio: Studio, { asks }: Question): Promise<void> {
-  const { page, camera, lang, pauseSeconds } = studio
+/** In a silent film, the answers get no time of their own, because they stay on screen until the next step has played. */
+async function ask(studio: Studio, { asks, answers }: QuestionScript): Promise<void> {
+  const { page, camera, narrator, lang, pauseSeconds } = studio
   await showPrompt(page, lang)
-  await hold(studio, asks[lang])
+  await hold(studio, asks)
+  for (const answer of answers) await narrator.say(answer)
+  await camera.rollUntil(narrator.doneSeconds())
   for (let left = pauseSeconds; left > 0; left--) {
     await showCountdown(page, left)
     await camera.roll(1000)
@@ -198,25 +198,31 @@ async function ask(studio: Studio, { asks }: Question): Promise<void> {
   await coverHeadline(page, null)
 }
 
-/** Plays until the run pauses by itself, on its conclusion or at its end. Its captions become the subtitles. */
-async function playRun({ page, camera, subtitle, offerPoster }: Studio): Promise<void> {
-  if ((await camera.shoot()).state === 'paused') await page.keyboard.press('Space')
-  let caption = ''
-  let isPlaying = true
-  while (isPlaying) {
-    const slide = await camera.shoot()
-    if (slide.caption !== caption) subtitle(slide.caption)
-    caption = slide.caption
-    isPlaying = slide.state === 'playing'
-  }
-  await camera.roll(readingMs(caption))
-  subtitle('')
-  offerPoster()
+/**
+ * Plays until the run pauses by itself, on its conclusion or at its end. Its captions become the subtitles, and the last
+ * one is spoken.
+ */
+async function playRun(studio: Studio, closing: Line | undefined): Promise<void> {
+  const { page, camera, narrator } = studio
+  let slide = await camera.shoot()
+  if (slide.state === 'paused') await page.keyboard.press('Space')
+  let subtitled = ''
+  do {
+    slide = await camera.shoot()
+    if (slide.state !== 'playing' || slide.caption === subtitled) continue
+    subtitled = slide.caption
+    narrator.subtitle(subtitled)
+  } while (slide.state === 'playing')
+  await hold(studio, slide.caption === closing?.text ? closing : { text: slide.caption })
+  studio.offerPoster()
 }
 
-/** Holds the picture while a text that it shows is read. */
-async function hold({ camera, subtitle }: Studio, text: string): Promise<void> {
-  subtitle(text)
-  await camera.roll(readingMs(text))
-  subtitle('')
+/** Holds the picture while a text that it shows is spoken, or else read. */
+async function hold({ camera, narrator }: Studio, line: Line): Promise<void> {
+  const isSpoken = (await narrator.say(line)) !== undefined
+  await camera.rollUntil(narrator.doneSeconds())
+  if (isSpoken) return
+  narrator.subtitle(line.text)
+  await camera.roll(readingMs(line.text))
+  narrator.subtitle('')
 }

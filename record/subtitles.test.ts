@@ -15,11 +15,11 @@ test.each([
   expect(splitAtClauses(parts.join(' '), 84)).toEqual(parts)
 })
 
-test('the subtitles of a text share the time that it is on screen, and have no markup', () => {
+test('the subtitles of a text share the time that it is on screen', () => {
   const texts = [
     {
       startSeconds: 1,
-      text: 'This **saga** has now been stuck. It waits for an operator, who has to repair the Stock service.',
+      text: 'This saga has now been stuck. It waits for an operator, who has to repair the Stock service.',
     },
     { startSeconds: 10.1, text: '' },
     { startSeconds: 12, text: 'Watch the way back.' },
@@ -30,4 +30,17 @@ test('the subtitles of a text share the time that it is on screen, and have no m
     '00:00:03.900 --> 00:00:10.100\nIt waits for an operator, who has to repair the Stock service.',
     '00:00:12.000 --> 00:00:15.000\nWatch the way back.',
   ])
+})
+
+test('a film that is cut in the middle of a line keeps the times of its subtitles', () => {
+  const texts = [
+    {
+      startSeconds: 0,
+      text: 'This saga has now been stuck. It waits for an operator, who has to repair the Stock service.',
+    },
+    { startSeconds: 9.1, text: '' },
+  ]
+  expect(formatVtt(toSubtitles(texts, 2), 2)).toBe(
+    'WEBVTT\n\n00:00:00.000 --> 00:00:02.000\nThis saga has now been stuck.\n',
+  )
 })

@@ -1,6 +1,5 @@
 // Cuts the texts of a film into subtitles.
 import { minIndex, sum } from 'd3-array'
-import { stripMarkup } from '../src/text/markup.ts'
 import { type Cue, withEnds } from './vtt.ts'
 
 /** Two lines of 42 characters, the usual limit. */
@@ -34,21 +33,23 @@ const CUTS: readonly RegExp[] = [
 
 /** Each of the `texts` lasts until the next. Its subtitles share that time, in proportion to their lengths. */
 export function toSubtitles(texts: readonly Cue[], lastSeconds: number): Cue[] {
-  return withEnds(texts, lastSeconds).flatMap(({ text, startSeconds, endSeconds }) => {
-    const parts = splitAtClauses(text, MAX_SUBTITLE_LENGTH)
-    const lengthOf = (count: number) => sum(parts.slice(0, count), ({ length }) => length)
-    const startOf = (index: number) =>
-      startSeconds + ((endSeconds - startSeconds) * lengthOf(index)) / lengthOf(parts.length)
-    return [
-      ...parts.map((part, index) => ({ startSeconds: startOf(index), text: part })),
-      { startSeconds: endSeconds, text: '' },
-    ]
-  })
+  // In a film that is cut short, the last line's subtitles must still follow its speech.
+  return withEnds(texts, Math.max(lastSeconds, texts.at(-1)?.startSeconds ?? 0)).flatMap(
+    ({ text, startSeconds, endSeconds }) => {
+      const parts = splitAtClauses(text, MAX_SUBTITLE_LENGTH)
+      const lengthOf = (count: number) => sum(parts.slice(0, count), ({ length }) => length)
+      const startOf = (index: number) =>
+        startSeconds + ((endSeconds - startSeconds) * lengthOf(index)) / lengthOf(parts.length)
+      return [
+        ...parts.map((part, index) => ({ startSeconds: startOf(index), text: part })),
+        { startSeconds: endSeconds, text: '' },
+      ]
+    },
+  )
 }
 
-/** Removes the markup, and cuts a text that is too long at the best kind of space it has, nearest to its middle. */
-export function splitAtClauses(markedText: string, maxLength: number): string[] {
-  const text = stripMarkup(markedText)
+/** Cuts a text that is too long at the best kind of space it has, nearest to its middle. */
+export function splitAtClauses(text: string, maxLength: number): string[] {
   if (text.length <= maxLength) return [text]
   for (const kind of CUTS) {
     const cuts = [...text.matchAll(kind)]

@@ -5,10 +5,10 @@ export interface Cue {
   readonly text: string
 }
 
-/** Leaves out the cues that have no text or no duration. */
+/** Leaves out the cues that have no text or no duration, and whatever comes after `lastSeconds`. */
 export function withEnds(cues: readonly Cue[], lastSeconds: number): (Cue & { readonly endSeconds: number })[] {
   return cues
-    .map((cue, index) => ({ ...cue, endSeconds: cues[index + 1]?.startSeconds ?? lastSeconds }))
+    .map((cue, index) => ({ ...cue, endSeconds: Math.min(cues[index + 1]?.startSeconds ?? lastSeconds, lastSeconds) }))
     .filter(({ text, startSeconds, endSeconds }) => text !== '' && endSeconds > startSeconds)
 }
 

@@ -1,16 +1,17 @@
 // Records a film into its files: its videos, its subtitles, its chapters and a poster.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Browser } from '@playwright/test'
-import { FRAMES_PER_SECOND } from './camera.ts'
-import { copyWithChapters, saveFrame, startEncoder, type VideoFormat } from './ffmpeg.ts'
-import type { Film } from './films.ts'
-import { type FilmOptions, recordFilm } from './recordFilm.ts'
+import type { Browser, Page } from '@playwright/test'
+import { writeSoundtrack } from './audio.ts'
+import { assembleVideo, saveFrame, startEncoder, type VideoFormat } from './ffmpeg.ts'
+import { LAYOUT_SIZE } from './options.ts'
+import { type FilmOptions, recordFilm, type Tracks } from './recordFilm.ts'
+import type { Script } from './script.ts'
+import { withDraftFolder } from './stopping.ts'
 import { formatVtt } from './vtt.ts'
 
 const PAGE_OPTIONS = {
-  viewport: { width: 1920, height: 1080 },
+  viewport: LAYOUT_SIZE,
   colorScheme: 'light',
   reducedMotion: 'no-preference',
   serviceWorkers: 'block',
@@ -18,35 +19,47 @@ const PAGE_OPTIONS = {
 /** In seconds of video. A log gets fewer lines than a terminal, which overwrites them. */
 const PROGRESS_INTERVAL_S = process.stderr.isTTY ? 1 : 10
 
+interface VideoOptions extends Omit<FilmOptions, 'onFrame'> {
+  readonly label: string
+  readonly formats: readonly VideoFormat[]
+}
+
 /** `basePath` is absolute and has no extension. An earlier video is replaced only once the new one is complete. */
-export async function writeVideo(
-  browser: Browser,
-  film: Film,
-  basePath: string,
-  options: Omit<FilmOptions, 'onFrame'> & { readonly label: string; readonly formats: readonly VideoFormat[] },
-): Promise<void> {
-  const page = await browser.newPage({ ...PAGE_OPTIONS, locale: options.lang })
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-video-'))
-  const draft = join(folder, 'draft')
-  const encoder = startEncoder(draft, options.formats)
+export function writeVideo(browser: Browser, script: Script, basePath: string, options: VideoOptions): Promise<void> {
+  const { lang, formats, voice } = options
+  return withDraftFolder(async (folder) => {
+    const [from, to] = [join(folder, 'picture'), join(folder, 'video')]
+    const page = await browser.newPage({ ...PAGE_OPTIONS, locale: lang })
+    const tracks = await encodePicture(page, script, from, options).finally(() => page.close())
+    const { utterances, subtitles, chapters, seconds, posterSeconds } = tracks
+    const soundtrack = voice && join(folder, 'soundtrack')
+    if (soundtrack) writeSoundtrack(soundtrack, utterances, seconds)
+    for (const format of formats) assembleVideo(format, { from, to, soundtrack }, chapters, seconds)
+    saveFrame(`${from}.${formats[0]?.extension}`, posterSeconds, `${to}.png`)
+    for (const extension of [...formats.map((format) => format.extension), 'png'])
+      copyFileSync(`${to}.${extension}`, `${basePath}.${extension}`)
+    writeFileSync(`${basePath}.vtt`, formatVtt(subtitles, seconds))
+    writeFileSync(`${basePath}.chapters.vtt`, formatVtt(chapters, seconds))
+  })
+}
+
+async function encodePicture(page: Page, script: Script, basePath: string, options: VideoOptions): Promise<Tracks> {
+  const { label, formats, fps } = options
+  const encoder = startEncoder(basePath, formats, fps)
   let frameCount = 0
   const onFrame = (jpeg: Buffer, position: string) => {
-    const seconds = frameCount++ / FRAMES_PER_SECOND
+    const seconds = frameCount++ / fps
     if (seconds % PROGRESS_INTERVAL_S === 0)
-      showProgress([options.label, position, `${seconds} s recorded`].filter(Boolean).join(' · '))
+      showProgress([label, position, `${seconds} s recorded`].filter(Boolean).join(' · '))
     return encoder.write(jpeg)
   }
   try {
-    const tracks = await recordFilm(page, film, { ...options, onFrame }).finally(encoder.close)
-    const { subtitles, chapters, seconds, posterSeconds } = tracks
-    for (const format of options.formats) copyWithChapters(format, { from: draft, to: basePath }, chapters, seconds)
-    saveFrame(`${draft}.${options.formats[0]?.extension}`, posterSeconds, `${basePath}.png`)
-    writeFileSync(`${basePath}.vtt`, formatVtt(subtitles, seconds))
-    writeFileSync(`${basePath}.chapters.vtt`, formatVtt(chapters, seconds))
+    const tracks = await recordFilm(page, script, { ...options, onFrame })
+    await encoder.close()
+    return tracks
   } finally {
+    encoder.abort()
     if (process.stderr.isTTY) showProgress('')
-    rmSync(folder, { recursive: true })
-    await page.close()
   }
 }
 

@@ -34,9 +34,9 @@ jobs:
         run: |
           npx playwright install --with-deps --only-shell chromium
           sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb
-      - name: Install ffmpeg
-        if: contains(matrix.stages, 'long')
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends ffmpeg
+      - name: Install ffmpeg and eSpeak NG
+        if: contains(matrix.stages, 'long') || contains(matrix.stages, 'e2e')
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends ffmpeg espeak-ng
       - run: npm run test:exhaustive -- ${{ matrix.stages }}
         env:
           # The runner comes with Firefox.

@@ -28,11 +28,11 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - name: Install Chromium, WebKit and ffmpeg
+      - name: Install Chromium, WebKit, ffmpeg and eSpeak NG
         if: matrix.stages == 'slow'
         run: |
           npx playwright install --with-deps --only-shell chromium
-          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg
+          sudo apt-get install -y --no-install-recommends webkit2gtk-driver libwebkit2gtk-4.1-0 xvfb ffmpeg espeak-ng
       # If Firefox or WebKit is missing or does not start, its tests are skipped and the run gets a warning.
       - run: npm test -- ${{ matrix.stages }}
         env:

@@ -1,6 +1,10 @@
-// Checks that a story's texts fit its frame: on a phone, at 1280 × 720 and on the projector.
+// Checks that a story's texts fit its frame: on a phone, at 1280 × 720 and on the projector. A film's voice must
+// also be able to say them.
+import { toSpeakable } from '../../record/speakable.ts'
+import { writeStoryScript } from '../../record/storyScript.ts'
 import type { Walkthrough } from '../../src/pattern-api/walkthrough.ts'
 import type { StepTexts } from '../../src/runs/walkthroughs/evaluateStep.ts'
+import type { RehearsedStep } from '../../src/runs/walkthroughs/rehearsal.ts'
 import type { LocalizedText } from '../../src/text/localizedText.ts'
 import { stripMarkup } from '../../src/text/markup.ts'
 
@@ -34,6 +38,23 @@ export function findOverlongTexts(walkthrough: Walkthrough, played: readonly Ste
     ]),
     ...checkLength('ending', walkthrough.limits),
   ]
+}
+
+/** A symbol, an id such as “s1”, or the abbreviation of a unit. */
+const UNSPEAKABLE = /[^\p{Script=Latin}\d .,:;?!…’“”«»()-]|\p{L}\d|\d\p{L}|\d (?:[mn]?s|[kKMG][Bo])(?![\p{L}’])/u
+
+export function findUnspeakableTexts(walkthrough: Walkthrough, played: readonly RehearsedStep[]): string[] {
+  return (['en', 'fr'] as const).flatMap((lang) => {
+    const texts = [walkthrough.title[lang]]
+    writeStoryScript(walkthrough, played, lang, (text) => {
+      texts.push(text)
+      return { text }
+    })
+    return texts.flatMap((text) => {
+      const found = UNSPEAKABLE.exec(toSpeakable(text, lang))?.[0]
+      return found ? [`A voice cannot say “${found}” in “${text}”. Add a rule to record/speakable.ts.`] : []
+    })
+  })
 }
 
 /** A question without a premise of its own has its step's caption, which must then be as short. */

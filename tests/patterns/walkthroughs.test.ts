@@ -4,7 +4,7 @@ import type { Walkthrough } from '../../src/pattern-api/walkthrough.ts'
 import saga from '../../src/patterns/saga/pattern.ts'
 import { rehearse } from '../../src/runs/walkthroughs/rehearsal.ts'
 import { findUndrawnHighlights } from './highlights.ts'
-import { findOverlongTexts } from './storyTexts.ts'
+import { findOverlongTexts, findUnspeakableTexts } from './storyTexts.ts'
 
 const [walkthrough] = saga.walkthroughs as readonly [Walkthrough]
 const [firstStep] = walkthrough.steps as readonly [Walkthrough['steps'][number]]
@@ -32,6 +32,11 @@ test('reports a highlight that is not drawn, and a projector caption that is too
     `${story.id}, step 1: the part “attic” is highlighted but not drawn.`,
   ])
   expect(findOverlongTexts(story, steps)).toEqual([expect.stringContaining('has 111 characters')])
+})
+
+test('reports a symbol that a voice cannot say', () => {
+  const story = { ...walkthrough, steps: [{ ...firstStep, leadIn: { en: 'Is s1 ∈ Q?', fr: 'Après 4 ms, x = 2.' } }] }
+  expect(findUnspeakableTexts(story, rehearse(saga, story).steps)).toEqual([expect.stringContaining('cannot say “∈”')])
 })
 
 test('reports a premise with too many words in either language, even if it is only the step’s caption', () => {

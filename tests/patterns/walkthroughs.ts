@@ -1,6 +1,6 @@
 // Plays each walkthrough of a pattern step by step. Its conditions must be met, the placeholders in its captions must
-// have values, each question must have a correct answer, its highlights must be drawn, its texts must fit the frame, and the picture must be
-// legible.
+// have values, each question must have a correct answer, its highlights must be drawn, its texts must fit the frame and be
+// speakable, and the picture must be legible.
 
 import { describe, expect, test } from 'vitest'
 import type { Pattern } from '../../src/pattern-api/definePattern.ts'
@@ -15,7 +15,7 @@ import { findUndrawnHighlights, selectedPartOf } from './highlights.ts'
 import { loadPictureOf } from './pictures.ts'
 import type { PictureSample } from './sample.ts'
 import { findPaceProblems } from './storyPace.ts'
-import { findOverlongTexts } from './storyTexts.ts'
+import { findOverlongTexts, findUnspeakableTexts } from './storyTexts.ts'
 
 /** `tolerated` matches the known problems of the picture. */
 export function testWalkthroughs(pattern: Pattern, tolerated?: RegExp): void {
@@ -37,6 +37,7 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolera
   expect(
     findGrammarFaults(steps.flatMap(({ caption, shortCaption, premise }) => [caption, shortCaption, premise])),
   ).toEqual([])
+  expect(findUnspeakableTexts(walkthrough, steps)).toEqual([])
   expect(findPaceProblems(steps)).toEqual([])
   expect(await findUndrawnHighlights(walkthrough, steps)).toEqual([])
   expect(correctAnswerIndexes(steps)).toSatisfy(areVaried)

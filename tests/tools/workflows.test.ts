@@ -1,4 +1,4 @@
-// A test that lacks a program is skipped, so a workflow that forgets to install one would still pass.
+// A mistake in a workflow would otherwise only show on GitHub.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
@@ -10,12 +10,12 @@ interface Job {
   readonly steps?: readonly { readonly if?: string; readonly run?: string }[]
 }
 
-test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg wherever it runs the long tests', (name) => {
+test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg and eSpeak NG for the recorder’s tests', (name) => {
   const jobs: Job[] = Object.values(parse(readFileSync(`.github/workflows/${name}.yml`, 'utf8')).jobs)
   const conditions = jobs.flatMap(({ strategy, steps = [] }) =>
     (strategy?.matrix.stages ?? [])
-      .flatMap((stages) => stages.match(/\b(long|slow|all)\b/g) ?? [])
-      .map((stage) => ({ stage, condition: steps.find(({ run }) => /install .*ffmpeg/.test(run ?? ''))?.if })),
+      .flatMap((stages) => stages.match(/\b(long|e2e|slow|all)\b/g) ?? [])
+      .map((stage) => ({ stage, condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng/.test(run ?? ''))?.if })),
   )
 
   expect(conditions).not.toEqual([])

@@ -380,3 +380,18 @@ test('a class’s last slide says that it is the last, and its traffic slider st
   const traffic = await page.getByRole('slider', { name: 'Traffic' }).boundingBox()
   expect(traffic?.y).toBeGreaterThan(bar?.y ?? Infinity)
 })
+
+test('a picture keeps its orientation when a question appears', async ({ page }) => {
+  await page.goto('./#/leader-follower?story=saved-but-not-everywhere')
+  await projectStory(page)
+  await expect(page.getByRole('radio').first()).toBeAttached()
+  // Without the question, the client is on the left of the servers. The narrower room alone would put it above them.
+  const picture = page.getByRole('main').getByRole('img').first()
+  await expect(async () => {
+    const [client, leader] = await Promise.all(
+      [/^Client/, /^Server A/].map((name) => picture.getByText(name).first().boundingBox()),
+    )
+    const [across, down] = (['x', 'y'] as const).map((axis) => Math.abs((leader?.[axis] ?? 0) - (client?.[axis] ?? 0)))
+    expect(across).toBeGreaterThan(down ?? 0)
+  }).toPass()
+})

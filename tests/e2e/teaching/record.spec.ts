@@ -1,45 +1,54 @@
 // Tests the videos and the animated GIF that `npm run record` makes.
-import { FRAMES_PER_SECOND } from '../../../record/camera.ts'
+import { SAMPLE_RATE } from '../../../record/audio.ts'
 import { type Film, findFilms } from '../../../record/films.ts'
 import { recordDemo } from '../../../record/recordDemo.ts'
 import { recordFilm } from '../../../record/recordFilm.ts'
-import { DEFAULT_PAUSE_S, readingMs } from '../../../record/timing.ts'
+import { writeScript } from '../../../record/script.ts'
+import type { Line, StepScript } from '../../../record/storyScript.ts'
+import { DEFAULT_FPS, DEFAULT_PAUSE_S, readingMs } from '../../../record/timing.ts'
 import { formatVtt, withEnds } from '../../../record/vtt.ts'
 import { findStory } from '../../../src/pattern-api/prediction.ts'
 import leaderFollower from '../../../src/patterns/leader-follower/pattern.ts'
 import { expect, test, withMotion } from '../support/fixtures.ts'
+
+async function scriptOf(subject: string) {
+  const [film] = await findFilms([subject])
+  return writeScript(film as Film, 'en')
+}
 
 test.describe('a video', () => {
   // Small frames are quicker to capture.
   test.use({ ...withMotion, viewport: { width: 640, height: 360 } })
 
   test('has every frame of an animation, and captures a still slide only once', async ({ page, baseURL }) => {
-    const [film] = await findFilms(['circuit-breaker/when-a-service-fails'])
+    const script = await scriptOf('circuit-breaker/when-a-service-fails')
     const frames: Buffer[] = []
-    const { subtitles, chapters, seconds } = await recordFilm(page, film as Film, {
+    const { subtitles, chapters, seconds } = await recordFilm(page, script, {
       lang: 'en',
+      fps: DEFAULT_FPS,
       baseUrl: baseURL ?? '',
       maxSeconds: 8,
       pauseSeconds: DEFAULT_PAUSE_S,
       onFrame: async (jpeg) => void frames.push(jpeg),
     })
 
-    expect(frames).toHaveLength(8 * FRAMES_PER_SECOND)
+    expect(frames).toHaveLength(8 * DEFAULT_FPS)
     // The title card lasts 2.5 s. Its first frames may be captured again, as its hidden link arrives.
-    expect(new Set(frames.slice(0, 2 * FRAMES_PER_SECOND)).size).toBeLessThan(FRAMES_PER_SECOND)
-    const lastSecond = frames.slice(-FRAMES_PER_SECOND).map((jpeg) => jpeg.toString('base64'))
-    expect(new Set(lastSecond).size).toBe(FRAMES_PER_SECOND)
+    expect(new Set(frames.slice(0, 2 * DEFAULT_FPS)).size).toBeLessThan(DEFAULT_FPS)
+    const lastSecond = frames.slice(-DEFAULT_FPS).map((jpeg) => jpeg.toString('base64'))
+    expect(new Set(lastSecond).size).toBe(DEFAULT_FPS)
     expect(formatVtt(subtitles, seconds)).toMatch(/^WEBVTT\n\n00:00:02\.520 --> 00:00:0\d\.\d{3}\nFollow a call/)
     expect(chapters.map(({ startSeconds }) => startSeconds)).toEqual([0, 2.52])
   })
 
   test('holds a question for as long as it takes to read, and then for 3 s', async ({ page, baseURL }) => {
     test.slow()
-    const [film] = await findFilms(['leader-follower/saved-but-not-everywhere'])
+    const script = await scriptOf('leader-follower/saved-but-not-everywhere')
     const question = findStory(leaderFollower, 'saved-but-not-everywhere')?.steps[0]?.question?.asks.en ?? ''
     const screens: Awaited<ReturnType<typeof readScreen>>[] = []
-    await recordFilm(page, film as Film, {
+    await recordFilm(page, script, {
       lang: 'en',
+      fps: DEFAULT_FPS,
       baseUrl: baseURL ?? '',
       maxSeconds: 25,
       pauseSeconds: DEFAULT_PAUSE_S,
@@ -47,18 +56,49 @@ test.describe('a video', () => {
     })
 
     const asking = screens.filter(({ text }) => text.startsWith('Whatdoyouthink?'))
-    const secondsOf = (shown?: string) => asking.filter(({ count }) => count === shown).length / FRAMES_PER_SECOND
+    const secondsOf = (shown?: string) => asking.filter(({ count }) => count === shown).length / DEFAULT_FPS
     expect(secondsOf(undefined)).toBeCloseTo(readingMs(question) / 1000, 1)
     expect(['4', '3', '2', '1'].map(secondsOf)).toEqual([0, 1, 1, 1])
     expect(screens.at(-1)?.text).toContain('Watchwhichvalueitgets')
   })
 
+  test('with a voice, plays a step while it is spoken, and counts down in silence', async ({ page, baseURL }) => {
+    const script = await scriptOf('leader-follower/saved-but-not-everywhere')
+    const { leadIn, question } = script.parts[0]?.story?.steps[0] as StepScript
+    const fps = 5
+    const frames: { jpeg: Buffer; count: string | undefined }[] = []
+    // The first step plays for less than 12 s.
+    const sounds = new Map(script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === leadIn ? 12 : 0.5))]))
+    const { utterances, subtitles, seconds } = await recordFilm(page, script, {
+      lang: 'en',
+      fps,
+      baseUrl: baseURL ?? '',
+      maxSeconds: 22,
+      pauseSeconds: 1,
+      voice: async (line) => sounds.get(line),
+      onFrame: async (jpeg) => void frames.push({ jpeg, count: (await page.evaluate(readScreen)).count }),
+    })
+
+    const startOf = (line: Line | undefined) =>
+      utterances.find(({ sound }) => sound === sounds.get(line as Line))?.startSeconds ?? Number.NaN
+    const framesIn = (from: number, to: number) => frames.slice(Math.ceil(from * fps), Math.floor(to * fps))
+    const countPictures = (from: number, to: number) => new Set(framesIn(from, to).map(({ jpeg }) => jpeg)).size
+    expect(countPictures(startOf(leadIn) + 1, startOf(leadIn) + 3)).toBeGreaterThan(fps)
+    expect(countPictures(startOf(leadIn) + 11, startOf(leadIn) + 12)).toBe(1)
+    const countdownSeconds = frames.findIndex(({ count }) => count) / fps
+    expect(countdownSeconds).toBeGreaterThan(startOf(question?.answers.at(-1)) + 0.5)
+    const isInCountdown = (time: number) => time >= countdownSeconds && time < countdownSeconds + 0.9
+    expect(utterances.filter(({ startSeconds }) => isInCountdown(startSeconds))).toEqual([])
+    expect(withEnds(subtitles, seconds).map(({ text }) => text)).toContain(question?.answers[0]?.text)
+  })
+
   test('subtitles what is on screen, counts down, and ends on the name @exhaustive', async ({ page, baseURL }) => {
     test.slow()
-    const [film] = await findFilms(['design/slack-2022'])
+    const script = await scriptOf('design/slack-2022')
     const screens: Awaited<ReturnType<typeof readScreen>>[] = []
-    const { subtitles, seconds } = await recordFilm(page, film as Film, {
+    const { subtitles, seconds } = await recordFilm(page, script, {
       lang: 'en',
+      fps: DEFAULT_FPS,
       baseUrl: baseURL ?? '',
       maxSeconds: Number.POSITIVE_INFINITY,
       pauseSeconds: 5,
@@ -70,8 +110,8 @@ test.describe('a video', () => {
     for (const { text, startSeconds, endSeconds } of cues) {
       expect(text.length / (endSeconds - startSeconds), text).toBeLessThanOrEqual(20)
       // The recorder learns that a step has ended from the first frame of its caption.
-      for (const at of [startSeconds, endSeconds - 2 / FRAMES_PER_SECOND])
-        expect(screens[Math.round(at * FRAMES_PER_SECOND)]?.text).toContain(text.replace(/\s/g, ''))
+      for (const at of [startSeconds, endSeconds - 2 / DEFAULT_FPS])
+        expect(screens[Math.round(at * DEFAULT_FPS)]?.text).toContain(text.replace(/\s/g, ''))
     }
     const counts = new Set(screens.flatMap(({ count }) => count ?? []))
     expect([...counts]).toEqual(['5', '4', '3', '2', '1'])
