@@ -9,7 +9,7 @@ const LOADING_TIMEOUT_MS = 300_000
 const LOADING_POLL_MS = 20
 
 /** The text of the caption that a run shows: its conclusion, a violation, or an ordinary caption. */
-const CAPTION = '[data-conclusion] p, [data-headline] > span, [data-outdated] > :last-child'
+const CAPTION = '[data-conclusion] p, [data-headline] > span, [data-caption]'
 
 /** `state` is that of the projector's `useSlideState`. */
 interface Slide {
@@ -38,7 +38,11 @@ export interface Camera {
 }
 
 /** Call it before the page is opened. `onFrame` receives a JPEG, which is the same object if nothing has changed. */
-export async function createCamera(page: Page, { fps, size }: CameraSettings, onFrame: (jpeg: Buffer) => Promise<void>): Promise<Camera> {
+export async function createCamera(
+  page: Page,
+  { fps, size }: CameraSettings,
+  onFrame: (jpeg: Buffer) => Promise<void>,
+): Promise<Camera> {
   await page.addInitScript(CLOCK_SCRIPT)
   const devTools = await page.context().newCDPSession(page)
   const viewport = page.viewportSize()

@@ -26,8 +26,7 @@ test('both videos hold each still frame, with its colours and chapters', { tags:
   context.onTestFinished(() => rmSync(folder, { recursive: true }))
   const paths = { from: join(folder, 'draft'), to: join(folder, 'film') }
   const encoder = startEncoder(paths.from, VIDEO_FORMATS, DEFAULT_FPS)
-  for (const jpeg of COLOURS.map(paintJpeg))
-    for (let frame = 0; frame < DEFAULT_FPS; frame++) await encoder.write(jpeg)
+  for (const jpeg of COLOURS.map(paintJpeg)) for (let frame = 0; frame < DEFAULT_FPS; frame++) await encoder.write(jpeg)
   await encoder.close()
   for (const format of VIDEO_FORMATS) assembleVideo(format, paths, CHAPTERS, COLOURS.length)
 

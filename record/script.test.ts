@@ -10,7 +10,9 @@ async function linesOf(subject: string, lang: 'en' | 'fr' = 'en'): Promise<strin
 }
 
 test('a story’s script has no markup, and reads each question with its answers', async () => {
-  const question = saga.walkthroughs?.find(({ id }) => id === 'half-done')?.steps.find((step) => step.question)?.question
+  const question = saga.walkthroughs
+    ?.find(({ id }) => id === 'half-done')
+    ?.steps.find((step) => step.question)?.question
   const lines = await linesOf('saga/half-done', 'fr')
   const index = lines.indexOf(question?.asks.fr.replaceAll('*', '') ?? '')
   expect(lines.slice(index + 1, index + 3)).toEqual([
@@ -30,7 +32,14 @@ test('a run says its title and its closing sentence, which its link may replace'
 
 test('a plan’s own text is not markup, and a line without words is not recorded', async () => {
   const instructions = untranslated('Cut a*b and c*d.\n***\nIs **this** <b>bold</b>?')
-  const task = { kind: 'task', pattern: 'saga', id: 'outbox', title: untranslated('*'), minutes: 5, instructions } as const
+  const task = {
+    kind: 'task',
+    pattern: 'saga',
+    id: 'outbox',
+    title: untranslated('*'),
+    minutes: 5,
+    instructions,
+  } as const
   const script = await writeScript({ name: 'plan', plan: { title: untranslated('Week *1*'), parts: [task] } }, 'en')
   expect(formatScript(script)).toBe('01  Week *1*\n02  Cut a*b and c*d.\n03  Is **this** <b>bold</b>?\n')
 })

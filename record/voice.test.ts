@@ -36,7 +36,10 @@ describe('a program', { tags: ['long'] }, () => {
 
   test.each([
     ['there is none named “no-such-voice”', 'no-such-voice --fast'],
-    [`failed (exit code 3), for the line “${LINE.text}”\nNo model`, runNode("console.error('No model'); process.exit(3)")],
+    [
+      `failed (exit code 3), for the line “${LINE.text}”\nNo model`,
+      runNode("console.error('No model'); process.exit(3)"),
+    ],
     ['wrote nothing', runNode('0')],
     ['wrote a file that is not audio', runNode("console.log('Done')")],
     ['wrote a file that is silent', 'espeak-ng -a 0'],

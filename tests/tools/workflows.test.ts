@@ -15,7 +15,10 @@ test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg and eSpeak NG for the
   const conditions = jobs.flatMap(({ strategy, steps = [] }) =>
     (strategy?.matrix.stages ?? [])
       .flatMap((stages) => stages.match(/\b(long|e2e|slow|all)\b/g) ?? [])
-      .map((stage) => ({ stage, condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng/.test(run ?? ''))?.if })),
+      .map((stage) => ({
+        stage,
+        condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng/.test(run ?? ''))?.if,
+      })),
   )
 
   expect(conditions).not.toEqual([])

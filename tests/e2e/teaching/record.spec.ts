@@ -64,11 +64,13 @@ test.describe('a video', () => {
 
   test('with a voice, plays a step while it is spoken, and counts down in silence', async ({ page, baseURL }) => {
     const script = await scriptOf('leader-follower/saved-but-not-everywhere')
-    const { leadIn, question } = script.parts[0]?.story?.steps[0] as StepScript
+    const [{ leadIn, question }] = script.parts.flatMap(({ story }) => story?.steps ?? []) as [StepScript]
     const fps = 5
     const frames: { jpeg: Buffer; count: string | undefined }[] = []
     // The first step plays for less than 12 s.
-    const sounds = new Map(script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === leadIn ? 12 : 0.5))]))
+    const sounds = new Map(
+      script.lines.map((line) => [line, new Int16Array(SAMPLE_RATE * (line === leadIn ? 12 : 0.5))]),
+    )
     const { utterances, subtitles, seconds } = await recordFilm(page, script, {
       lang: 'en',
       fps,
@@ -90,6 +92,27 @@ test.describe('a video', () => {
     const isInCountdown = (time: number) => time >= countdownSeconds && time < countdownSeconds + 0.9
     expect(utterances.filter(({ startSeconds }) => isInCountdown(startSeconds))).toEqual([])
     expect(withEnds(subtitles, seconds).map(({ text }) => text)).toContain(question?.answers[0]?.text)
+  })
+
+  test('subtitles a run’s captions, and speaks its title and its closing sentence', async ({ page, baseURL }) => {
+    const script = await scriptOf('#/saga?situation=declined-card&to=100ms&title=Declined&closing=It+goes+on.')
+    const spoken: string[] = []
+    const { subtitles, seconds } = await recordFilm(page, script, {
+      lang: 'en',
+      fps: 5,
+      baseUrl: baseURL ?? '',
+      maxSeconds: Number.POSITIVE_INFINITY,
+      pauseSeconds: DEFAULT_PAUSE_S,
+      async voice(line) {
+        if (script.lines.includes(line)) spoken.push(line.text)
+        return new Int16Array(SAMPLE_RATE)
+      },
+      onFrame: async () => {},
+    })
+
+    expect(spoken).toEqual(['Declined', 'It goes on.'])
+    const texts = withEnds(subtitles, seconds).map(({ text }) => text)
+    expect([texts[0], texts[1], texts.at(-1)]).toEqual(['Declined', expect.stringMatching(/^Saga 1/), 'It goes on.'])
   })
 
   test('subtitles what is on screen, counts down, and ends on the name @exhaustive', async ({ page, baseURL }) => {

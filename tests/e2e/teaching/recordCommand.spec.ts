@@ -48,19 +48,22 @@ test('a narrated draft has its subtitles and chapters where its speech is', () =
     for (const [extension, codec] of Object.entries({ mp4: 'aac', webm: 'opus' })) {
       const video = `${base}.${extension}`
       const options = '-loglevel error -of json -count_frames -show_streams'.split(' ')
-      expect(JSON.parse(execFileSync('ffprobe', [...options, video], { encoding: 'utf8' })).streams.slice(0, 2)).toMatchObject([
-        { width: 640, height: 360, nb_read_frames: '90' },
-        { codec_name: codec },
-      ])
+      expect(
+        JSON.parse(execFileSync('ffprobe', [...options, video], { encoding: 'utf8' })).streams.slice(0, 2),
+      ).toMatchObject([{ width: 640, height: 360, nb_read_frames: '90' }, { codec_name: codec }])
       const onsets = findOnsets(video)
       // A sound begins with up to 0.1 s of silence.
       for (const start of starts.slice(1))
-        expect(onsets.filter((onset) => onset > start - 0.05 && onset < start + 0.2), `${onsets}`).toHaveLength(1)
+        expect(
+          onsets.filter((onset) => onset > start - 0.05 && onset < start + 0.2),
+          `${onsets}`,
+        ).toHaveLength(1)
     }
   }))
 
 test('an interrupted recorder says so, and leaves no file', () =>
   withDraftFolder(async (folder) => {
+    // biome-ignore lint/suspicious/noSkippedTests: Windows ends a process without letting it handle the signal.
     test.skip(process.platform === 'win32', 'A signal cannot be sent there.')
     const [drafts, films] = [join(folder, 'tmp'), join(folder, 'films')]
     mkdirSync(drafts)

@@ -102,7 +102,7 @@ function OrdinaryCaption({ pattern, topology, caption }: Props & { readonly capt
   return withEvent(
     <p className={css.line} title={text}>
       <span className={css.time}>{format.clock(caption.t)}</span>{' '}
-      <span className={css.text}>
+      <span className={css.text} data-caption>
         {caption.node && <RunName />}
         <span>{text}</span>
       </span>
