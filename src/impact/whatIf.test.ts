@@ -92,6 +92,12 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
   expect((await tryWhatIf(story, step, change)).says.en.replace(/\s/g, ' ')).toBe(says)
 })
 
+test('a fault that replaces the story’s crash is not taken for its cure', async () => {
+  const { says } = await tryWhatIf(REPLICATION, 4, { fault: 'crash f1 at 1170ms' })
+  expect(says.en).toMatch(/^With your change, and without the story’s crash of Server A, /)
+  expect(says.fr).toMatch(/^Avec votre modification, et sans le crash du serveur A /)
+})
+
 test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {
   const { says } = await tryWhatIf('paxos/dueling-proposers', 3, { fault: 'delay +400ms on learner->* from 298ms' })
   expect(says.en).toBe('Your change causes no new violation.')

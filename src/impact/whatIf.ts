@@ -1,5 +1,7 @@
 // Says in one sentence what a “what if?” has changed, by simulating its run and the story's own up to the same instant.
 // Times are in µs.
+import { resolveMentions } from '../text/mentions.ts'
+import { resolveSettings } from '../pattern-api/settings.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { isServing } from '../pattern-api/status.ts'
@@ -90,15 +92,29 @@ function play(run: Run, pattern: Pattern): Result & { readonly takesRequests: bo
 
 /**
  * A fault takes over from the story's later ones, and a setting drops the lines of the nodes that it removes. A difference
- * may only come from their absence, so the sentence counts them.
+ * may only come from their absence, so the sentence counts them, or names the only crash.
  */
 function describeChange(story: Run, { interventions }: Run, pattern: Pattern): LocalizedText {
   const dropped = story.interventions.filter(
     (line) => !interventions.some((kept) => kept.kind === line.kind && startTime(kept) === startTime(line)),
   )
-  const faultCount = dropped.filter((line) => isFaultIn(pattern, line)).length
+  const faults = dropped.filter((line) => isFaultIn(pattern, line))
+  const faultCount = faults.length
   const requestCount = dropped.filter(({ kind }) => kind === 'ask').length
   if (faultCount + requestCount === 0) return { en: 'with your change', fr: 'avec votre modification' }
+  const [fault] = faults
+  if (fault?.kind === 'crash' && faultCount + requestCount === 1) {
+    const topology = pattern.topology(
+      resolveSettings(pattern, story.variant, story.parameters),
+      story.variant,
+      story.seed,
+    )
+    const en = `with your change, and without the story’s crash of @${fault.node}`
+    return resolveMentions(
+      { en, fr: `avec votre modification, et sans le crash de @${fault.node} que prévoyait l’histoire` },
+      topology,
+    )
+  }
   const { en, fr } = joinPhrases([
     faultCount > 0 && counted(faultCount, ['# fault', '# faults'], ['# panne', '# pannes']),
     requestCount > 0 && counted(requestCount, ['# request', '# requests'], ['# requête', '# requêtes']),
