@@ -138,6 +138,16 @@ test('an open breaker has a sign, and is described', () => {
   expect(description).toContain('From API to db: circuit breaker open.')
 })
 
+test('the connection whose calls hold every worker has a sign, until they are answered', () => {
+  const design = shop()
+  const components = design.components.map((part) => (part.kind === 'service' ? { ...part, workers: 4 } : part))
+  const signsUnder = (faults: string[]) => shapesOf(play({ ...design, components }, faults).draw(), /sign$/)
+  const sign = { key: 'link api db/sign', detail: 'these calls tie up the workers' }
+  expect(signsUnder(['crash db at 0s', 'restart db at 2s'])).toMatchObject([sign])
+  expect(signsUnder(['pause db from 0s to 1s'])).toEqual([])
+  expect(signsUnder(['slow api-1 x400 from 0s'])).toEqual([])
+})
+
 test('a stack shows the faults of single replicas, and its link is broken only when all of theirs are', () => {
   const partly = play(shop(), ['crash api-2 at 0s', 'cut api-1<->db from 0s'], 100).draw()
   expect(textsOf(partly)).toEqual(expect.arrayContaining(['API × 3', '1 of 3 down']))

@@ -14,6 +14,7 @@ import { componentsByNode } from '../nodeIds.ts'
 import { zoneId } from '../zones.ts'
 import { smallestCardsOf } from './cards.ts'
 import { type LateMessages, lateMessagesOf } from './lateMessages.ts'
+import { followCalls, type OpenCalls } from './openCalls.ts'
 
 /**
  * By the ids of the smallest cards: the calls (`FROM>TO`), a client's requests (`new ID`), the lookups (`hit ID`,
@@ -26,6 +27,7 @@ export interface Activity {
   /** For the same targets as `success`. */
   readonly latency: readonly RecentLatency[]
   readonly late: LateMessages
+  readonly openCalls: OpenCalls
   /** The second of the run that is being counted. */
   readonly second: number
   readonly counts: Counts
@@ -79,6 +81,7 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
       success: successFold.start,
       latency: latencyFolds.map(({ start }) => start),
       late: lateFold.start,
+      openCalls: {},
       second: 0,
       counts: {},
       lastSecond: {},
@@ -109,6 +112,7 @@ export function activityOf(design: Design): TraceFold<Activity, DesignTrace> {
         success,
         latency,
         late,
+        openCalls: followCalls(before.openCalls, event),
         second,
         counts,
         lastSecond,

@@ -1,4 +1,5 @@
-// Draws a connection: a band as wide as its traffic, with a sign while a policy or a refusal makes calls fail.
+// Draws a connection: a band as wide as its traffic, with a sign while a policy or a refusal makes calls fail, or
+// while its calls tie up their caller.
 import { cross, sum } from 'd3-array'
 import { type Link, NODE_ICONS, toneColour } from '../../drawing/kit.ts'
 import { findBarrier } from '../../sim/interventions/activeFaults.ts'
@@ -10,7 +11,8 @@ import { nodeIdsOf } from '../nodeIds.ts'
 import { designFields } from '../shownFields.ts'
 import { connectionId } from './activity.ts'
 import type { Card } from './cards.ts'
-import { loadOf } from './load.ts'
+import { isSaturated, loadOf } from './load.ts'
+import { callsOf } from './openCalls.ts'
 import type { Props } from './props.ts'
 import { TEXTS } from './texts.ts'
 
@@ -27,6 +29,7 @@ const SIGNS = {
   bulkhead: FUNNEL,
   quota: FUNNEL,
   'no-primary': NO_ENTRY,
+  'holds-workers': HOURGLASS,
 }
 
 type Trouble = keyof typeof SIGNS
@@ -67,10 +70,11 @@ export function linksOf(
     const share = Math.min(3 * USUAL_SHARE, USUAL_SHARE * Math.sqrt(rateOf(pair) / Math.max(1, usualRate)))
     const link = { id: connectionId(connection), a: pair.from.id, b: pair.to.id, share }
     if (!trouble || !troubled.includes(pair)) return isIdle(pair) ? { ...link, share: 0, look: 'unused' } : link
-    const sign = { icon: SIGNS[trouble], tone: 'bad', detail: TEXTS[props.lang].troubles[trouble] } as const
+    const tone = trouble === 'holds-workers' ? 'warning' : 'bad'
+    const sign = { icon: SIGNS[trouble], tone, detail: TEXTS[props.lang].troubles[trouble] } as const
     return {
       ...link,
-      colour: toneColour('bad'),
+      colour: toneColour(tone),
       look: trouble === 'breaker' ? 'unused' : undefined,
       ...(pair === troubled[0] && { sign }),
     }
@@ -103,11 +107,8 @@ function isAiling({ from, to }: Pair, props: Props): boolean {
   return to.nodes.some((node) => phases[node] !== 'off' && isUnwell(node)) || loadOf(to, props).saturated.length > 0
 }
 
-export function troubleOf(
-  { components }: Design,
-  connection: Connection,
-  { snapshot, folded, t }: Props,
-): Trouble | null {
+export function troubleOf({ components }: Design, connection: Connection, props: Props): Trouble | null {
+  const { snapshot, folded, t } = props
   const nodesOf = (component: string) => components.filter(({ id }) => id === component).flatMap(nodeIdsOf)
   const openBreakers = nodesOf(connection.from).flatMap(
     (node) => designFields.of(snapshot.nodes[node]).openBreakers ?? [],
@@ -116,5 +117,16 @@ export function troubleOf(
   const failure = folded.failures[connectionId(connection)]
   const isShown = failure && t - failure.t < SIGN_US && failure.cause !== 'breaker' && failure.cause in SIGNS
   if (isShown) return failure.cause as Trouble
-  return nodesOf(connection.to).some((node) => openBreakers.includes(node)) ? 'replica-breaker' : null
+  if (nodesOf(connection.to).some((node) => openBreakers.includes(node))) return 'replica-breaker'
+  return nodesOf(connection.from).some((node) => isTiedUp(node, nodesOf(connection.to), props)) ? 'holds-workers' : null
+}
+
+/** True if the node has no free worker, and most of them are waiting for these callees. */
+function isTiedUp(node: string, callees: readonly string[], { snapshot, folded, t }: Props): boolean {
+  const caller = snapshot.nodes[node]
+  if (!caller || !isSaturated(caller, t)) return false
+  const calls = callsOf(folded.openCalls, node)
+    .values()
+    .filter((callee) => callees.includes(callee))
+  return 2 * calls.length > (designFields.of(caller).busy ?? 0)
 }

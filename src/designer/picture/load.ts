@@ -1,5 +1,5 @@
 // How busy the replicas of a card are at the playhead.
-import { isAlive } from '../../sim/replay/nodeSnapshot.ts'
+import { isAlive, type NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 import type { Component } from '../design.ts'
 import { designFields } from '../shownFields.ts'
@@ -27,6 +27,9 @@ export interface Load {
 const SATURATED_AFTER_US = 300 * US_PER_MS
 const LATELY_US = 3 * US_PER_S
 
+export const isSaturated = ({ state, since }: NodeSnapshot, t: number): boolean =>
+  state === 'saturated' && t - since >= SATURATED_AFTER_US
+
 export function loadOf({ component, nodes: ids }: Card, { snapshot, phases, t }: Props): Load {
   const started = ids.filter((id) => phases[id] !== 'off').flatMap((id) => snapshot.nodes[id] ?? [])
   const nodes = started.filter(({ id, status }) => phases[id] !== 'starting' || !isAlive(status))
@@ -39,9 +42,7 @@ export function loadOf({ component, nodes: ids }: Card, { snapshot, phases, t }:
     down: nodes.filter(({ status }) => !isAlive(status)).length,
     starting: started.length - nodes.length,
     draining: nodes.filter(({ id, status }) => phases[id] === 'draining' && isAlive(status)).length,
-    saturated: nodes.flatMap(({ id, state, since }) =>
-      state === 'saturated' && t - since >= SATURATED_AFTER_US ? id : [],
-    ),
+    saturated: nodes.filter((node) => isSaturated(node, t)).map(({ id }) => id),
     busy: total('busy'),
     waiting,
     capacity: nodes.length * capacityOf(component),

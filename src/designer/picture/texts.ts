@@ -40,6 +40,7 @@ const en = {
     bulkhead: 'bulkhead full',
     quota: 'calls beyond the quota are rejected',
     'no-primary': 'writes find no primary',
+    'holds-workers': 'these calls tie up the workers',
   },
 }
 
@@ -85,6 +86,7 @@ const fr: typeof en = {
     bulkhead: 'cloison pleine',
     quota: 'les appels hors quota sont rejetés',
     'no-primary': 'les écritures ne trouvent pas de primaire',
+    'holds-workers': 'ces appels accaparent les workers',
   },
 }
 
