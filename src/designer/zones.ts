@@ -3,6 +3,7 @@
 // Simplified: links between zones are as fast as any other, and callers do not prefer their own zone.
 import type { Component, Design, Zone } from './design.ts'
 import { KINDS } from './kinds.ts'
+import { nodeIdsOf } from './nodeIds.ts'
 
 const ZONES: readonly Zone[] = ['a', 'b', 'c']
 
@@ -10,6 +11,11 @@ export const zonesOf = ({ zones = 0 }: Pick<Design, 'zones'>): readonly Zone[] =
 
 /** The name of a zone in fault lines. */
 export const zoneId = (zone: Zone): string => `zone-${zone}`
+
+/** Includes the replicas that an autoscaler has not started. */
+export function zonesOfReplicas(design: Pick<Design, 'zones'>, component: Component): (Zone | null)[] {
+  return nodeIdsOf(component).map((_, index) => zoneOf(design, component, index))
+}
 
 /** Returns the zone of the replica with this index, or null if it is in none. Replicas take the zones in turn. */
 export function zoneOf(design: Pick<Design, 'zones'>, component: Component, index: number): Zone | null {

@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { exampleDesignPath } from '../../../tests/tools/exampleDesigns.ts'
+import { tableOf } from '../../../tests/tools/weakPoints.ts'
 import { simulate, type WeakPoints, weakPoints } from '../../api/index.ts'
 import { readInput } from '../../api/simulate.ts'
 import { requireDesign } from '../../designer/document/readDesign.ts'
 import type { WrittenDesign } from '../../designer/document/schema.ts'
 import { findWeakPoints } from '../../search/weakPoints/findWeakPoints.ts'
 import { type DesignJob, type DesignJobResult, judgeDesign } from '../../search/weakPoints/judgeDesign.ts'
+import { candidatesFor } from '../../search/weakPoints/remedies/catalogue.ts'
+import { symptomOf } from '../../search/weakPoints/remedies/symptom.ts'
+import { tryRemedy } from '../../search/weakPoints/remedies/tryRemedy.ts'
 import { formatCell } from '../../search/weakPoints/reportParts.ts'
+import { judgeCase } from '../../search/weakPoints/table.ts'
 import type { FaultCase } from '../../search/weakPoints/weakPoints.ts'
 import { runCommand } from '../testing.ts'
 import { formatWeakPoints } from './weakPointsReport.ts'
@@ -233,10 +238,10 @@ describe('a shop with a queue', { tags: 'long' }, () => {
     expect(remediesOf('db', 'slow')).toEqual(['idempotency-key'])
   })
 
-  test('the report puts repeated writes first, and gives a wait for the backlog', async () => {
+  test('the report puts the outages that never end first, then repeated writes, and gives a wait for the backlog', async () => {
     const report = formatWeakPoints(requireDesign(SHOP), await table(), 'en')
-    expect(report).toMatch(/^The worst weak point is db\. .* duplicate writes are applied\./)
-    expect(report).toMatch(/\n +db +\(✗ [\d.]+\ss\) .*\n +orders .* ✗ 1 dup\., 0% ∞.*\n +packer .*\n +ads .*\n +api /)
+    expect(report).toMatch(/^The worst weak point is orders\. .* and the system stays down\./)
+    expect(report).toMatch(/\n +orders .* ✗ 1 dup\., 0% ∞.*\n +ads .*\n +db +\(✗ [\d.]+\ss\) .*\n +packer .*\n +api /)
   })
 
   test('the report shows no cell twice, and only links to the faults that must be survived', async () => {
@@ -283,4 +288,25 @@ test('docs/designs.md shows the real example, and the real cause of its failure'
   expect(violations).toHaveLength(2)
   for (const { objective, cause } of violations)
     expect(page.replace(/\s+/g, ' ')).toContain(`${objective}: ${cause.text.en}`.replace(/\s/g, ' '))
+})
+
+test('the edit that docs/designs.md asks for is the remedy that it shows, and it works', { tags: 'long' }, async () => {
+  const page = readFileSync(new URL('../../../docs/designs.md', import.meta.url), 'utf8').replace(/\s+/g, ' ')
+  const [, field = '', from, to] = /To apply it, add `(.*?)` to the connection from `(.*?)` to `(.*?)`/.exec(page) ?? []
+  const design: WrittenDesign = JSON.parse(readFileSync(exampleDesignPath('cold-cache'), 'utf8'))
+  const connections = design.connections?.map((one) =>
+    one.from === from && one.to === to ? { ...one, ...JSON.parse(`{${field}}`) } : one,
+  )
+  const table = await tableOf(design)
+  const fault = { component: 'cache', kind: 'crash' } as const
+  const [{ latencies }, { violations }] = [await judgeCase(table, null), await judgeCase(table, fault)]
+  const symptoms = new Map(violations.map((one) => [one.objective, symptomOf(table.design, fault, one, latencies)]))
+  const [bulkhead] = candidatesFor(table.design, symptoms).flatMap((group) =>
+    group.filter(({ id }) => id === 'bulkhead'),
+  )
+  expect(bulkhead?.design).toEqual(requireDesign({ ...design, connections }))
+
+  const remedy = bulkhead && (await tryRemedy(table, fault, bulkhead))
+  if (!remedy || typeof remedy === 'string') throw new Error('The bulkhead must be offered.')
+  expect(page).toContain(`Remedy for ${remedy.fixes}: ${remedy.text.en} ${remedy.effect.en}`.replace(/\s/g, ' '))
 })

@@ -1,4 +1,5 @@
 // Finds the component that ran out of workers, and says what kept them busy.
+import type { AccountStep } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { Design } from '../design.ts'
 import { callsWithoutTimeout } from '../document/warnings.ts'
@@ -24,6 +25,21 @@ export function findBottleneck(design: Design, { components }: Measurements, beh
     !components[id]?.backlog && targetsOf(design, id).some((target) => isSaturated(target) || waitsForSaturated(target))
   const isOnPath = (id: string) => behind === undefined || reaches(design, behind, id, 'calls-and-messages')
   return design.components.find(({ id }) => isSaturated(id) && !waitsForSaturated(id) && isOnPath(id))?.id ?? null
+}
+
+/** Of the saturated components whose workers wait for a call, takes the one that is furthest downstream. */
+export function findHoldUp(
+  design: Design,
+  measured: Measurements,
+  event: AccountStep['event'],
+  behind?: string,
+): AccountStep | undefined {
+  const waits = design.components
+    .filter(({ id }) => (measured.components[id]?.busiestReplicaPercent ?? 0) >= SATURATED_PERCENT)
+    .filter(({ id }) => behind === undefined || reaches(design, behind, id, 'calls-and-messages'))
+    .flatMap(({ id }) => followWaits(design, id, measured).slice(0, 1))
+  const wait = waits.find(({ callee }) => !waits.some(({ caller }) => caller === callee))
+  return wait && { event, says: texts.holdsWorkers(wait) }
 }
 
 function waitsForStandby(id: string, { components }: Measurements): boolean {

@@ -1,6 +1,6 @@
 // Why an objective was missed. The same cause is told by the page's explanation and by the table of weak points.
 import type { TraceEvent } from '../../sim/trace.ts'
-import type { Account } from '../../sim/violation.ts'
+import type { Account, AccountStep } from '../../sim/violation.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import type { FailureCount, Severity, SpentBudget, TimeSpent } from '../measurements/measurements.ts'
 import type { Outcomes } from '../measurements/outcomes.ts'
@@ -23,6 +23,8 @@ export interface Cause extends Account {
   /** What follows `what`: the main cause alone, or all the measurements. */
   readonly main?: LocalizedText | undefined
   readonly details?: LocalizedText
+  /** The calls that had tied up a component's workers, for a list of steps that does not end with `main`. */
+  readonly holdUp?: AccountStep | undefined
   readonly bottleneck?: string | null
   readonly mainClient?: string | undefined
   readonly failover?: string | undefined

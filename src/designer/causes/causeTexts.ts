@@ -194,6 +194,14 @@ export function waited(wait: Wait, isCallerNamed: boolean): LocalizedText {
   }
 }
 
+export function holdsWorkers({ caller, callee, hasTimeout }: Wait): LocalizedText {
+  const calls = hasTimeout ? { en: '', fr: '' } : { en: ', which have no timeout', fr: ', qui n’ont pas de timeout' }
+  return {
+    en: `The workers of @${caller} are tied up by their calls to @${callee}${calls.en}.`,
+    fr: `Les workers de @${caller} sont accaparés par leurs appels à @${callee}${calls.fr}.`,
+  }
+}
+
 export interface MainClient {
   readonly client: string
   readonly percent: number

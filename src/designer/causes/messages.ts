@@ -11,7 +11,7 @@ import type { DesignTrace, Failure } from '../messages.ts'
 import { componentsByNode, nodeIdsOf } from '../nodeIds.ts'
 import { acceptedMessage } from '../objectives/queueEvents.ts'
 import * as account from './accountTexts.ts'
-import { describeBottleneck, findBottleneck, followWaits, summarizeBottleneck } from './bottleneck.ts'
+import { describeBottleneck, findBottleneck, findHoldUp, followWaits, summarizeBottleneck } from './bottleneck.ts'
 import type { Cause, TracedViolation } from './cause.ts'
 import * as texts from './causeTexts.ts'
 
@@ -65,6 +65,7 @@ export function causeOfBacklog(design: Design, withinMs: number, violation: Trac
         ? describeBottleneck(design, bottleneck, measured)
         : harmfulWaits.map((wait) => texts.waited(wait, false))),
     ]),
+    holdUp: findHoldUp(design, measured, violation.event, queue.id),
     bottleneck,
     failures: lastFailure ? [{ ...lastFailure, count: 1 }] : [],
     time: isLong ? [{ at: worker, activity: 'work', meanMs: lengthUs(longest) / US_PER_MS }] : [],

@@ -13,7 +13,7 @@ import { roundShare } from '../measurements/recentSuccess.ts'
 import { recoveryMonitor } from '../objectives/success.ts'
 import { type Target, targetIn, WINDOW_US, windowEnd } from '../objectives/successWindows.ts'
 import * as account from './accountTexts.ts'
-import { describeBottleneck, findBottleneck, findMainClient, summarizeBottleneck } from './bottleneck.ts'
+import { describeBottleneck, findBottleneck, findHoldUp, findMainClient, summarizeBottleneck } from './bottleneck.ts'
 import type { Cause, TracedViolation } from './cause.ts'
 import * as texts from './causeTexts.ts'
 import { findFailover } from './failover.ts'
@@ -70,7 +70,8 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
   const counted = objective.kind === 'success' ? wholeRun.missed : missed
   const requests = { missed: counted.length, ...(client && { client }), ...(route && { route }) }
   const symptom = isDelay ? fates.time[0] && texts.mainDelay(fates.time[0]) : texts.mainError(mainError)
-  const { steps, marks } = followRequest(design, violation, missed.find(isTypical) ?? first, target)
+  const followed = missed.find(isTypical) ?? first
+  const { steps, marks } = followRequest(design, violation, followed, target)
   return {
     what: account.requestsMissed(objective, window, failed),
     marks,
@@ -97,6 +98,7 @@ export function causeOfMissedRequests(design: Design, objective: RequestObjectiv
       ...(bottleneck ? describeBottleneck(design, bottleneck, load) : []),
       objective.kind === 'success' && wholeRun.missed.length > missed.length && texts.inWholeRun(wholeRun),
     ]),
+    holdUp: findHoldUp(design, load, followed.invoked),
     bottleneck,
     mainClient: mainClient?.client,
     failover: failover?.refusal ? undefined : failover?.database,

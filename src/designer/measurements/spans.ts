@@ -92,6 +92,11 @@ export class SpanTracker {
     }
   }
 
+  /** Returns the calls whose caller is still waiting. */
+  awaitedCalls(): Span[] {
+    return [...this.waits.values()].flatMap((calls) => [...calls.values()])
+  }
+
   private onSent(event: MessageSent<DesignTrace>): void {
     const message = event.message
     if (message.type === 'request' || message.type === 'delivery') return this.begin(event, message)

@@ -15,7 +15,7 @@ const ADD_OBJECTIVE: LocalizedText = {
 }
 
 /** A queue without a worker already has a warning of its own. */
-function consumedQueues(design: Design): string[] {
+export function consumedQueues(design: Design): string[] {
   return design.components.flatMap(({ id, kind }) => (kind === 'queue' && targetsOf(design, id).length > 0 ? id : []))
 }
 

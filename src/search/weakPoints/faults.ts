@@ -10,7 +10,7 @@ import { findComponent } from '../../designer/document/wiring.ts'
 import { isDeployed } from '../../designer/kinds.ts'
 import { autoscaleOf, nodeIdsOf } from '../../designer/nodeIds.ts'
 import { WINDOW_US } from '../../designer/objectives/successWindows.ts'
-import { zoneId, zonesOf } from '../../designer/zones.ts'
+import { zoneId, zonesOf, zonesOfReplicas } from '../../designer/zones.ts'
 import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
 
@@ -18,6 +18,8 @@ export const FAULT_KINDS: readonly FaultKind[] = ['crash', 'slow', 'cut-off', 'k
 export const FAULT_FROM_US = 2 * US_PER_S
 /** The end of a fault, unless the design needs longer to react. */
 export const FAULT_TO_US = 10 * US_PER_S
+/** How long a fault is kept, to see whether a design would last. */
+export const LONG_FAULT_US = 120 * US_PER_S
 export const SLOWDOWN = 10
 
 export interface ComponentFault {
@@ -59,8 +61,15 @@ export function spikeEndUs({ components }: Design): number {
   return FAULT_TO_US + reactionUs({ components: components.filter(autoscaleOf) })
 }
 
+export function emptyZonesOf(design: Design): Zone[] {
+  const used = design.components.flatMap((component) => zonesOfReplicas(design, component))
+  return zonesOf(design).filter((zone) => !used.includes(zone))
+}
+
 export function systemFaultsOf(design: Design): SystemFault[] {
-  const zones = zonesOf(design).map((zone): SystemFault => ({ kind: 'zone', zone }))
+  const zones = zonesOf(design)
+    .filter((zone) => !emptyZonesOf(design).includes(zone))
+    .map((zone): SystemFault => ({ kind: 'zone', zone }))
   return design.components.some(isDeployed) ? [{ kind: 'rolling-restart' }, ...zones] : zones
 }
 

@@ -14,7 +14,7 @@ export interface Finding {
 
 /** An objective that is not a rate ranks like the loss of this share of the requests. */
 export const OTHER_HARM = 25
-/** An outage ends, but lost or repeated data has to be repaired, so it ranks above any outage. */
+/** Lost or repeated data has to be repaired, so it ranks above any outage that ends. */
 export const DATA_HARM = 400
 
 /** It stays below 1, so it only orders the cases that share a kind of harm. */

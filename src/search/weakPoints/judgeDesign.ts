@@ -35,6 +35,8 @@ import {
   RECOVERY_WATCH_US,
   worstPercent,
 } from './figures.ts'
+import { type Growth, GrowthWatch } from './growth.ts'
+import { createCallWatch } from './heldWorkers.ts'
 import { type Losses, lostPercent, measureLosses } from './outage.ts'
 import { createWriteLog, findPartialWrites } from './partialWrites.ts'
 import { asLowerBound, explainViolation } from './violations.ts'
@@ -65,7 +67,7 @@ export interface DesignJob {
 
 export interface DesignJobResult
   extends Figures,
-    Pick<Case, 'outageMs' | 'partialWrites' | 'droppedMessages' | 'tooFewRequests'> {
+    Pick<Case, 'outageMs' | 'partialWrites' | 'droppedMessages' | 'heldWorkers' | 'tooFewRequests'> {
   /** During the fault, or in the whole run if it has none. */
   readonly losses: Losses
   /** Empty unless the job `findsCauses` in a run without faults. */
@@ -73,6 +75,9 @@ export interface DesignJobResult
   /** By their origin. Empty unless the run has no fault. */
   readonly failures: Readonly<Record<string, number>>
   readonly verdicts: Readonly<Record<string, ObjectiveVerdict>>
+  readonly firstMiss: { readonly objective: string; readonly atUs: number } | null
+  /** The work that seems to be piling up when the fault ends, or the run if it has none. */
+  readonly growth: Growth | null
   /** The count of `partialWrites`, even if it is too small for a warning. */
   readonly partialRequests: number
   /** Empty unless the job `findsCauses` or `explains` them. */
@@ -112,6 +117,8 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   const simulation = createSimulation(endless, pattern, resolveSettings(pattern, run.variant, run.parameters))
   const outcomes = new Outcomes()
   const writeLog = createWriteLog(design)
+  const growthWatch = new GrowthWatch(design)
+  const callWatch = createCallWatch(design)
   const verdicts: Record<string, ObjectiveVerdict> = Object.fromEntries(objectives.map(([id]) => [id, 'untested']))
   const isViolated = (id: string) => verdicts[id] === 'violated'
   const isOpen = ([id, objective]: [string, Objective]) =>
@@ -146,6 +153,8 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
     const events = simulation.trace.slice(known)
     outcomes.read(asDesignEvents(events), simulation.now)
     writeLog.read(asDesignEvents(events))
+    growthWatch.read(asDesignEvents(events))
+    if (hasFault) callWatch.read(asDesignEvents(events))
     // Lost or repeated data counts whenever it shows, even after the other verdicts are final.
     for (const { id, verdict } of simulation.verdicts())
       if (verdict === 'violated' && safety.includes(id)) verdicts[id] = verdict
@@ -204,8 +213,15 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
     outcomes,
     period.untilUs,
   )
+  const [firstMiss = null] = simulation
+    .verdicts()
+    .flatMap(({ id, at }) => (isViolated(id) && at !== undefined ? { objective: id, atUs: at } : []))
+    .sort((a, b) => a.atUs - b.atUs)
   return {
     verdicts,
+    firstMiss,
+    growth: simulation.now >= period.untilUs ? growthWatch.findGrowth(outcomes, period) : null,
+    heldWorkers: simulation.now >= period.untilUs + WINDOW_US ? callWatch.findHeldWorkers(period.untilUs) : null,
     violations: mayGrow ? violations.map(asLowerBound) : violations,
     partialWrites,
     partialRequests,

@@ -82,6 +82,16 @@ export function lostPercent({ requests, missed }: Counts): number {
   return requests === 0 ? 0 : (100 * missed) / requests
 }
 
+/** A table compares dozens of cells, so two standard deviations would mark one of them by chance. */
+const CHANCE_DEVIATIONS = 3
+
+/** By how many points two runs' shares of missed requests can differ by chance, as in a two-proportion z-test. */
+export function chancePoints(a: Counts | null, b: Counts | null): number {
+  if (!a?.requests || !b?.requests) return 0
+  const share = (a.missed + b.missed) / (a.requests + b.requests)
+  return 100 * CHANCE_DEVIATIONS * Math.sqrt(share * (1 - share) * (1 / a.requests + 1 / b.requests))
+}
+
 /** A change that halves the losses of one route only counts if it leaves at most this share of all the losses. */
 export const REMAINING_SHARE_MAX = 0.75
 

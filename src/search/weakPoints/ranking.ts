@@ -8,14 +8,23 @@ import { DATA_HARM, fraction, harmOfFinding, OTHER_HARM, type Outcome, worstFind
 import { isAboutData, isRate } from './severity.ts'
 import { describeCase, nameWorst, sayWhen } from './tableTexts.ts'
 import { CLEAR_POINTS } from './violations.ts'
-import { warningsOf } from './warnings.ts'
-import { causedViolations, type FaultCase, type SystemCase } from './weakPoints.ts'
+import { isUnfinishedWork, type Warning, warningsOf } from './warnings.ts'
+import { causedViolations, type FaultCase, type SystemCase, type WeakPoints } from './weakPoints.ts'
 
 export type RankedCase = Outcome & Pick<FaultCase, 'component' | 'isStandby' | 'fault' | 'mustSurvive'>
 export type RankedSystemCase = Outcome & Pick<SystemCase, 'zone' | 'mustSurvive'>
 
 const COLUMNS: readonly FaultKind[] = ['kill', 'crash', 'slow', 'all-slow', 'cut-off']
-const COLLAPSE_HARM = 200
+/** An outage that never ends outranks all the other harms together. */
+const COLLAPSE_HARM = 1000
+/** A miss that is yet to come ranks below most of those that have happened. */
+const DECLINE_HARM = 10
+const WARNING_HARMS: Readonly<Record<Warning['kind'], number>> = {
+  partialWrites: DATA_HARM,
+  droppedMessages: OTHER_HARM,
+  pileUp: DECLINE_HARM,
+  heldWorkers: DECLINE_HARM,
+}
 
 /** Each kind of harm that the fault causes. Dropped messages rank as they would under a `backlog` objective. */
 function harmsOf(outcome: Outcome): number[] {
@@ -28,8 +37,8 @@ function harmsOf(outcome: Outcome): number[] {
     return worst ? harmOfFinding(worst) : 0
   })
   const warnings = warningsOf(outcome)
-    .filter(({ kind }) => kind === 'partialWrites' || others.length === 0)
-    .map(({ kind, count }) => (kind === 'partialWrites' ? DATA_HARM : OTHER_HARM) + fraction(count))
+    .filter(({ kind }) => kind !== 'droppedMessages' || others.length === 0)
+    .map(({ kind, count }) => WARNING_HARMS[kind] + fraction(count))
   return [...harms, ...warnings]
 }
 
@@ -42,7 +51,7 @@ export function harmOf(outcome: Outcome): number {
 export function byHarm(a: Outcome, b: Outcome): number {
   const largest = (outcome: Outcome) => {
     const harm = Math.max(...harmsOf(outcome))
-    return harm >= DATA_HARM ? harm : harm + (outcome.collapse ? COLLAPSE_HARM : 0) + (outcome.outage?.isTotal ? 1 : 0)
+    return harm + (outcome.collapse ? COLLAPSE_HARM : 0) + (harm < DATA_HARM && outcome.outage?.isTotal ? 1 : 0)
   }
   return largest(b) - largest(a) || harmOf(b) - harmOf(a)
 }
@@ -119,12 +128,17 @@ export function summarizeWarnings(
   normal: Outcome,
   cases: readonly RankedCase[],
   system: readonly RankedSystemCase[],
-): LocalizedText | null {
+): Pick<WeakPoints, 'unfinishedWork' | 'wouldNotLast'> {
   const all = [{ ...normal, cause: null }, ...requiredCases(cases, system)]
     .flatMap((one) => warningsOf(one).map((warning) => ({ ...warning, cause: one.cause })))
     .sort((a, b) => b.count - a.count)
-  const sentences = all
-    .filter((one) => one === all.find(({ kind }) => kind === one.kind))
-    .map(({ cause, long }) => sayWhen(design, cause, long))
-  return sentences.length > 0 ? nameComponents(joinSentences(sentences), design) : null
+  const largest = all.filter((one) => one === all.find(({ kind }) => kind === one.kind))
+  function describe(warnings: typeof largest): LocalizedText | null {
+    const sentences = warnings.map(({ cause, long }) => sayWhen(design, cause, long))
+    return sentences.length > 0 ? nameComponents(joinSentences(sentences), design) : null
+  }
+  return {
+    unfinishedWork: describe(largest.filter(isUnfinishedWork)),
+    wouldNotLast: describe(largest.filter((warning) => !isUnfinishedWork(warning))),
+  }
 }

@@ -8,7 +8,7 @@ import { US_PER_MS } from '../../sim/time.ts'
 import { formatClockSeconds } from '../../text/durations.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { joinSentences, toSentence } from '../../text/sentences.ts'
-import { FAULT_FROM_US, SLOWDOWN } from './faults.ts'
+import { emptyZonesOf, FAULT_FROM_US, SLOWDOWN } from './faults.ts'
 import {
   type Finding,
   findingsOf,
@@ -22,7 +22,7 @@ import { byImportance, isSameRow, layOut, type Row, rank } from './ranking.ts'
 import { inCatalogueOrder, nameRemedies } from './remedies/catalogue.ts'
 import { weakPointsTexts } from './reportTexts.ts'
 import { isRate } from './severity.ts'
-import { describeHarm, nameStandby } from './tableTexts.ts'
+import { describeEmptyZone, describeHarm, nameStandby } from './tableTexts.ts'
 import {
   type Case,
   causedViolations,
@@ -78,6 +78,7 @@ export function faultTableOf(
     })),
     system: system.map((tried) => ({ title: tried.title[language], ...cellOf(tried) })),
     notes: [
+      ...emptyZonesOf(design).map((zone) => describeEmptyZone(zone)[language]),
       texts.legend,
       ...(all.flatMap(shownViolations).some(({ severity }) => severity.unit === 'wait-ms') ? [texts.waitLegend] : []),
       ...(all.some(({ collapse }) => collapse) ? [texts.collapseLegend] : []),
@@ -94,7 +95,7 @@ export function formatCell(design: Design, tried: Outcome, language: Language): 
   return [formatVerdict(design, tried, language), ...warnings].filter(Boolean).join(' ')
 }
 
-/** Only a run that tested every objective, finished its work and does not stay down gets a tick. */
+/** Only a run that tested every objective, has no warning and does not stay down gets a tick. */
 function formatVerdict(design: Design, tried: Outcome, language: Language): string {
   const { notTested, sameWithoutFault } = weakPointsTexts[language]
   const untested = untestedIds(tried)
@@ -193,14 +194,15 @@ export function describeRemedy(
     : texts.mitigation(nameObjectives(helps), change)
 }
 
-/** A design that leaves work unfinished gets no tick. */
+/** A design that leaves work unfinished, or that would not last, gets no tick. */
 export function formatConclusion(result: WeakPoints, language: Language): string {
   const [mark, sentence] = concludeOnObjectives(result, language)
-  const warning = result.unfinishedWork?.[language]
-  if (!warning) return `${mark} ${sentence}`
-  return mark === '✓'
-    ? `⚠ ${sentence} ${weakPointsTexts[language].butUnfinished} ${warning}`
-    : `${mark} ${sentence} ⚠ ${warning}`
+  const { unfinishedWork, wouldNotLast } = result
+  const texts = weakPointsTexts[language]
+  const warnings = joinSentences([unfinishedWork, wouldNotLast])[language]
+  if (!warnings) return `${mark} ${sentence}`
+  if (mark !== '✓') return `${mark} ${sentence} ⚠ ${warnings}`
+  return `⚠ ${sentence} ${unfinishedWork ? texts.butUnfinished : texts.butWouldNotLast} ${warnings}`
 }
 
 function concludeOnObjectives(result: WeakPoints, language: Language): [mark: string, sentence: string] {

@@ -16,9 +16,12 @@ const en = {
   warningLegends: {
     partialWrites: '⚠ with a number alone counts the requests that failed after a third party had applied their write.',
     droppedMessages: '⚠ with “dead” or “stuck” counts the messages that a queue accepted and no worker processed.',
+    pileUp: '⚠ with “lasts” or “growing” means that work piles up. A fault of that length would miss an objective.',
+    heldWorkers: '⚠ with “held” counts the workers or connections that are still waiting after the repair.',
   },
   sameWithoutFault: 'same as without faults',
   butUnfinished: 'But it leaves work unfinished.',
+  butWouldNotLast: 'But it would not last.',
   mitigation: (ids: string, change: string) => `Helps with ${ids}, but is not enough: ${change}`,
   parentheses: 'The design need not survive the faults in parentheses.',
   needsTraffic:
@@ -69,9 +72,14 @@ const fr: typeof en = {
       '⚠ suivi d’un nombre seul compte les requêtes en échec dont un service tiers avait déjà appliqué l’écriture.',
     droppedMessages:
       '⚠ suivi de « rebuts » ou « bloqués » compte les messages acceptés par une file et jamais traités.',
+    pileUp:
+      '⚠ suivi de « tient » ou « en hausse » signale du travail qui s’accumule. Une panne de cette durée ferait manquer un objectif.',
+    heldWorkers:
+      '⚠ suivi de « retenus » compte les workers ou les connexions qui attendent encore après la réparation.',
   },
   sameWithoutFault: 'comme sans panne',
   butUnfinished: 'Mais elle laisse du travail inachevé.',
+  butWouldNotLast: 'Mais elle ne tiendrait pas dans la durée.',
   mitigation: (ids, change) => `Utile pour ${ids}, mais insuffisant : ${change}`,
   parentheses: 'L’architecture n’est pas tenue de résister aux pannes entre parenthèses.',
   needsTraffic:

@@ -12,14 +12,22 @@ import { type DesignDocument, ENGINE, type Run } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { findBystander } from './bystander.ts'
-import { type Fault, interventionsOf, lastEndUs } from './faults.ts'
+import { type Fault, interventionsOf, LONG_FAULT_US, lastEndUs } from './faults.ts'
 import { exceedsChance, hasRecovered } from './figures.ts'
 import { growingBacklogs } from './growingBacklogs.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
+import { findPileUp } from './pileUps.ts'
 import { describeCollapse, describeOutage } from './tableTexts.ts'
 import { isWorse, withFault } from './violations.ts'
-import { warningsOf } from './warnings.ts'
-import { type Case, causedViolations, idsWith, type ObjectiveViolation, type Outage } from './weakPoints.ts'
+import { unfinishedWorkOf } from './warnings.ts'
+import {
+  type Case,
+  causedViolations,
+  idsWith,
+  type ObjectiveViolation,
+  type Outage,
+  type PileUp,
+} from './weakPoints.ts'
 
 export type DesignRun = Run & { readonly design: DesignDocument }
 
@@ -66,10 +74,11 @@ function normalRunMs(design: Design, { untilMs }: Pattern): number {
 
 export interface CaseResult
   extends DesignJobResult,
-    Pick<Case, 'outage' | 'bystander' | 'recovers' | 'collapse' | 'sameWithoutFault'> {}
+    Pick<Case, 'outage' | 'bystander' | 'recovers' | 'collapse' | 'pileUp' | 'sameWithoutFault'> {}
 
 /** An objective that normal operation misses, or would miss in time, only holds in a run that is too short to test it. */
-export async function judgeCase({ design, runOf, simulate }: Table, fault: Fault | null): Promise<CaseResult> {
+export async function judgeCase(table: Table, fault: Fault | null): Promise<CaseResult> {
+  const { design, runOf, simulate } = table
   const judge = (tried: Fault | null) => simulate({ run: runOf(design, tried), findsCauses: true })
   const [normal, result] = await Promise.all([judge(null), judge(fault)])
   const missed = [...idsWith('violated', normal), ...growingBacklogs(design).map(({ objective }) => objective)]
@@ -88,16 +97,28 @@ export async function judgeCase({ design, runOf, simulate }: Table, fault: Fault
   const caused = causedViolations({ violations, sameWithoutFault })
   const withText = (outage: Outage | null) =>
     outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
+  const passes = result.isComplete && caused.length === 0 && !collapses
+  const held = idsWith('held', { verdicts })
+  const pileUp = passes && result.growth ? await findPileUp(table, design, fault, held, result.growth) : null
+  const isUsual = fault && pileUp && isSamePileUp(pileUp, (await judgeCase(table, null)).pileUp)
   return {
     ...result,
     verdicts,
     violations,
-    sameWithoutFault,
+    pileUp,
+    heldWorkers: passes ? result.heldWorkers : null,
+    sameWithoutFault: isUsual ? [...sameWithoutFault, 'pileUp'] : sameWithoutFault,
     outage: isMeasured ? withText(result.losses.outage) : null,
     bystander: isMeasured ? withText(findBystander(design, fault, caused, [normal.losses, result.losses])) : null,
     recovers,
     collapse: collapses ? describeCollapse(design) : null,
   }
+}
+
+/** A fault only adds to a pile-up that the normal run has too if it halves the time that is left. */
+function isSamePileUp(pileUp: PileUp, normal: PileUp | null): boolean {
+  const timeLeftMs = ({ missedAfterMs }: PileUp) => missedAfterMs ?? LONG_FAULT_US / US_PER_MS
+  return normal?.component === pileUp.component && timeLeftMs(pileUp) > timeLeftMs(normal) / 2
 }
 
 /** The violations and the warnings of a run with a fault that the `normal` run has too, and about as badly. */
@@ -108,8 +129,8 @@ function unchangedHarms(design: Design, normal: DesignJobResult, result: DesignJ
     const usual = sameViolationIn(normal, design, violation)
     return usual && !isWorse(violation.severity, usual.severity, scale)
   })
-  const usualWarnings = warningsOf({ ...normal, sameWithoutFault: [] })
-  const warnings = warningsOf({ ...result, sameWithoutFault: [] }).filter(({ kind, count }) =>
+  const usualWarnings = unfinishedWorkOf(normal)
+  const warnings = unfinishedWorkOf(result).filter(({ kind, count }) =>
     usualWarnings.some((usual) => usual.kind === kind && !exceedsChance(count, scale * usual.count)),
   )
   return [...violations.map(({ objective }) => objective), ...warnings.map(({ kind }) => kind)]

@@ -1,7 +1,7 @@
 // What the page and the command say about the table. Components and nodes are mentioned as `@id`.
 import { describeFailure } from '../../designer/causes/causeTexts.ts'
 import { nameComponents } from '../../designer/causes/componentNames.ts'
-import type { Design } from '../../designer/design.ts'
+import type { Design, Zone } from '../../designer/design.ts'
 import { clientsOf, stepsOf } from '../../designer/document/wiring.ts'
 import { FAULT_NAMES } from '../../designer/faultNames.ts'
 import type { FailureCount, Severity } from '../../designer/measurements/measurements.ts'
@@ -9,6 +9,7 @@ import { US_PER_MS } from '../../sim/time.ts'
 import { formatDuration } from '../../text/durations.ts'
 import { capitalize } from '../../text/grammar.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { mentionAll } from '../../text/mentions.ts'
 import { formatNumber } from '../../text/numbers.ts'
 import { pluralize } from '../../text/pluralize.ts'
 import { counted, inBoth, joinPhrases, joinSentences, toSentence } from '../../text/sentences.ts'
@@ -199,6 +200,20 @@ export function nameSystemFault(fault: SystemFault): LocalizedText {
   if (fault.kind === 'rolling-restart') return FAULT_NAMES[fault.kind]
   const zone = fault.zone.toUpperCase()
   return { en: `Loss of zone ${zone}`, fr: `Perte de la zone ${zone}` }
+}
+
+export function describeEmptyZone(zone: Zone): LocalizedText {
+  const name = zone.toUpperCase()
+  return {
+    en: `Nothing runs in zone ${name}, so its loss is not tested.`,
+    fr: `Rien ne tourne dans la zone ${name} : sa perte n’est donc pas testée.`,
+  }
+}
+
+export function allInZone(ids: readonly string[], zone: Zone): LocalizedText {
+  const { en, fr } = mentionAll(ids, 'de')
+  const name = zone.toUpperCase()
+  return { en: `Every replica of ${en} is in zone ${name}.`, fr: `Tous les réplicas ${fr} sont dans la zone ${name}.` }
 }
 
 function faultClause(design: Design, fault: Fault): LocalizedText {

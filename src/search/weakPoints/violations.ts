@@ -6,11 +6,14 @@ import type { Design, Objective } from '../../designer/design.ts'
 import type { Severity } from '../../designer/measurements/measurements.ts'
 import type { Failure } from '../../designer/messages.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
+import { zonesOfReplicas } from '../../designer/zones.ts'
 import type { ClaimVerdict } from '../../sim/simulation.ts'
 import { US_PER_MS } from '../../sim/time.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinSentences } from '../../text/sentences.ts'
 import { FAULT_FROM_US, type Fault } from './faults.ts'
 import { exceedsChance } from './figures.ts'
+import { arrivalsAwaitedBy, arrivalsOfMessages } from './remedies/arrivals.ts'
 import { isAboutData, isRate } from './severity.ts'
 import * as texts from './tableTexts.ts'
 import type { ObjectiveViolation, ViolationCause } from './weakPoints.ts'
@@ -31,7 +34,7 @@ export function explainViolation(
     const { mainClient = null, failover = null } = cause
     const text = nameComponents(joinSentences([what, details ?? main]), design)
     const summary = nameComponents(joinSentences([what, main ?? details]), design)
-    const steps = cause.steps
+    const steps = [...(cause.holdUp ? [cause.holdUp] : []), ...cause.steps]
       .map((step) => ({ at: step.event.t / US_PER_MS, says: nameComponents(step.says, design) }))
       .sort((a, b) => a.at - b.at)
     return {
@@ -76,13 +79,27 @@ export function withFault(
   const says = nameComponents(texts.faultStrikes(design, fault), design)
   const step = { at: FAULT_FROM_US / US_PER_MS, says, ...(!normal && { note: texts.NEEDS_FAULT }) }
   const steps = [step, ...cause.steps].sort((a, b) => a.at - b.at)
-  if (!normal) return { ...violation, needsFault: true, cause: { ...cause, steps } }
-  const told = isSame ? { ...normal.cause, steps: [] } : { ...cause, steps }
-  const warning = isSame ? texts.SAME_WITHOUT_FAULT : texts.WORSE_WITH_FAULT
-  return {
-    ...violation,
-    cause: { ...told, text: joinSentences([warning, told.text]), summary: joinSentences([warning, told.summary]) },
-  }
+  const own = startingWith(describeLostComponents(design, fault, violation), { ...cause, steps })
+  if (!normal) return { ...violation, needsFault: true, cause: own }
+  if (isSame) return { ...violation, cause: startingWith(texts.SAME_WITHOUT_FAULT, { ...normal.cause, steps: [] }) }
+  return { ...violation, cause: startingWith(texts.WORSE_WITH_FAULT, own) }
+}
+
+function startingWith(sentence: LocalizedText | null, cause: ViolationCause): ViolationCause {
+  return { ...cause, text: joinSentences([sentence, cause.text]), summary: joinSentences([sentence, cause.summary]) }
+}
+
+/** Names the components that the objective uses, and that the loss of a zone takes down whole. */
+function describeLostComponents(design: Design, fault: Fault, violation: ObjectiveViolation): LocalizedText | null {
+  const objective = objectivesById(design).get(violation.objective) as Objective
+  if (fault.kind !== 'zone') return null
+  const messages = objective.kind === 'backlog' ? arrivalsOfMessages(design, objective.queue) : []
+  const work = 'percent' in objective ? arrivalsAwaitedBy(design, objective) : messages
+  const lost = design.components
+    .filter(({ id }) => work.some(({ at }) => at === id))
+    .filter((component) => zonesOfReplicas(design, component).every((zone) => zone === fault.zone))
+    .map(({ id }) => id)
+  return lost.length > 0 ? nameComponents(texts.allInZone(lost, fault.zone), design) : null
 }
 
 /** The pools in which the requests lost much of their time, as if they had refused them. */

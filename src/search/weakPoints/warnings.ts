@@ -1,14 +1,19 @@
-// The work that a case drops or leaves half done. It changes no verdict, but such a case gets no clean tick.
+// The work that a case drops or leaves half done, and the signs that it would not last. They change no verdict, but such a
+// case gets no tick.
+import { US_PER_MS } from '../../sim/time.ts'
+import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, inBoth, joinSentences } from '../../text/sentences.ts'
 import { countDropped, describeDroppedMessages } from './droppedMessages.ts'
+import { LONG_FAULT_US } from './faults.ts'
 import { describePartialWrites } from './partialWrites.ts'
 import type { Case } from './weakPoints.ts'
 
-export type Warned = Pick<Case, 'partialWrites' | 'droppedMessages' | 'sameWithoutFault'>
+export type Warned = Pick<Case, 'partialWrites' | 'droppedMessages' | 'pileUp' | 'heldWorkers' | 'sameWithoutFault'>
 
 export interface Warning {
-  readonly kind: 'partialWrites' | 'droppedMessages'
+  readonly kind: 'partialWrites' | 'droppedMessages' | 'pileUp' | 'heldWorkers'
+  /** Of two warnings of a kind, the worse has the larger count. */
   readonly count: number
   /** `short` fits in a cell, `long` is a clause, and `text` also gives advice. */
   readonly short: LocalizedText
@@ -17,7 +22,16 @@ export interface Warning {
 }
 
 /** Leaves out what also happens without the fault. */
-export function warningsOf({ partialWrites, droppedMessages, sameWithoutFault }: Warned): Warning[] {
+export function warningsOf(tried: Warned): Warning[] {
+  return [...unfinishedWorkOf(tried), ...declinesOf(tried)].filter(({ kind }) => !tried.sameWithoutFault.includes(kind))
+}
+
+export const isUnfinishedWork = ({ kind }: Warning): boolean => kind === 'partialWrites' || kind === 'droppedMessages'
+
+export function unfinishedWorkOf({
+  partialWrites,
+  droppedMessages,
+}: Pick<Case, 'partialWrites' | 'droppedMessages'>): Warning[] {
   const warnings: Warning[] = []
   if (partialWrites) {
     const { requests: count, isLowerBound, text } = partialWrites
@@ -35,5 +49,23 @@ export function warningsOf({ partialWrites, droppedMessages, sameWithoutFault }:
     const long = describeDroppedMessages(droppedMessages)
     warnings.push({ kind: 'droppedMessages', count: countDropped(droppedMessages), short, long, text })
   }
-  return warnings.filter(({ kind }) => !sameWithoutFault.includes(kind))
+  return warnings
+}
+
+function declinesOf({ pileUp, heldWorkers }: Warned): Warning[] {
+  const warnings: Warning[] = []
+  if (pileUp) {
+    const { missedAfterMs, clause: long, text } = pileUp
+    const time = missedAfterMs === null ? null : formatDuration(missedAfterMs * US_PER_MS)
+    const short = time ? { en: `lasts <${time.en}`, fr: `tient <${time.fr}` } : { en: 'growing', fr: 'en hausse' }
+    const count = missedAfterMs ? LONG_FAULT_US / US_PER_MS / missedAfterMs : 0
+    warnings.push({ kind: 'pileUp', count, short, long, text })
+  }
+  if (heldWorkers) {
+    const { calls, clause: long, text } = heldWorkers
+    const count = calls.reduce((sum, { held }) => sum + held, 0)
+    const short = counted(count, ['# held', '# held'], ['# retenu', '# retenus'])
+    warnings.push({ kind: 'heldWorkers', count, short, long, text })
+  }
+  return warnings
 }

@@ -20,12 +20,14 @@ export interface WeakPoints {
   readonly summary: LocalizedText | null
   /** The largest `partialWrites` and `droppedMessages`, without faults or under one that it must survive. They change no verdict. */
   readonly unfinishedWork: LocalizedText | null
+  /** The worst `pileUp` and `heldWorkers` of those runs. They change no verdict either. */
+  readonly wouldNotLast: LocalizedText | null
   readonly withoutFaults: Case
   /** Each kind of fault on each component, in the order of the design. */
   readonly faults: readonly FaultCase[]
   /** The same faults on the first standby of each database that has a `failover` or a `lagMs`. */
   readonly standbys: readonly FaultCase[]
-  /** A rolling restart, if there is a service or a worker, and the loss of each zone. */
+  /** A rolling restart, if there is a service or a worker, and the loss of each zone in which something runs. */
   readonly system: readonly SystemCase[]
   /** When the faults end. A design that is slow to react gets longer ones. */
   readonly faultsEndAt: number
@@ -63,6 +65,9 @@ export interface Case {
   /** Two warnings, which change no verdict. */
   readonly partialWrites: PartialWrites | null
   readonly droppedMessages: DroppedMessages | null
+  /** Two more, for a run that misses no objective but would not last. */
+  readonly pileUp: PileUp | null
+  readonly heldWorkers: HeldWorkers | null
   /** What already goes wrong without the fault, and gets no worse: the ids of objectives, and the names of those warnings. */
   readonly sameWithoutFault: readonly string[]
   /** If an objective had too few requests to be tested, says what rate would test it. */
@@ -122,6 +127,32 @@ export interface PartialWrites {
   readonly missing: readonly string[]
   /** True if the run ended before all the requests of the fault were over. */
   readonly isLowerBound: boolean
+  /** Also says how to prevent it. */
+  readonly text: LocalizedText
+}
+
+/** Work that is still piling up when the fault ends, and what comes of it if the fault is kept for two minutes. */
+export interface PileUp {
+  /** The one in which messages or calls wait. Null if only the clients' open requests show the growth. */
+  readonly component: string | null
+  /** The first objective to be missed, and a length of the fault that is enough for that, to the second. Null if none is. */
+  readonly objective: string | null
+  readonly missedAfterMs: number | null
+  readonly clause: LocalizedText
+  readonly text: LocalizedText
+}
+
+/** What is still waiting for lost calls when the run ends, after the repair. */
+export interface HeldWorkers {
+  /** By connection. `connections` are the places in its bulkhead, and `total` covers all the caller's replicas. */
+  readonly calls: readonly {
+    readonly from: string
+    readonly to: string
+    readonly resource: 'workers' | 'connections'
+    readonly held: number
+    readonly total: number
+  }[]
+  readonly clause: LocalizedText
   /** Also says how to prevent it. */
   readonly text: LocalizedText
 }

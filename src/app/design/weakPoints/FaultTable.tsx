@@ -166,7 +166,7 @@ function CellButton({ design, cell, previous, chosen, isTabStop, onChoose, onFoc
       )}
       {warnings.map(({ kind, short }) => (
         <span key={kind} className={css.warningLine}>
-          {status === 'unfinished' ? text(short) : `⚠ ${text(short)}`}
+          {status === 'unfinished' || status === 'declining' ? text(short) : `⚠ ${text(short)}`}
         </span>
       ))}
       {change && (

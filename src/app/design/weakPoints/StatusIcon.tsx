@@ -8,6 +8,7 @@ const ICONS = {
   untested: 'minus',
   stopped: 'warning',
   unfinished: 'warning',
+  declining: 'warning',
   pending: 'more',
 } as const
 

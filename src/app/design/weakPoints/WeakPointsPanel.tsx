@@ -3,13 +3,14 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Design } from '../../../designer/design.ts'
 import { screenWarnings } from '../../../designer/document/warnings.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
-import { isSystemFault } from '../../../search/weakPoints/faults.ts'
+import { emptyZonesOf, isSystemFault } from '../../../search/weakPoints/faults.ts'
 import { shownViolations, shownWarnings } from '../../../search/weakPoints/findings.ts'
 import { layOut, summarize, summarizeWarnings } from '../../../search/weakPoints/ranking.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
-import { describeCase } from '../../../search/weakPoints/tableTexts.ts'
+import { describeCase, describeEmptyZone } from '../../../search/weakPoints/tableTexts.ts'
 import { useSession } from '../../../session/store.ts'
 import type { DesignDocument, Run } from '../../../sim/run.ts'
+import { joinSentences } from '../../../text/sentences.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useDesign } from '../state/currentDesign.ts'
@@ -97,11 +98,12 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
   const worst = kind === 'failsWithoutFaults' ? null : summarize(design, casesOf(cells), systemCasesOf(cells))
   const normal = cells[0]?.result
   const missesNothing = kind === 'held' || kind === 'untested'
-  const unfinished = normal && missesNothing && summarizeWarnings(design, normal, casesOf(cells), systemCasesOf(cells))
-  const title =
-    kind === 'violated' ? worst && text(worst.title) : t.conclusions[unfinished ? 'unfinished' : kind](total)
-  const lead =
-    normal && kind === 'failsWithoutFaults' ? describeCase(design, null, normal) : (worst?.text ?? unfinished)
+  const { unfinishedWork = null, wouldNotLast = null } =
+    normal && missesNothing ? summarizeWarnings(design, normal, casesOf(cells), systemCasesOf(cells)) : {}
+  const warned = unfinishedWork ? 'unfinished' : wouldNotLast && 'declining'
+  const title = kind === 'violated' ? worst && text(worst.title) : t.conclusions[warned ?? kind](total)
+  const warnings = warned && joinSentences([unfinishedWork, wouldNotLast])
+  const lead = normal && kind === 'failsWithoutFaults' ? describeCase(design, null, normal) : (worst?.text ?? warnings)
   const warningKinds = new Set(
     cells.flatMap(({ result }) => (result ? shownWarnings(result) : [])).map((one) => one.kind),
   )
@@ -193,6 +195,7 @@ function Results({ design, pattern, run }: Props & { readonly design: Design }) 
       )}
       <p className={css.note}>
         {[
+          ...emptyZonesOf(design).map((zone) => text(describeEmptyZone(zone))),
           t.columnsHelp,
           units.some((unit) => unit === 'wait-ms' || unit === 'duplicates') && t.unitsHelp,
           cells.some(({ result }) => result?.collapse) && t.collapseHelp,

@@ -4,12 +4,14 @@ import { type DesignWarning, screenWarnings } from '../../../designer/document/w
 import { mustSurvive } from '../../../designer/objectives/assumptions.ts'
 import { allFaultsOf, type Fault, isSystemFault, lastEndUs } from '../../../search/weakPoints/faults.ts'
 import { type Outcome, shownWarnings } from '../../../search/weakPoints/findings.ts'
+import { chancePoints } from '../../../search/weakPoints/outage.ts'
 import { harmOf, type RankedCase, type RankedSystemCase } from '../../../search/weakPoints/ranking.ts'
 import { inCatalogueOrder } from '../../../search/weakPoints/remedies/catalogue.ts'
 import type { Advice } from '../../../search/weakPoints/remedies/findRemedies.ts'
 import type { TestedRemedy } from '../../../search/weakPoints/remedies/tryRemedy.ts'
 import type { CaseResult, Table } from '../../../search/weakPoints/table.ts'
 import { CLEAR_POINTS } from '../../../search/weakPoints/violations.ts'
+import { isUnfinishedWork } from '../../../search/weakPoints/warnings.ts'
 import {
   causedViolations,
   idsWith,
@@ -36,9 +38,10 @@ export interface Cell {
 /**
  * - `stopped`: the run hit a simulation limit before any violation.
  * - `unfinished`: it misses no objective, but drops work or leaves it half done.
+ * - `declining`: it misses no objective, but would not last.
  * - `same`: its fault adds nothing to what goes wrong without faults.
  */
-export type CellStatus = ObjectiveVerdict | 'stopped' | 'unfinished' | 'same' | 'pending'
+export type CellStatus = ObjectiveVerdict | 'stopped' | 'unfinished' | 'declining' | 'same' | 'pending'
 
 /** Returns the reason why a design has no table, if there is one. */
 export function obstacleOf(design: Design): DesignWarning | 'noObjectives' | undefined {
@@ -66,7 +69,8 @@ export function statusOf({ result }: Cell): CellStatus {
   const verdict = worstVerdict([result])
   if (isSame ? causedViolations(result).length > 0 : verdict === 'violated') return 'violated'
   if (result.limit) return 'stopped'
-  if (shownWarnings(result).length > 0) return 'unfinished'
+  const warnings = shownWarnings(result)
+  if (warnings.length > 0) return warnings.some(isUnfinishedWork) ? 'unfinished' : 'declining'
   if (!isSame) return verdict
   return untestedIds(result).length > 0 ? 'untested' : 'same'
 }
@@ -84,6 +88,8 @@ const UNKNOWN: Outcome = {
   bystander: null,
   partialWrites: null,
   droppedMessages: null,
+  pileUp: null,
+  heldWorkers: null,
   sameWithoutFault: [],
 }
 
@@ -145,7 +151,8 @@ export function changeOf(cell: Cell, previous: readonly Cell[]): 'better' | 'wor
   if (!before || hasOtherLength(cell, previous)) return null
   if (idsWith('held', result).some((objective) => before.verdicts[objective] === 'violated')) return 'better'
   const gain = harmOf(before) - harmOf(result)
-  if (Math.abs(gain) <= CLEAR_POINTS || worstVerdict([result]) === 'untested') return null
+  const noise = Math.max(CLEAR_POINTS, chancePoints(before.outage, result.outage))
+  if (Math.abs(gain) <= noise || worstVerdict([result]) === 'untested') return null
   return gain > 0 ? 'better' : 'worse'
 }
 

@@ -85,6 +85,7 @@ function cellWith(verdicts: DesignJobResult['verdicts'], limit: DesignJobResult[
       ...HEALTHY,
       verdicts,
       limit,
+      pileUp: null,
       outage: null,
       bystander: null,
       recovers: true,
@@ -131,6 +132,23 @@ test('a cell that has come to miss an objective tells if it loses fewer requests
   expect(fewerLossesOf(losing(16, 'violated'), [losing(49, 'held')])).toEqual({ before: 49, now: 16 })
   expect(fewerLossesOf(losing(60, 'violated'), [losing(49, 'held')])).toBeNull()
   expect(fewerLossesOf(losing(16, 'violated'), [losing(49, 'violated')])).toBeNull()
+})
+
+test('a share of missed requests only gets an arrow if chance cannot explain its change', () => {
+  const text = { en: '', fr: '' }
+  const cause = { text, summary: text, steps: [], failures: [], time: [] }
+  const none = { bottleneck: null, mainClient: null, failover: null, spentBudget: null }
+  const losing = (missed: number, requests: number): Cell => {
+    const { result, ...cell } = cellWith({ a: 'violated' })
+    const successPercent = 100 - (100 * missed) / requests
+    const severity = { unit: 'success-percent', value: successPercent } as const
+    const violations = [{ objective: 'a', at: 0, severity, needsFault: true, cause: { ...cause, ...none } }]
+    const outage = { client: 'users', route: 'read', requests, missed, successPercent, endedAfterMs: null, text }
+    return { ...cell, result: result && { ...result, violations, outage } }
+  }
+  expect(changeOf(losing(64, 160), [losing(54, 160)])).toBeNull()
+  expect(changeOf(losing(640, 1600), [losing(540, 1600)])).toBe('worse')
+  expect(changeOf(losing(54, 160), [losing(120, 160)])).toBe('better')
 })
 
 test('a cell is only better if it meets an objective that it missed, and misses no new one', () => {

@@ -9,6 +9,7 @@ const en = {
     held: (total: number): string =>
       total > 1 ? `This design survives all ${total} required faults` : 'This design meets its objectives',
     unfinished: () => 'No objective is missed, but work is left unfinished',
+    declining: () => 'No objective is missed, but this design would not last',
     untested: () => 'Nothing broke, but not everything was tested',
   },
   failed: 'The search stopped',
@@ -37,6 +38,8 @@ const en = {
   warningsHelp: {
     partialWrites: '⚠ with a number alone counts the requests that failed after a third party had applied their write.',
     droppedMessages: '“Dead” and “stuck” count the messages that a queue accepted and no worker processed.',
+    pileUp: '“Lasts” and “growing” mean that work piles up. A fault of that length would miss an objective.',
+    heldWorkers: '“Held” counts the workers or connections that are still waiting after the repair.',
   },
   sameHelp: 'With =, the fault adds nothing to what goes wrong without faults.',
   sameWithoutFault: 'What already goes wrong without faults is reported under “No fault”.',
@@ -64,6 +67,7 @@ const en = {
     untested: 'not fully tested',
     stopped: 'stopped early',
     unfinished: 'work left unfinished',
+    declining: 'would not last',
     same: 'same as without faults',
     pending: 'not computed yet',
   },
@@ -102,6 +106,7 @@ const fr: typeof en = {
     held: (total) =>
       total > 1 ? `L’architecture résiste aux ${total} pannes prévues` : 'L’architecture atteint ses objectifs',
     unfinished: () => 'Aucun objectif n’est manqué, mais du travail reste inachevé',
+    declining: () => 'Aucun objectif n’est manqué, mais l’architecture ne tiendrait pas dans la durée',
     untested: () => 'Aucun échec, mais tout n’a pas été testé',
   },
   failed: 'La recherche s’est interrompue',
@@ -131,6 +136,9 @@ const fr: typeof en = {
     partialWrites:
       '⚠ suivi d’un nombre seul compte les requêtes en échec dont un service tiers avait déjà appliqué l’écriture.',
     droppedMessages: '« Rebuts » et « bloqués » comptent les messages acceptés par une file et jamais traités.',
+    pileUp:
+      '« Tient » et « en hausse » signalent du travail qui s’accumule. Une panne de cette durée ferait manquer un objectif.',
+    heldWorkers: '« Retenus » compte les workers ou les connexions qui attendent encore après la réparation.',
   },
   sameHelp: 'Avec =, la panne n’ajoute rien aux problèmes observés sans panne.',
   sameWithoutFault: 'Les problèmes déjà présents sans panne sont décrits à la ligne « Sans panne ».',
@@ -158,6 +166,7 @@ const fr: typeof en = {
     untested: 'test incomplet',
     stopped: 'exécution écourtée',
     unfinished: 'travail inachevé',
+    declining: 'ne tiendrait pas dans la durée',
     same: 'comme sans panne',
     pending: 'pas encore calculé',
   },

@@ -6,6 +6,7 @@ import { editConnection } from '../../../designer/editing/changes.ts'
 import { defaultTimeoutMs } from '../../../designer/editing/links.ts'
 import { reaches } from '../../../designer/editing/reach.ts'
 import { roundTimeout } from '../../../designer/roundTimeout.ts'
+import type { HeldWorkers } from '../weakPoints.ts'
 import { mayWrite } from './arrivals.ts'
 import { editConnections } from './designEdits.ts'
 import { type Symptom, timeLimitMs } from './symptom.ts'
@@ -23,8 +24,10 @@ export const BREAKER: Breaker = { ...schema.breaker.parse({}), minimumCalls: 10 
 /** A timeout is only changed by a factor of two or more, so that one remedy does not undo another. */
 export const isFarApart = (shorterMs: number, longerMs: number): boolean => 2 * shorterMs <= longerMs
 
+type Measured = Pick<Symptom, 'design' | 'latencies'>
+
 /** Of the slowest route that uses the connection, in normal operation. */
-function healthyP99Ms({ design, latencies }: Symptom, { from, to }: Connection): number {
+function healthyP99Ms({ design, latencies }: Measured, { from, to }: Connection): number {
   const routes = latencies.filter((one) => one.from === from && one.to === to)
   const isKnown = routes.some(({ count }) => count >= CALLS_MIN)
   return Math.max(
@@ -33,8 +36,8 @@ function healthyP99Ms({ design, latencies }: Symptom, { from, to }: Connection):
   )
 }
 
-export function safeTimeoutMs(symptom: Symptom, connection: Connection): number {
-  return roundTimeout(Math.max(TIMEOUT_MS_MIN, TIMEOUT_PER_P99 * healthyP99Ms(symptom, connection)), Math.ceil)
+export function safeTimeoutMs(measured: Measured, connection: Connection): number {
+  return roundTimeout(Math.max(TIMEOUT_MS_MIN, TIMEOUT_PER_P99 * healthyP99Ms(measured, connection)), Math.ceil)
 }
 
 /** True if the change leaves a call less time than its own timeouts and retries allow. */
@@ -44,18 +47,28 @@ export function cutsCallShort(design: Design, { from, to }: Connection, changes:
   )
 }
 
-/** The timeout also leaves their time to the calls that the callee makes. */
 export function timeOut(symptom: Symptom): Design | undefined {
   const { design, suspect } = symptom
-  if (!suspect) return undefined
-  return editConnections(design, suspect.id, (connection) => {
-    const { from, to, timeoutMs: presentMs = Number.POSITIVE_INFINITY } = connection
-    const safeMs = safeTimeoutMs(symptom, connection)
-    const inner = [...outlastedTimeouts(editConnection(design, from, to, { timeoutMs: safeMs }))]
-    const innerMs = inner.filter(({ outer }) => outer.from === from && outer.to === to).map((one) => one.innerMs + 1)
-    const timeoutMs = roundTimeout(Math.max(safeMs, ...innerMs), Math.ceil)
-    return isFarApart(timeoutMs, presentMs) ? { timeoutMs } : {}
-  })
+  return suspect && editConnections(design, suspect.id, (connection) => shortenTimeout(symptom, connection))
+}
+
+/** Gives a timeout to each of the connections on which lost calls hold workers. */
+export function freeWorkers(measured: Measured, { calls }: HeldWorkers): Design {
+  return editConnections(measured.design, null, (connection) =>
+    calls.some(({ from, to }) => from === connection.from && to === connection.to)
+      ? shortenTimeout(measured, connection)
+      : {},
+  )
+}
+
+/** The timeout also leaves their time to the calls that the callee makes. */
+function shortenTimeout(measured: Measured, connection: Connection): Partial<Connection> {
+  const { from, to, timeoutMs: presentMs = Number.POSITIVE_INFINITY } = connection
+  const safeMs = safeTimeoutMs(measured, connection)
+  const inner = [...outlastedTimeouts(editConnection(measured.design, from, to, { timeoutMs: safeMs }))]
+  const innerMs = inner.filter(({ outer }) => outer.from === from && outer.to === to).map((one) => one.innerMs + 1)
+  const timeoutMs = roundTimeout(Math.max(safeMs, ...innerMs), Math.ceil)
+  return isFarApart(timeoutMs, presentMs) ? { timeoutMs } : {}
 }
 
 const retries = (connection: Connection): boolean => (connection.retry?.attempts ?? 1) > 1

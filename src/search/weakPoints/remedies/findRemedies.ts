@@ -7,7 +7,7 @@ import { judgeCase, type Table } from '../table.ts'
 import { type Case, causedViolations, type ObjectiveViolation } from '../weakPoints.ts'
 import { type Candidate, candidatesFor, nameRemedies } from './catalogue.ts'
 import { findObstacle } from './obstacle.ts'
-import { harmsData, harmsHealthy, harmsOtherFault, withheld } from './remedyTexts.ts'
+import { harmsData, harmsHealthy, harmsOtherFault, onlyOutlastsTest, withheld } from './remedyTexts.ts'
 import { symptomOf } from './symptom.ts'
 import { type Refusal, type TestedRemedy, tryRemedy } from './tryRemedy.ts'
 
@@ -30,6 +30,7 @@ export async function findRemedies(table: Table, fault: Fault | null): Promise<A
     'harms-healthy': [],
     'harms-other-fault': [],
     'harms-data': [],
+    'would-not-last': [],
   }
   const offers: TestedRemedy[] = []
   const isFixed = ({ objective }: ObjectiveViolation) => offers.some(({ fixes }) => fixes.includes(objective))
@@ -60,6 +61,7 @@ export async function findRemedies(table: Table, fault: Fault | null): Promise<A
     refused.collapses.length > 0 && withheld(namesOf(refused.collapses)),
     refused['harms-other-fault'].length > 0 && harmsOtherFault(namesOf(refused['harms-other-fault'])),
     refused['harms-data'].length > 0 && harmsData(namesOf(refused['harms-data'])),
+    refused['would-not-last'].length > 0 && onlyOutlastsTest(namesOf(refused['would-not-last'])),
   ])
   return {
     remedies: offers.filter(({ fixes }) => fixes.length > 0),

@@ -99,6 +99,17 @@ export function harmsOtherFault({ en, fr }: LocalizedText): LocalizedText {
   }
 }
 
+export function onlyOutlastsTest({ en, fr }: LocalizedText): LocalizedText {
+  return {
+    en: `Not offered, because it would pass this short test but not last: ${en}.`,
+    fr: `Écarté, car l’architecture passerait ce court test sans tenir dans la durée : ${fr}.`,
+  }
+}
+
+export function wouldNotLast({ en, fr }: LocalizedText): LocalizedText {
+  return { en: `It only buys time: ${en}.`, fr: `Cela ne fait que gagner du temps : ${fr}.` }
+}
+
 export function refusesInCalm(before: number, after: number): LocalizedText {
   return {
     en: `In normal operation, the number of requests that succeed falls from ${before} to ${after}.`,

@@ -6,13 +6,16 @@ import { joinSentences } from '../../../text/sentences.ts'
 import { type Fault, faultEndUs } from '../faults.ts'
 import { hasRecovered } from '../figures.ts'
 import { growingBacklogs } from '../growingBacklogs.ts'
+import type { Growth } from '../growth.ts'
 import type { DesignJobResult } from '../judgeDesign.ts'
 import { type Losses, lostPercent, MISSES_MIN, REMAINING_SHARE_MAX, reducesLosses } from '../outage.ts'
+import { findPileUp } from '../pileUps.ts'
 import { isAboutData, isRate } from '../severity.ts'
 import { type CaseResult, type DesignRun, judgeCase, type Table, withLaterSeed } from '../table.ts'
 import { describeSeverity } from '../tableTexts.ts'
 import { CLEAR_POINTS } from '../violations.ts'
 import { causedViolations, idsWith, type ObjectiveViolation, type Remedy } from '../weakPoints.ts'
+import { freeWorkers } from './calls.ts'
 import type { Candidate } from './catalogue.ts'
 import { describeChanges } from './describeChanges.ts'
 import { describeRisks } from './describeRisks.ts'
@@ -28,9 +31,12 @@ export interface TestedRemedy extends Omit<Remedy, 'design' | 'link'> {
 }
 
 /** Why a remedy that helps is not offered. */
-export type Refusal = 'collapses' | 'harms-healthy' | 'harms-other-fault' | 'harms-data'
+export type Refusal = 'collapses' | 'harms-healthy' | 'harms-other-fault' | 'harms-data' | 'would-not-last'
 
-/** Returns null unless the remedy fixes an objective or clearly helps, with two seeds, and does no harm without the fault, with three. */
+/**
+ * Returns null unless the remedy fixes an objective or clearly helps, with two seeds, and does no harm without the fault, with
+ * three. One that leaves workers waiting for lost calls comes back with the timeouts that free them.
+ */
 export async function tryRemedy(
   table: Table,
   fault: Fault | null,
@@ -89,6 +95,11 @@ export async function tryRemedy(
   const doomed = [...growingBacklogs(design), ...lucky].map(({ objective }) => objective)
   const held = credited.filter((objective) => result.verdicts[objective] === 'held' && !doomed.includes(objective))
   if (held.length === 0 && !helps(result)) return null
+  if (result.heldWorkers) {
+    const freed = freeWorkers({ design, latencies: normal.latencies }, result.heldWorkers)
+    if (describeChanges(design, freed).length === 0) return 'would-not-last'
+    return tryRemedy(table, fault, { ...candidate, design: freed, facesSpike: true })
+  }
 
   const again = await table.simulate({
     run: withLaterSeed(run, 1),
@@ -99,6 +110,14 @@ export async function tryRemedy(
   const eased = [...fixes, ...improvedRates(result), ...(savesMessages(result) ? backlogs : [])]
   if (fixes.length === 0 && !(eased.length > 0 && helps(result) && helps(again))) return null
   if (fixes.length === 0 && costsMoreThanItSaves(before, result)) return 'harms-data'
+
+  const { growth } = result
+  const atRisk = growth ? fixes.filter((objective) => threatens(design, growth, objective)) : []
+  const watched = idsWith('violated', result).length === 0 ? idsWith('held', result) : atRisk
+  const pileUp = growth && (await findPileUp(table, design, fault, watched, growth))
+  // A queue is there to sit out a fault, and no setting makes it do so for ever.
+  const mayBuyTime = fault && growth && isBacklog(design, growth)
+  if (!mayBuyTime && atRisk.some((objective) => objective === pileUp?.objective)) return 'would-not-last'
 
   const calm = fault
     ? await table.simulate({ run: table.runOf(design, null), stopAtAny: idsWith('held', normal) })
@@ -128,6 +147,7 @@ export async function tryRemedy(
     others.length > 0 && texts.nowMet(others.map((severity) => describeSeverity(severity).long)),
     ...(changesRequests ? describeLosses(design, eased, [before.losses, losses], fault !== null) : []),
     savesMessages(result) && texts.fewerLateMessages(before.lateMessages, result.lateMessages),
+    pileUp && texts.wouldNotLast(pileUp.clause),
     isLonger && texts.longerFault(endUs),
     bothMiss.length > 0 && texts.bothMiss(bothMiss),
     before.collapse && (hasRecovered(result, normal) ? texts.RECOVERS : texts.STAYS_DOWN),
@@ -147,6 +167,13 @@ export async function tryRemedy(
     run: { ...run, until },
     losses,
   }
+}
+
+const isBacklog = (design: Design, { component }: Growth): boolean => serverOf(design, component)?.kind === 'queue'
+
+/** Messages that pile up threaten a backlog objective, and calls that pile up threaten the success of requests. */
+function threatens(design: Design, growth: Growth, objective: string): boolean {
+  return objectivesById(design).get(objective)?.kind === (isBacklog(design, growth) ? 'backlog' : 'success')
 }
 
 /** A remedy that reacts slowly needs a longer fault, and is not to blame for what the design also misses under that one. */
