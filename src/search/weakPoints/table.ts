@@ -98,8 +98,9 @@ export async function judgeCase(table: Table, fault: Fault | null): Promise<Case
   const withText = (outage: Outage | null) =>
     outage && { ...outage, text: nameComponents(toSentence(describeOutage(design, outage)), design) }
   const passes = result.isComplete && caused.length === 0 && !collapses
-  const held = idsWith('held', { verdicts })
-  const pileUp = passes && result.growth ? await findPileUp(table, design, fault, held, result.growth) : null
+  // Dropped messages have a warning of their own.
+  const growth = passes && !result.droppedMessages ? result.growth : null
+  const pileUp = growth && (await findPileUp(table, design, fault, idsWith('held', { verdicts }), growth))
   const isUsual = fault && pileUp && isSamePileUp(pileUp, (await judgeCase(table, null)).pileUp)
   return {
     ...result,
