@@ -1,7 +1,7 @@
 // The work that a case drops or leaves half done, and the signs that it would not last. They change no verdict, but such a
 // case gets no tick.
 import { US_PER_MS } from '../../sim/time.ts'
-import { formatDuration } from '../../text/durations.ts'
+import { formatExactSeconds } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, inBoth, joinSentences } from '../../text/sentences.ts'
 import { countDropped, describeDroppedMessages } from './droppedMessages.ts'
@@ -56,7 +56,7 @@ function declinesOf({ pileUp, heldWorkers }: Warned): Warning[] {
   const warnings: Warning[] = []
   if (pileUp) {
     const { missedAfterMs, clause: long, text } = pileUp
-    const time = missedAfterMs === null ? null : formatDuration(missedAfterMs * US_PER_MS)
+    const time = missedAfterMs === null ? null : formatExactSeconds(missedAfterMs * US_PER_MS)
     const short = time ? { en: `lasts <${time.en}`, fr: `tient <${time.fr}` } : { en: 'growing', fr: 'en hausse' }
     const count = missedAfterMs ? LONG_FAULT_US / US_PER_MS / missedAfterMs : 0
     warnings.push({ kind: 'pileUp', count, short, long, text })

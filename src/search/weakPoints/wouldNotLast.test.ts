@@ -50,7 +50,7 @@ describe('work that piles up', () => {
     const { table, verdicts, pileUp, cell } = await cellOf(mailer({}, SHORT_LEASE), crash('sender'))
     expect(verdicts).toEqual({ backlog: 'held' })
     expect(pileUp).toMatchObject({ component: 'mail', objective: 'backlog' })
-    expect(cell).toMatch(/^⚠ lasts <\d+ s$/)
+    expect(cell).toMatch(/^⚠ lasts <\d+\ss$/)
     const verdictAfter = async (ms: number) => {
       const run = table.runOf(table.design, crash('sender'), FAULT_FROM_US + ms * US_PER_MS)
       return (await table.simulate({ run })).verdicts.backlog

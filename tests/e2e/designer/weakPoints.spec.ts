@@ -310,3 +310,28 @@ test.describe('in its spare time', () => {
     await expect(panelOf(page).getByRole('heading', { level: 2 }).first()).toContainText('Store')
   })
 })
+
+test('a design that leaks workers gets a warning instead of a tick', async ({ page }) => {
+  const design = {
+    faultlineDesign: 1,
+    components: [
+      { id: 'users', kind: 'client', rate: 7 },
+      { id: 'api', name: 'Store', kind: 'service', routes: { read: [{ call: 'stock' }] } },
+      { id: 'stock', name: 'Stock', kind: 'service', replicas: 2 },
+    ],
+    connections: [
+      { from: 'users', to: 'api', timeoutMs: 1000 },
+      { from: 'api', to: 'stock', healthCheck: {} },
+    ],
+    objectives: [{ kind: 'success', maxOutageMs: 3000 }],
+    mustSurvive: { components: ['stock'], faults: ['crash'] },
+  }
+  const panel = panelOf(page)
+  await dropFile(page, 'shop.json', JSON.stringify(design))
+  await showTab(page, 'Weak points')
+  await expect(panel.getByRole('heading', { level: 2 })).toContainText('this design would not last')
+  await panel.getByRole('button', { name: /^Stock 1 goes silent, would not last/ }).click()
+  await expect(panel.getByRole('region', { name: 'Stock 1 goes silent' })).toContainText(
+    /\d+ of the 16 workers of Store still wait for Stock after the repair/,
+  )
+})
