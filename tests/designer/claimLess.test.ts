@@ -65,7 +65,7 @@ describe('dropped work', () => {
 
   test('a message that waits out a long lease is stuck, and one that is delivered again in time is not', async () => {
     expect(await cellOf(await tableOf(mailer({ leaseMs: 120_000 })), crash('smtp'))).toMatch(/^⚠ \d+ stuck$/)
-    expect(await cellOf(await tableOf(mailer({ leaseMs: 20_000 })), crash('smtp'))).toBe('✓')
+    expect(await cellOf(await tableOf(mailer({ leaseMs: 20_000 })), crash('smtp'))).toBe('⚠ growing')
   })
 
   test('the dead letters of normal operation are not put down to a fault', async () => {
