@@ -1,5 +1,6 @@
 // Notices work that piles up during one run. A few seconds are too few to be sure, so pileUps.ts checks it in a longer one.
 import type { Component, Design } from '../../designer/design.ts'
+import { findComponent } from '../../designer/document/wiring.ts'
 import { Gauge, type Period } from '../../designer/measurements/gauge.ts'
 import type { Outcomes } from '../../designer/measurements/outcomes.ts'
 import type { DesignTrace } from '../../designer/messages.ts'
@@ -11,6 +12,9 @@ import { exceedsChance } from './figures.ts'
 import type { PileUp } from './weakPoints.ts'
 
 export type Growth = Pick<PileUp, 'component'>
+
+export const isBacklog = (design: Design, { component }: Growth): boolean =>
+  findComponent(design, component ?? undefined)?.kind === 'queue'
 
 /** A message or a request, from its arrival until it was processed or answered, if it was. */
 interface Wait {

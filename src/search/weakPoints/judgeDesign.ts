@@ -76,7 +76,7 @@ export interface DesignJobResult
   readonly failures: Readonly<Record<string, number>>
   readonly verdicts: Readonly<Record<string, ObjectiveVerdict>>
   readonly firstMiss: { readonly objective: string; readonly atUs: number } | null
-  /** The work that seems to be piling up when the fault ends, or the run if it has none. */
+  /** The work that seems to be piling up when the fault ends, or the run if it has none or stops sooner. */
   readonly growth: Growth | null
   /** The count of `partialWrites`, even if it is too small for a warning. */
   readonly partialRequests: number
@@ -220,7 +220,7 @@ export async function judgeDesign(job: DesignJob): Promise<DesignJobResult> {
   return {
     verdicts,
     firstMiss,
-    growth: simulation.now >= period.untilUs ? growthWatch.findGrowth(outcomes, period) : null,
+    growth: growthWatch.findGrowth(outcomes, { ...period, untilUs: Math.min(simulation.now, period.untilUs) }),
     heldWorkers: simulation.now >= period.untilUs + WINDOW_US ? callWatch.findHeldWorkers(period.untilUs) : null,
     violations: mayGrow ? violations.map(asLowerBound) : violations,
     partialWrites,

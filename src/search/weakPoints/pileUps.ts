@@ -1,7 +1,6 @@
 // Keeps a fault for longer if work is still piling up when it ends, to see how long the design would last.
 import { nameComponents } from '../../designer/causes/componentNames.ts'
 import type { Design } from '../../designer/design.ts'
-import { findComponent } from '../../designer/document/wiring.ts'
 import { objectivesById } from '../../designer/objectives/claimsOf.ts'
 import { describeObjective } from '../../designer/objectives/wording.ts'
 import type { Run } from '../../sim/run.ts'
@@ -10,7 +9,7 @@ import { formatDuration } from '../../text/durations.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { FAULT_FROM_US, type Fault, faultEndUs, LONG_FAULT_US } from './faults.ts'
-import type { Growth } from './growth.ts'
+import { type Growth, isBacklog } from './growth.ts'
 import type { DesignJob, DesignJobResult } from './judgeDesign.ts'
 import type { PileUp } from './weakPoints.ts'
 
@@ -20,7 +19,7 @@ interface Runner {
   simulate(job: DesignJob): Promise<DesignJobResult>
 }
 
-/** Runs `design` until one of the objectives that it `judges` is missed. Returns null if none is, and the growth has stopped. */
+/** Runs `design` until one of the objectives that it `judges` is missed. Returns null if that does not confirm the growth. */
 export async function findPileUp(
   { runOf, simulate }: Runner,
   design: Design,
@@ -32,11 +31,14 @@ export async function findPileUp(
   const endUs = Math.max(FAULT_FROM_US + LONG_FAULT_US, 2 * faultEndUs(design))
   const run = fault ? runOf(design, fault, endUs) : { ...runOf(design, null, endUs), until: LONG_FAULT_US }
   const { firstMiss, growth, limit } = await simulate({ run, judges, stopAtAny: judges, skipsRecovery: true })
-  if (!firstMiss && !growth && !limit) return null
+  // A miss of the other kind, such as late requests beside a backlog, does not confirm the suspicion.
+  const missesBacklog = firstMiss && objectivesById(design).get(firstMiss.objective)?.kind === 'backlog'
+  const confirmed = limit || missesBacklog === isBacklog(design, suspected) ? suspected : growth
+  if (!confirmed) return null
 
   const afterUs = firstMiss && (fault ? Math.min(firstMiss.atUs, endUs) - FAULT_FROM_US : firstMiss.atUs)
   const found = {
-    component: (growth ?? suspected).component,
+    component: confirmed.component,
     objective: firstMiss?.objective ?? null,
     missedAfterMs: afterUs && 1000 * Math.ceil(afterUs / US_PER_S),
   }
@@ -59,9 +61,10 @@ function describePileUp(design: Design, fault: Fault | null, found: Omit<PileUp,
   }
 }
 
-function describeGrowth(design: Design, { component }: Growth): LocalizedText {
+function describeGrowth(design: Design, growth: Growth): LocalizedText {
+  const { component } = growth
   if (component === null) return { en: 'waiting requests pile up', fr: 'les requêtes en attente s’accumulent' }
-  return findComponent(design, component)?.kind === 'queue'
+  return isBacklog(design, growth)
     ? {
         en: `unprocessed messages pile up in @${component}`,
         fr: `les messages non traités s’accumulent dans @${component}`,

@@ -6,7 +6,7 @@ import { joinSentences } from '../../../text/sentences.ts'
 import { type Fault, faultEndUs } from '../faults.ts'
 import { hasRecovered } from '../figures.ts'
 import { growingBacklogs } from '../growingBacklogs.ts'
-import type { Growth } from '../growth.ts'
+import { type Growth, isBacklog } from '../growth.ts'
 import type { DesignJobResult } from '../judgeDesign.ts'
 import { type Losses, lostPercent, MISSES_MIN, REMAINING_SHARE_MAX, reducesLosses } from '../outage.ts'
 import { findPileUp } from '../pileUps.ts'
@@ -168,8 +168,6 @@ export async function tryRemedy(
     losses,
   }
 }
-
-const isBacklog = (design: Design, { component }: Growth): boolean => serverOf(design, component)?.kind === 'queue'
 
 /** Messages that pile up threaten a backlog objective, and calls that pile up threaten the success of requests. */
 function threatens(design: Design, growth: Growth, objective: string): boolean {
