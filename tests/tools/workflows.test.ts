@@ -1,31 +1,35 @@
-// A test that lacks a program is skipped, so a workflow that forgets to install one would still pass.
+// A mistake in a workflow would otherwise only show on GitHub.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 
 interface Job {
-  readonly uses?: string
-  readonly needs?: readonly string[]
+  readonly needs?: string
   readonly strategy?: { readonly matrix: { readonly stages?: readonly string[] } }
   readonly steps?: readonly { readonly if?: string; readonly run?: string }[]
 }
 
-test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg wherever it runs the long tests', (name) => {
+test.each(['tests', 'exhaustive'])('%s.yml installs ffmpeg and eSpeak NG for the recorder’s tests', (name) => {
   const jobs: Job[] = Object.values(parse(readFileSync(`.github/workflows/${name}.yml`, 'utf8')).jobs)
   const conditions = jobs.flatMap(({ strategy, steps = [] }) =>
     (strategy?.matrix.stages ?? [])
-      .flatMap((stages) => stages.match(/\b(long|slow|all)\b/g) ?? [])
-      .map((stage) => ({ stage, condition: steps.find(({ run }) => /install .*ffmpeg/.test(run ?? ''))?.if })),
+      .flatMap((stages) => stages.match(/\b(long|e2e|slow|all)\b/g) ?? [])
+      .map((stage) => ({
+        stage,
+        condition: steps.find(({ run }) => /install .*ffmpeg espeak-ng/.test(run ?? ''))?.if,
+      })),
   )
 
   expect(conditions).not.toEqual([])
   for (const { stage, condition } of conditions) expect(condition).toContain(`'${stage}'`)
 })
 
-test('the site is only built once both of those workflows have passed', () => {
+test('the site is published after the quick stages and the package’s test, and waits for no other', () => {
   const jobs: Record<string, Job> = parse(readFileSync('.github/workflows/publish.yml', 'utf8')).jobs
-  expect(jobs.build?.needs?.map((id) => jobs[id]?.uses)).toEqual([
-    './.github/workflows/tests.yml',
-    './.github/workflows/exhaustive.yml',
-  ])
+  expect(jobs[jobs.build?.needs ?? '']?.strategy?.matrix.stages).toEqual(['quick', 'package'])
+})
+
+test('the exhaustive tests run for each release and each week', () => {
+  const { on } = parse(readFileSync('.github/workflows/exhaustive.yml', 'utf8'))
+  expect(on).toMatchObject({ push: { tags: ['v*'] }, schedule: [{ cron: expect.any(String) }] })
 })
