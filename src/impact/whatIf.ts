@@ -1,14 +1,15 @@
 // Says in one sentence what a “what if?” has changed, by simulating its run and the story's own up to the same instant.
 // Times are in µs.
-import { resolveMentions } from '../text/mentions.ts'
-import { resolveSettings } from '../pattern-api/settings.ts'
+
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
+import { resolveSettings } from '../pattern-api/settings.ts'
 import { isServing } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import { startTime } from '../sim/intervention.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
+import { resolveMentions } from '../text/mentions.ts'
 import { counted, inBoth, joinPhrases, toSentence } from '../text/sentences.ts'
 import { faultsUntil } from './faults.ts'
 import { createObserver } from './observer.ts'

@@ -1,10 +1,11 @@
 // What a run's lines have broken at an instant. Times are in µs.
-import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
-import { boundariesOf } from '../../sim/interventions/boundaries.ts'
+
 import type { Intervention } from '../../sim/intervention.ts'
 import { endTime, type Faults, faultsAt } from '../../sim/interventions/activeFaults.ts'
+import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import { expandAllHosts } from '../../sim/interventions/hosts.ts'
 import type { Topology } from '../../sim/model.ts'
+import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 
 export interface FaultsInForce {
   readonly faults: Faults

@@ -1,6 +1,6 @@
 // The statuses and the marks of a run, computed once as its trace streams past, since a recording keeps only part of a
 // long trace. The status is sampled at each action and on a grid of virtual time. Times are in µs.
-import { type LocalizedText } from '../../text/localizedText.ts'
+
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { isFaultIn } from '../../pattern-api/faultActions.ts'
 import { resolveSettings } from '../../pattern-api/settings.ts'
@@ -14,6 +14,7 @@ import type { Run } from '../../sim/run.ts'
 import { SortedMap } from '../../sim/sortedMap.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { TraceEvent } from '../../sim/trace.ts'
+import type { LocalizedText } from '../../text/localizedText.ts'
 import { resolveMentions } from '../../text/mentions.ts'
 import { followFaults } from './faultsInForce.ts'
 import { createJudge, type Folded, type Judged } from './judge.ts'

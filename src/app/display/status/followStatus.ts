@@ -1,11 +1,12 @@
 // Keeps a status on the playhead. Times of the run are in µs.
-import { type Frame } from '../../../view/frame.ts'
+
 import type { Status } from '../../../pattern-api/status.ts'
 import { frames } from '../../../session/playback/playback.ts'
 import { statusHistory, useSession } from '../../../session/store.ts'
 import { categoryOf } from '../../../sim/interventionCategory.ts'
 import { boundariesOf } from '../../../sim/interventions/boundaries.ts'
 import type { Run } from '../../../sim/run.ts'
+import type { Frame } from '../../../view/frame.ts'
 import { currentTick } from '../../../view/throttleFrames.ts'
 import { type HeldStatus, holdStatus } from './holdStatus.ts'
 

@@ -1,11 +1,12 @@
 // The badge beside the headline, which counts the claims or their violations, and opens their list.
-import { statusOfFrame } from '../../display/status/followStatus.ts'
+
 import { isGraded } from '../../../exercises/exercise.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { isTask } from '../../../runs/isTask.ts'
 import { useSession } from '../../../session/store.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { useAtPlayhead } from '../../display/playback/useFrame.ts'
+import { statusOfFrame } from '../../display/status/followStatus.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { closeRightPanel, showRightTab } from '../../ui/state/panels.ts'

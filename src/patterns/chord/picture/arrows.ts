@@ -1,13 +1,13 @@
 // Chooses the arrows on the ring: each node's successor, the hops of the latest lookup, and the fingers that it chooses from.
 // pointers.ts draws them.
-import { messageColour, named, type SceneProps, seriesColour, toneColour } from '../../../drawing/kit.ts'
+import { messageColour, type SceneProps, seriesColour, toneColour } from '../../../drawing/kit.ts'
 import { type Flight, flightProgress } from '../../../sim/replay/runSnapshot.ts'
 import { isForLatestLookup, type ObservedLookup, type RingView, ringsOf } from '../claims/ringView.ts'
 import type { ChordSettings } from '../parameters.ts'
 import { nodeFields } from '../protocol/calls.ts'
 import { NODES, successorAmong } from '../protocol/ring.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
-import { type Pointer, pointer } from './pointers.ts'
+import type { Pointer } from './pointers.ts'
 
 export type Props = SceneProps<RingView, ChordSettings, ChordTrace>
 

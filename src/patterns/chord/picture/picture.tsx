@@ -1,6 +1,6 @@
 // The identifier ring, on which each node points to its successor. The latest lookup hops along it towards its key, and
 // the dashed arrows are the fingers from which it chooses its next hop.
-import { arrowsOf, EXAMPLE, isFinalReply, isOfLookup, type Props, ringColour } from './arrows.ts'
+
 import {
   boxAround,
   drawToken,
@@ -23,12 +23,13 @@ import {
   toneColour,
 } from '../../../drawing/kit.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
-import { type Flight } from '../../../sim/replay/runSnapshot.ts'
+import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import { misdirectedNodes, type RingView, ringFold } from '../claims/ringView.ts'
 import { describeLookup } from '../content/captions.ts'
 import type { ChordSettings } from '../parameters.ts'
 import { FINGER_OFFSETS, identifierOf, NODES, ownerAmong, successorAmong } from '../protocol/ring.ts'
 import type { ChordTrace } from '../protocol/trace.ts'
+import { arrowsOf, EXAMPLE, isFinalReply, isOfLookup, type Props, ringColour } from './arrows.ts'
 import { KEY_SIZE, nodeSizeOn, pointer, positionOf } from './pointers.ts'
 import { lookupProgress } from './progress.ts'
 

@@ -1,7 +1,7 @@
 // The status: the shards that reads and writes need, and what a wrong clock does to commit wait and to the timestamps.
 
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
-import { counting, explain, formatMs, say, explainWith } from '../../../pattern-api/say.ts'
+import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { READS, WRITES } from '../../../pattern-parts/status/requestKinds.ts'

@@ -1,6 +1,6 @@
 // The status: whether the service can be reached, and whether a znode that its client cannot delete blocks the queue.
 
-import { counting, formatMs, say, explain } from '../../../pattern-api/say.ts'
+import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
