@@ -89,7 +89,8 @@ test.each([false, true])(
   async (extendLease) => {
     const { parameters } = situationSpec((await loadPattern('message-queue')) as Pattern, 'your-turn')
     const { step } = await stepAfter('message-queue', ['crash c2 at 3.2s'], 5000, { ...parameters, extendLease })
-    expect(step?.label.en).toBe('Restart Worker 2')
+    // The other workers keep up, so the system recovers without a repair too.
+    expect(step?.kind).toBe('safeguard')
   },
 )
 
