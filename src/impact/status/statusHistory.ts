@@ -72,7 +72,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   const saved: Cursor[] = [{ index: 0, t: -1, state: rules?.fold?.start, open: SortedMap.EMPTY }]
   let run = first
   let times = timesOf(first, pattern)
-  let faultsAt = followFaults(first.interventions, topology)
+  let inForceAt = followFaults(first.interventions, topology)
   let baseline: Baseline | undefined
   /** How far the trace has been read for the history, and where `statusAt` last stopped, so that playback continues from there. */
   let head = saved[0] as Cursor
@@ -124,7 +124,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
       t,
       snapshot: getRecording().snapshotAt(t),
       folded,
-      inForce: faultsAt(t),
+      inForce: inForceAt(t),
       since: latestOf(times.changes, t),
       baseline: baselineAt(t),
       previous: changeBefore(t),
@@ -160,7 +160,7 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
     const t = Math.min(firstVisibleDifference(run.interventions, edited.interventions), edited.until + 1)
     run = edited
     times = timesOf(edited, pattern)
-    faultsAt = followFaults(edited.interventions, topology)
+    inForceAt = followFaults(edited.interventions, topology)
     baseline = latest = undefined
     nextSample = Math.min(nextSample, t)
     if (t > knownUntil) return

@@ -43,6 +43,11 @@ export function findOutAndCut(present: Present, node: string, peers: readonly st
   return { en: `${en} and cut off from @${peer}`, fr: `${fr} et sa liaison avec @${peer} est coupée` }
 }
 
+export const describeCut = (from: string, to: string): LocalizedText => ({
+  en: `@${from} cannot reach @${to}`,
+  fr: `@${from} ne peut pas joindre @${to}`,
+})
+
 /** Says why a call from one node to the other gets no response. Returns nothing if it can get one. */
 export function findObstacle(present: Network, from: string, to: string): LocalizedText | undefined {
   if (present.canTalk(from, to)) return undefined
@@ -50,7 +55,7 @@ export function findObstacle(present: Network, from: string, to: string): Locali
   if (out) return describeOut(present, out)
   return present.canSend(from, to)
     ? { en: `@${to}’s replies to @${from} are lost`, fr: `les réponses de @${to} à @${from} se perdent` }
-    : { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
+    : describeCut(from, to)
 }
 
 /**

@@ -1,7 +1,7 @@
 // What keeps apart nodes that are equals, and that all talk to each other.
 import type { Present } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeMissing } from './obstacles.ts'
+import { describeCut, describeMissing } from './obstacles.ts'
 import { largestGroup } from './quorum.ts'
 
 /** Returns two running peers, the first of which cannot send to the second. */
@@ -21,5 +21,5 @@ export function findPeerObstacle(
   const missing = peers.filter((peer) => !group.includes(peer))
   if (missing.length > 0) return describeMissing(present, missing, peers.length, noun)
   const [from, to] = findCutPair(present, peers) ?? []
-  return from ? { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` } : undefined
+  return from && to ? describeCut(from, to) : undefined
 }

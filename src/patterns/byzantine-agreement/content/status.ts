@@ -5,7 +5,7 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { explain, formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { describeCut, describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
 import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
@@ -217,8 +217,9 @@ function describeSilence(army: Army): LocalizedText | undefined {
   const cuts = generals.flatMap((a) => generals.filter((b) => a < b && !canTalk(a, b)).map((b) => [a, b] as const))
   const [first] = cuts
   if (!first) return undefined
-  const [from, to] = army.canSend(...first) ? first.toReversed() : first
+  const [a, b] = first
+  const [from, to] = army.canSend(a, b) ? [b, a] : [a, b]
   return cuts.length > 1
     ? { en: `${cuts.length} links are cut`, fr: `${cuts.length} liens sont coupés` }
-    : { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
+    : describeCut(from, to)
 }

@@ -4,7 +4,7 @@ import { type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
+import { describeCut, describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { isFullyConnected } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -109,7 +109,7 @@ function findCutLink({ faults, topology, canSend, canTalk }: Network) {
   const link = isFullyConnected(faults) ? undefined : topology.links.find(({ a, b }) => !canTalk(a, b))
   if (!link) return undefined
   const [from, to] = canSend(link.a, link.b) ? [link.b, link.a] : [link.a, link.b]
-  return { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` }
+  return describeCut(from, to)
 }
 
 function describeEnd(network: Network): Ruling {

@@ -5,7 +5,7 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { type Damage, explainDamagedDisk, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeCut, describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
@@ -197,7 +197,7 @@ const COORDINATOR = {
 function findMissedWrites(store: Store): Ruling | undefined {
   const { keys, clients, faults, settings } = store
   const [from, to] = keys.map((key) => findCutPair(store, replicasOf(store, key))).find(Boolean) ?? []
-  const cut = from ? { en: `@${from} cannot reach @${to}`, fr: `@${from} ne peut pas joindre @${to}` } : undefined
+  const cut = from && to ? describeCut(from, to) : undefined
   const strain = strainOn(store)
   if (strain) {
     const [used, out] = [usedReplicas(store), cut ?? describeIdleClients(store)]
