@@ -21,6 +21,12 @@ export const webkit: BrowserDriver = {
   start,
 }
 
+/**
+ * Compiles WebAssembly once, before it runs. By default, WebKitGTK 2.50 compiles it while it runs, and signals the running
+ * thread after each function. Its interpreter reads from below the stack pointer, so now and then a signal crashes the page.
+ */
+const COMPILE_WASM_FIRST = { JSC_useWasmIPInt: '0', JSC_useWasmLLInt: '0', JSC_useOMGJIT: '0' }
+
 /** Finds the minimal browser that ships with WebKitGTK. Its folder is named after the CPU architecture. */
 function findMiniBrowser(): string | undefined {
   const paths = readdirSync('/usr/lib').map((architecture) => `/usr/lib/${architecture}/webkit2gtk-4.1/MiniBrowser`)
@@ -40,7 +46,7 @@ async function start(): Promise<BrowserSession> {
     children.push(screen)
     const display = await new Promise((resolve) => screen.stdout?.once('data', (data) => resolve(String(data).trim())))
     const port = await findFreePort()
-    const env = { ...process.env, DISPLAY: `:${display}`, LANG: 'C.UTF-8' }
+    const env = { ...process.env, ...COMPILE_WASM_FIRST, DISPLAY: `:${display}`, LANG: 'C.UTF-8' }
     children.push(startChild('WebKitWebDriver', [`--port=${port}`], 'ignore', env))
     const address = `http://127.0.0.1:${port}`
     await waitForStartup(() =>
