@@ -1,4 +1,4 @@
-// The shop's architectures: which node calls which, and the capacity and latency that result.
+// The shop's architectures: which node calls which, and the capacity that results.
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ids, maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { ShopSettings } from '../parameters.ts'
@@ -40,13 +40,6 @@ export function capacityOf(settings: ShopSettings, variant: string): number {
   const busiestMs = isSplit ? Math.max(settings.userTime, settings.productTime / replicas) : pageWorkMs(settings)
   const missPercent = hasCache(variant) ? 100 - settings.publicShare : 100
   return (1000 * 100) / (meanWorkMs(busiestMs, settings) * missPercent)
-}
-
-/** The latency of a page that is not cached, when no request is queued. It does not apply to a migration. */
-export function idleLatencyMs(settings: ShopSettings, variant: string): number {
-  // A page crosses every link in both directions, except that it visits only one replica.
-  const calls = processCountOf(settings, variant) - (hasReplicas(variant) ? settings.copies - 1 : 0)
-  return pageWorkMs(settings) + 2 * calls * settings.latency
 }
 
 export const QUEUE_SIZE = 50

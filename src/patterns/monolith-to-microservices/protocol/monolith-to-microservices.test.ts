@@ -12,7 +12,7 @@ import type { Json } from '../../../sim/json.ts'
 import type { Settings } from '../../../sim/run.ts'
 import type { ShopSettings } from '../parameters.ts'
 import pattern from '../pattern.ts'
-import { capacityOf, idleLatencyMs } from './architectures.ts'
+import { capacityOf } from './architectures.ts'
 import { isMigrated } from './facade.ts'
 
 function simulateRequests(variant: string, interventions: readonly string[], parameters: Settings = {}): RunResult {
@@ -47,7 +47,6 @@ describe.each([
     ])
     expect(valuesOf(result).at(-1)).toEqual({ orders: 1, price: 20 })
     expect(result.metrics).toMatchObject({ programs, lastLatencyMs: pageMs, emails: 1 })
-    expect(idleLatencyMs(result.settings as ShopSettings, variant)).toBe(pageMs)
   })
 })
 

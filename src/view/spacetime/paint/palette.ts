@@ -9,11 +9,9 @@ export interface Palette extends Colours {
   readonly bands: Readonly<Record<BandKind, string>>
   readonly strokes: Readonly<Record<BandKind, string>>
   readonly texts: Readonly<Record<BandKind, string>>
-  readonly inkFaint: string
   readonly track: string
   readonly client: string
   readonly accentWash: string
-  readonly pastWash: string
   readonly dangerInk: string
   readonly networkFault: string
   readonly partitionGap: string
@@ -32,7 +30,6 @@ export function readPalette(element: HTMLElement): Palette {
     'ink-soft',
     'client',
     'accent-wash',
-    'tone-waiting-wash',
     'danger-ink',
     'network-fault',
     'partition-gap',
@@ -50,11 +47,9 @@ export function readPalette(element: HTMLElement): Palette {
     bands: { ...readTones('-band'), paused: tokens.surface, crashed: tokens.surface },
     strokes: { ...readTones(''), paused: tokens['ink-soft'], crashed: tokens['ink-faint'] },
     texts: { ...readTones('-ink'), paused: tokens['ink-soft'], crashed: tokens['ink-soft'] },
-    inkFaint: tokens['ink-faint'],
     track: tokens['surface-sunken'],
     client: tokens.client,
     accentWash: tokens['accent-wash'],
-    pastWash: tokens['tone-waiting-wash'],
     dangerInk: tokens['danger-ink'],
     networkFault: tokens['network-fault'],
     partitionGap: tokens['partition-gap'],
