@@ -22,10 +22,7 @@ interface CaptionState {
   readonly latest: Caption | undefined
   /** True once a later caption of its kind, with other words, has been skipped. */
   readonly isRepeated: boolean
-  /**
-   * When each fault began, in µs. The key is the node id for a crash or pause, the text of an intervention, or
-   * `partition` for the latest partition.
-   */
+  /** When each fault began, in µs. The key is the node id for a crash or pause, or else the text of an intervention. */
   readonly since: Readonly<Record<string, number>>
   /** The latest damage to a disk. */
   readonly damage: { readonly node: string; readonly t: number } | null
@@ -113,7 +110,7 @@ function nextSince(since: CaptionState['since'], event: TraceEvent): CaptionStat
     case 'node.paused':
       return { ...since, [event.node]: event.t }
     case 'intervention':
-      return { ...since, [event.text]: event.t, ...(event.text.startsWith('partition') && { partition: event.t }) }
+      return { ...since, [event.text]: event.t }
     default:
       return since
   }
@@ -157,7 +154,7 @@ function defaultCaptionFor(event: TraceEvent, state: CaptionState, { claims, nod
       const ending = endingOf(intervention)
       if (!isStart && endings.filter((other) => other === ending).length > 1) return null
       const says = isStart
-        ? describeFaultStart(intervention, nodes, elapsedSince('partition'))
+        ? describeFaultStart(intervention, nodes)
         : describeFaultEnd(intervention, elapsedSince(event.text))
       return says && { says: isStart ? says : withNodeStillDown(says, down.at(-1)) }
     }

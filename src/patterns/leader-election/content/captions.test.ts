@@ -15,7 +15,7 @@ test('first-election', () => {
       "A network partition separates n4 and n5 from n1, n2 and n3.",
       "n2 has not heard from a leader for 254 ms, so it becomes a candidate and requests votes.",
       "n2 wins 3 of 5 votes and becomes the leader.",
-      "The network heals after 1 s.",
+      "The network heals.",
       "n4 discovers a newer term, 3, and steps down.",
     ]
   `)

@@ -12,7 +12,7 @@ test('sloppy-is-stale', () => {
       "Replica 5 is not responding, so Replica 2 stands in for it and saves the write as a hint.",
       "Replica 4 asks other replicas for x, and waits for a read quorum of 2.",
       "Client 2 reads x = 1, although x = 2 was already acknowledged. No node in the read quorum has that write.",
-      "The network heals after 1.2 s.",
+      "The network heals.",
       "Hinted handoff: Replica 5 is reachable again, and Replica 2 has delivered the writes that it missed.",
     ]
   `)

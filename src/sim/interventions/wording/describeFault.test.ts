@@ -14,7 +14,7 @@ test.each([
 ])('the caption for “%s” uses each language’s decimal separator', (line, en, fr) => {
   const parsed = parseLine(line)
   if (!parsed.ok) throw new Error(parsed.problem.why.en)
-  const caption = describeFaultStart(parsed.intervention, [], { en: '', fr: '' })
+  const caption = describeFaultStart(parsed.intervention, [])
   expect(caption).toEqual({ en: expect.stringContaining(en), fr: expect.stringContaining(fr) })
 })
 

@@ -17,15 +17,9 @@ export function describeFault(fault: Intervention, nodes: readonly NodeSpec[]): 
   return { en: `${start.en.slice(0, -1)}, until ${end.en}.`, fr: `${start.fr.slice(0, -1)}, jusqu’à ${end.fr}.` }
 }
 
-/** Returns null if this kind of fault has no caption. `partitionDuration` is used only for `heal`. */
-export function describeFaultStart(
-  fault: Intervention,
-  nodes: readonly NodeSpec[],
-  partitionDuration: LocalizedText,
-): LocalizedText | null {
-  return isFaultOrRepair(fault) && wordingOfKind(fault).hasCaption
-    ? startSentence(fault, nodes, partitionDuration)
-    : null
+/** Returns null if this kind of fault has no caption. */
+export function describeFaultStart(fault: Intervention, nodes: readonly NodeSpec[]): LocalizedText | null {
+  return isFaultOrRepair(fault) && wordingOfKind(fault).hasCaption ? startSentence(fault, nodes) : null
 }
 
 /** Returns null if the end of this kind of fault has no caption. */
@@ -33,15 +27,11 @@ export function describeFaultEnd(fault: Intervention, duration: LocalizedText): 
   return isFaultOrRepair(fault) ? (wordingOfKind(fault).end?.(renameNodes(fault, mention), duration) ?? null) : null
 }
 
-function startSentence(
-  fault: FaultOrRepair,
-  nodes: readonly NodeSpec[],
-  partitionDuration?: LocalizedText,
-): LocalizedText {
+function startSentence(fault: FaultOrRepair, nodes: readonly NodeSpec[]): LocalizedText {
   const isolation = fault.kind === 'partition' && describeIsolation(fault.groups, nodes)
   // A partition lists its nodes, so they get no article.
   const named = renameNodes(fault, fault.kind === 'partition' ? mentionLabel : mention)
-  return isolation || wordingOfKind(named).start(named, partitionDuration)
+  return isolation || wordingOfKind(named).start(named)
 }
 
 /** Leaves the largest group unnamed if it is all the other nodes, among which are any that the picture does not draw. */

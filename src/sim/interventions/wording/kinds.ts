@@ -39,8 +39,8 @@ interface FaultWording<Fault> extends KindNames {
    * phrase in typed/phrases.ts.
    */
   readonly label: (fault: Fault) => LocalizedText
-  /** A sentence that says what happens. Only `heal` uses `partitionDuration`. */
-  readonly start: (fault: Fault, partitionDuration?: LocalizedText) => LocalizedText
+  /** A sentence that says what happens. */
+  readonly start: (fault: Fault) => LocalizedText
   /** False if that sentence is only for explanations. Crashes, pauses and restarts are captioned from their own events. */
   readonly hasCaption: boolean
   /** The caption for the end of the fault. Faults on the same node, disk or link must have the same one. */
@@ -133,10 +133,7 @@ export const KIND_WORDING: KindWording = {
     name: { en: 'healing the network', fr: 'rétablissement du réseau' },
     shortName: { en: 'heal', fr: 'rétabli' },
     label: () => ({ en: 'network healed', fr: 'réseau rétabli' }),
-    start: (_, duration) => ({
-      en: `The network heals${duration ? ` after ${duration.en}` : ''}.`,
-      fr: `Le réseau est rétabli${duration ? ` après ${duration.fr}` : ''}.`,
-    }),
+    start: () => ({ en: 'The network heals.', fr: 'Le réseau est rétabli.' }),
     hasCaption: true,
   },
   cut: {
