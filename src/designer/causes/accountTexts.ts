@@ -71,8 +71,8 @@ export function requestsMissed(
       fr: `${late} ${pluralize('fr', late, 'a', 'ont')} dépassé ${limit.fr}`,
     },
     open > 0 && {
-      en: `${open} ${pluralize('en', open, 'is', 'are')} still in progress`,
-      fr: `${open} ${pluralize('fr', open, 'est', 'sont')} encore en cours`,
+      en: `${open} ${pluralize('en', open, 'was', 'were')} still in progress`,
+      fr: `${open} ${pluralize('fr', open, 'était', 'étaient')} encore en cours`,
     },
   ])
   const period = during(window)
