@@ -36,8 +36,11 @@ async function projectPart(page: Page, part: PlanPart): Promise<void> {
   await page.keyboard.press('PageDown')
 }
 
-async function startWhatIf(page: Page): Promise<void> {
-  await page.goto('./#/leader-election?story=one-leader-or-two&step=heartbeats')
+async function startWhatIf(
+  page: Page,
+  step = 'leader-election?story=one-leader-or-two&step=heartbeats',
+): Promise<void> {
+  await page.goto(`./#/${step}`)
   const { next, showAnswer } = labOf(page).labels.walkthrough
   await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
   await page.keyboard.press('p')
@@ -120,6 +123,12 @@ for (const [slide, open] of [
     await expect(level).toBeInViewport({ ratio: 0.99 })
     await expect(page.getByRole('contentinfo').locator('[data-track=working]')).toBeAttached()
   })
+
+test('a “what if?” names the story’s own violation, which its “Why?” is about', async ({ page }) => {
+  await startWhatIf(page, 'circuit-breaker?story=ten-threads&step=slow-service')
+  await page.keyboard.press('End')
+  await expect(page.getByRole('region', { name: 'What if…?' })).toContainText('1 claim violated')
+})
 
 test('a “what if?” changes settings, in type that the class can read, and the story keeps its own', async ({
   page,

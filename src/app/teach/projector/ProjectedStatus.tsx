@@ -41,6 +41,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
         <h2 id={headingId}>{whatIf || !hasCard ? m.walkthrough.whatIf : title}</h2>
         {place !== 'task' && <ChangedSettings pattern={pattern} run={run} />}
         {ownLines && <p>{ownLines}</p>}
+        {!hasCard && violation && <p>{violation}</p>}
         {hasCard && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
       </header>
       {hasCard ? (
