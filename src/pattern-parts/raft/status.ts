@@ -281,8 +281,8 @@ function withStrain(cluster: Cluster, leader: string, strain: Strain, out: Local
   const onRequests = findStrainOn(cluster, requestHops)
   if (!hasMajority(cluster, leader, promptPeers(cluster, leader, members)))
     return counting(cause, {
-      en: `Commits need the leader, @${leader}, and ${followers.en}.`,
-      fr: `Un commit exige le leader, @${leader}, et ${followers.fr}.`,
+      en: `Commits need ${followers.en} besides the leader, @${leader}.`,
+      fr: `Un commit exige ${followers.fr}, outre le leader @${leader}.`,
     })
   if (onRequests)
     return counting(describeStrain(onRequests, out), onRequests.lossPercent > 0 ? CLIENT_RETRIES : undefined)
