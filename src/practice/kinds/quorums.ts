@@ -165,7 +165,7 @@ function explainValue(facts: Facts, write: Write, version: number): LocalizedTex
     const few = counted(
       candidates.length,
       ['# replica has', '# replicas have'],
-      ['un seul réplica n’a', 'seuls # réplicas n’ont'],
+      ['seul # réplica n’a', 'seuls # réplicas n’ont'],
     )
     return {
       en: `${value} is impossible: a read needs ${facts.R} responses, and only ${few.en} nothing newer.`,

@@ -187,8 +187,8 @@ export const conflictsAndTombstones: Walkthrough<SyncSettings, SyncTrace> = {
       holds: [isDeletedEverywhere],
       question: {
         premise: {
-          en: 'A laptop, a tablet and a phone sync a shopping list through a server. On day 3, while the phone is offline, the laptop deletes the oranges, which leaves a tombstone. The server merges whatever a device uploads, with no other check. In the picture, the phone returned on day 5.',
-          fr: 'Un ordinateur, une tablette et un téléphone synchronisent une liste de courses par un serveur. Le jour 3, pendant que le téléphone est hors ligne, l’ordinateur supprime les oranges, ce qui laisse un tombstone. Le serveur fusionne tout ce qu’un appareil lui envoie, sans autre contrôle. Sur le schéma, le téléphone est revenu le jour 5.',
+          en: 'Three devices sync a shopping list through a server. On day 3, while the phone is offline, the laptop deletes the oranges, which leaves a tombstone. The server merges whatever a device uploads, with no other check. In the picture, the phone returned on day 5.',
+          fr: 'Trois appareils synchronisent une liste de courses par un serveur. Le jour 3, pendant que le téléphone est hors ligne, l’ordinateur supprime les oranges, ce qui laisse un tombstone. Le serveur fusionne tout ce qu’un appareil lui envoie, sans autre contrôle. Sur le schéma, le téléphone est revenu le jour 5.',
         },
         needsPicture: true,
         asks: {
