@@ -74,7 +74,8 @@ test('the table and the first remedy are in sight together, and a half-done paym
   const panel = panelOf(page)
   await dropFile(page, 'tickets.json', readFileSync('tests/designer/advice/tickets.json', 'utf8'))
   await showTab(page, 'Weak points')
-  await expect(panel.getByRole('heading', { level: 2 })).toHaveText('The worst weak point is orders')
+  // Its outage never ends, which ranks above the payments of orders.
+  await expect(panel.getByRole('heading', { level: 2 })).toHaveText('The worst weak point is cache')
   await expect(panel.getByRole('button', { name: /^orders goes silent, / })).toHaveText(/3 dup\.buy0%⚠ 66/)
   const cell = panel.getByRole('button', { name: /^api-1 goes silent, / })
   await cell.click()

@@ -144,6 +144,8 @@ test.describe('in the narrowest side panel, in French', () => {
       for (const name of await picker.getByRole('option').allTextContents()) {
         await lab.selectVariant(name)
         const shown = lab.panel.getByText(name, { exact: true }).filter({ visible: true })
+        // The change is listed above the picker, which can push it past the panel's edge.
+        await picker.scrollIntoViewIfNeeded()
         await expect(shown).toBeInViewport({ ratio: 1 })
         expect(await isWhole(shown), name).toBe(true)
       }
