@@ -32,8 +32,8 @@ export interface Orders extends Outages {
   readonly lost: number
   /** The first order that was both accepted and lost. */
   readonly firstAcceptedLoss: Order | null
-  /** The longest time from placing an order to its confirmation, to any response, and to its storage (µs). */
-  readonly longest: { readonly accepted: number; readonly answered: number; readonly stored: number }
+  /** The longest time from placing an order to its confirmation, to any response, to its storage, and to its loss while it waited (µs). */
+  readonly longest: Readonly<Record<'accepted' | 'answered' | 'stored' | 'lost', number>>
 }
 
 const START: Orders = {
@@ -43,7 +43,7 @@ const START: Orders = {
   queued: 0,
   lost: 0,
   firstAcceptedLoss: null,
-  longest: { accepted: 0, answered: 0, stored: 0 },
+  longest: { accepted: 0, answered: 0, stored: 0, lost: 0 },
 }
 
 const NO_COPIES: Copies = { shop: 0, network: 0, queue: 0, queueDisk: 0, dbMemory: 0, dbDisk: 0 }
@@ -143,6 +143,7 @@ function update(orders: Orders, old: Order, changed: Order, t: number): Orders {
       accepted: Math.max(orders.longest.accepted, (accepted ?? 0) - placedAt),
       answered: Math.max(orders.longest.answered, copies.shop < old.copies.shop ? t - placedAt : 0),
       stored: Math.max(orders.longest.stored, (stored ?? 0) - placedAt),
+      lost: Math.max(orders.longest.lost, isWaiting(old) && order.lost !== null ? t - placedAt : 0),
     },
   }
 }

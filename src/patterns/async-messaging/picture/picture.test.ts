@@ -35,3 +35,12 @@ test('the longest waits count an order that a crashed queue has not answered', (
   const texts = drawing?.shapes.flatMap(({ text }) => text?.content ?? []).join('|')
   expect(texts?.replace(/\s/g, ' ')).toMatch(/\|7(\.0)? s\|.*\|7(\.0)? s(\||$)/)
 })
+
+test('the longest wait to be stored does not fall when that order is lost', () => {
+  const spec = { variant: 'queued', parameters: { requestRate: 2, arrivals: 'regular' }, untilMs: 7100 }
+  const interventions = ['crash db at 1.99s', 'crash queue at 7s', 'disk lose queue at 7s']
+  const [drawing] = drawSample(picture, finalSample(pattern, { ...spec, interventions }))
+  const texts = drawing?.shapes.flatMap(({ text }) => text?.content ?? [])
+  // They were placed from 1.5 s to 6.5 s.
+  expect(texts).toEqual(expect.arrayContaining(['11 lost', expect.stringMatching(/^5\.5\ss$/)]))
+})

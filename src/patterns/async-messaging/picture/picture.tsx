@@ -49,7 +49,7 @@ const TEXTS = {
   outage: { en: 'database down', fr: 'base en panne' },
   peak: (count: number) => ({ en: `max backlog ${count}`, fr: `backlog max. ${count}` }),
   response: { en: 'max wait for a response', fr: 'attente max. du client' },
-  storage: { en: 'max wait until stored', fr: 'délai max. d’écriture' },
+  storage: { en: 'max wait to be stored', fr: 'délai max. d’écriture' },
   confirmed: { en: 'Order confirmed', fr: 'Commande confirmée' },
   unanswered: { en: 'This customer is waiting', fr: 'Ce client attend' },
   failed: { en: 'Order not confirmed', fr: 'Commande non confirmée' },
@@ -151,7 +151,7 @@ function lostOrders({ folded, lang }: Props): Part {
   return named('lost', shownIf(folded.lost > 0, column([crosses, count], { gap: 'text' })))
 }
 
-/** The longest waits so far. Those that are not over count too. */
+/** The longest waits so far. Those that are not over count too, and so do those that ended in a loss. */
 function waitsOf({ folded, t, lang }: Props) {
   const waitOf = (order: Order | undefined) => t - (order?.placedAt ?? t)
   const unstored = folded.waiting.values()
@@ -161,7 +161,7 @@ function waitsOf({ folded, t, lang }: Props) {
   return (
     [
       ['response', Math.max(folded.longest.answered, ...unanswered.map(waitOf))],
-      ['storage', Math.max(folded.longest.stored, waitOf(unstored[0]))],
+      ['storage', Math.max(folded.longest.stored, folded.longest.lost, waitOf(unstored[0]))],
     ] as const
   ).map(([id, us]) => ({
     id,
