@@ -135,6 +135,17 @@ for (const [width, height] of [
     })
   })
 
+test('on a phone, the hint still says how to restart a node that has just crashed', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const lab = labOf(page, 'en')
+  await lab.open(`${RUN}&at=1s`)
+  await lab.selectTool('crash')
+  await lab.node('n1').click()
+  await expect(page.locator('[data-last-edit]')).toBeAttached()
+  // One reading, since the notice goes away by itself.
+  expect(await page.getByText(lab.stageLabels.tool.crash.hint).isVisible()).toBe(true)
+})
+
 /** Returns the nodes that are covered by the toolbar or the hint above it. */
 function findCoveredNodes(stages: readonly Element[]): string[] {
   return stages.flatMap((stage) => {
