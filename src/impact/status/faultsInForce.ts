@@ -1,6 +1,6 @@
 // What a run's lines have broken at an instant. Times are in µs.
 
-import type { Intervention } from '../../sim/intervention.ts'
+import { type Intervention, startTime } from '../../sim/intervention.ts'
 import { endTime, type Faults, faultsAt } from '../../sim/interventions/activeFaults.ts'
 import { boundariesOf } from '../../sim/interventions/boundaries.ts'
 import { expandAllHosts } from '../../sim/interventions/hosts.ts'
@@ -38,8 +38,9 @@ function faultsInForce(interventions: readonly Intervention[], topology: Topolog
     return (line.kind === 'diskLose' || line.kind === 'diskCorrupt') && line.at <= t
   }
   // Jumps of the same clock add up, and can cancel out.
-  const skews = Object.entries(skewUs).flatMap(([node, byUs]): Intervention[] =>
-    byUs === 0 ? [] : [{ kind: 'skew', node, byUs, at: t }],
-  )
+  const skews = Object.entries(skewUs).flatMap(([node, byUs]): Intervention[] => {
+    const jumps = interventions.filter((line) => line.kind === 'skew' && line.node === node && line.at <= t)
+    return byUs === 0 ? [] : [{ kind: 'skew', node, byUs, at: Math.max(...jumps.map(startTime)) }]
+  })
   return { faults, lines: [...interventions.filter(isInForce), ...skews] }
 }

@@ -68,11 +68,36 @@ test('timeouts refute `working`', () => {
   expect(at(19)).not.toMatch(/^working/)
 })
 
-test('an absorbed fault gets its reason, but hides no cut', () => {
+test('an absorbed fault gets its reason, until a cut follows it', () => {
   const rules = { absorbs: absorbing({ drift: inBoth('nothing reads it') }), status: () => FINE }
   const at = statusesOf(rules, ['drift service 1.2 from 3s', 'cut client--service from 10s'])
   expect(at(5)).toBe('working: The clock of the service runs 20% fast, but nothing reads it.')
   expect(at(10)).toBe('working: All is well.')
+})
+
+const CLOCKS = { absorbs: absorbing({ drift: inBoth('no matter'), skew: inBoth('no matter') }), status: () => FINE }
+
+test.each([
+  ['crash service at 3s', 'The service is down.'],
+  ['pause service from 3s', 'The service is paused.'],
+  ['cut client--service from 3s', 'The link between the client and the service is cut.'],
+])('an absorbed fault gets its reason after “%s”, which is still named', (first, reminder) => {
+  const at = statusesOf(CLOCKS, [first, 'drift client 1.2 from 5s'], { requestRate: 0 })
+  expect(at(6)).toBe(`working: The clock of the client runs 20% fast, but no matter. ${reminder}`)
+})
+
+test('a fault on a node that is down leaves the sentence about its crash', () => {
+  const at = statusesOf(CLOCKS, ['crash service at 3s', 'drift service 1.2 from 5s'], { requestRate: 0 })
+  expect(at(6)).toBe('working: All is well.')
+})
+
+test('a clock that has jumped gives way to each later fault', () => {
+  const lines = ['skew client +1s at 3s', 'drift service 1.2 from 5s', 'skew client +1s at 7s', 'crash service at 9s']
+  expect([6, 8, 10].map(statusesOf(CLOCKS, lines, { requestRate: 0 }))).toEqual([
+    'working: The clock of the service runs 20% fast, but no matter.',
+    expect.stringMatching(/^working: The clock of the client is 2\ss ahead/),
+    'working: All is well.',
+  ])
 })
 
 test('lost work is named first, and is never `working`', () => {

@@ -1,18 +1,16 @@
 // Gives the status of a run at one instant: the ruling of the pattern, within the faults that it has examined, or else the
 // fallback, and then what the marks show and the work that was lost. Times are in µs.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
-import { describeFault } from '../../pattern-api/faultClauses.ts'
-import { tolerating } from '../../pattern-api/say.ts'
 import { isServing, type Present, type Ruling, type Status, type StatusRules } from '../../pattern-api/status.ts'
-import { type Intervention, startTime } from '../../sim/intervention.ts'
+import type { Intervention } from '../../sim/intervention.ts'
 import { BLOCKING } from '../../sim/interventionCategory.ts'
 import { type Faults, findBarrier, selectsLink } from '../../sim/interventions/activeFaults.ts'
-import { ownerOf, shownKindOf } from '../../sim/interventions/nodeLinks.ts'
 import type { Topology } from '../../sim/model.ts'
 import type { OperationSnapshot, RunSnapshot } from '../../sim/replay/runSnapshot.ts'
 import type { SortedMap } from '../../sim/sortedMap.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
+import { explainAbsorbed, findReason } from './absorbedFault.ts'
 import { describeHarm, describeSuccesses } from './effect.ts'
 import { fallbackRuling } from './fallback.ts'
 import type { FaultsInForce } from './faultsInForce.ts'
@@ -67,16 +65,11 @@ export function createJudge(
 
   function rule(present: Present, lines: readonly Intervention[]): Ruling {
     const ruling = rules?.status(present)
-    if (!ruling) return fallbackRuling(present, lines)
+    if (!rules || !ruling) return fallbackRuling(present, lines)
     if (ruling.level === 'stopped' || lines.length === 0) return ruling
-    const reasonFor = (line: Intervention) =>
-      rules?.absorbs?.(shownKindOf(line), 'node' in line ? line.node : ownerOf(line), present)
-    if (!lines.every((line) => examined.has(line.kind) || reasonFor(line)))
+    if (!lines.every((line) => examined.has(line.kind) || findReason(rules, line, present)))
       return ruling.level === 'working' ? fallbackRuling(present, lines) : { level: null, says: ruling.says }
-    if (ruling.level !== 'working' || isBlocked(present, lines)) return ruling
-    const latest = lines.reduce((last, line) => (startTime(line) >= startTime(last) ? line : last))
-    const reason = reasonFor(latest)
-    return reason ? tolerating(describeFault(latest), reason) : ruling
+    return ruling.level === 'working' ? (explainAbsorbed(rules, lines, present) ?? ruling) : ruling
   }
 
   /** Adds what the marks show, and their level if the ruling has none. */
@@ -95,7 +88,12 @@ export function createJudge(
     const loss = rules?.findLoss?.(present)
     if (!loss) return { ...status, says: fitWords([says, effect, mechanism]) }
     if (status.level === 'working')
-      return { level: 'degraded', kind: 'some-failed', isRecovered: true, says: fitWords([toSentence(loss), says]) }
+      return {
+        level: 'degraded',
+        kind: 'some-failed',
+        isRecovered: true,
+        says: fitWords([toSentence(loss), says, mechanism]),
+      }
     const kind = status.kind === 'partly-down' ? status.kind : 'some-failed'
     return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism]) }
   }
@@ -134,13 +132,6 @@ function presentOf({ t, snapshot, folded, inForce: { faults }, previous }: Momen
     canSend,
     canTalk: (a, b) => canSend(a, b) && canSend(b, a),
   }
-}
-
-/** A fault that is absorbed must not hide a crash or a partition. */
-function isBlocked({ nodes }: Present, lines: readonly Intervention[]): boolean {
-  return (
-    lines.some(({ kind }) => BLOCKING.includes(kind)) || Object.values(nodes).some(({ status }) => status === 'crashed')
-  )
 }
 
 function isOpen(faults: Faults, from: string, to: string): boolean {

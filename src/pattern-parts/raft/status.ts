@@ -8,7 +8,7 @@ import { US_PER_S } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { explainDamagedDisk, withDamage } from '../status/damageFold.ts'
-import { CLIENT_RETRIES, explainCopies, findMisledClient } from '../status/leaderClient.ts'
+import { absorbCopies, CLIENT_RETRIES, findMisledClient, findRepeatedWrites } from '../status/leaderClient.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf, promptPeers } from '../status/quorum.ts'
 import { combineFolds, sinceLatestAction } from '../status/statusFolds.ts'
@@ -55,6 +55,10 @@ const ONLY_TIMERS = {
   en: 'Raft only uses clocks for its timers, never to order entries',
   fr: 'Raft n’utilise les horloges que pour ses temporisateurs, jamais pour ordonner les entrées',
 }
+const KNOWN_ENTRY = {
+  en: 'a follower ignores an entry that it already has',
+  fr: 'un follower ignore une entrée qu’il a déjà',
+}
 const REASONS: Partial<Record<InterventionKind, LocalizedText>> = {
   skew: ONLY_TIMERS,
   drift: ONLY_TIMERS,
@@ -77,7 +81,10 @@ export function raftStatus(options: RaftOptions): StatusRules<Folded> {
   return {
     fold,
     examines: [...STRAINS, 'duplicate'],
-    absorbs: (kind, node = '', { folded }) => REASONS[kind] ?? findDiskReason(kind, node, folded),
+    absorbs: (kind, node = '', present) =>
+      kind === 'duplicate'
+        ? absorbCopies(present, { reason: KNOWN_ENTRY, recognizesRequests: options.settings.sessions === true })
+        : (REASONS[kind] ?? findDiskReason(kind, node, present.folded)),
     findLoss: ({ folded }) => (folded.violated.includes('leader-completeness') ? LOST_ENTRY : undefined),
     status(present) {
       const servers = membersOf(present, options.role)
@@ -255,20 +262,14 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
       `@${leader} is the leader, but timeouts have caused ${count} elections in a row.`,
       `@${leader} est le leader, mais des timeouts ont provoqué ${count} élections de suite.`,
     )
-  const unusual = findWipedFollower(cluster, leader) ?? strained
+  const repeats = settings.sessions ? undefined : findRepeatedWrites(cluster, clients, leader, out)
+  const unusual = findWipedFollower(cluster, leader) ?? repeats ?? strained
   if (unusual) return unusual
   if (out) return withMissingServers(cluster, leader, missing, members.length)
-  const reason = {
-    en: 'a follower ignores an entry that it already has',
-    fr: 'un follower ignore une entrée qu’il a déjà',
-  }
-  return (
-    explainCopies(cluster, clients, leader, { reason, recognizesRequests: settings.sessions === true }) ??
-    say(
-      'working',
-      `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
-      `@${leader} est le leader, et les ${members.length} ${noun.fr} sont en marche.`,
-    )
+  return say(
+    'working',
+    `@${leader} is the leader, and all ${members.length} ${noun.en} are running.`,
+    `@${leader} est le leader, et les ${members.length} ${noun.fr} sont en marche.`,
   )
 }
 

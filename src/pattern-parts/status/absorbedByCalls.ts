@@ -15,7 +15,7 @@ const USUAL: Reasons = {
   skew: { en: 'no node reads the time of day', fr: 'aucun nœud ne lit l’heure' },
   diskFull: NO_WRITES,
   diskSlow: NO_WRITES,
-  traffic: { en: 'every server keeps up', fr: 'tous les serveurs suivent la cadence' },
+  traffic: { en: 'no server is overloaded', fr: 'aucun serveur n’est surchargé' },
 }
 
 /** For the faults that the rules have not found on any route. */

@@ -1,13 +1,13 @@
 // The clients of a leader: one that has not found it yet, and requests that reach it twice.
 
-import { describeDuplicates } from '../../pattern-api/faultClauses.ts'
-import { tolerating } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
+import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
+import { toSentence } from '../../text/sentences.ts'
 import { leaderClientFields } from '../roles/leaderClient.ts'
 import { SECOND_RESPONSE } from './absorbed.ts'
-import { findDuplicates, findRepeats } from './duplicates.ts'
-import { predicateOf } from './obstacles.ts'
+import { findRepeats } from './duplicates.ts'
+import { membersOf, predicateOf } from './obstacles.ts'
 import type { Hop } from './strain.ts'
 
 /** Returns a whole sentence if one of the `clients` sends its requests to a node that cannot lead it to the leader. */
@@ -35,34 +35,39 @@ export const CLIENT_RETRIES: LocalizedText = {
   fr: 'Après un timeout, un client essaie un autre nœud.',
 }
 
+const KNOWN_REQUEST: LocalizedText = {
+  en: 'the leader recognizes a request that it already has',
+  fr: 'le leader reconnaît une requête déjà reçue',
+}
+
 interface Copies {
   /** Why a copy of a message between two servers does no harm. */
   readonly reason: LocalizedText
   readonly recognizesRequests: boolean
 }
 
-/** Says what duplicates do to a cluster that is otherwise healthy, if there are any. */
-export function explainCopies(
+/** Says why the latest duplicates do no harm, unless they are requests that a leader does not recognize. */
+export function absorbCopies(present: Present, { reason, recognizesRequests }: Copies): LocalizedText | undefined {
+  const link = present.faults.duplicates.at(-1)?.link
+  if (!link) return undefined
+  const clients = membersOf(present, 'client')
+  const leaders = Object.values(present.nodes).filter(({ state }) => state === 'leader')
+  const isOnRequests = clients.some((client) => leaders.some(({ id }) => selectsLink(link, client, id)))
+  if (isOnRequests) return recognizesRequests ? KNOWN_REQUEST : undefined
+  return clients.includes(link.a) || clients.includes(link.b) ? SECOND_RESPONSE : reason
+}
+
+/** For a leader that does not recognize the copy of a request. `out` names the servers that it is missing. */
+export function findRepeatedWrites(
   present: Present,
   clients: readonly string[],
   leader: string,
-  copies: Copies,
+  out: LocalizedText | false | undefined,
 ): Ruling | undefined {
-  const [fault] = present.faults.duplicates
-  if (!fault) return undefined
   const requests = clients.map((client): Hop => [client, leader])
-  const onRequests = findDuplicates(present, requests)
-  if (!onRequests) {
-    const isOnResponses = clients.includes(fault.link.a) || clients.includes(fault.link.b)
-    return tolerating(describeDuplicates(fault), isOnResponses ? SECOND_RESPONSE : copies.reason)
-  }
-  if (copies.recognizesRequests)
-    return tolerating(onRequests, {
-      en: 'the leader recognizes a request that it already has',
-      fr: 'le leader reconnaît une requête déjà reçue',
-    })
-  return findRepeats(present, requests, {
+  const repeats = findRepeats(present, requests, {
     en: `the leader, @${leader}, accepts some writes twice`,
     fr: `le leader, @${leader}, accepte certaines écritures deux fois`,
   })
+  return repeats && out ? { ...repeats, mechanism: toSentence(out) } : repeats
 }

@@ -115,3 +115,20 @@ test('late orders are counted from the decisions', async () => {
     /^stopped: .*Every loyal general decided wrongly on the last 5 orders/,
   )
 })
+
+test('with a server down, harmless duplicates get their reason', async () => {
+  expect(await lastOf('consensus', ['crash s5 at 2s', 'duplicate 50% on s2--* from 5s'], 8)).toBe(
+    'working: The links of s2 duplicate messages, but a follower ignores an entry that it already has. s5 is down.',
+  )
+})
+
+test.each([
+  ['raft', 'crash n2 at 2s'],
+  ['raft', 'delay +100ms on n2->* from 2s'],
+  ['bully', 'crash n2 at 2s'],
+  ['ring', 'crash n2 at 2s'],
+])('in %s, “%s” does not hide that writes are accepted twice', async (variant, fault) => {
+  expect(await lastOf('leader-election', [fault, 'duplicate 50% on client--* from 5s'], 8, { variant })).toMatch(
+    /^degraded: .* accepts some writes twice/,
+  )
+})

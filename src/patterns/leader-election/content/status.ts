@@ -4,8 +4,13 @@ import { counting, type Outlook, say, tolerating } from '../../../pattern-api/sa
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { rank } from '../../../pattern-parts/election/rank.ts'
 import { raftStatus } from '../../../pattern-parts/raft/status.ts'
-import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { CLIENT_RETRIES, explainCopies, findMisledClient } from '../../../pattern-parts/status/leaderClient.ts'
+import { ONLY_TIMEOUTS, type Reasons } from '../../../pattern-parts/status/absorbed.ts'
+import {
+  absorbCopies,
+  CLIENT_RETRIES,
+  findMisledClient,
+  findRepeatedWrites,
+} from '../../../pattern-parts/status/leaderClient.ts'
 import { describeMissing, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import {
   describeStrain,
@@ -25,6 +30,11 @@ const NODES = { en: 'nodes', fr: 'nœuds' }
 const ALONE = {
   en: 'the leader accepts writes on its own',
   fr: 'le leader accepte seul les écritures',
+}
+const REASONS: Reasons = { skew: ONLY_TIMEOUTS, drift: ONLY_TIMEOUTS, traffic: ALONE }
+const COPIES = {
+  reason: { en: 'a second heartbeat changes nothing', fr: 'un heartbeat reçu deux fois ne change rien' },
+  recognizesRequests: false,
 }
 
 interface Cluster extends Present {
@@ -46,7 +56,7 @@ export function statusRules(settings: ElectionSettings, variant: string): Status
     })
   return {
     examines: [...STRAINS, 'duplicate'],
-    absorbs: absorbing({ skew: ONLY_TIMEOUTS, drift: ONLY_TIMEOUTS, traffic: ALONE }),
+    absorbs: (kind, _, present) => (kind === 'duplicate' ? absorbCopies(present, COPIES) : REASONS[kind]),
     status(present) {
       const members = membersOf(present, `${variant}Node`)
       const strain = findStrain(present, [...members, 'client'])
@@ -134,6 +144,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   if (misled) return say(strain ? null : 'degraded', misled.en, misled.fr)
   const missing = members.filter((node) => !cluster.canSend(leader, node))
   const out = missing.length > 0 ? describeMissing(cluster, missing, members.length, NODES) : undefined
+  const repeats = findRepeatedWrites(cluster, ['client'], leader, out)
   if (strain) {
     const cause = describeStrain(strain, out)
     const onWrites = findStrainOn(cluster, roundTrip('client', leader))
@@ -142,7 +153,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
     const isElecting = [...cluster.flights.values()].some(({ message }) =>
       ELECTION_MESSAGES.some((type) => type === message.type),
     )
-    if (isSettled && !isElecting && !findStrainOn(cluster, heartbeatHops)) return tolerating(cause, ALONE)
+    if (isSettled && !isElecting && !findStrainOn(cluster, heartbeatHops)) return repeats ?? tolerating(cause, ALONE)
     return counting(cause, {
       en: 'A node that misses heartbeats starts an election.',
       fr: 'Un nœud privé de heartbeats lance une élection.',
@@ -154,15 +165,13 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
       `@${leader} is the leader, but some nodes do not follow it yet.`,
       `@${leader} est le leader, mais certains nœuds ne le suivent pas encore.`,
     )
+  if (repeats) return repeats
   if (out)
     return say(
       'working',
       `${out.en}, but @${leader} is the leader, and accepts writes without consulting any other node.`,
       `${out.fr}, mais @${leader} est le leader et accepte les écritures sans consulter aucun autre nœud.`,
     )
-  const reason = { en: 'a second heartbeat changes nothing', fr: 'un heartbeat reçu deux fois ne change rien' }
-  const duplicates = explainCopies(cluster, ['client'], leader, { reason, recognizesRequests: false })
-  if (duplicates) return duplicates
   return say(
     'working',
     `@${leader} is the leader, and all ${members.length} nodes are running.`,
