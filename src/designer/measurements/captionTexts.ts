@@ -70,13 +70,18 @@ export type Health = 'healthy' | 'failing' | 'stuck' | 'recovered'
 export function describeHealth(health: Health, percent: number, withinMs: number, scope: string): LocalizedText {
   const limit = formatDuration(withinMs * US_PER_MS)
   const about = scope && ` (${scope})`
-  const en = `${formatExactNumber(percent, 'en')}% of requests${about} succeed within ${limit.en}`
-  const fr = `${formatExactNumber(percent, 'fr')}\u202f% des requêtes${about} réussissent en moins de ${limit.fr}`
   switch (health) {
     case 'healthy':
-      return { en: `${en}.`, fr: `${fr}.` }
+      return {
+        en: `${formatExactNumber(percent, 'en')}% of requests${about} succeed within ${limit.en}.`,
+        fr: `${formatExactNumber(percent, 'fr')}\u202f% des requêtes${about} réussissent en moins de ${limit.fr}.`,
+      }
+    // The share keeps moving while this is read, so only the picture gives it.
     case 'failing':
-      return { en: `Now ${en}.`, fr: `À présent, ${fr}.` }
+      return {
+        en: `Too many requests${about} fail or take over ${limit.en}.`,
+        fr: `Trop de requêtes${about} échouent ou prennent plus de ${limit.fr}.`,
+      }
     case 'stuck':
       return {
         en: 'The fault is over, but the system has not recovered.',

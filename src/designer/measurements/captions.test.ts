@@ -23,7 +23,7 @@ test('the captions tell how a fault spreads, lingers and ends', () => {
     'Shop 1 now runs 10 times slower.',
     'Calls to Shop time out.',
     'Requests queue up, because Shop 1 has no free worker.',
-    'Now 50% of requests succeed within 1 s.',
+    'Too many requests fail or take over 1 s.',
     'Shop 1 is back to normal after 8 s.',
     'The fault is over, but the system has not recovered.',
     'Requests succeed in time again.',
