@@ -46,6 +46,16 @@ test('a repair ends two faults if one is not enough, and leaves alone a fault th
   expect(one.lines).toEqual(['crash c1 at 1s', 'pause queue from 2s to 4.001s'])
 })
 
+test.each([
+  [['disk full queue from 1s'], /^Restart the queue and .*disk/],
+  [['disk full queue from 1s', 'restart queue at 3s'], /^Restart the queue and .*disk/],
+  [['disk full queue from 1s to 5s'], /^Restart the queue$/],
+])('a node that its full disk has crashed is restarted: %j', { tags: 'long' }, async (faults, label) => {
+  const { step, trace } = await stepAfter('message-queue', faults, 6000)
+  expect(step?.label.en).toMatch(label)
+  expect(trace().findLast((event) => event.type === 'operation.completed')).toMatchObject({ outcome: 'ok' })
+})
+
 test('no repair is offered if the script is about to make the same one', { tags: 'long' }, async () => {
   const { step } = await stepAfter('consensus', [...crashes('s1', 's2', 's3'), 'restart s1 at 4002ms'], 4000)
   expect(step?.kind).not.toBe('repair')

@@ -2,6 +2,7 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isServing, type Level } from '../pattern-api/status.ts'
 import { UNTIL_MAX_US } from '../runs/checkRun.ts'
+import { fullTrace } from '../runs/fullTrace.ts'
 import type { Intervention } from '../sim/intervention.ts'
 import { CRASHING } from '../sim/interventionCategory.ts'
 import type { Run } from '../sim/run.ts'
@@ -39,8 +40,11 @@ export function findRepair(
   const until = Math.ceil((at + horizonOf(pattern)) / US_PER_S) * US_PER_S
   // A fault that is about to end needs no repair, so the script is followed until then.
   const soon = at + US_PER_S
-  const lasting = faults.filter((fault) => isRepairable(fault) && endOf(fault, run, topology.nodes) > soon)
-  if (isServing(difference.run.status) || lasting.length === 0) return undefined
+  if (isServing(difference.run.status)) return undefined
+  const lasting = [...faults, ...findDiskCrashes(run, pattern, t)].filter(
+    (fault) => isRepairable(fault) && endOf(fault, run, topology.nodes) > soon,
+  )
+  if (lasting.length === 0) return undefined
   const usualFailureShare = countFailures(healthy.requests.counts) / Math.max(1, countAll(healthy.requests.counts))
   const playOn = (version: Run) => {
     const observation = observe(playingOn(version, soon, until), until)
@@ -71,6 +75,18 @@ export function findRepair(
     if (level === 'degraded' && unrepaired.level === 'stopped') partial ??= { faults: candidate, level, run: repaired }
   }
   return partial ?? lastResort
+}
+
+/** The crashes that full disks have caused by `t`. The run has no line for them, but they need a restart like any other. */
+function findDiskCrashes(run: Run, pattern: Pattern, t: number): Intervention[] {
+  if (!run.interventions.some(({ kind }) => kind === 'diskFull')) return []
+  const crashes = new Map<string, Intervention>()
+  for (const event of fullTrace(run, pattern)) {
+    if (event.t > t) break
+    if (event.type === 'node.crashed' && event.reason === 'disk full')
+      crashes.set(event.node, { kind: 'crash', node: event.node, at: event.t })
+  }
+  return [...crashes.values()]
 }
 
 /** The level at the end, whatever work was lost. Without one, it is judged by the marks of the requests that were sent since `from`. */
