@@ -1,6 +1,7 @@
 // Gives the status of a run at one instant: the ruling of the pattern, within the faults that it has examined, or else the
 // fallback, and then what the marks show and the work that was lost. Times are in µs.
 import type { Pattern } from '../../pattern-api/definePattern.ts'
+import { describeFault } from '../../pattern-api/faultClauses.ts'
 import { isServing, type Present, type Ruling, type Status, type StatusRules } from '../../pattern-api/status.ts'
 import type { Intervention } from '../../sim/intervention.ts'
 import { BLOCKING } from '../../sim/interventionCategory.ts'
@@ -86,16 +87,17 @@ export function createJudge(
 
   function write({ says, effect, mechanism, isCounted: _, ...status }: Counted, present: Present): Status {
     const loss = rules?.findLoss?.(present)
-    if (!loss) return { ...status, says: fitWords([says, effect, mechanism]) }
+    const disk = status.isFallback ? undefined : findFatalDisk(present)
+    if (!loss) return { ...status, says: fitWords([says, effect, mechanism, disk]) }
     if (status.level === 'working')
       return {
         level: 'degraded',
         kind: 'some-failed',
         isRecovered: true,
-        says: fitWords([toSentence(loss), says, mechanism]),
+        says: fitWords([toSentence(loss), says, mechanism, disk]),
       }
     const kind = status.kind === 'partly-down' ? status.kind : 'some-failed'
-    return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism]) }
+    return { ...status, kind, says: fitWords([says, toSentence(loss), effect, mechanism, disk]) }
   }
 
   return (moment) => {
@@ -132,6 +134,12 @@ function presentOf({ t, snapshot, folded, inForce: { faults }, previous }: Momen
     canSend,
     canTalk: (a, b) => canSend(a, b) && canSend(b, a),
   }
+}
+
+/** Names the full disk of a node that is down, since a restart alone would not last. */
+function findFatalDisk({ faults, nodes }: Present): LocalizedText | undefined {
+  const node = faults.diskFull.find((id) => nodes[id]?.status === 'crashed')
+  return node ? toSentence(describeFault({ kind: 'diskFull', node, from: 0 })) : undefined
 }
 
 function isOpen(faults: Faults, from: string, to: string): boolean {

@@ -5,7 +5,6 @@ import { explain } from '../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { toSentence } from '../../text/sentences.ts'
 import type { Reasons } from './absorbed.ts'
 
 const describeFullDisk = (node: string) => describeFault({ kind: 'diskFull', node, from: 0 })
@@ -21,9 +20,7 @@ export function findFullDisk({ faults, isRunning }: Present, writers: readonly s
 export function withFullDisk(present: Present, ruling: Ruling, rareWriters: readonly string[] = []): Ruling {
   const isWorking = ruling.level === 'working'
   const node = present.faults.diskFull.find((id) => !isWorking || !rareWriters.includes(id))
-  if (!node) return ruling
-  if (!present.isRunning(node)) return { ...ruling, mechanism: toSentence(describeFullDisk(node)) }
-  if (ruling.level === 'stopped') return ruling
+  if (!node || !present.isRunning(node) || ruling.level === 'stopped') return ruling
   return (isWorking && findFullDisk(present, [node])) || { level: null, says: ruling.says }
 }
 

@@ -65,6 +65,10 @@ const ENDINGS: readonly (readonly [RunDescription, RegExp])[] = [
     /^behind: Message 1 was not acknowledged, so the queue has delivered it again\.$/,
   ],
   [
+    { pattern: 'message-queue', interventions: ['disk full queue from 2s'] },
+    /The queue is down, so every send times out\. The disk on the queue is full\.$/,
+  ],
+  [
     { pattern: 'async-messaging', variant: 'synchronous', interventions: ['delay +2s on shop->* from 3s'] },
     /: The shop sends everything 2\ss late\. (The last \d+ requests failed|\d+ requests are overdue)\.$/,
   ],
@@ -140,4 +144,17 @@ test('under loss, a Kafka group’s lag is the one that the picture draws', asyn
   }
   expect(lags.length).toBeGreaterThan(5)
   expect(lags.map(({ said }) => said)).toEqual(lags.map(({ t }) => drawnAt(t)))
+})
+
+test('duplicated polls that hold up a busy queue are named, and its level stays steady', async () => {
+  const { history } = await observe({
+    pattern: 'message-queue',
+    parameters: { arrivals: 'regular', jitter: 0, requestRate: 1, latency: 300, serviceTime: 1200 },
+    interventions: ['crash c1 at 2.439s', 'duplicate 50% on c2--* from 9.331s'],
+    until: '30s',
+  })
+  const changes = history.changes.filter(({ t }) => t > 10 * US_PER_S).map(history.resolve)
+  expect(changes.map(({ level, says }) => `${level}: ${says.en}`)).toEqual([
+    expect.stringMatching(/^degraded: The links of Worker 2 duplicate messages, so a repeated poll .* is down\.$/),
+  ])
 })

@@ -4,19 +4,19 @@ import { counting, explain, formatMs, say, tolerating } from '../../../pattern-a
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
+import { findDuplicates, findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeWaiting, fallingBehind, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeStrain, findStrain, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, type Hop, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import type { QueueSettings } from '../parameters.ts'
 import { type Activity, activityFold, latestReceipt } from '../picture/activity.ts'
-import { pollTimeoutMs } from '../protocol/consumer.ts'
+import { consumerFields, pollTimeoutMs } from '../protocol/consumer.ts'
 import type { QueueTrace } from '../protocol/trace.ts'
 
 const WORKERS = { en: 'workers', fr: 'workers' }
@@ -65,6 +65,7 @@ export function statusRules(settings: QueueSettings): StatusRules<Activity, Queu
         findStop(now) ??
         findHinderedSends(now) ??
         findMissingAck(now) ??
+        findRepeatedPolls(now) ??
         findRedelivery(now) ??
         findOverload(now) ??
         findBacklog(now) ??
@@ -198,6 +199,29 @@ function findMissingAck(now: Now): Ruling | undefined {
   }
   const again = { en: '@queue then delivers the message again.', fr: '@queue livre alors le message de nouveau.' }
   return explain({ level: 'degraded', cause, effect }, again)
+}
+
+/** The copy of a poll takes a message of its own, which the worker discards as a second response. */
+function findRepeatedPolls(now: Now): Ruling | undefined {
+  const { nodes, flights, folded, active, out, strain } = now
+  const polls = active.map((worker): Hop => [worker, 'queue'])
+  const duplicates = findDuplicates(now, polls)
+  if (!duplicates) return undefined
+  const workers = active.map((worker) => consumerFields.of(nodes[worker]))
+  const hasOtherCause = strain || workers.some(({ failed }) => failed) || findOverload(now)
+  if (hasOtherCause) return undefined
+  const travelling = [...flights.values()].flatMap(({ message }) => ('receipt' in message ? message.message : []))
+  const inUse = [...travelling, ...workers.flatMap(({ holds = [] }) => holds)]
+  const leased = Object.keys(folded.queue.handedOut).map(Number)
+  const isDiscarded = leased.some((message) => !inUse.includes(message))
+  // Only a poll that finds a message waiting does this, so it goes on until a worker is left without work.
+  const isBusy = folded.queue.waiting.length > 0 || leased.length >= active.length
+  if (!isDiscarded && (now.wasWorking || !isBusy)) return undefined
+  const effect = {
+    en: 'a repeated poll can hide a message that no worker processes',
+    fr: 'une demande répétée peut masquer un message qu’aucun worker ne traite',
+  }
+  return explain({ level: 'behind', cause: duplicates, effect }, out && toSentence(out))
 }
 
 function findRedelivery({ settings, folded, strain, cause, waiting }: Now): Ruling | undefined {

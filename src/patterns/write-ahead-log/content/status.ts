@@ -98,8 +98,7 @@ function findStop(present: Now, variant: string): Status | undefined {
     const disk = folded.damagedDisks.store
     const { en, fr } = joinPhrases([
       down,
-      isFull && { en: 'its disk is full', fr: 'son disque est plein' },
-      !isFull && disk?.isWiped && !disk.readAt && { en: 'its disk was wiped', fr: 'son disque a été effacé' },
+      disk?.isWiped && !disk.readAt && { en: 'its disk was wiped', fr: 'son disque a été effacé' },
     ])
     const { atRisk, badKeys } = folded.history
     const risk = describeAcknowledged(atRisk.size)
