@@ -138,7 +138,10 @@ for (const [width, height] of [
 test('on a phone, the hint still says how to restart a node that has just crashed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const lab = labOf(page, 'en')
-  await lab.open(`${RUN}&at=1s`)
+  // The timeline stays folded, so that the strip confirms the edit.
+  await page.goto(`./${RUN}&at=1s`)
+  await lab.waitForSimulation()
+  await lab.showView('topology')
   await lab.selectTool('crash')
   await lab.node('n1').click()
   await expect(page.locator('[data-last-edit]')).toBeAttached()
