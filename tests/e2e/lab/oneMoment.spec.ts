@@ -20,7 +20,7 @@ const sentenceOf = (card: Locator) => card.locator('[data-level] p:not([data-vio
 test('an outdated caption goes, and the status takes its place only while no card shows it', async ({ page }) => {
   const lab = await visit(page, `${CRASH}&at=3s`)
   const main = page.getByRole('main')
-  await expect(main.getByText(CRASH_CAPTION)).toBeVisible()
+  await expect(main.getByTitle(CRASH_CAPTION)).toBeVisible()
   const drawing = await lab.drawing.boundingBox()
 
   await lab.seek(50)
