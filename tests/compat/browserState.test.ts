@@ -7,6 +7,7 @@ import state1_0_0 from './browserState/1.0.0.json' with { type: 'json' }
 import state1_1_0 from './browserState/1.1.0.json' with { type: 'json' }
 import state1_2_0 from './browserState/1.2.0.json' with { type: 'json' }
 import state1_3_0 from './browserState/1.3.0.json' with { type: 'json' }
+import state1_4_0 from './browserState/1.4.0.json' with { type: 'json' }
 import state5a7d3795 from './browserState/5a7d3795.json' with { type: 'json' }
 import state621ecaa from './browserState/621ecaa.json' with { type: 'json' }
 import state7432dbdd from './browserState/7432dbdd.json' with { type: 'json' }
@@ -29,6 +30,7 @@ async function openTab(state: { localStorage: Entries; sessionStorage: Entries }
     ...(await import('../../src/app/design/saved/designStore.ts')),
     ...(await import('../../src/app/learn/course/followedPart.ts')),
     ...(await import('../../src/app/learn/lesson/readingPlaces.ts')),
+    ...(await import('../../src/app/learn/progress/lastScores.ts')),
     ...(await import('../../src/app/learn/progress/progressStore.ts')),
     ...(await import('../../src/app/shell/palette/recentCommands.ts')),
     ...(await import('../../src/app/teach/quiz/round.ts')),
@@ -47,6 +49,7 @@ test.each([
   ['1.1.0', state1_1_0, 2],
   ['1.2.0', state1_2_0, 2],
   ['1.3.0', state5a7d3795, 1],
+  ['1.4.0', state1_4_0, 1],
 ])('the last session of %s keeps its branches', async (_, state, branchCount) => {
   const session = await parseSession(state.localStorage['faultline.last'], loadPattern)
   expect(session).toMatchObject({ ignored: [], history: { tree: { branches: { length: branchCount } } } })
@@ -189,7 +192,20 @@ test('the finished quiz, copied chapter plan, theme and paused excerpt of 1.3.0 
   })
 })
 
-const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795]
+test('the chapter’s score, finished quiz and edited excerpt of 1.4.0 open', async () => {
+  const tab = await openTab(state1_4_0)
+  const { answers } = JSON.parse(state1_4_0.localStorage['faultline.progress'])
+  expect(tab.findLastScore(['ddia-1-ch6'])).toMatchObject({ right: 1, count: 7 })
+  expect(tab.storedRound('2xy3qy').read()).toMatchObject({ results: [false, false, true, false, false, false, false] })
+  expect(tab.useProgress.getState().progress.answers).toEqual(answers)
+  expect(await parseSession(state1_4_0.localStorage['faultline.last'], loadPattern)).toMatchObject({
+    playheadUs: 1_948_317,
+    excerpt: { fromUs: 1_500_000, toUs: 5_000_000, title: 'A crash', closing: 'The saga waits.' },
+    history: { tree: { branches: [{ run: { interventions: { length: 2 } } }] } },
+  })
+})
+
+const historyEntries = [state1_0_0, state1_1_0, state1_2_0, state5a7d3795, state1_4_0]
   .flatMap(({ sessionStorage }) => Object.entries<string>(sessionStorage))
   .filter(([key]) => key.startsWith('faultline.entry.'))
 
