@@ -2,7 +2,7 @@
 import { withStartingCode } from '../runs/blankPageRun.ts'
 import { unfinishedDesignOf } from '../runs/designOfRun.ts'
 import type { ReadResult } from '../runs/draft.ts'
-import { isDesignDocument, isRunFile, readRunFile } from '../runs/files/runFile.ts'
+import { isDesignDocument, isRunFile, readRunFile } from '../runs/files/readRunFile.ts'
 import { readLink, writeLink } from '../runs/links/link.ts'
 import { createReport, type Report } from '../runs/report.ts'
 import { printIntervention } from '../sim/interventions/syntax/print.ts'

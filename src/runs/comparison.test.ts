@@ -8,7 +8,8 @@ import { registry } from '../patterns/registry.ts'
 import { ENGINE } from '../sim/run.ts'
 import { checkRun } from './checkRun.ts'
 import { type Comparison, defaultComparison, flipParameter, twinOf } from './comparison.ts'
-import { readRunFile, writeRunFile } from './files/runFile.ts'
+import { readRunFile } from './files/readRunFile.ts'
+import { writeRunFile } from './files/runFile.ts'
 import { readLink, writeLink } from './links/link.ts'
 
 const load = async (id: string) => (id === 'toy' ? toyPattern : null)

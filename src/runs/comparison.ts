@@ -3,7 +3,7 @@
 // other edit applies to both.
 
 import { BLANK_PAGE } from '../exercises/blank-page/card.ts'
-import type { DesignResult, Pattern, Situation } from '../pattern-api/definePattern.ts'
+import type { Pattern, Situation } from '../pattern-api/definePattern.ts'
 import type { Parameter } from '../pattern-api/parameter.ts'
 import { appliesToVariant, formerDefaults, resolveSettings } from '../pattern-api/settings.ts'
 import type { DesignDocument, Run, Settings } from '../sim/run.ts'
@@ -11,7 +11,6 @@ import type { LocalizedText } from '../text/localizedText.ts'
 import { checkRun, printParameter, readParameter, withoutDefaults } from './checkRun.ts'
 import { withDesign } from './designOfRun.ts'
 import * as errorTexts from './errorTexts.ts'
-import { parseLenientJson } from './files/lenientJson.ts'
 
 /** How the twin differs from the open run. */
 export interface Comparison {
@@ -34,7 +33,7 @@ export const BUILT_IN_COMPARISON: Comparison = { parameters: {}, builtIn: true }
 
 const BUILT_IN_LINE = 'program off'
 /** The twin's design follows this prefix, as JSON. */
-const DESIGN_PREFIX = 'design '
+export const DESIGN_PREFIX = 'design '
 const PAIR_PREFIX = 'situation '
 
 /** False if the role that the learner writes has no built-in counterpart to compare with. */
@@ -130,14 +129,13 @@ export function printComparison({ variant, parameters, builtIn, design, pair }: 
   return variant === undefined ? lines : [`variant ${variant}`, ...lines]
 }
 
-/** Parses and validates the output of `printComparison`. The comparison is null if there are no lines. */
+/** Parses and validates the output of `printComparison` for a built-in pattern. The comparison is null if there are no lines. */
 export function readComparison(
   lines: readonly string[],
   run: Run,
   pattern: Pattern,
 ): { readonly comparison: Comparison | null } | { readonly why: LocalizedText } {
   if (lines.length === 0) return { comparison: null }
-  if (pattern.openDesign) return readTwinDesign(lines, pattern.openDesign)
   const textByName = new Map<string, string>()
   const isExercise = run.exercise !== undefined
   const pair = pairOf(pattern.situations.find(({ id }) => lines.join() === PAIR_PREFIX + id))
@@ -161,28 +159,6 @@ export function readComparison(
   const [problem] = checkRun(twin, pattern)
   if (problem) return { why: problem.why }
   return { comparison: { ...(variant !== undefined && { variant }), parameters, ...(builtIn && { builtIn }) } }
-}
-
-/** A design has no parameters or variants, so its twin can only differ in the design itself. */
-function readTwinDesign(
-  [line = '', ...otherLines]: readonly string[],
-  openDesign: (document: unknown) => DesignResult,
-): ReturnType<typeof readComparison> {
-  if (otherLines.length > 0 || !line.startsWith(DESIGN_PREFIX)) return { why: ONLY_ANOTHER_DESIGN }
-  const parsed = parseLenientJson(line.slice(DESIGN_PREFIX.length))
-  const result = 'why' in parsed ? parsed : openDesign(parsed.value)
-  if ('design' in result) return { comparison: { parameters: {}, design: result.design } }
-  return {
-    why: {
-      en: `In the compared design: ${result.why.en}`,
-      fr: `Dans l’architecture comparée : ${result.why.fr}`,
-    },
-  }
-}
-
-const ONLY_ANOTHER_DESIGN: LocalizedText = {
-  en: 'A design can only be compared with one other design. In “compare”, write “design” followed by its JSON.',
-  fr: 'Une architecture ne peut être comparée qu’à une seule autre architecture. Dans « compare », écrivez « design » suivi de son JSON.',
 }
 
 const NO_BUILT_IN_ROLE: LocalizedText = {

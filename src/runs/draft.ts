@@ -22,7 +22,6 @@ import { type Comparison, readComparison } from './comparison.ts'
 import { DESIGN_ID, loadDesign } from './designOfRun.ts'
 import * as errorTexts from './errorTexts.ts'
 import type { ExerciseDraft } from './exerciseDraft.ts'
-import * as fileErrorTexts from './files/fileErrorTexts.ts'
 import { dropLateInterventions } from './lateInterventions.ts'
 import { readNotes } from './notes.ts'
 import { otherEngineOf } from './otherEngine.ts'
@@ -96,7 +95,11 @@ export async function readDraft(draft: RunDraft, load: PatternLoader): Promise<R
     const runPattern = exercise?.pattern ?? pattern
     const [problem] = checkRun(run, runPattern)
     if (!problem) {
-      const parsedComparison = readComparison(draft.compare ?? [], run, runPattern)
+      const { compare = [] } = draft
+      const parsedComparison =
+        runPattern.openDesign && compare.length > 0
+          ? (await import('./readTwinDesign.ts')).readTwinDesign(compare, runPattern.openDesign)
+          : readComparison(compare, run, runPattern)
       if ('why' in parsedComparison) return { ok: false, why: parsedComparison.why, where: 'compare' }
       const { comparison } = parsedComparison
       const parameters = withoutDefaults(runPattern, run)
@@ -256,7 +259,7 @@ function toParameterValue(id: string, value: unknown, pattern: Pattern): Paramet
 
 function toSeed(value: unknown): number {
   // Digits in quotation marks, as in `"seed": "4"`, get a more specific message.
-  if (typeof value === 'string' && /^\d{1,10}$/.test(value)) fail(fileErrorTexts.quotedSeed(value), 'seed')
+  if (typeof value === 'string' && /^\d{1,10}$/.test(value)) fail(errorTexts.quotedSeed(value), 'seed')
   const why = checkSeed(value)
   return why ? fail(why, 'seed') : (value as number)
 }

@@ -1,18 +1,12 @@
 // Error messages for links and files that cannot be opened, in both languages. Each says what is wrong and what to do.
 
 import { didYouMean, quote } from '../sim/interventions/syntax/errorTexts.ts'
-import { findNearestWord } from '../sim/interventions/syntax/nearestWord.ts'
 import { ENGINE } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 export const linkTooLarge: LocalizedText = {
   en: 'This link is too large to open. Ask the sender for the run as a file.',
   fr: 'Ce lien est trop long pour être ouvert. Demandez à l’expéditeur le fichier de l’exécution.',
-}
-
-export const fileTooLarge: LocalizedText = {
-  en: 'This file is too large: a run file cannot exceed 1 MB. Choose another file.',
-  fr: 'Ce fichier est trop volumineux : un fichier d’exécution ne dépasse pas 1 Mo. Choisissez-en un autre.',
 }
 
 export const notALink: LocalizedText = {
@@ -40,65 +34,9 @@ export const severalLinks: LocalizedText = {
   fr: 'Ce texte contient plusieurs liens. N’en collez qu’un seul.',
 }
 
-export const notARunFile: LocalizedText = {
-  en: 'This is not a valid Faultline run file. Choose a file that was saved from the Share dialog.',
-  fr: 'Ce fichier n’est pas une exécution Faultline valide. Choisissez un fichier enregistré depuis la fenêtre Partager.',
-}
-
 export const planInsteadOfRun: LocalizedText = {
   en: 'This is a course plan, not a run. To open it, use the Open dialog of the Faultline page.',
   fr: 'Il s’agit d’un plan de cours et non d’une exécution. Pour le consulter, utilisez la fenêtre Ouvrir de la page Faultline.',
-}
-
-export const savedMarking: LocalizedText = {
-  en: 'This file is a saved marking. Open it in Faultline’s “Mark homework” page.',
-  fr: 'Ce fichier est une correction enregistrée. Ouvrez-le dans la page « Corriger un devoir » de Faultline.',
-}
-
-export const progressInsteadOfRun: LocalizedText = {
-  en: 'This is a learner’s progress, not a run. To import it, use the Open dialog of the Faultline page.',
-  fr: 'Il s’agit d’une progression et non d’une exécution. Pour l’importer, utilisez la fenêtre Ouvrir de la page Faultline.',
-}
-
-export const notText: LocalizedText = {
-  en: 'This file cannot be read as text. Choose another file, or save this one with the UTF-8 encoding.',
-  fr: 'Ce fichier n’est pas lisible comme du texte. Choisissez-en un autre, ou enregistrez-le avec l’encodage UTF-8.',
-}
-
-export const scriptReaderNotLoaded: LocalizedText = {
-  en: 'The part of Faultline that reads fault scripts could not be loaded. Reload the page and try again.',
-  fr: 'Le module qui lit les scripts de pannes n’a pas pu être chargé. Rechargez la page et réessayez.',
-}
-
-/** `line` counts from 1. */
-export function notUtf8(line: number): LocalizedText {
-  return {
-    en: `Line ${line} of this file is not valid UTF-8. Save the file with the UTF-8 encoding and try again.`,
-    fr: `La ligne ${line} de ce fichier n’est pas en UTF-8. Enregistrez le fichier avec l’encodage UTF-8, puis réessayez.`,
-  }
-}
-
-export function unterminatedJson(line: number): LocalizedText {
-  return {
-    en: `This file is incomplete: a bracket or quotation mark on line ${line} is never closed. Close it, or get a new copy of the file.`,
-    fr: `Ce fichier est incomplet : une accolade, un crochet ou un guillemet de la ligne ${line} n’est jamais refermé. Refermez-le, ou récupérez une nouvelle copie du fichier.`,
-  }
-}
-
-export function invalidJson(line: number, text: string): LocalizedText {
-  const quotedText = quote(text)
-  return {
-    en: `Line ${line} of this file has a JSON syntax error at ${quotedText.en}. Check the commas, colons, quotation marks and brackets around it.`,
-    fr: `La ligne ${line} de ce fichier contient une erreur de syntaxe JSON près de ${quotedText.fr}. Vérifiez les virgules, les deux-points, les guillemets et les crochets à cet endroit.`,
-  }
-}
-
-export function duplicateField(name: string, line: number): LocalizedText {
-  const quotedText = quote(name)
-  return {
-    en: `Line ${line} of this file repeats the field ${quotedText.en}. Remove one of them.`,
-    fr: `La ligne ${line} de ce fichier répète le champ ${quotedText.fr}. N’en gardez qu’un.`,
-  }
 }
 
 export const unsupportedPrograms: LocalizedText = {
@@ -165,28 +103,6 @@ export function invalidComparison(line: string): LocalizedText {
   }
 }
 
-export function newerFormat(version: number): LocalizedText {
-  const name = quote(String(version))
-  return {
-    en: `This run file uses format version ${name.en}, but this version of Faultline only reads format “1”. Open it with a newer version.`,
-    fr: `Ce fichier utilise le format ${name.fr}, mais cette version de Faultline ne lit que le format « 1 ». Ouvrez-le avec une version plus récente.`,
-  }
-}
-
-export function unknownField(field: string, fields: readonly string[]): LocalizedText {
-  const name = quote(field)
-  const suggestion = findNearestWord(field, fields)
-  if (suggestion !== undefined)
-    return {
-      en: `A run file has no field ${name.en}. Did you mean “${suggestion}”?`,
-      fr: `Un fichier d’exécution n’a pas de champ ${name.fr}. Vouliez-vous dire « ${suggestion} » ?`,
-    }
-  return {
-    en: `A run file has no field ${name.en}. The fields are ${fields.join(', ')}. A pattern’s settings belong under “parameters”, and faults under “interventions”.`,
-    fr: `Un fichier d’exécution n’a pas de champ ${name.fr}. Les champs sont ${fields.join(', ')}. Les réglages du pattern vont dans « parameters », et les pannes dans « interventions ».`,
-  }
-}
-
 export function notAString(field: string): LocalizedText {
   return {
     en: `The “${field}” field is missing or is not a string. Write its value in quotation marks.`,
@@ -247,4 +163,16 @@ export const missingDesign: LocalizedText = {
 export const designWithPattern: LocalizedText = {
   en: 'A run cannot have both a built-in pattern and a “design”. Remove one of the two.',
   fr: 'Une exécution ne peut pas avoir à la fois un pattern intégré et un champ « design ». Supprimez l’un des deux.',
+}
+
+export function quotedSeed(digits: string): LocalizedText {
+  return {
+    en: `The seed must be a whole number, not a string. Remove the quotation marks and write "seed": ${digits}.`,
+    fr: `La graine doit être un nombre entier et non une chaîne. Retirez les guillemets et écrivez "seed": ${digits}.`,
+  }
+}
+
+export const invalidCompareField: LocalizedText = {
+  en: 'The “compare” field of a run file must be a list of strings, such as ["requestRate 20"].',
+  fr: 'Le champ « compare » d’un fichier d’exécution doit être une liste de chaînes, par exemple ["requestRate 20"].',
 }

@@ -5,7 +5,7 @@ import { createIndex, searchCommandIndex } from '../../src/app/shell/palette/mat
 import type { Command } from '../../src/app/ui/commands/command.ts'
 import type { Chart } from '../../src/pattern-api/chart.ts'
 import { catalogue } from '../../src/patterns/catalogue.ts'
-import { readRunFile } from '../../src/runs/files/runFile.ts'
+import { readRunFile } from '../../src/runs/files/readRunFile.ts'
 import { deflate } from '../../src/runs/links/deflate.ts'
 import { readLink } from '../../src/runs/links/link.ts'
 import { createTraceBuffer } from '../../src/sim/replay/traceBuffer.ts'

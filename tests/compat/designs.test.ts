@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { requireDesign } from '../../src/designer/document/readDesign.ts'
-import { readRunFile } from '../../src/runs/files/runFile.ts'
+import { readRunFile } from '../../src/runs/files/readRunFile.ts'
 import { readLink } from '../../src/runs/links/link.ts'
 import availabilityDefaults from './design-defaults-1-availability.json' with { type: 'json' }
 

@@ -1,7 +1,7 @@
 import { answeredExercise } from '../../runs/blankPageRun.ts'
 import { decodeWithFallback } from '../../runs/files/decodeText.ts'
 import { isPlainText } from '../../runs/files/isPlainText.ts'
-import { readRunFile } from '../../runs/files/runFile.ts'
+import { readRunFile } from '../../runs/files/readRunFile.ts'
 import { readProgram } from '../../runs/grading/readAnswerFile.ts'
 import { type ExtractedLink, findLinks } from '../../runs/links/findLinks.ts'
 import { readExtractedLink, readLink, writeLink } from '../../runs/links/link.ts'

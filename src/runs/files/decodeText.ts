@@ -1,13 +1,13 @@
 // Decodes a file saved as UTF-8 or UTF-16, with or without a byte order mark. Legacy encodings cannot be told apart
 // reliably, so they are rejected instead of guessed.
 import type { LocalizedText } from '../../text/localizedText.ts'
-import * as errorTexts from '../errorTexts.ts'
+import { notText, notUtf8 } from './fileErrorTexts.ts'
 
 export function decodeText(bytes: Uint8Array): { readonly text: string } | { readonly why: LocalizedText } {
   const encoding = detectEncoding(bytes)
   const text = decode(bytes, encoding)
   if (text !== null) return { text }
-  return { why: encoding === 'utf-8' ? errorTexts.notUtf8(firstInvalidLine(bytes)) : errorTexts.notText }
+  return { why: encoding === 'utf-8' ? notUtf8(firstInvalidLine(bytes)) : notText }
 }
 
 /**

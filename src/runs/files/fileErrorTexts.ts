@@ -1,5 +1,6 @@
-// Error messages about the format of a run file, in both languages.
+// Error messages about the format of a file, in both languages. They are not part of the first download.
 import { quote } from '../../sim/interventions/syntax/errorTexts.ts'
+import { findNearestWord } from '../../sim/interventions/syntax/nearestWord.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 
 export const emptyFile: LocalizedText = {
@@ -12,14 +13,6 @@ export function notJsonObject(firstLine: string): LocalizedText {
   return {
     en: `This is not a Faultline run file: it starts with ${quotedText.en} instead of “{”. Choose a file that was saved from the Share dialog.`,
     fr: `Ce fichier n’est pas une exécution Faultline : il commence par ${quotedText.fr} au lieu de « { ». Choisissez un fichier enregistré depuis la fenêtre Partager.`,
-  }
-}
-
-export function invalidJsonValue(line: number, word: string): LocalizedText {
-  const quotedText = quote(word)
-  return {
-    en: `Line ${line} of this file has the value ${quotedText.en}, which is not valid JSON. Write a number, true, false, or text in quotation marks.`,
-    fr: `La ligne ${line} de ce fichier contient la valeur ${quotedText.fr}, qui n’est pas du JSON valide. Écrivez un nombre, true, false ou un texte entre guillemets.`,
   }
 }
 
@@ -46,14 +39,93 @@ export function invalidFormatVersion(value: unknown): LocalizedText {
   }
 }
 
-export function quotedSeed(digits: string): LocalizedText {
+export const fileTooLarge: LocalizedText = {
+  en: 'This file is too large: a run file cannot exceed 1 MB. Choose another file.',
+  fr: 'Ce fichier est trop volumineux : un fichier d’exécution ne dépasse pas 1 Mo. Choisissez-en un autre.',
+}
+
+export const notARunFile: LocalizedText = {
+  en: 'This is not a valid Faultline run file. Choose a file that was saved from the Share dialog.',
+  fr: 'Ce fichier n’est pas une exécution Faultline valide. Choisissez un fichier enregistré depuis la fenêtre Partager.',
+}
+
+export const savedMarking: LocalizedText = {
+  en: 'This file is a saved marking. Open it in Faultline’s “Mark homework” page.',
+  fr: 'Ce fichier est une correction enregistrée. Ouvrez-le dans la page « Corriger un devoir » de Faultline.',
+}
+
+export const progressInsteadOfRun: LocalizedText = {
+  en: 'This is a learner’s progress, not a run. To import it, use the Open dialog of the Faultline page.',
+  fr: 'Il s’agit d’une progression et non d’une exécution. Pour l’importer, utilisez la fenêtre Ouvrir de la page Faultline.',
+}
+
+export const notText: LocalizedText = {
+  en: 'This file cannot be read as text. Choose another file, or save this one with the UTF-8 encoding.',
+  fr: 'Ce fichier n’est pas lisible comme du texte. Choisissez-en un autre, ou enregistrez-le avec l’encodage UTF-8.',
+}
+
+export const scriptReaderNotLoaded: LocalizedText = {
+  en: 'The part of Faultline that reads fault scripts could not be loaded. Reload the page and try again.',
+  fr: 'Le module qui lit les scripts de pannes n’a pas pu être chargé. Rechargez la page et réessayez.',
+}
+
+/** `line` counts from 1. */
+export function notUtf8(line: number): LocalizedText {
   return {
-    en: `The seed must be a whole number, not a string. Remove the quotation marks and write "seed": ${digits}.`,
-    fr: `La graine doit être un nombre entier et non une chaîne. Retirez les guillemets et écrivez "seed": ${digits}.`,
+    en: `Line ${line} of this file is not valid UTF-8. Save the file with the UTF-8 encoding and try again.`,
+    fr: `La ligne ${line} de ce fichier n’est pas en UTF-8. Enregistrez le fichier avec l’encodage UTF-8, puis réessayez.`,
   }
 }
 
-export const invalidCompareField: LocalizedText = {
-  en: 'The “compare” field of a run file must be a list of strings, such as ["requestRate 20"].',
-  fr: 'Le champ « compare » d’un fichier d’exécution doit être une liste de chaînes, par exemple ["requestRate 20"].',
+export function newerFormat(version: number): LocalizedText {
+  const name = quote(String(version))
+  return {
+    en: `This run file uses format version ${name.en}, but this version of Faultline only reads format “1”. Open it with a newer version.`,
+    fr: `Ce fichier utilise le format ${name.fr}, mais cette version de Faultline ne lit que le format « 1 ». Ouvrez-le avec une version plus récente.`,
+  }
+}
+
+export function unknownField(field: string, fields: readonly string[]): LocalizedText {
+  const name = quote(field)
+  const suggestion = findNearestWord(field, fields)
+  if (suggestion !== undefined)
+    return {
+      en: `A run file has no field ${name.en}. Did you mean “${suggestion}”?`,
+      fr: `Un fichier d’exécution n’a pas de champ ${name.fr}. Vouliez-vous dire « ${suggestion} » ?`,
+    }
+  return {
+    en: `A run file has no field ${name.en}. The fields are ${fields.join(', ')}. A pattern’s settings belong under “parameters”, and faults under “interventions”.`,
+    fr: `Un fichier d’exécution n’a pas de champ ${name.fr}. Les champs sont ${fields.join(', ')}. Les réglages du pattern vont dans « parameters », et les pannes dans « interventions ».`,
+  }
+}
+
+export function unterminatedJson(line: number): LocalizedText {
+  return {
+    en: `This file is incomplete: a bracket or quotation mark on line ${line} is never closed. Close it, or get a new copy of the file.`,
+    fr: `Ce fichier est incomplet : une accolade, un crochet ou un guillemet de la ligne ${line} n’est jamais refermé. Refermez-le, ou récupérez une nouvelle copie du fichier.`,
+  }
+}
+
+export function invalidJson(line: number, text: string): LocalizedText {
+  const quotedText = quote(text)
+  return {
+    en: `Line ${line} of this file has a JSON syntax error at ${quotedText.en}. Check the commas, colons, quotation marks and brackets around it.`,
+    fr: `La ligne ${line} de ce fichier contient une erreur de syntaxe JSON près de ${quotedText.fr}. Vérifiez les virgules, les deux-points, les guillemets et les crochets à cet endroit.`,
+  }
+}
+
+export function invalidJsonValue(line: number, word: string): LocalizedText {
+  const quotedText = quote(word)
+  return {
+    en: `Line ${line} of this file has the value ${quotedText.en}, which is not valid JSON. Write a number, true, false, or text in quotation marks.`,
+    fr: `La ligne ${line} de ce fichier contient la valeur ${quotedText.fr}, qui n’est pas du JSON valide. Écrivez un nombre, true, false ou un texte entre guillemets.`,
+  }
+}
+
+export function duplicateField(name: string, line: number): LocalizedText {
+  const quotedText = quote(name)
+  return {
+    en: `Line ${line} of this file repeats the field ${quotedText.en}. Remove one of them.`,
+    fr: `La ligne ${line} de ce fichier répète le champ ${quotedText.fr}. N’en gardez qu’un.`,
+  }
 }

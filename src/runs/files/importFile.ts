@@ -6,7 +6,8 @@ import { notADesign, onlyDesignOfRun, tooLarge } from '../../designer/exchange/i
 import { skipped } from '../../designer/exchange/sketch/sketch.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { hasDesign, isJson } from './fileFormat.ts'
-import { FILE_READ_MAX, readRunFile } from './runFile.ts'
+import { readRunFile } from './readRunFile.ts'
+import { FILE_READ_MAX } from './runFile.ts'
 import { scaleFile } from './scaleFile.ts'
 
 export async function importFile(text: string, lang: Language, choices: ImportChoices): Promise<ImportResult> {

@@ -1,8 +1,7 @@
 // A JSON parser for files edited by hand. It accepts comments, trailing commas, unquoted keys, single quotes and the
 // curly quotes that word processors insert. Errors give the line number, and duplicate keys are an error.
 import type { LocalizedText } from '../../text/localizedText.ts'
-import * as errorTexts from '../errorTexts.ts'
-import * as fileErrorTexts from './fileErrorTexts.ts'
+import * as errorTexts from './fileErrorTexts.ts'
 
 /** The maximum nesting depth, which is more than any valid run file needs. */
 const DEPTH_MAX = 20
@@ -65,7 +64,7 @@ class JsonParser {
     // Report a bare word as an invalid value, unless it ends the file, which more likely means that the file was
     // truncated.
     if (word !== '' && this.position < this.text.length)
-      throw new JsonSyntaxError(fileErrorTexts.invalidJsonValue(this.lineNumber(), word))
+      throw new JsonSyntaxError(errorTexts.invalidJsonValue(this.lineNumber(), word))
     return this.fail(word.length)
   }
 

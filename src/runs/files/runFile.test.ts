@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { defaultRun } from '../../pattern-api/initialRuns.ts'
 import { toyPattern } from '../../pattern-parts/testing/toyPattern.ts'
 import { decodeText } from './decodeText.ts'
-import { readRunFile, writeRunFile } from './runFile.ts'
+import { readRunFile } from './readRunFile.ts'
+import { writeRunFile } from './runFile.ts'
 
 const load = async (id: string) => (id === 'toy' ? toyPattern : null)
 const crashRun = {

@@ -1,30 +1,20 @@
-// Writes and reads run files. A design file is read as the default run of its design.
-// Files are untrusted, so draft.ts validates every field.
-import { isComposeInBraces } from '../../designer/exchange/compose/isCompose.ts'
-import { loadPattern } from '../../patterns/loadPattern.ts'
+// The format of a run file. `readRunFile.ts` reads one that a user supplies, and is not part of the first download.
 import { printIntervention } from '../../sim/interventions/syntax/print.ts'
 import type { DesignDocument, Run, Settings } from '../../sim/run.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { type Comparison, printComparison } from '../comparison.ts'
 import { DESIGN_ID } from '../designOfRun.ts'
-import { type PatternLoader, type ReadResult, type RunDraft, readDraft } from '../draft.ts'
+import type { RunDraft } from '../draft.ts'
 import * as errorTexts from '../errorTexts.ts'
-import { looksLikeLink } from '../links/findLinks.ts'
 import { type SerializedNote, serializeNote } from '../notes.ts'
-import { isPlanFile } from '../plans/isPlan.ts'
-import { isProgressFile } from '../progress/isProgressFile.ts'
-import * as fileErrorTexts from './fileErrorTexts.ts'
-import { hasDesign, hasRunField, isJson } from './fileFormat.ts'
-import { isMarkingFile } from './isMarkingFile.ts'
-import { parseLenientJson } from './lenientJson.ts'
 
 /** The largest file that is read, in characters. */
 export const FILE_READ_MAX = 1_000_000
-const FORMAT_VERSION = 1
+export const FORMAT_VERSION = 1
 
 /** The fields that a run file may have. Any other field is rejected, so that a typo is not silently ignored. */
-const FILE_FIELDS = [
+export const FILE_FIELDS = [
   '$schema',
   'faultline',
   'engine',
@@ -87,73 +77,7 @@ export function writeRunFile(run: Run, comparison: Comparison | null = null): st
   return `${JSON.stringify({ $schema: 'run.schema.json', ...toRunFile(run), ...compare }, null, 2)}\n`
 }
 
-/** Reads a run file, which may have been written by hand. Only `faultline`, and `pattern` or `design`, are required. */
-export async function readRunFile(text: string, load: PatternLoader = loadPattern): Promise<ReadResult> {
-  const draft = await parseAnyFormat(text)
-  if ('why' in draft) return { ok: false, why: describeOtherFile(text) ?? draft.why }
-  return readDraft(draft, load)
-}
-
-/** Says where another of Faultline's files opens. Returns null for any other text. */
-function describeOtherFile(text: string): LocalizedText | null {
-  if (isMarkingFile(text)) return errorTexts.savedMarking
-  if (isPlanFile(text)) return errorTexts.planInsteadOfRun
-  return isProgressFile(text) ? errorTexts.progressInsteadOfRun : null
-}
-
-export async function parseAnyFormat(text: string): Promise<RunDraft | { readonly why: LocalizedText }> {
-  if (text.length > FILE_READ_MAX) return { why: errorTexts.fileTooLarge }
-  if (isJson(text) || !hasDesign(text)) return parseRunFile(text)
-  const json = (await import('./designToJson.ts')).designToJson(text)
-  return typeof json === 'string' ? parseRunFile(json) : json
-}
-
 export type Fields = Readonly<Record<string, unknown>>
-
-/** Checks the structure of a run file, and returns its unvalidated fields. */
-export function parseRunFile(text: string): RunDraft | { readonly why: LocalizedText } {
-  // Text that does not even start like JSON gets a more specific message than a syntax error.
-  if (!isJson(text)) return { why: describeNonJson(text) }
-  const parsed = parseLenientJson(text)
-  if ('why' in parsed) return parsed
-  const file = asFields(parsed.value)
-  if (!file) return { why: errorTexts.notARunFile }
-  if (isDesignDocument(file)) return draftFromFields({ design: file })
-  const { faultline: version } = file
-  if (version === undefined) return { why: describeMissingVersion(file) }
-  if (typeof version !== 'number' || !Number.isInteger(version) || version < FORMAT_VERSION)
-    return { why: fileErrorTexts.invalidFormatVersion(version) }
-  if (version > FORMAT_VERSION) return { why: errorTexts.newerFormat(version) }
-  // `programs` (custom code for the nodes) gets its own error. Unlike a typo, it cannot be removed, because the run
-  // would then be a different one.
-  if ('programs' in file) return { why: errorTexts.unsupportedPrograms }
-  const unknownField = Object.keys(file).find((field) => !FILE_FIELDS.includes(field as FileField))
-  return unknownField === undefined
-    ? draftFromFields(file)
-    : { why: errorTexts.unknownField(unknownField, FILE_FIELDS) }
-}
-
-/** A design that lacks its version is recognised too, so that it gets the right error. */
-export function isDesignDocument(file: Fields): boolean {
-  return 'faultlineDesign' in file || ('components' in file && !('faultline' in file))
-}
-
-function describeNonJson(text: string): LocalizedText {
-  const [firstLine = ''] = text
-    .trim()
-    .slice(0, 1000)
-    .split(/[\r\n]/)
-  if (firstLine === '') return fileErrorTexts.emptyFile
-  return looksLikeLink(firstLine) ? fileErrorTexts.linkInFile : fileErrorTexts.notJsonObject(firstLine)
-}
-
-function describeMissingVersion(file: Fields): LocalizedText {
-  if (asFields(file.run) && 'link' in file) return fileErrorTexts.reportAsFile
-  return 'pattern' in file || 'design' in file ? fileErrorTexts.missingFormatVersion : errorTexts.notARunFile
-}
-
-export const isRunFile = (text: string): boolean =>
-  (isJson(text) && (hasRunField(text) || !isComposeInBraces(text))) || hasDesign(text)
 
 export function asFields(value: unknown): Fields | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null
@@ -166,7 +90,7 @@ export function draftFromFields(file: Fields): RunDraft | { readonly why: Locali
   if (!parameterFields) return { why: errorTexts.invalidParameters }
   if (!Array.isArray(interventions)) return { why: errorTexts.invalidInterventions }
   if (!Array.isArray(compare) || compare.some((line) => typeof line !== 'string'))
-    return { why: fileErrorTexts.invalidCompareField }
+    return { why: errorTexts.invalidCompareField }
   // A file gives a numeric length in ms, and a draft in µs.
   const untilUs = typeof until === 'number' ? Math.round(until * US_PER_MS) : until
   return {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { readRunFile } from '../files/runFile.ts'
+import { readRunFile } from '../files/readRunFile.ts'
 import { readLink } from './link.ts'
 
 test('the run file and the link in docs/command-line.md are the same run', async () => {

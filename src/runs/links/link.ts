@@ -12,7 +12,7 @@ import { describeUnknownParameter, printParameter, withoutDefaults } from '../ch
 import { type Comparison, pairOf, printComparison } from '../comparison.ts'
 import { type PatternLoader, type ReadResult, type RunDraft, readDraft } from '../draft.ts'
 import * as errorTexts from '../errorTexts.ts'
-import { parseRunFile, toRunFile } from '../files/runFile.ts'
+import { toRunFile } from '../files/runFile.ts'
 import { fitsReadableLink, noteFromLink, printNote } from '../notes.ts'
 import { parseTime } from '../parseTime.ts'
 import { type PartialReadResult, readPartially } from '../partialRead.ts'
@@ -290,6 +290,7 @@ async function draftFromLink({
     const unpacked = await inflate(packed, PACKED_READ_MAX)
     if ('error' in unpacked)
       return { why: unpacked.error === 'broken' ? errorTexts.brokenLink : errorTexts.linkTooLarge }
+    const { parseRunFile } = await import('../files/readRunFile.ts')
     const draft = parseRunFile(unpacked.text)
     if ('why' in draft && draft.why === errorTexts.unsupportedPrograms) return draft
     if ('why' in draft || draft.pattern !== id) return { why: errorTexts.brokenLink }

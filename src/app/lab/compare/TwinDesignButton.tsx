@@ -1,7 +1,8 @@
 // Lets the user choose the file of the design that the twin simulates.
-import { fileTooLarge } from '../../../runs/errorTexts.ts'
+
 import { decodeText } from '../../../runs/files/decodeText.ts'
-import { readRunFile } from '../../../runs/files/runFile.ts'
+import { fileTooLarge } from '../../../runs/files/fileErrorTexts.ts'
+import { readRunFile } from '../../../runs/files/readRunFile.ts'
 import { useSession } from '../../../session/store.ts'
 import { MAX_FILE_BYTES } from '../../ui/browser/fileLimit.ts'
 import { FileButton } from '../../ui/components/FileButton.tsx'

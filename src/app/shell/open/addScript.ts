@@ -1,6 +1,6 @@
 // Adds a script of interventions, read from a chosen or dropped file, to the open run as a single edit. If any line is
 // invalid, nothing is added.
-import * as errorTexts from '../../../runs/errorTexts.ts'
+import { notARunFile } from '../../../runs/files/fileErrorTexts.ts'
 import { usePreferences } from '../../../session/persistence/preferences.ts'
 import { useSession } from '../../../session/store.ts'
 import { didYouMean } from '../../../sim/interventions/syntax/errorTexts.ts'
@@ -14,7 +14,7 @@ import { closeDialog } from '../../ui/state/uiStore.ts'
 /** Returns null on success, or an error message. */
 export function addScript(script: string): LocalizedText | null {
   const { run, pattern, addInterventions, showToast } = useSession.getState()
-  if (!run || !pattern) return resemblesScript(script) ? toLocalizedText((m) => m.open.noRun) : errorTexts.notARunFile
+  if (!run || !pattern) return resemblesScript(script) ? toLocalizedText((m) => m.open.noRun) : notARunFile
   const syntax = lineSyntaxOf(run, pattern, usePreferences.getState().lang)
   const lines = script
     .split(/\r\n|[\r\n]/)
@@ -25,7 +25,7 @@ export function addScript(script: string): LocalizedText | null {
   const invalidLine = lines.find(({ parsed }) => !('intervention' in parsed))
   const hasSuggestions = lines.some(({ parsed }) => 'suggestions' in parsed && (parsed.suggestions ?? []).length > 0)
   // If no line even resembles an intervention, the file is probably not a script, so a syntax error would mislead.
-  if (interventions.length === 0 && !hasSuggestions && !resemblesScript(script)) return errorTexts.notARunFile
+  if (interventions.length === 0 && !hasSuggestions && !resemblesScript(script)) return notARunFile
   if (invalidLine && 'why' in invalidLine.parsed) {
     const { why, suggestions = [] } = invalidLine.parsed
     const hint = didYouMean(...suggestions)

@@ -1,10 +1,10 @@
 // Opens a link, a run file, a course plan, a progress file, a saved marking or a fault script supplied by the user.
 // Invalid input shows an error and leaves the open run unchanged.
 
-import { scriptReaderNotLoaded } from '../../../runs/errorTexts.ts'
 import { decodeText, decodeWithFallback } from '../../../runs/files/decodeText.ts'
+import { scriptReaderNotLoaded } from '../../../runs/files/fileErrorTexts.ts'
 import { isMarkingFile } from '../../../runs/files/isMarkingFile.ts'
-import { isRunFile, readRunFile } from '../../../runs/files/runFile.ts'
+import { isRunFile, readRunFile } from '../../../runs/files/readRunFile.ts'
 import { describeDropped } from '../../../runs/lateInterventions.ts'
 import { readLessonLink, writeLessonLink } from '../../../runs/links/lessonLink.ts'
 import { isPlanFile, isPlanLink } from '../../../runs/plans/isPlan.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { importFile } from '../../../runs/files/importFile.ts'
-import { isRunFile } from '../../../runs/files/runFile.ts'
+import { isRunFile } from '../../../runs/files/readRunFile.ts'
 import { writeDesign } from '../../document/writeDesign.ts'
 import { runDesign, successPercent } from '../../testRuns.ts'
 import { importDesign } from '../importDesign.ts'
