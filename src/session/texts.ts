@@ -13,14 +13,6 @@ export const someLinesDropped: LocalizedText = {
   fr: 'Cette modification a supprimé les lignes qu’elle rendait invalides. Annulez pour les rétablir.',
 }
 
-export function runExtended(untilUs: number): LocalizedText {
-  const end = formatClockSeconds(untilUs)
-  return {
-    en: `run extended to ${end.en}`,
-    fr: `exécution prolongée jusqu’à ${end.fr}`,
-  }
-}
-
 export const runRewound: LocalizedText = {
   en: 'The run starts again with the new setting.',
   fr: 'L’exécution recommence avec le nouveau réglage.',

@@ -21,6 +21,7 @@ const DELAY_MARKER = /^message \d+ delayed by ([2-9]00\sms|[\d.]+\ss) at 6\.007\
 const atPlayhead = (label: string) => actionLabels.withTime(label, PLAYHEAD_US)
 const menuItem = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true })
 const lastEditToast = ({ page, labels }: Lab) => page.getByRole('group', { name: labels.stageActions.lastEdit })
+const announcement = (page: Page, hasText: string | RegExp) => page.locator('[aria-live]', { hasText })
 
 async function centreOf(locator: Locator) {
   const box = await locator.boundingBox()
@@ -61,7 +62,7 @@ test.describe('context menus', () => {
     const box = await stage.boundingBox()
     await page.mouse.click((box?.x ?? 0) + 12, (box?.y ?? 0) + (box?.height ?? 0) - 12, { button: 'right' })
     await menuItem(page, atPlayhead(actionLabels.traffic(5))).click()
-    await expect(lastEditToast(lab)).toContainText('traffic ×5 from 6.007\u202fs to 8.007\u202fs')
+    await expect(announcement(page, 'Added: traffic ×5 from 6.007\u202fs to 8.007\u202fs')).toBeAttached()
 
     const message = await findMessageBetween(lab, 'n2', 'n1')
     await page.mouse.click(message.x, message.y, { button: 'right' })
@@ -70,7 +71,7 @@ test.describe('context menus', () => {
     await page
       .getByRole('menuitem', { name: labels.stageActions.delayMessage(labels.format.duration(300_000)) })
       .click()
-    await expect(lastEditToast(lab)).toContainText(/message \d+ delayed by 300\sms at 6\.007\ss/)
+    await expect(announcement(page, /^Added: message \d+ delayed by 300\sms at 6\.007\ss/)).toBeAttached()
   })
 
   test('support arrow keys, type-ahead and Escape, on a node, a link and the selected message @exhaustive', async ({
@@ -141,7 +142,7 @@ test.describe('a message in flight', () => {
     await page.mouse.move(x + 30, y + 60)
     await page.mouse.up()
     await expect(marker(/^message \d+ dropped at 6\.007\ss$/)).toBeVisible()
-    await expect(lastEditToast(lab)).toContainText(/message \d+ dropped at 6\.007\ss/)
+    await expect(announcement(page, /^Added: message \d+ dropped at 6\.007\ss/)).toBeAttached()
   })
 
   test('gets a delay that grows while the pointer is held down on it', async ({ page }) => {
@@ -225,10 +226,23 @@ test('a tool previews its action on hover, on focus and for screen readers @exha
   await expect(page.getByText(atPlayhead(actionLabels.endCut('n1', 'n2'))).first()).toBeVisible()
 })
 
-test('every edit is confirmed in a toast that can undo it', async ({ page }) => {
+test('“What you did” confirms an edit and can undo it, so there is no toast', async ({ page }) => {
+  const lab = labOf(page)
+  await lab.open(RUN)
+  await lab.node('n3').press('c')
+  await expect(announcement(page, 'Added: crash of n3 at 6.007\u202fs')).toBeAttached()
+  // One reading, since a toast would go away by itself.
+  expect(await lastEditToast(lab).count()).toBe(0)
+  await lab.node('n4').press('c')
+  await lab.changes.getByRole('button', { name: lab.labels.playback.undo }).press('Enter')
+  await expect(lab.changes.getByRole('listitem')).toHaveText([/^Crash n3 6\ss$/])
+})
+
+test('without that list, every edit is confirmed in a toast that can undo it', async ({ page }) => {
   const lab = labOf(page)
   const { labels, node, inspector, marker } = lab
   await lab.open(RUN)
+  await lab.showPanel('stories')
   await node('n3').click()
   await inspector.getByRole('button', { name: labels.actions.crash }).click()
   const crash = 'crash of n3 at 6.007\u202fs'

@@ -20,6 +20,26 @@ test.describe('at 720 px of height, in French', () => {
     await expect(card.getByRole('heading', { level: 3 })).toBeInViewport({ ratio: 0.99 })
     await expect(lab.panel.getByRole('listitem').filter({ hasText: 'n2' })).toBeInViewport({ ratio: 0.99 })
   })
+
+  test('a long list of actions shows whole rows, and leaves the safeguards in view', async ({ page }) => {
+    const lab = labOf(page, 'fr')
+    const rows = lab.changes.getByRole('listitem')
+    await page.goto('./#/circuit-breaker?situation=your-turn&at=1s')
+    await lab.waitForSimulation()
+    for (const [index, key] of [...'pcrpppcrp'].entries()) {
+      await lab.seek(1 + index / 2)
+      await lab.pictureParts.getByRole('button', { name: index < 1 ? /^Client, / : /^Service, / }).press(key)
+    }
+    await expect(rows.last()).toBeInViewport({ ratio: 0.99 })
+    await expect(rows.first()).not.toBeInViewport({ ratio: 0.05 })
+    await expect(lab.panel.getByRole('checkbox').first()).toBeInViewport({ ratio: 0.99 })
+    const countCutRows = (list: Element) => {
+      const { top } = list.getBoundingClientRect()
+      const boxes = [...list.children].map((row) => row.getBoundingClientRect())
+      return boxes.filter((box) => box.top < top - 1 && box.bottom > top + 1).length
+    }
+    await expect.poll(() => lab.changes.getByRole('list').evaluate(countCutRows)).toBe(0)
+  })
 })
 
 test('the bar gives away no violation of a link’s faults, but the timeline leads to it @exhaustive', async ({

@@ -76,7 +76,7 @@ test('a request at the end extends the run, and one undo restores it @exhaustive
   await lab.node('n1').click()
   await lab.inspector.getByRole('button', { name: 'Take a snapshot' }).click()
 
-  await expect(page.getByRole('button', { name: /run extended to 6\ss/ })).toBeVisible()
+  await expect(page.locator('[aria-live]', { hasText: /^Added: .*Take a snapshot at 3\ss$/ })).toBeAttached()
   await expect(lab.playhead).toHaveAttribute('max', '6000000')
   await page.keyboard.press('Control+z')
   await expect(lab.playhead).toHaveAttribute('max', '3000000')

@@ -120,6 +120,7 @@ for (const [width, height] of [
       const lab = labOf(page, 'fr')
       const { tool, choices } = lab.stageLabels
       await lab.open(`${RUN}&at=1s`)
+      if (await lab.panel.isVisible()) await lab.showPanel('stories')
       await lab.selectTool('slow')
       await lab.node('n1').click()
       await expect(page.locator('[data-last-edit]')).toBeAttached()

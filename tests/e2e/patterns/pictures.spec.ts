@@ -101,9 +101,8 @@ test('the S key cycles through the views, and a comparison shows one picture per
   await test.step('faults can be injected from the picture view', async () => {
     await lab.pictureParts.getByRole('button', { name: /^Service, / }).click({ button: 'right' })
     await page.getByRole('menuitem', { name: /^Crash the service/ }).click()
-    const toast = page.getByRole('group', { name: lab.labels.stageActions.lastEdit })
-    await expect(toast).toContainText('crash of the service')
-    await toast.getByRole('button', { name: lab.labels.playback.undo }).click()
+    await expect(lab.changes).toContainText('Crash the service')
+    await lab.changes.getByRole('button', { name: lab.labels.playback.undo }).click()
   })
 
   await page.keyboard.press('v')

@@ -34,6 +34,8 @@ test('copies a link from the Share dialog and an intervention line from the stag
   await page.keyboard.press('Escape')
   expect(await readClipboard(page)).toBe(link)
 
+  // The notice appears only where “What you did” is not in view.
+  await lab.showPanel('stories')
   await lab.node('n2').press('c')
   await page
     .getByRole('group', { name: labels.stageActions.lastEdit })

@@ -71,6 +71,8 @@ export function labOf(page: Page, language: Language = 'en') {
     inspector,
     /** The left panel. */
     panel,
+    /** The list “What you did”. */
+    changes: page.getByRole('region', { name: situationTexts[language].whatYouDid }),
     claimsChip,
     tab,
     tool,

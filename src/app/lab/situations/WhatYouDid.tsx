@@ -1,5 +1,6 @@
-// Lists the user's changes to the run as it was opened. Each has a button that takes it back.
-import { useId, useLayoutEffect, useMemo, useRef } from 'react'
+// Lists the user's changes to the run as it was opened. Each has a button that takes it back. While it is in view,
+// it confirms an edit in place of a notice.
+import { useId, useMemo, useRef } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import { type Change, listChanges } from '../../../session/changes.ts'
 import { openedRunOf } from '../../../session/origin.ts'
@@ -7,13 +8,15 @@ import { useSession } from '../../../session/store.ts'
 import type { Intervention } from '../../../sim/intervention.ts'
 import type { Run } from '../../../sim/run.ts'
 import { useWording } from '../../display/narration/useWording.ts'
+import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
-import { useTexts } from '../../ui/i18n/messages.ts'
+import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
-import { describeAction, formatActionTime } from './describeAction.ts'
+import { decimalsFor, describeAction, formatActionTime } from './describeAction.ts'
 import css from './Situation.module.css'
 import { situationTexts } from './texts.ts'
 import { useChangeDescriber } from './useChangeDescriber.ts'
+import { useWholeRows } from './useWholeRows.ts'
 
 interface Props {
   readonly pattern: Pattern
@@ -21,6 +24,7 @@ interface Props {
 }
 
 export function WhatYouDid({ pattern, run }: Props) {
+  const m = useMessages()
   const texts = useTexts(situationTexts)
   const past = useSession((session) => session.past)
   const changes = useMemo(() => listChanges(openedRunOf(run, past), run, pattern), [run, past, pattern])
@@ -29,23 +33,38 @@ export function WhatYouDid({ pattern, run }: Props) {
   const section = useRef<HTMLElement>(null)
   const list = useRef<HTMLUListElement>(null)
   // In a short window the list scrolls, and the latest change matters most.
-  useLayoutEffect(() => {
-    list.current?.scrollTo({ top: list.current.scrollHeight })
-  }, [changes.length])
+  useWholeRows(list, changes.length)
   if (changes.length === 0) return null
+  const decimals = decimalsFor(changes.flatMap((change) => (change.kind === 'added' ? change.line : [])))
 
   function revert(change: Change): void {
     // The button is about to disappear, and with the last one the whole section.
     ;(changes.length > 1 ? section.current : document.getElementById('stage'))?.focus({ preventScroll: true })
     reportProblems(useSession.getState().applyEdit(change.revert, 0))
   }
+  function undo(): void {
+    // Undoing the first edit removes the section.
+    if (past.length === 1) document.getElementById('stage')?.focus({ preventScroll: true })
+    useSession.getState().undo()
+  }
   return (
-    <section ref={section} className={css.changes} aria-labelledby={headingId} tabIndex={-1}>
-      <h2 id={headingId}>{texts.whatYouDid}</h2>
+    <section ref={section} className={css.changes} aria-labelledby={headingId} tabIndex={-1} data-what-you-did>
+      <div className={css.heading}>
+        <h2 id={headingId}>{texts.whatYouDid}</h2>
+        {past.length > 0 && (
+          <button type="button" className={controls.link} onClick={undo}>
+            {m.playback.undo}
+          </button>
+        )}
+      </div>
       <ul ref={list}>
         {changes.map((change, index) => (
           <li key={index} data-kind={change.kind}>
-            {change.kind === 'added' ? <Action line={change.line} /> : <span>{describe(change)}</span>}
+            {change.kind === 'added' ? (
+              <Action line={change.line} decimals={decimals} />
+            ) : (
+              <span>{describe(change)}</span>
+            )}
             <IconButton
               icon={change.kind === 'removed' ? 'undo' : 'close'}
               size={14}
@@ -59,12 +78,12 @@ export function WhatYouDid({ pattern, run }: Props) {
   )
 }
 
-function Action({ line }: { readonly line: Intervention }) {
+function Action({ line, decimals }: { readonly line: Intervention; readonly decimals: number }) {
   const wording = useWording()
   return (
     <>
       <span>{describeAction(line, wording)}</span>{' '}
-      <span className={css.time}>{formatActionTime(line, wording.lang)}</span>
+      <span className={css.time}>{formatActionTime(line, wording.lang, decimals)}</span>
     </>
   )
 }

@@ -1,17 +1,25 @@
 // A line that the user has added, in the words with which the card answers it. Its time has a column of its own.
 import { type Intervention, startTime } from '../../../sim/intervention.ts'
-import { describeIntervention } from '../../../sim/interventions/wording/describe.ts'
+import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
+import {
+  appendTime,
+  describeIntervention,
+  describeInterventionLine,
+} from '../../../sim/interventions/wording/describe.ts'
 import { smallestSide } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { Wording } from '../../../sim/interventions/wording/wording.ts'
-import { formatClockSeconds } from '../../../text/durations.ts'
-import { capitalize, withDe } from '../../../text/grammar.ts'
+import { US_PER_S } from '../../../sim/time.ts'
+import { capitalize, joinWithAnd, withDe } from '../../../text/grammar.ts'
 import type { Language } from '../../../text/localizedText.ts'
+import { formatExactNumber } from '../../../text/numbers.ts'
+import { NNBSP } from '../../../text/punctuation.ts'
 
 export function describeAction(line: Intervention, wording: Wording): string {
   const { lang, sentenceNameOf } = wording
-  if (line.kind === 'partition' && line.groups.length === 2) {
+  if (line.kind === 'partition') {
     const [node, ...others] = smallestSide(line.groups).map((id) => sentenceNameOf(id))
-    if (node && others.length === 0) return lang === 'en' ? `Isolate ${node}` : `Isolement ${withDe(node)}`
+    if (!node || others.length > 0 || line.groups.length > 2) return capitalize(describePartition(line.groups, wording))
+    return lang === 'en' ? `Isolate ${node}` : `Isolement ${withDe(node)}`
   }
   // English has a verb where the label has a noun, which French keeps.
   if (lang === 'en' && line.kind === 'heal') return 'Heal the network'
@@ -20,8 +28,43 @@ export function describeAction(line: Intervention, wording: Wording): string {
   return capitalize(describeIntervention(line, wording))
 }
 
-/** "3.2 s" or "3.2 s–5.125 s". */
-export function formatActionTime(line: Intervention, lang: Language): string {
-  const times = 'from' in line && line.to !== undefined ? [line.from, line.to] : [startTime(line)]
-  return times.map((us) => formatClockSeconds(us)[lang]).join('–')
+/** Describes a script line with its time, for a notice or for Undo. A partition is in words, not in its notation. */
+export function describeEditedLine(text: string, wording: Wording): string {
+  const parsed = parseLine(text)
+  if (!parsed.ok || parsed.intervention.kind !== 'partition') return describeInterventionLine(text, wording)
+  return appendTime(describePartition(parsed.intervention.groups, wording), parsed.intervention, wording.lang)
+}
+
+function describePartition(groups: readonly (readonly string[])[], { lang, sentenceNameOf }: Wording): string {
+  if (groups.length > 2)
+    return lang === 'en' ? `partition into ${groups.length} groups` : `partition en ${groups.length} groupes`
+  const side = joinWithAnd(
+    smallestSide(groups).map((id) => sentenceNameOf(id)),
+    lang,
+  )
+  return lang === 'en' ? `partition that isolates ${side}` : `partition qui isole ${side}`
+}
+
+/** The playback clock's. */
+const MAX_DECIMALS = 3
+
+/** Returns the fewest decimals, but at least one, that tell the times of these lines apart. */
+export function decimalsFor(lines: readonly Intervention[]): number {
+  const countDistinct = (decimals: number) => new Set(lines.flatMap(timesOf).map((us) => toSeconds(us, decimals))).size
+  return [1, 2].find((decimals) => countDistinct(decimals) === countDistinct(MAX_DECIMALS)) ?? MAX_DECIMALS
+}
+
+/** "3.2 s" or "3.2–5.1 s". */
+export function formatActionTime(line: Intervention, lang: Language, decimals = MAX_DECIMALS): string {
+  const times = timesOf(line).map((us) => formatExactNumber(toSeconds(us, decimals), lang))
+  return `${times.join('–')}${NNBSP}s`
+}
+
+function timesOf(line: Intervention): number[] {
+  return 'from' in line && line.to !== undefined ? [line.from, line.to] : [startTime(line)]
+}
+
+/** Rounds down, like the playback clock. */
+function toSeconds(us: number, decimals: number): number {
+  return Math.floor(us / (US_PER_S / 10 ** decimals)) / 10 ** decimals
 }

@@ -99,7 +99,11 @@ function Choices(props: Props) {
   if (choices.length === 0) return null
   const names = (texts.choice as Readonly<Record<string, Readonly<Record<string, string>>>>)[tool.kind] ?? {}
   const inUse = choicesInUse(props)
-  const isGlobal = tool.kind === 'traffic'
+  function choose(choice: string): void {
+    onTool?.({ ...tool, choice })
+    // Traffic needs no target.
+    if (tool.kind === 'traffic') dispatcher.applyGlobal({ ...tool, choice })
+  }
   return (
     <fieldset className={styles.choices} data-tool-options aria-label={texts.choices(texts.tool[tool.kind].name)}>
       {choices.map((choice) => (
@@ -109,8 +113,8 @@ function Choices(props: Props) {
           className={styles.choice}
           aria-disabled={whyDisabled({ ...tool, choice }) !== undefined}
           title={whyDisabled({ ...tool, choice })}
-          aria-pressed={isGlobal ? undefined : inUse.has(choice)}
-          onClick={() => (isGlobal ? dispatcher.applyGlobal({ ...tool, choice }) : onTool?.({ ...tool, choice }))}
+          aria-pressed={inUse.has(choice)}
+          onClick={() => choose(choice)}
         >
           {names[choice]}
         </button>

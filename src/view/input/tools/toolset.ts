@@ -52,37 +52,53 @@ export const NO_TOOLS: Toolset = {
   busyNodes: [],
 }
 
-const SLOW_DELAYS = ['+400', '+100', '+2000'] as const
-const SLOW_FACTORS = ['4', '2', '10'] as const
+const SLOW_FACTORS = ['2', '4', '10'] as const
 
-/** The options of each tool, with the default first. A number is a percentage, a factor or a duration in ms. */
+/** The options of each tool, in ascending order. A number is a percentage, a factor or a duration in ms. */
 export const TOOL_CHOICES = {
-  slow: [...SLOW_DELAYS, ...SLOW_FACTORS, 'once'],
+  slow: ['+100', '+400', '+2000', ...SLOW_FACTORS, 'once'],
   cut: ['both', 'one'],
-  drop: ['30', '20', '50', '100'],
-  delay: ['300', '100', '1000', 'reorder'],
-  duplicate: ['50', '20', '100'],
-  skew: ['ahead', 'behind', 'fast', 'slow'],
+  drop: ['20', '30', '50', '100'],
+  delay: ['100', '300', '1000', 'reorder'],
+  duplicate: ['20', '50', '100'],
+  skew: ['behind', 'ahead', 'slow', 'fast'],
   disk: ['lose', 'corrupt', 'full', 'slow'],
-  fail: ['60', '30', '100'],
-  traffic: ['5', '2', '10', 'rise'],
+  fail: ['30', '60', '100'],
+  traffic: ['2', '5', '10', 'rise'],
 } as const satisfies Partial<Record<ToolKind, readonly string[]>>
 
 type Choices = Partial<Record<ToolKind, readonly string[]>>
 
 const CHALLENGE_CHOICES: Choices = { ...TOOL_CHOICES, slow: [...SLOW_FACTORS, 'once'], drop: ['20', '50', '100'] }
-const BUSY_CHOICES: Choices = { ...TOOL_CHOICES, slow: [...SLOW_FACTORS, ...SLOW_DELAYS, 'once'] }
 
-/** Returns a tool's options in the order that suits `node`, or else the whole run. */
-export function choicesOf(kind: ToolKind, { isChallenge, offers, busyNodes }: Toolset, node?: string): string[] {
-  const isBusy = node === undefined ? busyNodes.length > 0 : busyNodes.includes(node)
-  const choices: Choices = isChallenge ? CHALLENGE_CHOICES : isBusy ? BUSY_CHOICES : TOOL_CHOICES
+/** A tool's default is the first of these that is available, or else its first option. */
+const DEFAULTS: Choices = {
+  slow: ['+400', '4'],
+  drop: ['30'],
+  delay: ['300'],
+  duplicate: ['50'],
+  skew: ['ahead', 'fast'],
+  fail: ['60'],
+  traffic: ['5'],
+}
+
+export function choicesOf(kind: ToolKind, { isChallenge, offers }: Toolset): string[] {
+  const choices: Choices = isChallenge ? CHALLENGE_CHOICES : TOOL_CHOICES
   return (choices[kind] ?? []).filter((choice) => kindsOfChoice(kind, choice).some(offers))
 }
 
-/** Returns the option that the user has chosen, or else the first. */
+/** Returns the default among some of a tool's options. */
+export function defaultChoiceOf(kind: ToolKind, choices: readonly string[]): string | undefined {
+  return DEFAULTS[kind]?.find((choice) => choices.includes(choice)) ?? choices[0]
+}
+
+/** Returns the option that the user has chosen, or else the default that suits `node`, or the whole run. */
 export function choiceOf({ kind, choice }: Tool, toolset: Toolset, node?: string): string {
-  return choice ?? choicesOf(kind, toolset, node)[0] ?? ''
+  if (choice !== undefined) return choice
+  const choices = choicesOf(kind, toolset)
+  const isBusy = node === undefined ? toolset.busyNodes.length > 0 : toolset.busyNodes.includes(node)
+  if (kind === 'slow' && isBusy && choices.includes('4')) return '4'
+  return defaultChoiceOf(kind, choices) ?? ''
 }
 
 /** Returns the kinds of line that the tool's option adds or, if it has no `choice`, those of all its options. */

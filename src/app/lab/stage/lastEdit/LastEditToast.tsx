@@ -1,15 +1,18 @@
 // A toast that describes the latest change to the run's interventions, wherever it was made, with an undo button. It
-// disappears after a few seconds, or when the hint of another tool needs its place, and screen readers announce it.
+// disappears after a few seconds, or when the hint of another tool needs its place. Where “What you did” is in
+// view, it does not appear. Screen readers announce the change either way.
 
-import { useEffect, useState } from 'react'
+import { useEffect, useLayoutEffect, useState } from 'react'
 import { runEventIn } from '../../../../session/runEvents.ts'
 import { useSession } from '../../../../session/store.ts'
-import { runExtended, scriptStopped } from '../../../../session/texts.ts'
+import { scriptStopped } from '../../../../session/texts.ts'
 import { Icon } from '../../../../view/icons.tsx'
-import { useInterventionDescriber } from '../../../display/narration/useInterventionDescriber.ts'
+import { useWording } from '../../../display/narration/useWording.ts'
 import { copyText } from '../../../ui/browser/copyText.ts'
 import { useMessages } from '../../../ui/i18n/messages.ts'
 import { useUiStore } from '../../../ui/state/uiStore.ts'
+import { describeEditedLine } from '../../situations/describeAction.ts'
+import { isListInView } from '../../situations/isListInView.ts'
 import { stageActionTexts } from '../menu/texts.ts'
 import { type EditSummary, summarizeEdit } from './editSummary.ts'
 import css from './LastEditToast.module.css'
@@ -19,10 +22,13 @@ const VISIBLE_MS = 7000
 
 export function LastEditToast() {
   const m = useMessages()
-  const describe = useInterventionDescriber()
+  const wording = useWording()
   const edit = useLastEdit()
   const [expiredEdit, setExpiredEdit] = useState<EditSummary | null>(null)
   const [isHoveredOrFocused, setHoveredOrFocused] = useState(false)
+  useLayoutEffect(() => {
+    if (edit && isListInView()) setExpiredEdit(edit)
+  }, [edit])
   useEffect(() => {
     if (!edit || isHoveredOrFocused) return
     const timer = setTimeout(() => setExpiredEdit(edit), VISIBLE_MS)
@@ -37,12 +43,11 @@ export function LastEditToast() {
   )
 
   const isVisible = edit !== expiredEdit
-  const descriptions = edit?.lines.map(describe) ?? []
+  const descriptions = edit?.lines.map((line) => describeEditedLine(line, wording)) ?? []
   const { edits, showing } = stageActionTexts(m)
-  const aside = edit?.stopsScript ? scriptStopped : edit?.extendedToUs && runExtended(edit.extendedToUs)
-  const extension = aside ? ` (${aside[m.language]})` : ''
+  const aside = edit?.stopsScript ? ` (${scriptStopped[m.language]})` : ''
   function describeEdit({ kind, situation }: EditSummary, lines: string): string {
-    if (!situation) return edits[kind](lines) + extension
+    if (!situation) return edits[kind](lines) + aside
     return kind === 'undone' ? edits.undone(situation[m.language]) : showing(situation[m.language])
   }
   const announcement = edit ? describeEdit(edit, descriptions.join(' · ')) : ''
@@ -87,9 +92,7 @@ function useLastEdit(): EditSummary | null {
         if (to?.isEdited === false && to.situation !== from?.situation)
           return setEdit({ kind: event === 'undone' ? event : 'changed', lines: [], situation: to.situation.title })
         const how = session.runEvent.stopsScript ? 'tookOver' : event
-        const summary = summarizeEdit(previous.run.interventions, session.run.interventions, how)
-        const { until } = session.run
-        setEdit(summary && until > previous.run.until ? { ...summary, extendedToUs: until } : summary)
+        setEdit(summarizeEdit(previous.run.interventions, session.run.interventions, how))
       }),
     [],
   )

@@ -6,8 +6,6 @@ import type { LocalizedText } from '../../../../text/localizedText.ts'
 export interface EditSummary {
   readonly kind: 'added' | 'changed' | 'removed' | 'undone' | 'redone'
   readonly lines: readonly string[]
-  /** The new end of the run (µs), if it was extended to show what the edit does. */
-  readonly extendedToUs?: number
   /** The situation that the edit has opened, or its undoing has closed. Its title stands for the lines. */
   readonly situation?: LocalizedText
   /** True if a new fault has cancelled the rest of the script. */

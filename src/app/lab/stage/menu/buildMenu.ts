@@ -15,7 +15,6 @@ import { applyGlobalTool, applyTool, flightsOf } from '../../../../view/input/to
 import type { Tool } from '../../../../view/input/tools/toolset.ts'
 import type { Selection, TopologyPart } from '../../../../view/selection.ts'
 import { describeEvent } from '../../../display/narration/describeEvent.ts'
-import { createInterventionDescriber } from '../../../display/narration/interventions.ts'
 import { narrationTexts } from '../../../display/narration/texts.ts'
 import type { MenuItem } from '../../../ui/menu/Menu.tsx'
 import { useUiStore } from '../../../ui/state/uiStore.ts'
@@ -23,6 +22,7 @@ import { interventionTime } from '../../faults/activeFaults.ts'
 import { healNetwork } from '../../faults/healNetwork.ts'
 import { findRestriction } from '../../faults/restrictions.ts'
 import { currentToolContext } from '../../faults/toolsetOf.ts'
+import { describeEditedLine } from '../../situations/describeAction.ts'
 import { type EditSummary, summarizeEdit } from '../lastEdit/editSummary.ts'
 import {
   actionItem,
@@ -172,7 +172,7 @@ function stageGroups(context: MenuContext): ItemGroups {
   const { markedNodes } = useUiStore.getState()
   const { past, future, tree, undo, redo } = useSession.getState()
   const describeEdit = ({ lines }: EditSummary) =>
-    lines.map(createInterventionDescriber(createWording(pattern, topology, m.language))).join(' · ')
+    lines.map((line) => describeEditedLine(line, createWording(pattern, topology, m.language))).join(' · ')
   const heal = healItem(context)
   const [afterUndo, afterRedo] = tree
     ? [undoMove({ past, tree, future }), redoMove({ past, tree, future })]
