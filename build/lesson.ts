@@ -7,6 +7,7 @@ import type { Plugin } from 'vite'
 import { guides } from '../src/app/learn/guides/guides.ts'
 import { lessonTexts } from '../src/app/learn/lesson/texts.ts'
 import type { Language } from '../src/text/localizedText.ts'
+import { renderCurve } from './curves/renderCurve.ts'
 
 const marked = new Marked({
   renderer: {
@@ -74,12 +75,18 @@ function addGuideLink(html: string, patternId: string, language: Language): stri
   return html.replace('<h2 id="in-short">', `<p>${lessonTexts[language].compare} ${link}</p>\n$&`)
 }
 
-/** Returns the HTML of a Markdown file. A lesson also gets section ids, folded answers and the link to its guide. */
+function drawCurves(html: string, language: Language): string {
+  return html.replace(/<p><img src="curve:(.*?)" alt="(.*?)"><\/p>/g, (_, id: string, description: string) =>
+    renderCurve(id, description, language),
+  )
+}
+
+/** Returns the HTML of a Markdown file. A lesson also gets section ids, folded answers, curves and the link to its guide. */
 export function renderMarkdownFile(path: string, markdown = readFileSync(path, 'utf8')): string {
   const language = LESSON_FILE.exec(path)?.[1] as Language | undefined
   if (!language) return renderLesson(markdown)
   const sectionIds = listSectionIds(readFileSync(path.replace(LESSON_FILE, 'lesson.en.md'), 'utf8'))
-  const html = foldAnswers(renderLesson(markdown, sectionIds), language)
+  const html = drawCurves(foldAnswers(renderLesson(markdown, sectionIds), language), language)
   return addGuideLink(html, basename(join(path, '../..')), language)
 }
 

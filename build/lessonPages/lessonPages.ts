@@ -9,7 +9,12 @@ import { listPages } from './pages.ts'
 import { drawStills, type FigureStills, type Stills } from './stills.ts'
 
 /** The live lesson's own stylesheets, and what the plain pages add to them. */
-const STYLE_SOURCES = ['../../src/app/learn/lesson/prose.css', '../../src/app/learn/lesson/essay.css', 'plain.css']
+const STYLE_SOURCES = [
+  '../../src/app/learn/lesson/prose.css',
+  '../../src/app/learn/lesson/essay.css',
+  '../../src/app/learn/lesson/curve.css',
+  'plain.css',
+]
 
 export function lessonPages(address: string | null): Plugin {
   let stills: Promise<Stills>

@@ -2,6 +2,7 @@
 import { useLessonProgress } from '../progress/useLessonProgress.ts'
 import './prose.css'
 import './essay.css'
+import './curve.css'
 import { memo } from 'react'
 import { lessonLink, patternOfLesson } from '../../../runs/links/lessonLink.ts'
 import type { LessonVisit } from '../../../session/state.ts'

@@ -1,5 +1,5 @@
-// Converts a lesson's HTML to React elements. Only text markup, links and figures are allowed. Bold glossary terms
-// open their definition.
+// Converts a lesson's HTML to React elements. Only text markup, links, figures and curves are allowed. Bold glossary
+// terms open their definition.
 import { createElement, Fragment, type ReactNode } from 'react'
 import { resolveLessonTarget } from '../../../runs/links/lessonLink.ts'
 import { TermButton } from '../glossary/TermButton.tsx'
@@ -82,6 +82,9 @@ function renderElement(element: Element, parts?: LessonParts): ReactNode {
   const image = tag === 'p' ? element.querySelector('img:only-child') : null
   const figure = image && listFigures(image.ownerDocument.body).find((found) => found.image === image)
   if (parts?.renderFigure && figure) return parts.renderFigure(figure)
+  if (element.matches('.curve'))
+    // The build has drawn it, and escapes any HTML in the Markdown.
+    return <figure className={element.className} dangerouslySetInnerHTML={{ __html: element.innerHTML }} />
   const children = renderChildren(element, parts)
   if (parts?.renderHeading && element.id && (tag === 'h2' || tag === 'h3'))
     return parts.renderHeading(tag, element.id, children)

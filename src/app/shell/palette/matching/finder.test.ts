@@ -178,7 +178,7 @@ test('lists a command once when the typed number also appears in its description
 })
 
 test('ignores a value with an incompatible unit', () => {
-  expect(titles('latency 50%')).toEqual([])
+  expect(titles('latency 63%')).toEqual([])
 })
 
 test('offers a valid intervention first, in canonical form', () => {

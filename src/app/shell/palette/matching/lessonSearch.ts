@@ -32,7 +32,7 @@ function paddedStems(text: string): string {
 
 /** Splits a lesson's HTML into its headings, paragraphs, list items and table rows. */
 export function indexLesson(lesson: string, language: Language, html: string): Paragraph[] {
-  const [introduction = '', ...sections] = html.replace(/<h1>.*<\/h1>/, '').split(/(?=<h2\b)/)
+  const [introduction = '', ...sections] = html.replace(/<(h1|figure)\b.*<\/\1>/g, '').split(/(?=<h2\b)/)
   return sections.flatMap((sectionHtml, index) => {
     const section = /^<h2 id="(.*?)"/.exec(sectionHtml)?.[1] ?? ''
     const heading = plainText(sectionHtml.split('</h2>')[0] ?? '')
