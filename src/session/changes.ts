@@ -4,7 +4,7 @@ import { resolveSettings } from '../pattern-api/settings.ts'
 import { twinOf } from '../runs/comparison.ts'
 import { isSameUpToEnd } from '../runs/situationOf.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
-import { groupDiskLosses } from '../sim/interventions/diskLoss.ts'
+import { groupDiskLosses, type LineGroup } from '../sim/interventions/diskLoss.ts'
 import type { ParameterValue, Run } from '../sim/run.ts'
 import { type Edit, newInterventions, setParameter, setVariant } from './edits.ts'
 
@@ -46,9 +46,17 @@ function listSettings(opened: Run, run: Run, pattern: Pattern): Change[] {
   return changes
 }
 
+/** Groups the lines that one gesture adds. In a challenge, a gesture adds only one. */
+export function groupLines(lines: readonly Intervention[], { challenge }: Run): LineGroup[] {
+  return challenge === undefined ? groupDiskLosses(lines) : lines.map((main) => ({ main, lines: [main] }))
+}
+
 function listLines(opened: Run, run: Run): Change[] {
   const own = newInterventions(opened, run)
-  const added = groupDiskLosses(own.toSorted((a, b) => startTime(a) - startTime(b))).map(
+  const added = groupLines(
+    own.toSorted((a, b) => startTime(a) - startTime(b)),
+    run,
+  ).map(
     ({ main, lines }): Change => ({
       kind: 'added',
       line: main,

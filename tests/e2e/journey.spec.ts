@@ -1,4 +1,5 @@
 // The main user journey in both languages, from a first visit to a shared link that somebody else opens.
+import { adjustTexts } from '../../src/app/lab/faults/adjust/texts.ts'
 import { faultTexts } from '../../src/app/lab/faults/texts.ts'
 import { sample } from '../tools/level.ts'
 import { expect, test, withMotion } from './support/fixtures.ts'
@@ -69,8 +70,10 @@ for (const language of sample(['en', 'fr'] as const)) {
         await page.mouse.up()
         await expect.poll(() => partitionMarkerName(lab)).not.toBe(before)
         await lab.marker(/^partition/).dblclick()
+        await expect(lab.dialog.getByRole('textbox', { name: adjustTexts[language].start })).toBeFocused()
+        await page.keyboard.press('Escape')
+        await page.keyboard.press('f')
         const line = lab.dialog.getByRole('textbox', { name: faultTexts[language].line(1) })
-        await expect(line).toBeFocused()
         await line.fill('partition n4,n5 | n1,n2,n3,client at 600ms')
         await line.press('Enter')
         await page.keyboard.press('Escape')

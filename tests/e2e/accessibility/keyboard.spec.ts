@@ -1,7 +1,7 @@
 // The lab can be used without a mouse, and focus always lands where users expect it.
 
 import type { Page } from '@playwright/test'
-import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
+import { adjustTexts } from '../../../src/app/lab/faults/adjust/texts.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -91,13 +91,11 @@ test('a run can be played, edited with faults and shared using only the keyboard
     await expect(clock).toHaveText(/^0\.000/)
     await tabTo(page, /^partition /)
     await page.keyboard.press('Enter')
-    await expect(dialog.getByRole('textbox', { name: faultTexts.en.line(1) })).toBeFocused()
-    await page.keyboard.press('Control+A')
-    await page.keyboard.type('crash n3 at 1500ms')
+    await expect(dialog.getByRole('textbox', { name: adjustTexts.en.start })).toBeFocused()
+    await page.keyboard.type('1.5')
     await page.keyboard.press('Enter')
-    await page.keyboard.press('Escape')
     await expect(dialog).toHaveCount(0)
-    await expect(lab.marker('crash n3 at 1.5s')).toBeVisible()
+    await expect(lab.marker(/^partition .* at 1\.5\ss$/)).toBeVisible()
   })
 
   await test.step('open and close the Share dialog, which returns the focus to its button', async () => {

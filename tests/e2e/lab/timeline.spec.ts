@@ -1,5 +1,5 @@
 // The timeline: zooming, following the playhead, and markers that share a position.
-import { faultTexts } from '../../../src/app/lab/faults/texts.ts'
+import { adjustTexts } from '../../../src/app/lab/faults/adjust/texts.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -48,11 +48,10 @@ test('overlapping markers expand into a list where they can be selected, edited 
   await pause.click()
   await expect(pause).toHaveAttribute('aria-pressed', 'true')
   await page.keyboard.press('Enter')
-  const line = dialog.getByRole('textbox', { name: faultTexts.en.line(2) })
-  await expect(line).toBeFocused()
-  await line.fill('pause n2 from 2s to 3s')
-  await line.press('Enter')
-  await page.keyboard.press('Escape')
+  const start = dialog.getByRole('textbox', { name: adjustTexts.en.start })
+  await expect(start).toBeFocused()
+  await start.fill('2')
+  await start.press('Enter')
   await expect(cluster).toHaveCount(0)
   await expect(lab.marker('pause n2 from 2s to 3s')).toBeVisible()
 

@@ -35,9 +35,12 @@ test('a challenge opens from a link, is judged from the run, and is submitted as
   await press(challengeLabels.startAgain)
   await runCommand('cut n1--n2 from 1s')
   await press(challengeLabels.skip)
+  await expect(verdict).toHaveText(
+    /^Not solved Still needed: A violation of “[^”]+”\.You can adjust the links and the timing\.Details$/,
+  )
+  await press(challengeLabels.details)
   await expect(verdict).toContainText('the goal is not reached')
   await expect(verdict).toContainText(/Faults: link n1 . n2 cut from 1\ss\. Final status \(\w+\): \w/)
-  await expect(verdict).toContainText(/Still needed: A violation of “/)
   await page.keyboard.press('Control+z')
   await runCommand('partition n1,n2 | n3,n4,n5 at 1s')
   await expect(verdict).toContainText(challengeLabels.outcome.solved)

@@ -1,5 +1,5 @@
 // One intervention as an editable line. It is validated on Enter or blur, and errors appear below it.
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
+import { type KeyboardEvent, useId, useState } from 'react'
 import { usePlayback } from '../../../session/playback/playback.ts'
 import { useSession } from '../../../session/store.ts'
 import { startTime } from '../../../sim/intervention.ts'
@@ -18,18 +18,13 @@ interface Props {
   readonly index: number
   readonly run: Run
   readonly syntax: LineSyntax
-  readonly shouldFocus: boolean
 }
 
-export function FaultLine({ line, index, run, syntax, shouldFocus }: Props) {
+export function FaultLine({ line, index, run, syntax }: Props) {
   const texts = useTexts(faultTexts)
   const [draft, setDraft] = useState(line)
   const [error, setError] = useState<Omit<LineError, 'line'> | null>(null)
-  const input = useRef<HTMLInputElement>(null)
   const errorId = useId()
-  useEffect(() => {
-    if (shouldFocus) input.current?.focus()
-  }, [shouldFocus])
 
   const commit = (text: string) => {
     setDraft(text)
@@ -58,7 +53,6 @@ export function FaultLine({ line, index, run, syntax, shouldFocus }: Props) {
         {index + 1}
       </span>
       <input
-        ref={input}
         className={`${controls.field} ${css.text}`}
         aria-label={texts.line(index + 1)}
         aria-invalid={error !== null}

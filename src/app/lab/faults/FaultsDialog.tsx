@@ -19,11 +19,9 @@ import { faultTexts } from './texts.ts'
 interface Props {
   readonly run: Run
   readonly pattern: Pattern
-  /** The index of the line to focus when the dialog opens. */
-  readonly focusedIndex: number | null
 }
 
-export function FaultsDialog({ run, pattern, focusedIndex }: Props) {
+export function FaultsDialog({ run, pattern }: Props) {
   const texts = useTexts(faultTexts)
   const [mode, setMode] = useState<'list' | 'text'>('list')
   const lang = usePreferences((preferences) => preferences.lang)
@@ -59,7 +57,6 @@ export function FaultsDialog({ run, pattern, focusedIndex }: Props) {
                 index={index}
                 run={run}
                 syntax={syntax}
-                shouldFocus={index === focusedIndex}
               />
             ))}
           </ol>

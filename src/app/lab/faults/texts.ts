@@ -1,4 +1,4 @@
-// The texts of the fault editor.
+// The texts of the list of faults.
 import { enFormat, type Formats, frFormat } from '../../../text/interfaceFormats.ts'
 
 /** Returns a sentence that starts with a count, or nothing if the count is zero. */

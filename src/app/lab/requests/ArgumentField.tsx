@@ -1,12 +1,12 @@
 // The control for one argument of a request: a text field, a list of nodes, a checkbox, or a key with its value.
-import type { ComponentProps } from 'react'
 import { ARGUMENT_NAME } from '../../../sim/interventions/syntax/lineReader.ts'
 import type { RequestField } from '../../../sim/requestFields.ts'
 import controls from '../../ui/components/controls.module.css'
+import css from '../../ui/components/Form.module.css'
+import { TextField } from '../../ui/components/TextField.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { useNodeNames } from '../../ui/i18n/useNodeNames.ts'
 import { fieldTitle } from './fieldErrors.ts'
-import css from './RequestDialog.module.css'
 import { requestTexts } from './texts.ts'
 
 interface Props {
@@ -17,8 +17,6 @@ interface Props {
   readonly errorId: string | undefined
   onChange(field: RequestField): void
 }
-
-const TEXT_LENGTH_MAX = 100
 
 export function ArgumentField({ field, isFirst, errorId, onChange }: Props) {
   const texts = useTexts(requestTexts)
@@ -80,28 +78,5 @@ export function ArgumentField({ field, isFirst, errorId, onChange }: Props) {
       {...validity}
       {...focus}
     />
-  )
-}
-
-interface TextFieldProps extends ComponentProps<'input'> {
-  readonly label: string
-  onEdit(text: string): void
-}
-
-function TextField({ label, onEdit, ...props }: TextFieldProps) {
-  return (
-    <label className={css.field}>
-      <span>{label}</span>
-      <input
-        className={controls.field}
-        maxLength={TEXT_LENGTH_MAX}
-        spellCheck={false}
-        autoComplete="off"
-        autoCapitalize="off"
-        onFocus={(event) => event.target.select()}
-        onChange={(event) => onEdit(event.target.value)}
-        {...props}
-      />
-    </label>
   )
 }

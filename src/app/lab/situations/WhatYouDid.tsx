@@ -1,7 +1,9 @@
-// Lists the user's changes to the run as it was opened. Each has a button that takes it back. While it is in view,
+// Lists the user's changes to the run as it was opened. Each can be taken back, and a line can be adjusted. While it is in view,
 // it confirms an edit in place of a notice.
 import { useId, useMemo, useRef } from 'react'
+import { findChallenge } from '../../../pattern-api/challenge.ts'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
+import { challengeRun } from '../../../pattern-api/initialRuns.ts'
 import { type Change, listChanges } from '../../../session/changes.ts'
 import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
@@ -12,6 +14,7 @@ import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
+import { openFault } from '../../ui/state/uiStore.ts'
 import { decimalsFor, describeAction, formatActionTime } from './describeAction.ts'
 import css from './Situation.module.css'
 import { situationTexts } from './texts.ts'
@@ -27,7 +30,11 @@ export function WhatYouDid({ pattern, run }: Props) {
   const m = useMessages()
   const texts = useTexts(situationTexts)
   const past = useSession((session) => session.past)
-  const changes = useMemo(() => listChanges(openedRunOf(run, past), run, pattern), [run, past, pattern])
+  const changes = useMemo(() => {
+    // An attempt that comes from a link is the learner's too.
+    const challenge = findChallenge(pattern, run.challenge)
+    return listChanges(challenge ? challengeRun(pattern, challenge) : openedRunOf(run, past), run, pattern)
+  }, [run, past, pattern])
   const describe = useChangeDescriber(pattern, run)
   const headingId = useId()
   const section = useRef<HTMLElement>(null)
@@ -64,6 +71,15 @@ export function WhatYouDid({ pattern, run }: Props) {
               <Action line={change.line} decimals={decimals} />
             ) : (
               <span>{describe(change)}</span>
+            )}
+            {change.kind === 'added' && (
+              <IconButton
+                icon="edit"
+                size={14}
+                title={texts.adjustChange(describe(change))}
+                aria-haspopup="dialog"
+                onClick={() => openFault(run.interventions.indexOf(change.line))}
+              />
             )}
             <IconButton
               icon={change.kind === 'removed' ? 'undo' : 'close'}

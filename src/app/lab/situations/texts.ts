@@ -14,6 +14,7 @@ const en = {
   edited: 'edited',
   tryThis: 'Try this',
   whatYouDid: 'What you did',
+  adjustChange: (change: string) => `Adjust: ${change}`,
   removeChange: (change: string) => `Remove: ${change}`,
   faultsCancelled: (count: number) => `Cancelled ${count} scripted ${enFormat.plural(count, 'fault', 'faults')}`,
   linesCancelled: (count: number) => `Cancelled ${count} scripted ${enFormat.plural(count, 'event', 'events')}`,
@@ -33,6 +34,7 @@ const fr: typeof en = {
   edited: 'modifiée',
   tryThis: 'À essayer',
   whatYouDid: 'Ce que vous avez fait',
+  adjustChange: (change) => `Ajuster\u202f: ${change}`,
   removeChange: (change) => `Retirer\u202f: ${change}`,
   faultsCancelled: (count) =>
     `${count} ${frFormat.plural(count, 'panne du scénario annulée', 'pannes du scénario annulées')}`,

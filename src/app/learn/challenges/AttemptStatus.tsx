@@ -11,9 +11,11 @@ import type { Run } from '../../../sim/run.ts'
 import { Icon } from '../../../view/icons.tsx'
 import { playToResult } from '../../display/playback/playToResult.ts'
 import { WhyButton } from '../../display/why/WhyButton.tsx'
+import { adjustableLines } from '../../lab/faults/adjust/adjustFault.ts'
 import controls from '../../ui/components/controls.module.css'
 import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
+import { openFault } from '../../ui/state/uiStore.ts'
 import { NextPart } from '../course/NextPart.tsx'
 import { markDone } from '../progress/record.ts'
 import { AttemptOutcome } from './AttemptOutcome.tsx'
@@ -34,10 +36,12 @@ interface Props {
   readonly run: Run
   /** False where the tool band has room to confirm an edit. */
   readonly offersUndo: boolean
-  onShowSettings(): void
+  readonly isStrip: boolean
+  /** Shows the settings of a task and, in a strip, the list of faults. */
+  onUnfold(): void
 }
 
-export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSettings }: Props) {
+export function AttemptStatus({ challenge, pattern, run, offersUndo, isStrip, onUnfold }: Props) {
   const m = useMessages()
   const canUndo = useSession(({ past }) => past.length > 0)
   const texts = useTexts(challengeTexts)
@@ -61,6 +65,10 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSetti
     if (outcome === 'solved' && getHistory()?.past.length) markDone(challengeKey(pattern.card.id, challenge.id))
   }, [outcome, pattern, challenge])
   const isTask = challenge.limits.settings !== undefined
+  const [ownLine, ...otherLines] = adjustableLines(run, pattern)
+  // With several faults, the learner chooses one in their list.
+  const adjust =
+    ownLine && otherLines.length === 0 ? () => openFault(run.interventions.indexOf(ownLine)) : isStrip && onUnfold
   const handsIn = useIsHomework(run) || isTask
   // The judge takes a moment, during which the goal should not flicker.
   const isAttempted = review ? review.outcome !== 'empty' : Boolean(getHistory()?.past.length)
@@ -68,9 +76,10 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSetti
   return (
     <div className={css.status} data-outcome={outcome} data-attempted={isAttempted}>
       <div ref={message} role="status" tabIndex={-1} aria-busy={status === 'judging'} className={css.message}>
-        {review && isRevealed ? <AttemptOutcome review={review} /> : <p>{waitingText}</p>}
-        {outcome === 'failed' && review && (
-          <FailedAttempt challenge={challenge} pattern={pattern} run={run} at={review.at} />
+        {!outcome && <p>{waitingText}</p>}
+        {review && outcome && outcome !== 'failed' && <AttemptOutcome review={review} />}
+        {review && outcome === 'failed' && (
+          <FailedAttempt challenge={challenge} pattern={pattern} run={run} review={review} />
         )}
         {outcome === 'solved' && isTask && <p>{texts.handIn}</p>}
       </div>
@@ -87,6 +96,15 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSetti
           </button>
         )}
         {isRevealed && review?.earlier && <ReplayEarlierButton earlier={review.earlier} />}
+        {outcome === 'failed' && !isTask && adjust && (
+          <button
+            type="button"
+            className={review?.earlier ? controls.button : controls.primary}
+            onClick={withFocus(adjust)}
+          >
+            {texts.adjust}
+          </button>
+        )}
         {((outcome === 'failed' && !isTask) || outcome === 'invalid') && (
           <button
             type="button"
@@ -97,7 +115,7 @@ export function AttemptStatus({ challenge, pattern, run, offersUndo, onShowSetti
           </button>
         )}
         {outcome === 'failed' && isTask && (
-          <button type="button" className={`${controls.button} ${css.showSettings}`} onClick={onShowSettings}>
+          <button type="button" className={`${controls.button} ${css.showSettings}`} onClick={onUnfold}>
             {texts.tryAgain}
           </button>
         )}

@@ -12,6 +12,7 @@ import { KIND_WORDING } from '../../../sim/interventions/wording/kinds.ts'
 import type { Run } from '../../../sim/run.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import notesCss from '../../lab/notes/Notes.module.css'
+import { WhatYouDid } from '../../lab/situations/WhatYouDid.tsx'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
@@ -52,6 +53,11 @@ export function ChallengeTask({ challenge, pattern, run, isStrip }: Props) {
     <div data-goal>
       <p>{text(challenge.task)}</p>
       {!isTask && <Limits challenge={challenge} isBrief={isFoldedStrip} />}
+    </div>
+  )
+  const actions = !isTask && (
+    <div className={css.actions}>
+      <WhatYouDid pattern={pattern} run={run} />
     </div>
   )
   // A teacher may have renamed the task in their plan.
@@ -96,14 +102,17 @@ export function ChallengeTask({ challenge, pattern, run, isStrip }: Props) {
             </button>
           </div>
           <div aria-live="polite">{isHintShown && <Hints challenge={challenge} />}</div>
+          {isStrip && isOpen && actions}
         </details>
+        {!isStrip && actions}
         {isFoldedStrip && goal}
         <AttemptStatus
           challenge={challenge}
           pattern={pattern}
           run={run}
           offersUndo={offersUndo}
-          onShowSettings={unfold}
+          isStrip={isStrip}
+          onUnfold={unfold}
         />
       </div>
     </section>

@@ -16,6 +16,10 @@ const PaletteDialog = lazyComponent(async () => {
   const [module] = await Promise.all([import('../palette/PaletteDialog.tsx'), fetchCatalogue().catch(() => {})])
   return module.PaletteDialog
 }, closeOnLoadError)
+const AdjustDialog = lazyComponent(
+  async () => (await import('../../lab/faults/adjust/AdjustDialog.tsx')).AdjustDialog,
+  closeOnLoadError,
+)
 const BranchesDialog = lazyComponent(
   async () => (await import('../../lab/branches/BranchesDialog.tsx')).BranchesDialog,
   closeOnLoadError,
@@ -72,13 +76,13 @@ interface Props {
 
 export function Dialogs({ pattern, run }: Props) {
   const dialog = useUiStore((ui) => ui.dialog)
-  const faultLine = useUiStore((ui) => ui.faultLine)
+  const adjustedLine = useUiStore(({ faultLine }) => run?.interventions[faultLine ?? -1])
   const noteIndex = useUiStore((ui) => ui.noteIndex)
   const draftRequest = useUiStore((ui) => ui.draftRequest)
   const claim = useUiStore(({ searchClaimId }) => pattern?.claims.find(({ id }) => id === searchClaimId))
   const approvedRun = useSession(selectApprovedRun)
   // The hold starts here and not in the dialog, whose code may still be loading.
-  useHeldPlayback(dialog === 'request' || dialog === 'waterfall')
+  useHeldPlayback(dialog === 'request' || dialog === 'adjust' || dialog === 'waterfall')
   switch (dialog) {
     case 'palette':
       return <PaletteDialog />
@@ -113,7 +117,9 @@ export function Dialogs({ pattern, run }: Props) {
         )
       )
     case 'faults':
-      return pattern && run && <FaultsDialog run={run} pattern={pattern} focusedIndex={faultLine} />
+      return pattern && run && <FaultsDialog run={run} pattern={pattern} />
+    case 'adjust':
+      return pattern && run && adjustedLine && <AdjustDialog run={run} pattern={pattern} line={adjustedLine} />
     default:
       return null
   }

@@ -19,6 +19,7 @@ export type DialogName =
   | 'clip'
   | 'open'
   | 'faults'
+  | 'adjust'
   | 'branches'
   | 'help'
   | 'homework'
@@ -62,7 +63,7 @@ export interface UiState extends PanelChoices {
   /** The screen from which the walkthrough was opened. Closing the walkthrough returns there. */
   readonly walkthroughOrigin: 'start' | 'laboratory' | 'lesson' | { readonly hash: string }
   readonly dialog: DialogName | null
-  /** The index of the intervention to focus when the faults dialog opens. */
+  /** The index of the intervention being adjusted. */
   readonly faultLine: number | null
   /** The index of the note being edited, or null for a new note. */
   readonly noteIndex: number | null
@@ -151,10 +152,10 @@ export function openDialog(dialog: DialogName): void {
   })
 }
 
-/** Opens the faults dialog and focuses the intervention with this index. */
+/** Opens the form that adjusts the intervention with this index. */
 export function openFault(index: number): void {
   useSession.getState().clearToast()
-  useUiStore.setState({ dialog: 'faults', faultLine: index })
+  useUiStore.setState({ dialog: 'adjust', faultLine: index })
 }
 
 export function openSearch(claim: string): void {

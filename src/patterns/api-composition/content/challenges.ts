@@ -31,8 +31,8 @@ export const challenges: readonly Challenge<CompositionSettings>[] = [
       fr: 'Le composeur fait des appels séquentiels, avec une deadline d’une seconde. Faites-lui renvoyer une page incomplète sans qu’aucun message mette plus de 80 ms.',
     },
     hint: {
-      en: 'Count the round trips for an order of five items.',
-      fr: 'Comptez les allers-retours pour une commande de cinq articles.',
+      en: 'Count the round trips for an order of five items. You can adjust a delay so that it covers every link.',
+      fr: 'Comptez les allers-retours pour une commande de cinq articles. Vous pouvez ajuster un retard pour qu’il touche chaque lien.',
     },
     setup: { variant: 'sequential', parameters: { items: 5, gaps: 'hidden', requestRate: 1 }, untilMs: 5000 },
     limits: { most: 1, kinds: ['delay'] },

@@ -37,8 +37,8 @@ export const challenges: readonly Challenge<ScatterGatherSettings>[] = [
       fr: 'Les requêtes de couverture ne coûtent peu que si les appels lents sont rares.',
     },
     secondHint: {
-      en: 'Hedging is cheap only while slow calls are rare. To delay messages on every link, write a fault that uses “on *” in the Faults panel.',
-      fr: 'Le hedging n’est économique que si les appels lents sont rares. Pour retarder les messages sur tous les liens, décrivez une panne avec « on * » dans le panneau Pannes.',
+      en: 'Make every call a little slow. Delay one link, then adjust that fault so that it covers every link, from the start and with no end.',
+      fr: 'Ralentissez un peu chaque appel. Retardez un lien, puis ajustez cette panne pour qu’elle touche chaque lien, dès le début et sans fin.',
     },
     setup: {
       variant: 'hedged',
