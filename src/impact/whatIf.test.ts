@@ -4,8 +4,9 @@ import { findStory } from '../pattern-api/prediction.ts'
 import { loadPattern } from '../patterns/loadPattern.ts'
 import { checkRun } from '../runs/checkRun.ts'
 import { twinOf } from '../runs/comparison.ts'
-import { takeOver } from '../runs/takeOver.ts'
+import { linesInTheWay } from '../runs/linesInTheWay.ts'
 import { parseLine } from '../sim/interventions/syntax/parse.ts'
+import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Settings } from '../sim/run.ts'
 import { describeWhatIf } from './whatIf.ts'
 
@@ -13,17 +14,20 @@ interface Change {
   readonly variant?: string
   readonly parameters?: Settings
   readonly fault?: string
+  /** The story's lines that the fault makes invalid. */
+  readonly invalid?: readonly string[]
 }
 
 /** `step` counts from 1. */
-async function tryWhatIf(path: string, step: number, { fault, parameters = {}, ...change }: Change) {
+async function tryWhatIf(path: string, step: number, { fault, invalid = [], parameters = {}, ...change }: Change) {
   const [patternId = '', storyId] = path.split('/')
   const pattern = await loadPattern(patternId)
   const walkthrough = findStory(pattern, storyId)
   if (!pattern || !walkthrough) throw new Error(`There is no story ${path}.`)
   const story = stepRun(pattern, walkthrough, step - 1)
   const added = (fault ? [parseLine(fault)] : []).flatMap((line) => (line.ok ? line.intervention : []))
-  const interventions = [...takeOver(story.interventions, added, pattern), ...added]
+  const dropped = [...linesInTheWay(story.interventions, added, []).map(printIntervention), ...invalid]
+  const interventions = [...story.interventions.filter((line) => !dropped.includes(printIntervention(line))), ...added]
   const run = { ...twinOf(story, { ...change, parameters }, pattern), interventions }
   expect([added.length, checkRun(run, pattern)]).toEqual([fault ? 1 : 0, []])
   return describeWhatIf(story, run, pattern)
@@ -75,11 +79,18 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     'With your change, the median latency is 100 ms instead of 701 ms.',
   ],
   [
-    'the faults that a fault has cancelled',
-    'two-phase-commit/all-or-nothing',
+    'that the leader’s crash still loses writes if a follower is slow',
+    REPLICATION,
     4,
-    { fault: 'crash coordinator at 216ms' },
-    'With your change, which cancels 3 faults of the story, the system ends up stopped instead of working.',
+    { fault: 'slow f2 x10 from 1170ms' },
+    'Your change violates no further claim, and “Durability across failover” is violated with or without it.',
+  ],
+  [
+    'that a slow leader does not cure stale reads',
+    REPLICATION,
+    2,
+    { fault: 'slow leader x10 from 1380ms' },
+    'Your change violates no further claim, and “Read-your-writes consistency” is violated with or without it.',
   ],
   [
     'a variant with other operations',
@@ -92,10 +103,13 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
   expect((await tryWhatIf(story, step, change)).says.en.replace(/\s/g, ' ')).toBe(says)
 })
 
-test('a fault that replaces the story’s crash is not taken for its cure', async () => {
-  const { says } = await tryWhatIf(REPLICATION, 4, { fault: 'crash f1 at 1170ms' })
-  expect(says.en).toMatch(/^With your change, and without the story’s crash of Server A, /)
-  expect(says.fr).toMatch(/^Avec votre modification, et sans le crash du serveur A /)
+test('the sentence names the story’s lines that could not go with the fault', async () => {
+  const { says } = await tryWhatIf(REPLICATION, 4, {
+    fault: 'crash leader at 1170ms',
+    invalid: ['crash leader at 1.19s'],
+  })
+  expect(says.en).toMatch(/our change, which cancels the story’s crash and restart of Server A, /)
+  expect(says.fr).toMatch(/modification, qui annule le crash et le redémarrage du serveur A que prévoyait l’histoire, /)
 })
 
 test('a lasting fault suspends a liveness claim, and is not said to have cured it', async () => {

@@ -6,7 +6,8 @@ import { isFaultIn } from '../pattern-api/faultActions.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { isServing } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
-import { startTime } from '../sim/intervention.ts'
+import { type Intervention, startTime } from '../sim/intervention.ts'
+import { categoryOf } from '../sim/interventionCategory.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { resolveMentions } from '../text/mentions.ts'
@@ -24,14 +25,11 @@ export interface WhatIfOutcome {
 }
 
 const NO_EFFECT: LocalizedText = {
-  en: 'Your change alters no message and no response in this run.',
-  fr: 'Votre modification ne change aucun message ni aucune réponse dans cette exécution.',
+  en: 'alters no message and no response in this run',
+  fr: 'ne change aucun message ni aucune réponse dans cette exécution',
 }
 
-const NO_NEW_VIOLATION: LocalizedText = {
-  en: 'Your change causes no new violation.',
-  fr: 'Votre modification ne provoque aucune nouvelle violation.',
-}
+const NO_NEW_VIOLATION: LocalizedText = { en: 'causes no new violation', fr: 'ne provoque aucune nouvelle violation' }
 
 const OTHER_REQUESTS: LocalizedText = {
   en: 'This variant does not take the story’s requests, so the two runs cannot be compared.',
@@ -45,31 +43,41 @@ export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOu
   const before = play(original, pattern)
   if (run.variant !== story.variant && before.takesRequests && !after.takesRequests) return { says: OTHER_REQUESTS }
 
+  const change = describeChange(original, run, pattern)
   const differences = listDifferences(before, after)
   const [main] = differences
-  if (!main) return haveSameMessages(original, run, pattern) ? { says: NO_EFFECT } : describeSameResult(before, after)
+  if (!main)
+    return haveSameMessages(original, run, pattern)
+      ? { says: sayOf(change, NO_EFFECT) }
+      : describeSameResult(change, before, after)
   // A gain is never told without its price, nor a violation without the one that it replaces.
   const other = differences.find(({ kind }) => (main.kind === 'harm' ? kind === 'claimKept' : kind === 'harm'))
-  const change = describeChange(original, run, pattern)
-  const but = other && { en: `, but ${other.clause.en}`, fr: `, mais ${other.clause.fr}` }
-  const says = toSentence(inBoth((lang) => `${change[lang]}, ${main.clause[lang]}${but?.[lang] ?? ''}`))
+  const says = {
+    en: `With ${change.en}, ${main.clause.en}${other ? `, but ${other.clause.en}` : ''}.`,
+    fr: `Avec ${change.fr}, ${main.clause.fr}${other ? `, mais ${other.clause.fr}` : ''}.`,
+  }
   return { says, claim: main.claim }
 }
 
+/** A sentence whose subject is the change. A relative clause ends with a comma, as it begins. */
+function sayOf(change: LocalizedText, predicate: LocalizedText): LocalizedText {
+  return toSentence(inBoth((lang) => `${change[lang]}${change === YOUR_CHANGE ? '' : ','} ${predicate[lang]}`))
+}
+
 /** It only says what the two runs have in common, since they may differ in ways that are not measured. */
-function describeSameResult(before: Result, after: Result): WhatIfOutcome {
+function describeSameResult(change: LocalizedText, before: Result, after: Result): WhatIfOutcome {
   const [claim] = after.violated
   if (!claim) {
     const ending = describeCommonEnding(before, after)
-    if (!ending) return { says: NO_NEW_VIOLATION }
+    if (!ending) return { says: sayOf(change, NO_NEW_VIOLATION) }
     const { en, fr } = ending
-    return { says: { en: `With or without your change, ${en}.`, fr: `Avec ou sans votre modification, ${fr}.` } }
+    return { says: { en: `With or without ${change.en}, ${en}.`, fr: `Avec ou sans ${change.fr}, ${fr}.` } }
   }
   const { en, fr } = quote(claim.title)
-  const says = {
-    en: `Your change violates no further claim, and ${en} is violated with or without it.`,
-    fr: `Votre modification ne viole aucune propriété de plus, et ${fr} est violée avec ou sans elle.`,
-  }
+  const says = sayOf(change, {
+    en: `violates no further claim, and ${en} is violated with or without it`,
+    fr: `ne viole aucune propriété de plus, et ${fr} est violée avec ou sans elle`,
+  })
   return { says, claim: claim.id }
 }
 
@@ -91,37 +99,65 @@ function play(run: Run, pattern: Pattern): Result & { readonly takesRequests: bo
   }
 }
 
+const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification' }
+
 /**
- * A fault takes over from the story's later ones, and a setting drops the lines of the nodes that it removes. A difference
- * may only come from their absence, so the sentence counts them, or names the only crash.
+ * A fault drops the story's lines that cannot go with it, and a setting those of the nodes that it removes. A difference
+ * may only come from their absence, so the sentence mentions them.
  */
 function describeChange(story: Run, { interventions }: Run, pattern: Pattern): LocalizedText {
   const dropped = story.interventions.filter(
     (line) => !interventions.some((kept) => kept.kind === line.kind && startTime(kept) === startTime(line)),
   )
-  const faults = dropped.filter((line) => isFaultIn(pattern, line))
-  const faultCount = faults.length
-  const requestCount = dropped.filter(({ kind }) => kind === 'ask').length
-  if (faultCount + requestCount === 0) return { en: 'with your change', fr: 'avec votre modification' }
-  const [fault] = faults
-  if (fault?.kind === 'crash' && faultCount + requestCount === 1) {
-    const topology = pattern.topology(
-      resolveSettings(pattern, story.variant, story.parameters),
-      story.variant,
-      story.seed,
-    )
-    const en = `with your change, and without the story’s crash of @${fault.node}`
-    return resolveMentions(
-      { en, fr: `avec votre modification, et sans le crash de @${fault.node} que prévoyait l’histoire` },
-      topology,
-    )
-  }
-  const { en, fr } = joinPhrases([
-    faultCount > 0 && counted(faultCount, ['# fault', '# faults'], ['# panne', '# pannes']),
-    requestCount > 0 && counted(requestCount, ['# request', '# requests'], ['# requête', '# requêtes']),
-  ])
-  return {
-    en: `with your change, which cancels ${en} of the story`,
-    fr: `avec votre modification, qui annule ${fr} de l’histoire`,
-  }
+  if (dropped.length === 0) return YOUR_CHANGE
+  const { en, fr } = nameOutage(dropped, story, pattern) ?? countLines(dropped, pattern)
+  return { en: `${YOUR_CHANGE.en}, which cancels ${en}`, fr: `${YOUR_CHANGE.fr}, qui annule ${fr}` }
+}
+
+const OUTAGES: Readonly<Record<string, LocalizedText>> = {
+  crash: { en: 'crash', fr: 'le crash' },
+  restart: { en: 'restart', fr: 'le redémarrage' },
+  'crash,restart': { en: 'crash and restart', fr: 'le crash et le redémarrage' },
+}
+
+/** Returns undefined unless the lines are one node's crash, its restart, or both. */
+function nameOutage(lines: readonly Intervention[], story: Run, pattern: Pattern): LocalizedText | undefined {
+  const outage = OUTAGES[lines.map(({ kind }) => kind).join()]
+  const [node, ...others] = new Set(lines.flatMap((line) => ('node' in line ? line.node : [])))
+  if (!outage || others.length > 0) return undefined
+  const { variant, parameters, seed } = story
+  return resolveMentions(
+    { en: `the story’s ${outage.en} of @${node}`, fr: `${outage.fr} de @${node} que prévoyait l’histoire` },
+    pattern.topology(resolveSettings(pattern, variant, parameters), variant, seed),
+  )
+}
+
+const NOUNS = {
+  fault: [
+    ['# fault', '# faults'],
+    ['# panne', '# pannes'],
+  ],
+  repair: [
+    ['# repair', '# repairs'],
+    ['# réparation', '# réparations'],
+  ],
+  request: [
+    ['# request', '# requests'],
+    ['# requête', '# requêtes'],
+  ],
+  action: [
+    ['# operator action', '# operator actions'],
+    ['# action d’opérateur', '# actions d’opérateur'],
+  ],
+} as const
+
+function countLines(lines: readonly Intervention[], pattern: Pattern): LocalizedText {
+  const categories = lines.map((line) => (isFaultIn(pattern, line) ? 'fault' : categoryOf(line)))
+  const { en, fr } = joinPhrases(
+    Object.entries(NOUNS).map(([category, [en, fr]]) => {
+      const count = categories.filter((one) => one === category).length
+      return count > 0 && counted(count, en, fr)
+    }),
+  )
+  return { en: `${en} of the story`, fr: `${fr} de l’histoire` }
 }

@@ -25,7 +25,7 @@ export function takeOver(
   })
 }
 
-function ends(repair: Intervention, fault: Intervention): boolean {
+export function ends(repair: Intervention, fault: Intervention): boolean {
   if (repair.kind === 'heal') return fault.kind === 'partition' || (fault.kind === 'cut' && fault.to === undefined)
   return repair.kind === 'restart' && (fault.kind === 'crash' || fault.kind === 'kill') && fault.node === repair.node
 }

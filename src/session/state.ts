@@ -19,7 +19,7 @@ import type { Edit } from './edits.ts'
 import type { Origin } from './origin.ts'
 import type { RunEvent } from './runEvents.ts'
 
-/** A story's run, opened again to try a fault. Its script gives way like that of a situation. */
+/** A story's run, opened again to add a fault to its own. */
 export interface WhatIf {
   /** The step that the run was taken from, and that comes back afterwards. */
   readonly stepRef: StepRef

@@ -281,7 +281,7 @@ type EditAction =
 
 function createEditActions({ get, set, branches }: ActionContext): Pick<SessionActions, EditAction> {
   function applyEdit(edit: edits.Edit, atUs?: number, stopsScript = false): readonly RunProblem[] {
-    const { run: before, pattern, walkthrough, origin } = get()
+    const { run: before, pattern, walkthrough, origin, opening } = get()
     if (!before || !pattern) return []
     const after = edit(before)
     if (after === before) return []
@@ -295,7 +295,8 @@ function createEditActions({ get, set, branches }: ActionContext): Pick<SessionA
     // A walkthrough step keeps the duration that it was written for, and so does a situation that the edit leads to.
     const keepsLength = effectUs === undefined || ignored || walkthrough || situationOf(edited, pattern)
     const run = keepsLength ? edited : extendRunAfter(effectUs, edited, pattern, origin?.situation)
-    if (dropped.length > 0) void announceDropped(dropped, pattern, get().topology)
+    // The sentence that ends a “what if?” says what it has dropped.
+    if (dropped.length > 0 && !opening.whatIf) void announceDropped(dropped, pattern, get().topology)
     branches.edit(run, stopsScript)
     if (ignored) set({ toast: ignored })
     return []
