@@ -69,12 +69,12 @@ function findNewViolation(before: Result, after: Result): Difference | undefined
   return { clause, kind: 'harm', claim: claim.id }
 }
 
-/** Liveness is only required once the faults have ended, so a further fault would seem to cure its violation. */
+/** A further fault is no cure: it only suspends a liveness claim, or shifts the timing that a violation needs. */
 function findKeptClaim(before: Result, after: Result): Difference | undefined {
   const knownFaults = before.faults.map((fault) => JSON.stringify(fault))
   const hasNewFault = after.faults.some((fault) => !knownFaults.includes(JSON.stringify(fault)))
-  const claim = before.violated.find((one) => after.held.includes(one) && (one.kind === 'safety' || !hasNewFault))
-  if (!claim) return undefined
+  const claim = before.violated.find((one) => after.held.includes(one))
+  if (!claim || hasNewFault) return undefined
   const { en, fr } = quote(claim.title)
   const clause = { en: `the claim ${en} is no longer violated`, fr: `la propriété ${fr} n’est plus violée` }
   return { clause, kind: 'claimKept' }

@@ -8,6 +8,7 @@ import { isServing } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import { type Intervention, startTime } from '../sim/intervention.ts'
 import { categoryOf } from '../sim/interventionCategory.ts'
+import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run } from '../sim/run.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 import { resolveMentions } from '../text/mentions.ts'
@@ -105,13 +106,20 @@ const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification'
  * A fault drops the story's lines that cannot go with it, and a setting those of the nodes that it removes. A difference
  * may only come from their absence, so the sentence mentions them.
  */
-function describeChange(story: Run, { interventions }: Run, pattern: Pattern): LocalizedText {
-  const dropped = story.interventions.filter(
-    (line) => !interventions.some((kept) => kept.kind === line.kind && startTime(kept) === startTime(line)),
+function describeChange(story: Run, run: Run, pattern: Pattern): LocalizedText {
+  const changed = linesOnlyIn(run, story)
+  const dropped = linesOnlyIn(story, run).filter(
+    // A line whose end has moved, or whose nodes another variant has renamed, is still there.
+    (line) => !changed.some((other) => other.kind === line.kind && startTime(other) === startTime(line)),
   )
   if (dropped.length === 0) return YOUR_CHANGE
   const { en, fr } = nameOutage(dropped, story, pattern) ?? countLines(dropped, pattern)
   return { en: `${YOUR_CHANGE.en}, which cancels ${en}`, fr: `${YOUR_CHANGE.fr}, qui annule ${fr}` }
+}
+
+function linesOnlyIn(run: Run, other: Run): Intervention[] {
+  const known = other.interventions.map(printIntervention)
+  return run.interventions.filter((line) => !known.includes(printIntervention(line)))
 }
 
 const OUTAGES: Readonly<Record<string, LocalizedText>> = {

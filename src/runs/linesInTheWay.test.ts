@@ -23,6 +23,7 @@ test.each([
   ['a restart would end a crash', 'crash n2 at 500ms', ['restart n2 at 5s']],
   ['but not one that has its own', 'crash n2 at 500ms\nrestart n2 at 1500ms', []],
   ['a partition would replace another, and a heal end it', 'partition n2 | n1,n3 at 1s', [SCRIPT[1], SCRIPT[4]]],
+  ['the same partition replaces nothing', 'partition n3,n2 | n1 at 1s', ['heal at 6s']],
   ['what has begun stays', 'partition n2 | n1,n3 at 2s', ['heal at 6s']],
   ['a heal would end a cut', 'cut n2--n3 from 1s', ['heal at 6s']],
   ['unless the cut has an end', 'cut n2--n3 from 1s to 7s', []],

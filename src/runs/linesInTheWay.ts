@@ -5,7 +5,7 @@ import type { NodeSpec } from '../sim/model.ts'
 import { ends } from './takeOver.ts'
 
 /** Of two such faults on a node, or on the whole system, only the later one applies. */
-const EXCLUSIVE = ['partition', 'traffic', 'slow', 'diskSlow', 'drift', 'fail']
+const EXCLUSIVE = ['traffic', 'slow', 'diskSlow', 'drift', 'fail']
 
 /** Returns the lines of `script` that would end or replace one of the faults in `added` while it lasts. */
 export function linesInTheWay(
@@ -17,9 +17,20 @@ export function linesInTheWay(
   const undoes = (line: Intervention, fault: Intervention) =>
     startTime(line) > startTime(fault) &&
     startTime(line) < endOf(fault, own) &&
-    (ends(line, fault) || (line.kind === fault.kind && EXCLUSIVE.includes(line.kind) && nodeOf(line) === nodeOf(fault)))
+    (ends(line, fault) || replaces(line, fault))
   return script.filter((line) => expandHosts(line, nodes).some((part) => own.some((fault) => undoes(part, fault))))
 }
+
+function replaces(line: Intervention, fault: Intervention): boolean {
+  if (line.kind === 'partition' && fault.kind === 'partition') return sidesOf(line.groups) !== sidesOf(fault.groups)
+  return line.kind === fault.kind && EXCLUSIVE.includes(line.kind) && nodeOf(line) === nodeOf(fault)
+}
+
+const sidesOf = (groups: readonly (readonly string[])[]) =>
+  groups
+    .map((group) => group.toSorted())
+    .sort()
+    .join('|')
 
 const nodeOf = (line: Intervention) => ('node' in line ? line.node : undefined)
 

@@ -30,6 +30,8 @@ function faultsOn(node: string, nodes: readonly NodeSpec[], t: number): Interven
   ]
 }
 
+const sidesOf = (groups: readonly (readonly string[])[]) => JSON.stringify(groups.map((side) => side.toSorted()).sort())
+
 /** Asks the simulator's own rules whether the fault holds at every later line. */
 function lasts(fault: Intervention, script: readonly Intervention[], nodes: readonly NodeSpec[]): boolean {
   const lines = expandAllHosts(script, nodes)
@@ -37,7 +39,7 @@ function lasts(fault: Intervention, script: readonly Intervention[], nodes: read
     if (startTime(line) <= startTime(fault)) return true
     const { slow, partition } = faultsAt(lines, startTime(line))
     if (fault.kind === 'slow') return slow[fault.node] === SLOWDOWN
-    if (fault.kind === 'partition') return JSON.stringify(partition) === JSON.stringify(fault.groups)
+    if (fault.kind === 'partition') return sidesOf(partition ?? []) === sidesOf(fault.groups)
     return !(fault.kind === 'crash' && line.kind === 'restart' && line.node === fault.node)
   })
 }
@@ -62,13 +64,13 @@ function whatIfsOf(pattern: Pattern, story: Run, t: number) {
 }
 
 const loaded = await Promise.all(registry.map(({ id }) => loadPattern(id)))
-const patterns = loaded.flatMap((pattern) => (pattern?.walkthroughs.length ? pattern : []))
+const patterns = loaded.flatMap((pattern) => (pattern?.walkthroughs?.length ? pattern : []))
 
 test.for(patterns.map((pattern, turn) => ({ id: pattern.card.id, pattern, turn })))(
   'a fault is added to those of the stories of $id',
   { tags: ['long'] },
   ({ pattern, turn }) => {
-    const whatIfs = pattern.walkthroughs.flatMap((walkthrough) =>
+    const whatIfs = (pattern.walkthroughs ?? []).flatMap((walkthrough) =>
       sample([...walkthrough.steps.entries()], 2, turn).flatMap(([index, { fromMs = 0 }]) =>
         whatIfsOf(pattern, stepRun(pattern, walkthrough, index), fromMs * US_PER_MS + 1),
       ),
