@@ -41,6 +41,21 @@ describe('a shape that keeps its key', () => {
     expect(show(1600, [dot('a', -100)])).toEqual([dot('a', -100)])
   })
 
+  test('lands behind the tokens at rest, with its text, and then returns to its layer', () => {
+    const token = (name: string, x: number, track?: string) => [
+      dot(`${name}/token`, x, { track }),
+      dot(`${name}/line 0`, x, { track, layer: 'text' }),
+    ]
+    const show = startWith(...token('new', 0, 'link'), ...token('old', 50))
+    const layersAt = (ms: number, x: number) =>
+      show(ms, [...token('new', x), ...token('old', x - 50)]).map(({ key, layer }) => `${key} ${layer}`)
+    const passing = ['old/token mark', 'old/line 0 text', 'new/token box', 'new/line 0 box']
+    expect(layersAt(16, 100)).toEqual(passing)
+    // The log scrolls while it is on its way.
+    expect(layersAt(60, 80)).toEqual(passing)
+    expect(layersAt(900, 80)).toEqual(['new/token mark', 'new/line 0 text', 'old/token mark', 'old/line 0 text'])
+  })
+
   test('follows the playhead exactly along a link, then glides into its slot', () => {
     const show = startWith()
     const flying = (x: number) => dot('a', x, { track: 'link' })
@@ -66,7 +81,7 @@ describe('a thing is in one place at a time', () => {
   test('a token that has landed takes over from its trail, which does not come back', () => {
     const show = startWith()
     expect(show(16, trail(10))).toEqual(trail(10))
-    expect(show(32, [call(120), ...trail(20)])).toEqual([call(20)])
+    expect(show(32, [call(120), ...trail(20)])).toEqual([{ ...call(20), layer: 'box' }])
     expect(show(48, trail(30))).toMatchObject([{ key: 'call/token' }])
   })
 

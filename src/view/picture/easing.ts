@@ -21,6 +21,8 @@ interface Glide {
   readonly scale: number
   readonly startMs: number
   readonly durationMs: number
+  /** True on the way from a link to its place. */
+  readonly isLanding: boolean
 }
 
 interface Tracked {
@@ -70,8 +72,17 @@ export function createEasing(): (shapes: readonly Shape[], nowMs: number, eases:
       if (overtaken.has(body)) continue
       eased.push(shown.tailOf === undefined ? shown : fadeTail(shown, tracked.get(body)?.glide ?? null, nowMs))
     }
-    return eased
+    const landing = [...tracked].filter(([, { glide, vanishedMs }]) => glide?.isLanding && vanishedMs === undefined)
+    return landing.length > 0 ? passBehind(eased, new Set(landing.map(([key]) => key))) : eased
   }
+}
+
+/** A token that is landing passes behind the others, or it would seem to overwrite them. `landing` has the keys of its shapes. */
+function passBehind(shapes: readonly Shape[], landing: ReadonlySet<string>): Shape[] {
+  const isLanding = (shape: Shape) =>
+    shape.layer !== 'link' && landing.has(shape.key) && landing.has(bodyKeyOf(tokenKeyOf(shape)))
+  const behind = shapes.filter(isLanding).map((shape): Shape => ({ ...shape, layer: 'box' }))
+  return [...shapes.filter((shape) => !isLanding(shape)), ...behind]
 }
 
 function settle(shape: Shape): Tracked {
@@ -92,13 +103,16 @@ function fadeTail(tail: Shape, glide: Glide | null, nowMs: number): Shape {
 /** A new token sets off from the head of its trail, instead of fading in. */
 function enter(target: Shape, [start = ORIGIN, ...way]: readonly Point[], nowMs: number): Tracked {
   const shown = { ...target, ...addPoints(target, start) }
-  return { ...settle(target), shown, glide: startGlide(shown, target, nowMs, way) }
+  return { ...settle(target), shown, glide: startGlide(shown, target, nowMs, way, true) }
 }
 
 function follow(old: Tracked | undefined, target: Shape, nowMs: number, way: readonly Point[] = []): Tracked {
   if (old && old.shown === old.target && !hasJumped(old.target, target)) return settle(target)
   const appearedMs = old?.appearedMs ?? (target.track === undefined ? nowMs : Number.NEGATIVE_INFINITY)
-  const glide = old && hasJumped(old.target, target) ? startGlide(old.shown, target, nowMs, way) : (old?.glide ?? null)
+  const isLanding =
+    target.track === undefined && (way.length > 0 || old?.target.track !== undefined || !!old?.glide?.isLanding)
+  const glide =
+    old && hasJumped(old.target, target) ? startGlide(old.shown, target, nowMs, way, isLanding) : (old?.glide ?? null)
   const rest = glide ? 1 - progressOf(glide.startMs, glide.durationMs, nowMs) : 0
   const presence = progressOf(appearedMs, EASE_MS, nowMs)
   if (rest === 0 && presence === 1) return { target, shown: target, glide: null, appearedMs }
@@ -117,13 +131,14 @@ function hasJumped(before: Shape, after: Shape): boolean {
   return after.track === undefined && (before.x !== after.x || before.y !== after.y || before.turn !== after.turn)
 }
 
-function startGlide(from: Shape, to: Shape, startMs: number, way: readonly Point[]): Glide {
+function startGlide(from: Shape, to: Shape, startMs: number, way: readonly Point[], isLanding: boolean): Glide {
   const offsets = createRoute([{ x: from.x - to.x, y: from.y - to.y }, ...way, ORIGIN])
   return {
     offsets,
     turn: (from.turn ?? 0) - (to.turn ?? 0),
     scale: (from.scale ?? 1) - (to.scale ?? 1),
     startMs,
+    isLanding,
     durationMs: Math.min(MAX_GLIDE_MS, EASE_MS + MS_PER_PX * offsets.length),
   }
 }

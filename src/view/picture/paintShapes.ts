@@ -28,10 +28,9 @@ export function createShapePainter(svg: SVGElement): (shapes: readonly Shape[]) 
   const paintedByKey = new Map<string, Painted>()
   let frame = 0
 
-  function create({ key, text, layer }: Shape): Painted {
+  function create({ key, text }: Shape): Painted {
     const element = document.createElementNS(SVG, text ? 'text' : 'path')
     const painted = { element, shape: null, attributes: {}, seenIn: frame, changedIn: frame }
-    layers.get(layer)?.append(element)
     paintedByKey.set(key, painted)
     return painted
   }
@@ -39,6 +38,8 @@ export function createShapePainter(svg: SVGElement): (shapes: readonly Shape[]) 
   function paint(shape: Shape): void {
     const painted = paintedByKey.get(shape.key) ?? create(shape)
     painted.seenIn = frame
+    const layer = layers.get(shape.layer)
+    if (painted.element.parentNode !== layer) layer?.append(painted.element)
     // Most shapes stand still, and comparing them is cheaper than formatting their attributes.
     if (painted.shape && looksTheSame(painted.shape, shape)) {
       if (frame - painted.changedIn === FRAMES_TO_REST) write(painted, restingAttributesOf(shape))
