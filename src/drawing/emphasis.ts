@@ -16,6 +16,7 @@ export function emphasize(
   if (ids.length === 0) return shapes
   const halos = new Map<Shape, Shape>()
   const frames: Shape[] = []
+  const texts = shapes.flatMap(({ footprint }) => (footprint?.kind === 'text' ? footprint.box : []))
   for (const id of new Set(ids)) {
     const members = shapes.filter(({ parts }) => parts.includes(id))
     if (members.length === 0) continue
@@ -26,11 +27,14 @@ export function emphasize(
     else if (place) {
       const boxes = place.stack ? [place.box] : mergeNeighbours(boxesOf(place))
       frames.push(
-        ...boxes.map((box, index) => frameAround(index === 0 ? id : `${id} ${index}`, box, members[0]?.track)),
+        ...boxes.map((box, index) =>
+          frameAround(index === 0 ? id : `${id} ${index}`, clearOf(texts, box), members[0]?.track),
+        ),
       )
       const elsewhere = place.stack ? [] : solidsOf(paths).filter((shape) => !boxes.some((box) => contains(box, shape)))
       for (const shape of elsewhere) halos.set(shape, haloOf(shape, SPACE.text, LINE_OPACITY))
-    } else if (paths.length === 0) frames.push(frameAround(id, enclose(members.map(boxOfText)), members[0]?.track))
+    } else if (paths.length === 0)
+      frames.push(frameAround(id, clearOf(texts, enclose(members.map(boxOfText))), members[0]?.track))
     else for (const shape of outermostOf(paths)) halos.set(shape, haloOf(shape, SPACE.text, LINE_OPACITY))
   }
   const emphasized = shapes.flatMap((shape) => {
@@ -56,6 +60,20 @@ function mergeNeighbours(boxes: readonly Box[]): Box[] {
 }
 
 const framedBox = (box: Box) => padBox(box, SPACE.text + 2, SPACE.text)
+
+/** Returns the frame of a box, with each side drawn in as far as it takes to miss the texts beyond it. */
+function clearOf(texts: readonly Box[], box: Box): Box {
+  let { left, top, right, bottom } = framedBox(box)
+  for (const text of texts.map((other) => padBox(other, SPACE.text / 2))) {
+    const { x, y } = centreOf(text)
+    if (contains(box, { x, y }) || overlapOf(text, { left, top, right, bottom }) <= 0) continue
+    if (y < box.top) top = Math.min(box.top, text.bottom)
+    else if (y > box.bottom) bottom = Math.max(box.bottom, text.top)
+    else if (x < box.left) left = Math.min(box.left, text.right)
+    else right = Math.max(box.right, text.left)
+  }
+  return { left, top, right, bottom }
+}
 
 /** Returns the boxes and tokens that do not lie on an earlier one. */
 function solidsOf(paths: readonly Shape[]): Shape[] {
@@ -100,7 +118,7 @@ function strengthen(shape: Shape): Shape {
 }
 
 function frameAround(id: string, box: Box, track: string | undefined): Shape {
-  const path = roundedPath(sizeOf(framedBox(box)), RADIUS.cell + SPACE.text)
+  const path = roundedPath(sizeOf(box), RADIUS.cell + SPACE.text)
   const paint = { stroke: HALO.colour, strokeWidth: SPACE.text, opacity: LINE_OPACITY }
   return { key: `${id}/halo`, layer: 'box', parts: ['halo'], path, track, ...centreOf(box), ...paint }
 }

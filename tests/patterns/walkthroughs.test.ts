@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Walkthrough } from '../../src/pattern-api/walkthrough.ts'
 import saga from '../../src/patterns/saga/pattern.ts'
 import { rehearse } from '../../src/runs/walkthroughs/rehearsal.ts'
-import { findUndrawnHighlights } from './highlights.ts'
+import { findHighlightProblems } from './highlights.ts'
 import { findOverlongTexts, findUnspeakableTexts } from './storyTexts.ts'
 
 const [walkthrough] = saga.walkthroughs as readonly [Walkthrough]
@@ -27,7 +27,7 @@ test('reports a highlight that is not drawn, and a projector caption that is too
   const short = { en: `**${'a'.repeat(90)}**`, fr: 'a'.repeat(111) }
   const story = { ...walkthrough, steps: [{ ...firstStep, nodes: ['ghost'], parts: ['attic'], short }] }
   const { steps } = rehearse(saga, story)
-  expect(await findUndrawnHighlights(story, steps)).toEqual([
+  expect(await findHighlightProblems(story, steps)).toEqual([
     `${story.id}, step 1: the node “ghost” is highlighted but not drawn.`,
     `${story.id}, step 1: the part “attic” is highlighted but not drawn.`,
   ])

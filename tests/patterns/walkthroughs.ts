@@ -11,7 +11,7 @@ import { type RehearsedStep, rehearse } from '../../src/runs/walkthroughs/rehear
 import { sample } from '../tools/level.ts'
 import { findDrawingProblems, VIEWS } from './drawings.ts'
 import { findGrammarFaults } from './grammar.ts'
-import { findUndrawnHighlights, selectedPartOf } from './highlights.ts'
+import { findHighlightProblems, selectedPartOf } from './highlights.ts'
 import { loadPictureOf } from './pictures.ts'
 import type { PictureSample } from './sample.ts'
 import { findPaceProblems } from './storyPace.ts'
@@ -39,7 +39,7 @@ async function expectPlayable(pattern: Pattern, walkthrough: Walkthrough, tolera
   ).toEqual([])
   expect(findUnspeakableTexts(walkthrough, steps)).toEqual([])
   expect(findPaceProblems(steps)).toEqual([])
-  expect(await findUndrawnHighlights(walkthrough, steps)).toEqual([])
+  expect(await findHighlightProblems(walkthrough, steps)).toEqual([])
   expect(correctAnswerIndexes(steps)).toSatisfy(areVaried)
   const picture = await loadPictureOf(stepRun(pattern, walkthrough, 0))
   const samples = steps.flatMap((step, index) => samplesAtEndOf(walkthrough, step, index))
