@@ -1,6 +1,7 @@
 // Makes a drawing of nodes and links respond to the fault tools, by pointer, touch and keyboard. The stage and the
 // interactive layer over a pattern's picture both use it.
 import { type RefObject, useId, useMemo, useState } from 'react'
+import { nameSides } from '../../sim/interventions/wording/sides.ts'
 import type { Topology } from '../../sim/model.ts'
 import { nodeNamer } from '../../text/nodeNames.ts'
 import type { Point } from '../geometry/boxes.ts'
@@ -47,7 +48,6 @@ export function useToolInput(props: ToolInputProps, surface: Surface) {
   const { patternStyles, root, width, height, layout, messages, partition } = surface
   const { topology, frames, lang, tool, markedNodes } = props
   const texts = inputTexts[lang]
-  const nameOf = useMemo(() => nodeNamer(topology, lang), [topology, lang])
   const wording = useMemo(() => createActionWording(patternStyles, topology, lang), [patternStyles, topology, lang])
   const keyboardHelpId = useId()
   const [draftGroups, setDraftGroups] = useState<Groups | null>(null)
@@ -93,7 +93,7 @@ export function useToolInput(props: ToolInputProps, surface: Surface) {
           nodes={layout.nodes}
           partition={partition}
           texts={texts}
-          nameOf={nameOf}
+          nameSides={(groups) => nameSides(groups, topology.nodes, nodeNamer(topology, lang), lang)}
           onPreview={setDraftGroups}
           onPartition={dispatcher.partition}
           onTap={(point) => dispatcher.applyActiveTool(partAt(layout, point), point)}

@@ -3,6 +3,7 @@
 import { hostsOf, isZone } from '../../sim/interventions/hosts.ts'
 import { parseLine } from '../../sim/interventions/syntax/parse.ts'
 import { describeInterventionLine } from '../../sim/interventions/wording/describe.ts'
+import { nameSides } from '../../sim/interventions/wording/sides.ts'
 import { createWording } from '../../sim/interventions/wording/wording.ts'
 import type { NodeSpec, Topology } from '../../sim/model.ts'
 import { US_PER_S } from '../../sim/time.ts'
@@ -76,8 +77,9 @@ function describeEvent(event: TraceEvent, context: DescriptionContext): string[]
 
 function describeInterventionEvent(
   { type, text }: Extract<TraceEvent, { type: 'intervention' | 'intervention.ended' }>,
-  { topology, patternStyles, texts, lang, nameOf }: DescriptionContext,
+  context: DescriptionContext,
 ): string[] {
+  const { topology, patternStyles, texts, lang } = context
   const parsed = parseLine(text)
   if (!parsed.ok) return []
   const { intervention } = parsed
@@ -91,7 +93,7 @@ function describeInterventionEvent(
     case 'heal':
       return [texts.hasHealed]
     case 'partition':
-      return [describePartition(intervention.groups, texts, nameOf)]
+      return [describePartition(intervention.groups, context)]
     case 'ask':
       return [texts.requestSent(description)]
     case 'do':
@@ -101,8 +103,11 @@ function describeInterventionEvent(
   }
 }
 
-function describePartition(groups: readonly (readonly string[])[], texts: StageTexts, nameOf: NameOf): string {
-  return texts.hasPartitioned(formatGroups(groups.map((group) => group.map(nameOf))))
+function describePartition(
+  groups: readonly (readonly string[])[],
+  { topology, texts, nameOf, lang }: DescriptionContext,
+): string {
+  return texts.hasPartitioned(formatGroups(nameSides(groups, topology.nodes, nameOf, lang)))
 }
 
 function roleOf(nodes: readonly NodeSpec[], id: string): string {
@@ -110,10 +115,8 @@ function roleOf(nodes: readonly NodeSpec[], id: string): string {
 }
 
 /** Describes the current state: the time, every node, the network faults and the messages in flight. */
-export function describeStage(
-  { t, snapshot, faults }: Frame,
-  { topology, patternStyles, texts, lang, nameOf }: DescriptionContext,
-): string[] {
+export function describeStage({ t, snapshot, faults }: Frame, context: DescriptionContext): string[] {
+  const { topology, patternStyles, texts, lang, nameOf } = context
   const nodes = topology.nodes.flatMap(({ id, role }) => {
     const node = snapshot.nodes[id]
     return node ? [`${describeNode(node, nameOf(id), role, faults, patternStyles, texts, lang)}.`] : []
@@ -129,7 +132,7 @@ export function describeStage(
   const hosts = [...hostsOf(topology.nodes)].map(
     ([host, nodeIds]) => `${texts[isZone(host, topology.nodes) ? 'zone' : 'host'](nameOf(host), nodeIds.map(nameOf))}.`,
   )
-  const partition = faults.partition ? [describePartition(faults.partition, texts, nameOf)] : []
+  const partition = faults.partition ? [describePartition(faults.partition, context)] : []
   const globalFaults = globalFaultTags(faults, texts).map(({ text }) => `${text}.`)
   const counts = new Map<string, number>()
   for (const { message } of snapshot.flights.values()) {

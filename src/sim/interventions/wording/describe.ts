@@ -9,6 +9,7 @@ import { renameNodes } from '../renameNodes.ts'
 import { parseLine } from '../syntax/parse.ts'
 import { describeRequest } from './describeRequest.ts'
 import { wordingOfKind } from './kinds.ts'
+import { nameSides } from './sides.ts'
 import { actionTitle, type Wording } from './wording.ts'
 
 interface Texts {
@@ -45,6 +46,10 @@ export function describeIntervention(intervention: Intervention, wording: Wordin
   if (intervention.kind === 'do') {
     const { node, action } = intervention
     return TEXTS[lang].command(nameOf(node), actionTitle(node, action, wording))
+  }
+  if (intervention.kind === 'partition' && !wording.hasRawArguments) {
+    const groups = nameSides(intervention.groups, wording.nodes, nameOf, lang)
+    return wordingOfKind(intervention).label({ ...intervention, groups })[lang]
   }
   // The ends of a link and the groups of a partition are notation, not prose.
   const named = renameNodes(intervention, 'node' in intervention || ownerOf(intervention) ? sentenceNameOf : nameOf)

@@ -7,6 +7,7 @@ import type { Intervention } from '../../intervention.ts'
 import type { NodeSpec } from '../../model.ts'
 import { renameNodes } from '../renameNodes.ts'
 import { type FaultOrRepair, KIND_WORDING, wordingOfKind } from './kinds.ts'
+import { findSideWithSpares } from './sides.ts'
 
 /** One sentence that also says when the fault ends. */
 export function describeFault(fault: Intervention, nodes: readonly NodeSpec[]): LocalizedText {
@@ -34,12 +35,12 @@ function startSentence(fault: FaultOrRepair, nodes: readonly NodeSpec[]): Locali
   return isolation || wordingOfKind(named).start(named)
 }
 
-/** Leaves the largest group unnamed if it is all the other nodes, among which are any that the picture does not draw. */
+/** Leaves a group unnamed if it is all the other nodes: the one with spare nodes, or else the largest. */
 function describeIsolation(groups: readonly (readonly string[])[], nodes: readonly NodeSpec[]): LocalizedText | null {
-  const [rest = [], next = []] = groups.toSorted((a, b) => b.length - a.length)
+  const [largest = [], next = []] = groups.toSorted((a, b) => b.length - a.length)
+  const rest = findSideWithSpares(groups, nodes) ?? (largest.length > next.length ? largest : undefined)
   const listed = groups.flat()
-  if (rest.length === next.length || nodes.some(({ id, isAttached }) => !isAttached && !listed.includes(id)))
-    return null
+  if (!rest || nodes.some(({ id, isAttached }) => !isAttached && !listed.includes(id))) return null
   const sides = groups.filter((group) => group !== rest).map((group) => mentionAll(group))
   const [en, fr] = [sides.map((side) => side.en), sides.map((side) => side.fr)]
   if (sides.length === 1)

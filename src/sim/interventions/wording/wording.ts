@@ -17,7 +17,7 @@ export interface Wording extends Required<Declarations> {
   /** A node's label, and its name in a sentence. */
   readonly nameOf: NameOf
   readonly sentenceNameOf: NameOf
-  /** True to write a request's arguments as `name=value`, for a line that the user will edit. */
+  /** True to write a request's arguments as `name=value` and to list every node, for a line that the user will edit. */
   readonly hasRawArguments?: boolean
 }
 

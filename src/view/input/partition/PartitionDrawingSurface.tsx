@@ -1,6 +1,5 @@
 import { type PointerEvent, useState } from 'react'
 import { pathThrough } from '../../../drawing/canvas/primitives.ts'
-import type { NameOf } from '../../../text/nodeNames.ts'
 import type { Point } from '../../geometry/boxes.ts'
 import type { Targets } from '../../geometry/targets.ts'
 import { pointerPositionOf } from '../elements.ts'
@@ -15,7 +14,7 @@ interface PartitionDrawingSurfaceProps {
   /** The current partition. A new line splits its groups further, and the preview shows the combined result. */
   readonly partition: Groups | null
   readonly texts: InputTexts
-  readonly nameOf: NameOf
+  nameSides(groups: Groups): Groups
   /** Called while drawing with the groups that the line creates so far, or null if it separates no nodes. */
   onPreview(sides: Groups | null): void
   onPartition(sides: Groups): void
@@ -28,7 +27,7 @@ export function PartitionDrawingSurface({
   nodes,
   partition,
   texts,
-  nameOf,
+  nameSides,
   onPreview,
   onPartition,
   onTap,
@@ -73,7 +72,7 @@ export function PartitionDrawingSurface({
       </svg>
       {stroke.length > 1 && !isTap(stroke) && (
         <output className={styles.preview}>
-          {groups.length > 1 ? texts.partitionSides(groups.map((group) => group.map(nameOf))) : texts.noPartition}
+          {groups.length > 1 ? texts.partitionSides(nameSides(groups)) : texts.noPartition}
         </output>
       )}
     </div>

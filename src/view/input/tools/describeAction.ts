@@ -84,7 +84,7 @@ function describeNewIntervention(withIds: Intervention, snapshot: RunSnapshot, w
     case 'slowCall':
       return texts.slowCall(intervention.node, intervention.byUs, intervention.calls)
     case 'partition':
-      return texts.partition(intervention.groups)
+      return texts.partition(wording.nameSides((withIds as typeof intervention).groups))
     case 'heal':
       return texts.heal
     case 'dropMessage':
