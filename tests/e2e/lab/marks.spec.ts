@@ -80,6 +80,7 @@ test('after a jump to the end of a one-hour run, the status and the marks are th
   await lab.seek('end')
   await expect(page.getByRole('region', { name: 'Status' })).toContainText(/Stopped.*2 of 5 nodes/)
   await expect(lab.totals.getByRole('listitem')).toHaveText([/^3[4-7]\d\d succeeded$/, /waiting$/, /^[1-9]\d? failed$/])
+  expect(await lab.totals.evaluate(({ parentElement: box }) => box && box.scrollWidth - box.clientWidth)).toBe(0)
   await lab.history.press('Home')
   await lab.history.press('ArrowUp')
   await expect(lab.history).toHaveAttribute('aria-valuetext', /Working\./)

@@ -14,7 +14,7 @@ const GUTTER_PX = 12
 /** The forms of the totals, with the room that they need in px. The first that leaves enough for the track is used. */
 const TOTALS = {
   one: [
-    { form: 'words', px: 124 },
+    { form: 'words', px: 140 },
     { form: 'numbers', px: 56 },
   ],
   two: [
@@ -24,7 +24,7 @@ const TOTALS = {
 }
 /** A reader who has not seen the lab cannot tell what the symbols mean, so the words take room from the track. */
 const WORDED_TOTALS = {
-  one: [{ form: 'words', px: 124 }],
+  one: [{ form: 'words', px: 140 }],
   two: [
     { form: 'named worded line', px: 500 },
     { form: 'worded line', px: 330 },
