@@ -1,6 +1,7 @@
 // The captions of two situations.
 import { expect, test } from 'vitest'
-import { captionsOf, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { createObserver } from '../../../impact/observer.ts'
+import { captionsOf, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import pattern from '../pattern.ts'
 
 test('sloppy-is-stale', () => {
@@ -32,4 +33,17 @@ test('unknown', () => {
 test('a node that a full disk stops is not said to crash', () => {
   const captions = captionsOf(pattern, { interventions: ['disk full r1 from 0s'], untilMs: 5000 })
   expect(captions).toContain('Replica 1 cannot write to its full disk, so it stops.')
+})
+
+test.each([
+  ['r1--r2', 'either'],
+  ['r1->r2', 'Replica 2'],
+  ['r2->r1', 'Replica 1'],
+])('after a cut of %s, the status agrees with the caption on who misses writes', (link, who) => {
+  const spec = { interventions: [`cut ${link} from 1s`], untilMs: 8000 }
+  const { run } = simulateSpec(pattern, spec)
+  const { history } = createObserver(run, pattern)(run, run.until)
+  expect(history.statusAt(1_010_000)?.says.en.replace(/\s/g, ' ')).toContain(`but ${who} may miss writes`)
+  const caption = captionsOf(pattern, spec).find((text) => text.includes('misses the write'))
+  expect(caption).toMatch(who === 'either' ? /^Replica\s[12] / : who)
 })

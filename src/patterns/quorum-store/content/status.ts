@@ -215,10 +215,11 @@ function findMissedWrites(store: Store): Ruling | undefined {
   if (!cut) return undefined
   if (settings.fanOut === 'quorum') return counting(cut)
   const hints = describeHints(store)
+  const [en, fr] = from && to && store.canSend(to, from) ? [`@${to}`, `@${to}`] : ['either', 'chacun des deux']
   return say(
     'behind',
-    `${cut.en}. Quorums remain, but @${to} may miss writes.${hints.en}`,
-    `${cut.fr}. Les quorums restent possibles, mais @${to} risque de manquer des écritures.${hints.fr}`,
+    `${cut.en}. Quorums remain, but ${en} may miss writes.${hints.en}`,
+    `${cut.fr}. Les quorums restent possibles, mais ${fr} risque de manquer des écritures.${hints.fr}`,
   )
 }
 
