@@ -6,6 +6,7 @@ import type { Account, AccountStep, Diagram, Violation } from '../../../sim/viol
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
+import { counted } from '../../../text/sentences.ts'
 import type { BreakerSettings } from '../parameters.ts'
 import type { BreakerTrace } from '../protocol/trace.ts'
 
@@ -97,6 +98,14 @@ function findLimit({ trace, all }: BreakerViolation, exit: NodeState | undefined
   }
 }
 
+/** An aside that follows a count of calls, so that the breaker is not blamed for those that it never sent. */
+function includingCopies(calls: readonly TraceEvent<BreakerTrace>[]): LocalizedText {
+  const count = calls.filter(({ type }) => type === 'message.duplicated').length
+  if (count === 0) return { en: '', fr: '' }
+  const { en, fr } = counted(count, ['# duplicate', '# duplicates'], ['# doublon', '# doublons'])
+  return { en: `, including ${en},`, fr: `, dont ${fr},` }
+}
+
 function callsDiagram(since: number, calls: readonly { readonly t: number }[], permitted: number): Diagram {
   return {
     kind: 'quantity',
@@ -113,6 +122,7 @@ export function explainExtraProbe(violation: BreakerViolation): Account {
   const permitted = violation.settings.permittedNumberOfCallsInHalfOpenState
   const [copy] = violation.cited('message.duplicated')
   const count = calls.length
+  const including = includingCopies(calls)
   const allows = {
     en: `@breaker becomes half-open, which permits ${permitted} ${pluralize('en', permitted, 'probe', 'probes')}.`,
     fr: `@breaker devient semi-ouvert, ce qui autorise ${permitted} ${pluralize('fr', permitted, 'appel', 'appels')} de test.`,
@@ -133,8 +143,8 @@ export function explainExtraProbe(violation: BreakerViolation): Account {
         }
   return {
     what: {
-      en: `${count} calls went to @service while @breaker was half-open, although the limit was ${permitted}.`,
-      fr: `${count} appels sont partis vers @service pendant que @breaker était semi-ouvert, alors que la limite était de ${permitted}.`,
+      en: `${count} calls${including.en} went to @service while @breaker was half-open, although the limit was ${permitted}.`,
+      fr: `${count} appels${including.fr} sont partis vers @service pendant que @breaker était semi-ouvert, alors que la limite était de ${permitted}.`,
     },
     marks: [{ node: 'service', label: { en: `${count} calls`, fr: `${count} appels` }, isWrong: true }],
     steps: [
@@ -189,11 +199,12 @@ export function explainUnprotectedService(violation: BreakerViolation): Account 
   const exit = states.find(({ t }) => t > lastFailure.t)
   const before = exit && states[states.indexOf(exit) - 1]
   const endsEarly = state !== 'off' && exit && before && (before.state === 'open' || exit.previous === 'crashed')
+  const including = includingCopies(calls)
   const reaction = REACTIONS[state] ?? { en: 'open', fr: 'ouvert' }
   return {
     what: {
-      en: `After ${streak.en}, @service had to be protected for ${wait.en}, but it was sent ${sent.en} within ${within.en}.`,
-      fr: `Après ${streak.fr}, il fallait protéger @service pendant ${wait.fr}, mais ${sent.fr} lui ${pluralize('fr', calls.length, 'a été envoyé', 'ont été envoyés')} en ${within.fr}.`,
+      en: `After ${streak.en}, @service had to be protected for ${wait.en}, but it was sent ${sent.en}${including.en} within ${within.en}.`,
+      fr: `Après ${streak.fr}, il fallait protéger @service pendant ${wait.fr}, mais ${sent.fr}${including.fr} lui ${pluralize('fr', calls.length, 'a été envoyé', 'ont été envoyés')} en ${within.fr}.`,
     },
     marks: [{ node: 'service', label: { en: 'not protected', fr: 'sans protection' }, isWrong: true }],
     steps: [
