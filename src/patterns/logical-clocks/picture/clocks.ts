@@ -123,7 +123,8 @@ function toLaneEvent(props: Props, event: ShownEvent, relation: Relation): LaneE
       key: partOf(event),
       shape: 'cell',
       text: formatTimestamp(event.timestamp, props.variant),
-      colour: event.laterCause ? toneColour('bad') : COLOURS[relation],
+      // The claim does not check receive events.
+      colour: event.laterCause && !event.send ? toneColour('bad') : COLOURS[relation],
       isHollow: relation === 'concurrent',
       detail: detailOf(props, event),
     },

@@ -5,7 +5,8 @@ import { drawSample, findDrawingProblems } from '../../../../tests/patterns/draw
 import { describePicture, finalSample } from '../../../../tests/patterns/pictures.ts'
 import type { Shape } from '../../../drawing/canvas/canvas.ts'
 import type { Drawing } from '../../../drawing/compose.ts'
-import { captionsOf, type RunSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
+import { toneColour } from '../../../drawing/kit.ts'
+import { captionsOf, type RunSpec, simulateSpec, situationSpec } from '../../../pattern-parts/testing/simulate.ts'
 import { EMPTY } from '../../../sim/persistentMap.ts'
 import { nameAt, shortNameOf } from '../claims/names.ts'
 import { BRIEF_CUT, EXACT } from '../content/situations.ts'
@@ -147,4 +148,18 @@ test('a node’s deliveries are still described after it crashes, and after it r
   const spec = { variant: 'causalBroadcast', parameters: EXACT, interventions }
   expect(descriptionOf({ ...spec, untilMs: 2500 })).toContain('n2 has delivered A. n2 has crashed. n3')
   expect(descriptionOf({ ...spec, untilMs: 3500 })).toContain('n2 has delivered A. n3')
+})
+
+test.each([
+  ['only the receipt of the question', '-500ms', 0],
+  ['the reply too', '-1500ms', 1],
+])('an event is red only if the claim is violated, when a skew backdates %s', (_, skew, count) => {
+  const interventions = ['ask n1 send to=n2 at 2s', 'ask n2 send to=n1 at 3s', `skew n2 ${skew} at 0s`]
+  const spec = { variant: 'wallClock', parameters: EXACT, untilMs: 4000, interventions }
+  const { trace } = simulateSpec(pattern, spec)
+  expect(trace.filter((event) => event.type === 'claim.violated' && event.claim === 'clock-condition')).toHaveLength(
+    count,
+  )
+  for (const { shapes } of drawingsOf(spec))
+    expect(shapes.filter(({ key, fill }) => key.endsWith('/token') && fill === toneColour('bad'))).toHaveLength(count)
 })
