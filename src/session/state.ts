@@ -27,6 +27,8 @@ export interface WhatIf {
   readonly story: Run
   /** The claims that it was seen to violate, before or after the instant on screen. */
   readonly violatedInStory: readonly string[]
+  /** What the step leaves out of its picture. */
+  readonly hides?: readonly string[] | undefined
 }
 
 /** How a run was opened. */

@@ -60,9 +60,24 @@ test('the projector tells a partition in a sentence, and a “what if?” ends o
   await page.getByRole('button', { name: 'Parameters' }).press('Enter')
   await page.getByRole('combobox', { name: 'Variant' }).selectOption('sync')
   await expect(card).toContainText('Variant: Synchronous')
-  await page.getByRole('button', { name: 'Parameters' }).press('Enter')
+  await expect(page.getByRole('group', { name: 'Parameters' })).toBeHidden()
   await page.keyboard.press('End')
   await expect(page.getByRole('banner')).toContainText('“Durability across failover” is no longer violated')
+})
+
+test('a “what if?” shows a node that its story has not introduced only once it has a part to play', async ({
+  page,
+}) => {
+  await page.goto('./#/leader-follower?story=saved-but-not-everywhere&step=1')
+  const { next, showAnswer } = labOf(page).labels.walkthrough
+  await expect(page.getByRole('button', { name: new RegExp(`^(${next}|${showAnswer})$`) })).toBeVisible()
+  await page.keyboard.press('p')
+  await page.keyboard.press('w')
+  const leader = page.getByRole('button', { name: /^Server A, / })
+  await leader.focus()
+  await expect(page.locator('body')).not.toContainText(/monitor/i, { useInnerText: true })
+  await leader.press('c')
+  await expect(page.getByRole('button', { name: /^Monitor\b/ })).toBeVisible()
 })
 
 test('claims that hold get no tick while orders are being lost', async ({ page }) => {

@@ -144,11 +144,13 @@ test('a “what if?” changes settings, in type that the class can read, and th
 
   await page.getByRole('button', { name: 'Parameters' }).press('Enter')
   expect(await fontSizeOf(settings.locator('label').first())).toBeGreaterThan(24)
+  expect(await findViolations(page)).toEqual([])
   await settings.getByRole('textbox', { name: 'Nodes' }).fill('7')
   await page.keyboard.press('Enter')
+  await expect(settings).toBeHidden()
+  await expect(page.getByRole('button', { name: 'Parameters' })).toBeFocused()
   await expect(nodes).toHaveCount(7)
   await expect(page.getByRole('region', { name: 'What if…?' })).toContainText(/nodes: 7/i)
-  expect(await findViolations(page)).toEqual([])
 
   await page.keyboard.press('PageDown')
   await expect(page.getByText(/^Step \d/)).toBeVisible()

@@ -2,6 +2,7 @@
 // alternative for screen readers.
 import { recording } from '../../../session/store.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { useUnintroducedNodes } from '../picture/useUnintroducedNodes.ts'
 import { useSnapshot } from '../playback/useFrame.ts'
 import type { NarrationContext } from './describeEvent.ts'
 import { describeLastEvent } from './describeLastEvent.ts'
@@ -16,7 +17,8 @@ interface Props extends Omit<NarrationContext, 'm'> {
 export function LastEvent({ pattern, topology, caption = '' }: Props) {
   const m = useMessages()
   const snapshot = useSnapshot()
-  const lastEvent = describeLastEvent(recording().events, snapshot.index, { m, pattern, topology })
+  const hidden = useUnintroducedNodes()
+  const lastEvent = describeLastEvent(recording().events, snapshot.index, { m, pattern, topology }, hidden)
   if (lastEvent && caption.includes(lastEvent.text)) return null
   return (
     <p className={css.line} title={lastEvent?.text}>

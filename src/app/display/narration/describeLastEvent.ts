@@ -9,16 +9,21 @@ import { narrationTexts } from './texts.ts'
 const MAX_LOOKBACK = 200
 
 /**
- * Describes the last of the first `count` events, skipping internal events such as timers. A broadcast becomes one
- * sentence that lists its recipients.
+ * Describes the last of the first `count` events, skipping internal events such as timers, and those of `hidden` nodes.
+ * A broadcast becomes one sentence that lists its recipients.
  */
-export function describeLastEvent(events: EventLookup, count: number, context: NarrationContext) {
+export function describeLastEvent(
+  events: EventLookup,
+  count: number,
+  context: NarrationContext,
+  hidden: readonly string[] = [],
+) {
   const end = Math.min(count, events.length)
   const start = Math.max(0, end - MAX_LOOKBACK)
   for (let index = end - 1; index >= start; index--) {
     const event = events.at(index)
     const text = event ? (describeRecords(events, index, context) ?? describeEvent(event, context)) : null
-    if (!event || text === null || isInitialState(event)) continue
+    if (!event || text === null || isInitialState(event) || involvesAny(event, hidden)) continue
     if (isUnsentRequest(events, index)) return { text: narrationTexts[context.m.language].notSent(text), t: event.t }
     if (event.type !== 'message.sent') return { text, t: event.t }
     const recipients: string[] = []
@@ -26,11 +31,17 @@ export function describeLastEvent(events: EventLookup, count: number, context: N
       const sibling = events.at(otherIndex)
       const isSameSenderAndTime =
         sibling?.type === 'message.sent' && sibling.t === event.t && sibling.from === event.from
-      if (isSameSenderAndTime && sibling.message.type === event.message.type) recipients.push(sibling.to)
+      if (isSameSenderAndTime && sibling.message.type === event.message.type && !hidden.includes(sibling.to))
+        recipients.push(sibling.to)
     }
     return { text: describeSending(event, recipients, context), t: event.t }
   }
   return null
+}
+
+function involvesAny(event: TraceEvent, nodes: readonly string[]): boolean {
+  const { node, client, from, to }: Partial<Record<'type' | 'node' | 'client' | 'from' | 'to', unknown>> = event
+  return nodes.some((id) => [node, client, from, to].includes(id))
 }
 
 /** Every node reports its state when the run begins, so naming the last of them would say nothing. */

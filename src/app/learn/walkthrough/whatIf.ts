@@ -5,7 +5,7 @@ import type { WhatIf } from '../../../session/state.ts'
 import { useSession } from '../../../session/store.ts'
 import { SELECT_TOOL } from '../../../view/input/tools/toolset.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
-import { resumeStep, useWalkthroughStore } from './walkthroughStore.ts'
+import { resumeStep, useWalkthroughStore, walkthroughOf } from './walkthroughStore.ts'
 
 const NOTHING_PICKED = { tool: SELECT_TOOL, selection: null, markedNodes: [], selectedIntervention: null }
 
@@ -14,11 +14,12 @@ export const isWhatIf = (): boolean => useSession.getState().opening.whatIf !== 
 export const useWhatIf = (): WhatIf | undefined => useSession(({ opening }) => opening.whatIf)
 
 export function startWhatIf(): void {
-  const { run, walkthrough, comparison, open } = useSession.getState()
+  const { run, pattern, walkthrough, comparison, open } = useSession.getState()
   if (!run || !walkthrough || !useWalkthroughStore.getState().isReady) return
   useUiStore.setState(NOTHING_PICKED)
+  const hides = walkthroughOf(pattern, walkthrough)?.steps[walkthrough.step]?.hides
   void open(run, {
-    whatIf: { stepRef: walkthrough, story: run, violatedInStory: headlines().map(({ claim }) => claim) },
+    whatIf: { stepRef: walkthrough, story: run, violatedInStory: headlines().map(({ claim }) => claim), hides },
     atUs: playhead(),
     speed: 'auto',
     playing: false,

@@ -41,7 +41,7 @@ export function ProjectedDrawing({ pattern }: { readonly pattern: Pattern }) {
 interface DrawingProps {
   readonly pattern: Pattern
   readonly side: Side
-  /** In a “what if?”, the drawing is that of its step, but with nothing hidden: the fault may show anywhere. */
+  /** In a “what if?”, the drawing is that of its step, but with every part of the picture: the fault may show anywhere. */
   readonly step: Step | undefined
   readonly places: Walkthrough['places']
 }

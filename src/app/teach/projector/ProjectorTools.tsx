@@ -1,5 +1,5 @@
 // The lab's tools and playback bar. They lie over the foot of the slide, and only appear when the pointer moves.
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
 import { usePlayback } from '../../../session/playback/playback.ts'
@@ -51,7 +51,7 @@ export function ProjectorTools({ pattern, run, attempt }: Props) {
         <Scrubber pattern={pattern} run={run} />
         {attempt && <PlayAttemptButton {...attempt} />}
         {(offersVariants || parameters.length > 0) && (
-          <Settings title={m.parameters.protocol}>
+          <Settings title={m.parameters.protocol} values={JSON.stringify([run.variant, run.parameters])}>
             {offersVariants && <VariantPicker pattern={pattern} variant={run.variant} />}
             <ParameterRows parameters={parameters} pattern={pattern} run={run} isBrief />
           </Settings>
@@ -71,26 +71,38 @@ function offeredParameters(pattern: Pattern, run: Run): Parameter[] {
 interface SettingsProps {
   readonly title: string
   readonly isTask?: boolean
+  /** If set, the panel closes when they change, so that the class sees the result. */
+  readonly values?: string
   readonly children: ReactNode
 }
 
 /** They start folded, since they cover part of the slide. */
-function Settings({ title, isTask = false, children }: SettingsProps) {
+function Settings({ title, isTask = false, values, children }: SettingsProps) {
   const [isOpen, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)
+  const isStepping = useRef(false)
+  const shownValues = useRef(values)
+  const close = useCallback(() => {
+    if (button.current?.parentElement?.contains(document.activeElement)) button.current.focus()
+    setOpen(false)
+  }, [])
+  useEffect(() => {
+    // An arrow key applies each value on the way to the one that is wanted.
+    if (values !== shownValues.current && !isStepping.current) close()
+    shownValues.current = values
+  }, [values, close])
   useEffect(() => {
     if (!isOpen) return
     function closeOnEscape(event: KeyboardEvent): void {
       if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open], :popover-open'))
         return
       event.preventDefault()
-      if (button.current?.parentElement?.contains(document.activeElement)) button.current.focus()
-      setOpen(false)
+      close()
     }
     // The document hears a key after the focused field, and before the shortcut that would close the projector.
     document.addEventListener('keydown', closeOnEscape)
     return () => document.removeEventListener('keydown', closeOnEscape)
-  }, [isOpen])
+  }, [isOpen, close])
   return (
     <div className={css.settings} data-task={isTask}>
       <button
@@ -102,7 +114,19 @@ function Settings({ title, isTask = false, children }: SettingsProps) {
       >
         {title}
       </button>
-      {isOpen && <fieldset aria-label={title}>{children}</fieldset>}
+      {isOpen && (
+        <fieldset
+          aria-label={title}
+          onKeyDownCapture={({ key }) => {
+            isStepping.current = key.startsWith('Arrow')
+          }}
+          onPointerDownCapture={() => {
+            isStepping.current = false
+          }}
+        >
+          {children}
+        </fieldset>
+      )}
     </div>
   )
 }

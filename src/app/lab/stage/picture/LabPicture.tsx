@@ -12,6 +12,7 @@ import { stageTexts } from '../../../../view/stage/texts.ts'
 import type { ButtonActions } from '../../../display/picture/ActionButtons.tsx'
 import css from '../../../display/picture/PictureArea.module.css'
 import { SidePicture } from '../../../display/picture/SidePicture.tsx'
+import { useUnintroducedNodes } from '../../../display/picture/useUnintroducedNodes.ts'
 import { useMessages } from '../../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { useViolationMarks } from '../../claims/useViolationMarks.ts'
@@ -52,7 +53,8 @@ export function LabPicture(props: Props) {
   const announced = useAnnouncedEvents(side, announces)
   const [selectedPart, onSelectPart] = useState<string>()
   const violationMarks = useViolationMarks(side)
-  const hidden = useSession(({ comparison }) => comparison?.pair?.twin?.hides)
+  const unintroduced = useUnintroducedNodes()
+  const hidden = useSession(({ comparison }) => comparison?.pair?.twin?.hides) ?? unintroduced
   const isProjected = useScreenHas('slides')
   if (!controls) return null
   const { topology, lang, frames, highlightedNodes, selection } = controls
