@@ -112,7 +112,6 @@ test('a projected “what if?” shows what breaks, and still leads back to its 
   await page.getByRole('button', { name: whatIf }).click()
   await page.getByRole('button', { name: lab.labels.parameters.protocol }).click()
   await page.getByRole('checkbox', { name: 'Votes on disk' }).click()
-  await page.keyboard.press('Escape')
   await expect(page.getByRole('region', { name: whatIf }).getByText(/can vote twice/)).toBeInViewport({ ratio: 1 })
   await lab.showHarm.click()
   await expect(page.getByRole('button', SHOWING)).toBeVisible()
