@@ -21,6 +21,7 @@ export interface Difference extends Omit<Observation, 'history'> {
   /** Both cover the time since the first fault. */
   readonly run: Period
   readonly healthy: Period
+  readonly healthyNodes: Observation['lastNodes']
 }
 
 /** Serves one run and its edited versions, which may differ in their lines and their end. */
@@ -48,7 +49,13 @@ export function createComparer(first: Run, pattern: Pattern): Comparer {
     const hasSameTraffic = faults.every(({ kind }) => kind !== 'traffic')
     const sentBy = ({ requests }: StatusHistory) => countSent(requests, usual.t)
     const unsent = hasSameTraffic ? Math.max(0, sentBy(usual.history) - sentBy(history)) : 0
-    return { ...observed, ...periods, faults, kind: kindOf(periods.run, periods.healthy, unsent) }
+    return {
+      ...observed,
+      ...periods,
+      faults,
+      healthyNodes: usual.lastNodes,
+      kind: kindOf(periods.run, periods.healthy, unsent),
+    }
   }
 
   return { pattern, topology: pattern.topology(settings, first.variant, first.seed), observe, compare }

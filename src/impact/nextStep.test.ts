@@ -8,7 +8,7 @@ import { printIntervention } from '../sim/interventions/syntax/print.ts'
 import type { Run, Settings } from '../sim/run.ts'
 import { US_PER_MS } from '../sim/time.ts'
 import { createComparer } from './comparer.ts'
-import { findNextStep } from './nextStep.ts'
+import { findNextStep, findPageStep } from './nextStep.ts'
 
 async function stepAfter(id: string, lines: readonly string[], atMs: number, parameters: Settings = {}) {
   const pattern = (await loadPattern(id)) as Pattern
@@ -144,4 +144,27 @@ test('a safeguard is offered for a mere delay, and a protection that is off at 0
   const ejected = await stepAfter('load-balancing', ['delay +300ms on balancer--s1 from 3s'], 20_000, settings)
   expect(ejected.step?.says.en).toBe('If you set “Panic threshold” to 50%, the same fault only causes a delay.')
   expect(ejected.trace().filter((event) => event.type === 'operation.completed' && event.outcome !== 'ok')).toEqual([])
+})
+
+test('a node that a past fault has stranded is restarted, after which its lookups succeed', {
+  tags: 'long',
+}, async () => {
+  const { step, lines, trace } = await stepAfter('chord', ['delay +400ms on n21->* from 2s to 3s'], 8000)
+  expect(step?.label).toEqual({ en: 'Restart n21', fr: 'Redémarrer n21' })
+  expect(lines.slice(1)).toEqual(['crash n21 at 8.001s', 'restart n21 at 8.001s'])
+  const late = trace().flatMap((event) => (event.type === 'operation.completed' && event.t > 12e6 ? event.outcome : []))
+  expect(new Set(late)).toEqual(new Set(['ok']))
+})
+
+test.each([
+  ['write-ahead-log', ['disk lose store at 1s', 'crash store at 1s', 'restart store at 2s'], true],
+  ['consensus', ['crash s1 at 1s', 'crash s2 at 1s', 'crash s3 at 1s', 'restart s1 at 3.99s'], false],
+])('%s is started again only if its harm would stay', { tags: 'long' }, async (id, interventions, isLasting) => {
+  const pattern = (await loadPattern(id)) as Pattern
+  const { run } = simulateSpec(pattern, { interventions, untilMs: 10_000 })
+  const comparer = createComparer(run, pattern)
+  const t = 4000 * US_PER_MS
+  expect(comparer.compare(run, t)?.run.status.level).toMatch(/degraded|stopped/)
+  const step = await findPageStep(comparer, run, t, async () => null)
+  expect(step?.kind).toBe(isLasting ? 'startAgain' : undefined)
 })

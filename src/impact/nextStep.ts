@@ -1,22 +1,18 @@
 // The one thing to try next. It is offered only after a simulation has shown that it does what it says.
 import { describeSetting, quote } from '../runs/why/texts.ts'
-import type { Intervention } from '../sim/intervention.ts'
-import { isCrash } from '../sim/interventionCategory.ts'
-import { shownKindOf, slowNodeOf } from '../sim/interventions/nodeLinks.ts'
-import { renameNodes } from '../sim/interventions/renameNodes.ts'
-import { type FaultOrRepair, wordingOfKind } from '../sim/interventions/wording/kinds.ts'
 import type { Topology } from '../sim/model.ts'
 import type { Run } from '../sim/run.ts'
-import { capitalize, joinWithAnd, uncapitalize, withDe } from '../text/grammar.ts'
+import { joinWithAnd, uncapitalize, withDe } from '../text/grammar.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
-import { mention, mentionAll, resolveMentions } from '../text/mentions.ts'
 import { NNBSP } from '../text/punctuation.ts'
 import { counted, joinPhrases } from '../text/sentences.ts'
-import type { Comparer } from './comparer.ts'
+import type { Comparer, Difference } from './comparer.ts'
 import { faultsUntil } from './faults.ts'
-import { findRepair, type Repair } from './repair.ts'
+import { findRepair, isHarmLasting, type Repair } from './repair.ts'
+import { labelRepairs, listRepairActions } from './repairWording.ts'
 import { findLuck, findSafeguard, type Safeguard } from './safeguard.ts'
 import { type BetterSetting, findBetterSetting } from './setting.ts'
+import type { Repairs } from './withRepairs.ts'
 
 interface StepTexts {
   /** The words on its button. */
@@ -29,32 +25,47 @@ interface StepTexts {
 export type NextStep = StepTexts &
   (
     | { readonly kind: 'setting'; readonly run: Run }
-    /** It ends the `faults`, which the page does at the playhead, wherever that is by then. */
-    | { readonly kind: 'repair'; readonly run: Run; readonly faults: readonly Intervention[] }
+    /** The page makes these repairs at the playhead, wherever that is by then. */
+    | ({ readonly kind: 'repair'; readonly run: Run } & Repairs)
     /** With the safeguard off, `claim` is violated at `at` (µs). */
     | { readonly kind: 'safeguard'; readonly run: Run; readonly claim: string; readonly at: number }
     | { readonly kind: 'search'; readonly claim: string }
   )
 
+/** Unlike `why`, the page can start again. */
+export type PageStep = NextStep | { readonly kind: 'startAgain' }
+
+/** The step for the impact at `t` (µs). What helps comes before what makes things worse. It can take a few seconds. */
+export async function findNextStep(comparer: Comparer, run: Run, t: number): Promise<NextStep | null> {
+  const difference = comparer.compare(run, t)
+  if (!difference) return null
+  // After a violation, the next step is its explanation.
+  return findCure(comparer, run, difference) ?? (difference.violated.length > 0 ? null : findSafetyStep(comparer, run))
+}
+
 /**
- * The step for the impact at `t` (µs). What helps comes before what makes things worse. A repair takes place in the next millisecond. It can take a few seconds, most of
- * them in `findSafetyStep`, so a caller that asks about several instants passes a version that remembers its result.
+ * Likewise, but it gives up on a harm that would stay and has no cure. Most of the time goes to `findSafetyStep`, and the page asks about
+ * many instants, so it passes a version that remembers its result.
  */
-export async function findNextStep(
+export async function findPageStep(
   comparer: Comparer,
   run: Run,
   t: number,
   findSafety = findSafetyStep,
-): Promise<NextStep | null> {
+): Promise<PageStep | null> {
   const difference = comparer.compare(run, t)
-  if (!difference) return null
-  const setting = hasSettings(run) ? findBetterSetting(comparer, run, t) : undefined
+  const cure = difference && findCure(comparer, run, difference)
+  if (cure) return cure
+  if (isHarmLasting(comparer, run, t)) return { kind: 'startAgain' }
+  return difference?.violated.length === 0 ? findSafety(comparer, run) : null
+}
+
+/** A better setting, or else a repair, which takes place in the next millisecond. */
+function findCure(comparer: Comparer, run: Run, difference: Difference): NextStep | undefined {
+  const setting = hasSettings(run) ? findBetterSetting(comparer, run, difference.t) : undefined
   if (setting) return { kind: 'setting', run: setting.run, ...describeBetterSetting(setting, difference.faults.length) }
   const repair = findRepair(comparer, run, difference)
-  if (repair)
-    return { kind: 'repair', run: repair.run, faults: repair.faults, ...describeRepair(repair, comparer.topology) }
-  // After a violation, the next step is its explanation.
-  return difference.violated.length > 0 ? null : findSafety(comparer, run)
+  return repair && { kind: 'repair', ...repair, ...describeRepair(repair, comparer.topology) }
 }
 
 /** The safeguard that saves the whole run, or else the search if it is only lucky. */
@@ -98,42 +109,23 @@ function describeBetterSetting({ parameter, value, gain }: BetterSetting, faultC
   }
 }
 
-function describeRepair({ faults, level }: Repair, topology: Topology): StepTexts {
-  const placeOf = (node: string) => topology.nodes.findIndex(({ id }) => id === node)
-  const nodesOf = (nodeOf: (fault: Intervention) => string | undefined) =>
-    [...new Set(faults.flatMap((fault) => nodeOf(fault) ?? []))].sort((a, b) => placeOf(a) - placeOf(b))
-  const crashed = nodesOf((fault) => (isCrash(fault) ? fault.node : undefined))
-  const slow = nodesOf((fault) => (fault.kind === 'slow' ? fault.node : slowNodeOf(fault)))
-  const others = faults.filter((fault) => !isCrash(fault) && shownKindOf(fault) !== 'slow')
-  const nodes = mentionAll(crashed)
-  const restart = crashed.length > 0 && { en: `restart ${nodes.en}`, fr: `redémarrer ${nodes.fr}` }
-  const speedUp = slow.length > 0 && {
-    en: `bring ${mentionAll(slow).en} back to normal speed`,
-    fr: `rétablir la vitesse ${mentionAll(slow, 'de').fr}`,
-  }
-  const endings = new Map(others.map(describeEnding).map((ending) => [ending.en, ending]))
-  const actions = [restart, speedUp, ...endings.values()].flatMap((action) =>
-    action ? resolveMentions(action, topology) : [],
-  )
-  const { en, fr } = joinPhrases(actions)
+function describeRepair(repair: Repair, topology: Topology): StepTexts {
+  const actions = listRepairActions(repair, topology)
   const result = {
     working: { en: 'the system recovers', fr: 'le système reparte' },
     degraded: { en: 'the system works again in part', fr: 'le système reparte en partie' },
-  }[level]
+  }[repair.level]
   const frenchActions = joinWithAnd(
     actions.map((action) => withDe(action.fr)),
     'fr',
   )
   return {
-    label: { en: capitalize(en), fr: capitalize(fr) },
-    says: { en: `If you ${en}, ${result.en}.`, fr: `Il suffit ${frenchActions} pour que ${result.fr}.` },
+    label: labelRepairs(repair, topology),
+    says: {
+      en: `If you ${joinPhrases(actions).en}, ${result.en}.`,
+      fr: `Il suffit ${frenchActions} pour que ${result.fr}.`,
+    },
   }
-}
-
-/** How to end a fault that lasts, other than a crash or a slow node: "resume @n1". */
-function describeEnding(fault: Intervention): LocalizedText {
-  const named = renameNodes(fault, mention) as FaultOrRepair
-  return wordingOfKind(named).repair?.(named) as LocalizedText
 }
 
 function describeSafeguard({ parameter, value, claim }: Safeguard, faultCount: number): StepTexts {

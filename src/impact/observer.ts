@@ -3,6 +3,7 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { resolveSettings } from '../pattern-api/settings.ts'
 import { SEGMENT_SIZE } from '../sim/limits.ts'
+import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import { createRecording } from '../sim/replay/recording.ts'
 import type { Run } from '../sim/run.ts'
 import { type ClaimVerdict, createSimulation } from '../sim/simulation.ts'
@@ -19,6 +20,8 @@ export interface Observation {
   readonly held: readonly string[]
   /** About how many events there are by then. */
   readonly eventCount: number
+  /** The nodes, as far as the run has been simulated. */
+  lastNodes(): NodeSnapshot[]
 }
 
 /** Every run that it is given must differ from the first only in its lines and its end. `t` is in µs. */
@@ -66,6 +69,7 @@ export function createObserver(first: Run, pattern: Pattern): Observer {
       violated: verdicts.filter(isViolated).map(({ id }) => id),
       held: verdicts.filter(isHeld).map(({ id }) => id),
       eventCount: recording.total * Math.min(1, end / (simulation.now || 1)),
+      lastNodes: () => Object.values(recording.snapshotAt(simulation.now).nodes),
     }
   }
 }

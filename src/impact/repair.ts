@@ -2,22 +2,19 @@
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isServing, type Level } from '../pattern-api/status.ts'
 import { UNTIL_MAX_US } from '../runs/checkRun.ts'
-import { fullTrace } from '../runs/fullTrace.ts'
-import type { Intervention } from '../sim/intervention.ts'
-import { CRASHING } from '../sim/interventionCategory.ts'
+import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { Run } from '../sim/run.ts'
 import { US_PER_MS, US_PER_S } from '../sim/time.ts'
 import { isMoreThanChance } from './chance.ts'
 import type { Comparer, Difference } from './comparer.ts'
 import { endOf, playingOn } from './faults.ts'
+import type { Period } from './kind.ts'
 import type { Observation } from './observer.ts'
 import { countAll, countFailures } from './requestSummary.ts'
 import { countMarks, countSent } from './status/requestLog.ts'
-import { withRepairs } from './withRepairs.ts'
+import { findLastingFaults, type Repairs, withRepairs } from './withRepairs.ts'
 
-export interface Repair {
-  /** The faults that it ends. */
-  readonly faults: readonly Intervention[]
+export interface Repair extends Repairs {
   /** The level that the system then reaches. */
   readonly level: Exclude<Level, 'stopped'>
   /** The run with the repair, which lasts long enough to show the recovery. */
@@ -30,63 +27,68 @@ export const horizonOf = ({ untilMs }: Pattern): number => Math.max(untilMs / 2,
 const TRIALS_MAX = 12
 
 /** The repair takes place just after the instant of `difference`. */
-export function findRepair(
-  { pattern, topology, observe }: Comparer,
-  run: Run,
-  difference: Difference,
-): Repair | undefined {
-  const { t, faults, healthy } = difference
-  const at = (Math.floor(t / US_PER_MS) + 1) * US_PER_MS
-  const until = Math.ceil((at + horizonOf(pattern)) / US_PER_S) * US_PER_S
-  // A fault that is about to end needs no repair, so the script is followed until then.
-  const soon = at + US_PER_S
+export function findRepair(comparer: Comparer, run: Run, difference: Difference): Repair | undefined {
   if (isServing(difference.run.status)) return undefined
-  const lasting = [...faults, ...findDiskCrashes(run, pattern, t)].filter(
-    (fault) => isRepairable(fault) && endOf(fault, run, topology.nodes) > soon,
-  )
-  if (lasting.length === 0) return undefined
-  const usualFailureShare = countFailures(healthy.requests.counts) / Math.max(1, countAll(healthy.requests.counts))
-  const playOn = (version: Run) => {
-    const observation = observe(playingOn(version, soon, until), until)
-    const hasHitLimit = observation.t < until
-    const level = hasHitLimit ? null : levelOf(observation, (at + until) / 2, usualFailureShare)
-    return { level, violated: observation.violated }
-  }
+  const { pattern, topology } = comparer
+  const { t } = difference
+  const { at, soon, until, playOn } = planTrials(comparer, difference)
   const unrepaired = playOn(run)
   if (unrepaired.level === 'working') return undefined
+  // The nodes whose state has not changed since `t`.
+  const settled = unrepaired.nodes.filter(({ since }) => since <= t)
+  const inForce = findLastingFaults(run, pattern, topology.nodes, settled, t)
+  const candidates: Repairs[] =
+    inForce.length > 0
+      ? listSubsets(inForce.filter((fault) => endOf(fault, run, topology.nodes) > soon)).map((faults) => ({ faults }))
+      : listSubsets(findStuckNodes(settled, difference)).map((stuck) => ({ faults: [], stuck }))
 
   let partial: Repair | undefined
   // Any way out of a stop can violate a claim, as when a paused node gets its whole backlog at once.
   let lastResort: Repair | undefined
-  for (const candidate of listCandidates(lasting)) {
+  for (const candidate of candidates) {
     const repaired = withRepairs(
       { ...run, until: Math.min(Math.max(run.until, until), UNTIL_MAX_US) },
       pattern,
       candidate,
       at,
     )
-    const { level, violated } = playOn(repaired)
+    const { level, violated, hasLostWork } = playOn(repaired)
+    // Restarting a node also clears a backlog, by losing it.
+    if (candidate.stuck && hasLostWork) continue
     if (violated.some((claim) => !unrepaired.violated.includes(claim))) {
-      if (level === 'working' && unrepaired.level === 'stopped')
-        lastResort ??= { faults: candidate, level, run: repaired }
+      if (level === 'working' && unrepaired.level === 'stopped') lastResort ??= { ...candidate, level, run: repaired }
       continue
     }
-    if (level === 'working') return { faults: candidate, level, run: repaired }
-    if (level === 'degraded' && unrepaired.level === 'stopped') partial ??= { faults: candidate, level, run: repaired }
+    if (level === 'working') return { ...candidate, level, run: repaired }
+    if (level === 'degraded' && unrepaired.level === 'stopped') partial ??= { ...candidate, level, run: repaired }
   }
   return partial ?? lastResort
 }
 
-/** The crashes that full disks have caused by `t`. The run has no line for them, but they need a restart like any other. */
-function findDiskCrashes(run: Run, pattern: Pattern, t: number): Intervention[] {
-  if (!run.interventions.some(({ kind }) => kind === 'diskFull')) return []
-  const crashes = new Map<string, Intervention>()
-  for (const event of fullTrace(run, pattern)) {
-    if (event.t > t) break
-    if (event.type === 'node.crashed' && event.reason === 'disk full')
-      crashes.set(event.node, { kind: 'crash', node: event.node, at: event.t })
+/** True if the harm at `t` would stay if the run played on. Work that was lost stays lost. */
+export function isHarmLasting(comparer: Comparer, run: Run, t: number): boolean {
+  const status = comparer.observe(run, t).history.statusAt(t)
+  if (!status?.level || status.level === 'working') return false
+  const { level, hasLostWork } = planTrials(comparer, comparer.compare(run, t) ?? { t }).playOn(run)
+  return hasLostWork || level === 'stopped' || level === 'degraded'
+}
+
+/** Returns the instant of a repair that is made at `t`, and a function that plays a version of the run on from there. */
+function planTrials({ pattern, observe }: Comparer, { t, healthy }: { readonly t: number; readonly healthy?: Period }) {
+  const at = (Math.floor(t / US_PER_MS) + 1) * US_PER_MS
+  const until = Math.ceil((at + horizonOf(pattern)) / US_PER_S) * US_PER_S
+  // A fault that is about to end needs no repair, so the script is followed until then.
+  const soon = at + US_PER_S
+  const usual = healthy?.requests.counts
+  const usualFailureShare = usual ? countFailures(usual) / Math.max(1, countAll(usual)) : 0
+  const playOn = (version: Run) => {
+    const observation = observe(playingOn(version, soon, until), until)
+    const hasHitLimit = observation.t < until
+    const level = hasHitLimit ? null : levelOf(observation, (at + until) / 2, usualFailureShare)
+    const hasLostWork = observation.history.statusAt(observation.t)?.isRecovered === true
+    return { level, violated: observation.violated, nodes: observation.lastNodes(), hasLostWork }
   }
-  return [...crashes.values()]
+  return { at, soon, until, playOn }
 }
 
 /** The level at the end, whatever work was lost. Without one, it is judged by the marks of the requests that were sent since `from`. */
@@ -101,11 +103,18 @@ function levelOf({ history, t }: Observation, from: number, usualFailureShare: n
   return isTroubled || counts.waiting > counts.succeeded ? 'degraded' : 'working'
 }
 
-const isRepairable = (fault: Intervention) => 'from' in fault || [...CRASHING, 'partition'].includes(fault.kind)
+/** Each item alone, then each pair, and finally all of them. */
+function listSubsets<Item>(items: readonly Item[]): (readonly Item[])[] {
+  if (items.length === 0) return []
+  const pairs = items.flatMap((first, index) => items.slice(index + 1).map((second) => [first, second]))
+  const smaller = [...items.map((item) => [item]), ...pairs].filter(({ length }) => length < items.length)
+  return [...smaller.slice(0, TRIALS_MAX - 1), items]
+}
 
-/** Each fault alone, then each pair, and finally all of them. */
-function listCandidates(faults: readonly Intervention[]): (readonly Intervention[])[] {
-  const pairs = faults.flatMap((first, index) => faults.slice(index + 1).map((second) => [first, second]))
-  const smaller = [...faults.map((fault) => [fault]), ...pairs].filter(({ length }) => length < faults.length)
-  return [...smaller.slice(0, TRIALS_MAX - 1), faults]
+/** The running nodes that the faults have left in another state than in the healthy run, or that an action has turned faulty. */
+function findStuckNodes(settled: readonly NodeSnapshot[], { faults, healthyNodes }: Difference): string[] {
+  const healthy = healthyNodes()
+  const isAltered = ({ id, state }: NodeSnapshot) => !healthy.some((node) => node.id === id && node.state === state)
+  const stranded = settled.filter((node) => node.status === 'up' && isAltered(node)).map(({ id }) => id)
+  return [...new Set([...stranded, ...faults.flatMap((fault) => (fault.kind === 'do' ? fault.node : []))])]
 }

@@ -92,6 +92,8 @@ export interface Situation {
   readonly showMe?: ShowMe
   /** The safeguards whose value does harm in this run. “Show what breaks” opens it for a user who has chosen that value. */
   readonly demonstrates?: readonly string[]
+  /** Set if “Show what breaks” must play it to its end, instead of stopping at its last violation. */
+  readonly harmOutlastsViolations?: true
   /** Marks the pattern's one healthy situation, in which the user injects the faults. */
   readonly yourTurn?: YourTurn
   readonly variant: string

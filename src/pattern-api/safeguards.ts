@@ -2,6 +2,7 @@
 import { claimAppliesTo } from '../sim/assumptions.ts'
 import type { Claim } from '../sim/claim.ts'
 import type { ParameterValue, Run } from '../sim/run.ts'
+import { US_PER_MS } from '../sim/time.ts'
 import { assumptionsHoldIn } from './claimLookups.ts'
 import type { Pattern, Situation } from './definePattern.ts'
 import type { Parameter } from './parameter.ts'
@@ -13,6 +14,12 @@ type Harm = { readonly situation: Situation } | { readonly claim: Claim }
 /** A safeguard that is not a switch protects at its default. */
 export function safeValueOf(safeguard: Parameter): ParameterValue {
   return safeguard.kind === 'switch' ? !safeguard.isUnsafeWhenOn : safeguard.default
+}
+
+/** When a situation has shown its harm (µs): at its last violation, since the first may have another cause, or else at its end. */
+export function findHarmTime(situation: Situation, violations: readonly { readonly t: number }[]): number {
+  const last = situation.harmOutlastsViolations ? undefined : violations.at(-1)
+  return last?.t ?? situation.untilMs * US_PER_MS
 }
 
 /** Returns undefined if the run's value of this safeguard does no harm. A situation of the run's variant comes first. */

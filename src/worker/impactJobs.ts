@@ -1,7 +1,7 @@
 // The jobs that find the next step, and the outcome of a “what if?”. The first keeps its comparer, so that a later instant or
 // an edit resumes from a checkpoint.
 import { type Comparer, createComparer } from '../impact/comparer.ts'
-import { findNextStep, findSafetyStep, type NextStep } from '../impact/nextStep.ts'
+import { findPageStep, findSafetyStep, type NextStep, type PageStep } from '../impact/nextStep.ts'
 import { describeWhatIf, type WhatIfOutcome } from '../impact/whatIf.ts'
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { loadRunnablePattern } from '../runs/runnablePattern.ts'
@@ -24,8 +24,8 @@ async function comparerFor(run: Run): Promise<Comparer> {
   return kept.comparer
 }
 
-export async function runNextStepJob({ run, t }: ImpactJob): Promise<NextStep | null> {
-  return findNextStep(await comparerFor(run), run, t, rememberSafetyStep)
+export async function runNextStepJob({ run, t }: ImpactJob): Promise<PageStep | null> {
+  return findPageStep(await comparerFor(run), run, t, rememberSafetyStep)
 }
 
 async function rememberSafetyStep(comparer: Comparer, run: Run): Promise<NextStep | null> {

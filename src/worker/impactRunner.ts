@@ -1,5 +1,5 @@
 // Finds a run's next step, or the outcome of a “what if?”, in a worker of its own.
-import type { NextStep } from '../impact/nextStep.ts'
+import type { PageStep } from '../impact/nextStep.ts'
 import type { WhatIfOutcome } from '../impact/whatIf.ts'
 import { withTimeLimit } from '../runs/timeLimit.ts'
 import type { Runner } from '../runs/workerPool.ts'
@@ -7,8 +7,8 @@ import { createJobRunner } from './jobRunner.ts'
 import type { ImpactJob, WhatIfJob } from './protocol.ts'
 
 /** If the run has a learner's program, a job that takes too long is rejected with a TimeLimitError. */
-export function createNextStepRunner(): Runner<ImpactJob, NextStep | null> {
-  const runner = createJobRunner<ImpactJob, NextStep | null>((job) => ({ type: 'findNextStep', job }))
+export function createNextStepRunner(): Runner<ImpactJob, PageStep | null> {
+  const runner = createJobRunner<ImpactJob, PageStep | null>((job) => ({ type: 'findNextStep', job }))
   const limited = withTimeLimit(runner, globalThis)
   return { run: (job) => (job.run.program === undefined ? runner : limited).run(job), close: limited.close }
 }

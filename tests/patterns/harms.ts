@@ -3,13 +3,16 @@ import { expect, test } from 'vitest'
 import type { Pattern, Situation } from '../../src/pattern-api/definePattern.ts'
 import { defaultRun } from '../../src/pattern-api/initialRuns.ts'
 import type { Parameter } from '../../src/pattern-api/parameter.ts'
-import { findHarm, safeValueOf } from '../../src/pattern-api/safeguards.ts'
+import { findHarm, findHarmTime, safeValueOf } from '../../src/pattern-api/safeguards.ts'
 import { appliesToVariant } from '../../src/pattern-api/settings.ts'
 import { type RunResult, simulateSpec } from '../../src/pattern-parts/testing/simulate.ts'
 import { runAttempt } from '../../src/search/attempt.ts'
 import { search } from '../../src/search/search.ts'
 import { withoutFaults } from '../../src/search/target.ts'
+import { startTime } from '../../src/sim/intervention.ts'
+import { printIntervention } from '../../src/sim/interventions/syntax/print.ts'
 import type { ParameterValue } from '../../src/sim/run.ts'
+import { US_PER_MS } from '../../src/sim/time.ts'
 
 /** The smallest budget that the page offers. */
 const SEARCH_BUDGET = 100
@@ -93,11 +96,14 @@ function unsafeValuesOf(safeguard: Parameter, pattern: Pattern): ParameterValue[
 
 function expectHarm(pattern: Pattern, situation: Situation, safeguard: Parameter): void {
   const { id } = safeguard
-  const exposed = simulateSpec(pattern, situation)
-  const guarded = simulateSpec(pattern, {
-    ...situation,
-    parameters: { ...situation.parameters, [id]: safeValueOf(safeguard) },
-  })
+  // “Show what breaks” stops there.
+  const whole = simulateSpec(pattern, situation)
+  const violations = whole.trace.filter(({ type }) => type === 'claim.violated')
+  const untilMs = Math.ceil(findHarmTime(situation, violations) / US_PER_MS)
+  const interventions = whole.run.interventions.filter((line) => startTime(line) <= untilMs * US_PER_MS)
+  const shown = { ...situation, untilMs, interventions: interventions.map(printIntervention) }
+  const exposed = simulateSpec(pattern, shown)
+  const guarded = simulateSpec(pattern, { ...shown, parameters: { ...shown.parameters, [id]: safeValueOf(safeguard) } })
   const measure = MEASURES[`${pattern.card.id} ${id}`]
   if (measure) return expect(measure(exposed)).toBeGreaterThan(measure(guarded))
   const saved = pattern.claims.filter(

@@ -23,11 +23,12 @@ async function visit(page: Page, address: string) {
     ...lab,
     card: page.getByRole('region', { name: texts.title }),
     showHarm: page.getByRole('button', { name: texts.showHarm }),
+    goBack: page.getByRole('button', { name: texts.returnToRun }),
     decisionLog: page.getByRole('checkbox', { name: 'Decision log' }),
   }
 }
 
-test('the card says what a safeguard guards against, shows it, and Undo returns to the user’s run', async ({
+test('the card says what a safeguard guards against, plays up to its harm, and leads back to the user’s run', async ({
   page,
 }) => {
   const lab = await visit(page, BANKS)
@@ -41,10 +42,14 @@ test('the card says what a safeguard guards against, shows it, and Undo returns 
   await lab.showHarm.press('Enter')
   await expect(page.getByRole('button', SHOWING)).toBeVisible()
   await expect(lab.situationPicker).not.toContainText('Your turn')
-  await lab.seek('end')
+  await expect(lab.playhead).toHaveValue(/^58[45]\d{3}$/)
+  await expect(lab.drawing).toHaveAttribute('data-playing', 'false')
   await expect(lab.claimsChip).toHaveAccessibleName(/violated/)
 
-  await page.keyboard.press('z')
+  // It also undoes what was tried there.
+  await lab.pictureParts.getByRole('button', { name: /^Bank A, / }).press('c')
+  await lab.goBack.press('Enter')
+  await expect(lab.goBack).toHaveCount(0)
   await expect(lab.situationPicker).toContainText('Your turn')
   await expect(lab.decisionLog).not.toBeChecked()
   await expect(lab.showHarm).toBeVisible()
@@ -98,7 +103,7 @@ test('in an embed, the strip answers a safeguard, and undoes what it shows', asy
   await expect(lab.showHarm).toHaveCount(0)
   await lab.seek('end')
   await expect(lab.card).toContainText(/violated/)
-  await lab.card.getByRole('button', { name: lab.labels.playback.undo }).click()
+  await lab.goBack.click()
   await expect(lab.showHarm).toBeVisible()
 })
 
@@ -115,7 +120,7 @@ test('a projected “what if?” shows what breaks, and still leads back to its 
   await expect(page.getByRole('region', { name: whatIf }).getByText(/can vote twice/)).toBeInViewport({ ratio: 1 })
   await lab.showHarm.click()
   await expect(page.getByRole('button', SHOWING)).toBeVisible()
-  await page.keyboard.press('z')
+  await page.getByRole('button', { name: texts.returnToRun }).click()
   await expect(lab.showHarm).toBeVisible()
   await page.keyboard.press('w')
   await expect(page.getByRole('button', { name: resume })).toHaveCount(0)
@@ -138,7 +143,7 @@ test.describe('on a phone', () => {
     await expect(lab.card.getByText(/^Try this/)).toBeInViewport({ ratio: 1 })
     await lab.showHarm.tap()
     await expect(page.getByText('A forgotten decision', { exact: true })).toBeVisible()
-    await page.getByRole('button', { name: lab.labels.playback.undo }).tap()
+    await lab.goBack.tap()
     await expect(lab.showHarm).toBeInViewport({ ratio: 1 })
   })
 

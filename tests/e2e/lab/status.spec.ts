@@ -196,7 +196,7 @@ test.describe('on a phone', () => {
 test('a repair of two faults acts when it is pressed', async ({ page }) => {
   const lab = await visit(page, '#/mutual-exclusion?until=12s&do=crash+n5+at+0.5s&do=cut+n1-n2+from+2s&at=3.4s')
   await expect(lab.level).toHaveText('Stopped')
-  await lab.card.getByRole('button').click()
+  await lab.card.getByRole('button', { name: /^Restart n5 and / }).click()
   await lab.waitForSimulation()
   await lab.seek('end')
   await expect(lab.card).toContainText('The peers can take turns')

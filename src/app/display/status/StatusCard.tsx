@@ -1,8 +1,8 @@
-// The card of the open run: any violation, then the level and the sentence of its status, then the next step.
+// The card of the open run: any violation, then the level and the sentence of its status, then the next step and the repair.
 
-import { type ReactNode, useId, useLayoutEffect, useRef } from 'react'
+import { type ComponentProps, useId, useLayoutEffect, useRef } from 'react'
 import { LEVEL_NAMES } from '../../../impact/status/levelNames.ts'
-import type { Level } from '../../../pattern-api/status.ts'
+import { isServing, type Level } from '../../../pattern-api/status.ts'
 import { keepUnitsWithNumbers } from '../../../text/wrapText.ts'
 import { Icon, type IconName } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
@@ -11,6 +11,7 @@ import css from './StatusCard.module.css'
 import { shownLevel } from './shownLevel.ts'
 import { stepFinder, useCardCount, useShownStatus } from './statusStore.ts'
 import { type CardAction, useCardStep } from './useCardStep.ts'
+import { useRepair } from './useRepair.ts'
 
 const ICONS: Readonly<Record<Level, IconName>> = { working: 'check', degraded: 'warning', stopped: 'crash' }
 
@@ -26,6 +27,7 @@ export function StatusCard({ layout, violation, onStep }: Props) {
   const { language } = useMessages()
   const status = useShownStatus((shown) => shown.status)
   const { kind, title, note, button } = useCardStep(violation !== undefined) ?? {}
+  const repair = useRepair()
   const noteId = useId()
   const level = status && shownLevel(status, violation !== undefined)
   useLayoutEffect(() => {
@@ -64,26 +66,28 @@ export function StatusCard({ layout, violation, onStep }: Props) {
       </div>
       {button && (
         <CardButton
-          isPrimary={!note}
-          describedBy={note ? noteId : undefined}
+          className={controls.button}
+          aria-describedby={noteId}
           onClick={() => (button.action === 'retry' ? stepFinder.retry() : onStep(button.action))}
         >
           {button.label}
+        </CardButton>
+      )}
+      {repair && (
+        <CardButton
+          className={status && !isServing(status) ? controls.primary : controls.button}
+          data-repair
+          onClick={() => onStep(repair.action)}
+        >
+          {repair.label}
         </CardButton>
       )}
     </div>
   )
 }
 
-interface ButtonProps {
-  readonly isPrimary: boolean
-  readonly describedBy: string | undefined
-  readonly children: ReactNode
-  onClick(): void
-}
-
 /** It can disappear at any time, and then leaves the focus to the card. */
-function CardButton({ isPrimary, describedBy, children, onClick }: ButtonProps) {
+function CardButton(props: ComponentProps<'button'>) {
   const ref = useRef<HTMLButtonElement>(null)
   useLayoutEffect(() => {
     const button = ref.current
@@ -91,10 +95,5 @@ function CardButton({ isPrimary, describedBy, children, onClick }: ButtonProps) 
       if (document.activeElement === button) button?.parentElement?.focus({ preventScroll: true })
     }
   }, [])
-  const className = isPrimary ? controls.primary : controls.button
-  return (
-    <button ref={ref} type="button" className={className} aria-describedby={describedBy} onClick={onClick}>
-      {children}
-    </button>
-  )
+  return <button ref={ref} type="button" {...props} />
 }

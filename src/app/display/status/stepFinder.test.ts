@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
-import type { NextStep } from '../../../impact/nextStep.ts'
+import type { PageStep } from '../../../impact/nextStep.ts'
 import type { Run } from '../../../sim/run.ts'
 import { type Circumstances, createStepFinder, NO_OFFER } from './stepFinder.ts'
 
-const REPAIR = { kind: 'repair' } as NextStep
-const SAFEGUARD = { kind: 'safeguard' } as NextStep
+const REPAIR = { kind: 'repair' } as PageStep
+const SAFEGUARD = { kind: 'safeguard' } as PageStep
 const STOPPED: Circumstances = { run: {} as Run, level: 'stopped', isViolated: false }
 
 function setUp() {
-  const jobs: { resolve(step: NextStep): void; reject(error: Error): void }[] = []
+  const jobs: { resolve(step: PageStep): void; reject(error: Error): void }[] = []
   const seen = { offer: NO_OFFER, closings: 0 }
   const finder = createStepFinder({
     runner: {
@@ -22,7 +22,7 @@ function setUp() {
       seen.offer = offer
     },
   })
-  async function answer(index: number, step: NextStep | Error): Promise<void> {
+  async function answer(index: number, step: PageStep | Error): Promise<void> {
     if (step instanceof Error) jobs[index]?.reject(step)
     else jobs[index]?.resolve(step)
     // Lets the finder's callback run.

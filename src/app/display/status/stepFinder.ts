@@ -1,5 +1,5 @@
 // Decides when to ask the worker for the next step, and which of its answers still holds.
-import type { NextStep } from '../../../impact/nextStep.ts'
+import type { PageStep } from '../../../impact/nextStep.ts'
 import type { Level } from '../../../pattern-api/status.ts'
 import type { Runner } from '../../../runs/workerPool.ts'
 import type { Run } from '../../../sim/run.ts'
@@ -15,7 +15,7 @@ export interface Circumstances {
 }
 
 export interface Offer {
-  readonly step: NextStep | null
+  readonly step: PageStep | null
   readonly hasFailed: boolean
 }
 
@@ -32,7 +32,7 @@ export interface StepFinder {
 }
 
 interface Deps {
-  readonly runner: Runner<ImpactJob, NextStep | null>
+  readonly runner: Runner<ImpactJob, PageStep | null>
   /** In µs. */
   playhead(): number
   publish(offer: Offer): void
@@ -43,7 +43,7 @@ const keyOf = ({ level, isViolated }: Circumstances) => `${level} ${isViolated}`
 export function createStepFinder({ runner, playhead, publish }: Deps): StepFinder {
   const slot = createJobSlot(runner)
   /** The answers since the latest action, so that a level that comes and goes costs one search. */
-  const answers = new Map<string, NextStep | null>()
+  const answers = new Map<string, PageStep | null>()
   let current: Circumstances | null = null
   let offer = NO_OFFER
 
@@ -52,7 +52,8 @@ export function createStepFinder({ runner, playhead, publish }: Deps): StepFinde
       const key = keyOf(current)
       const answer = answers.get(key)
       // The previous step stays while its successor is sought, unless it is plainly out of place.
-      const isStale = offer.step?.kind === 'repair' ? current.level === 'working' : current.isViolated
+      const isForHarm = offer.step?.kind === 'repair' || offer.step?.kind === 'startAgain'
+      const isStale = isForHarm ? current.level === 'working' : current.isViolated
       if (answer !== undefined || isStale) offer = { ...offer, step: answer ?? null }
       if (answer === undefined && !offer.hasFailed && !slot.job()) ask({ run: current.run, t: playhead() }, key)
     }
@@ -60,7 +61,7 @@ export function createStepFinder({ runner, playhead, publish }: Deps): StepFinde
   }
 
   function ask(job: ImpactJob, key: string): void {
-    const onAnswer = (step: NextStep | null) => {
+    const onAnswer = (step: PageStep | null) => {
       answers.set(key, step)
       refresh()
     }

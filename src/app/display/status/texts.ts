@@ -20,7 +20,10 @@ const en = {
   hasEnded: 'The run is over.',
   noViolation: 'No claim was violated.',
   stepFailed: 'The next step could not be tested.',
-  showHarm: 'Show what breaks',
+  repairEverything: 'Repair everything',
+  startAgain: 'Start again',
+  showHarm: 'Show what breaks in another run',
+  returnToRun: 'Return to my run',
 }
 
 const fr: typeof en = {
@@ -40,7 +43,10 @@ const fr: typeof en = {
   hasEnded: 'L’exécution est terminée.',
   noViolation: 'Aucune propriété n’a été violée.',
   stepFailed: 'L’étape suivante n’a pas pu être testée.',
-  showHarm: 'Voir ce qui casse',
+  repairEverything: 'Tout réparer',
+  startAgain: 'Recommencer',
+  showHarm: 'Voir ce qui casse dans une autre exécution',
+  returnToRun: 'Revenir à mon exécution',
 }
 
 export const statusTexts = { en, fr }

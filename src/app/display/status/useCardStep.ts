@@ -1,4 +1,4 @@
-// What the card offers below the status: the worker's next step, or else the purpose of a safeguard that the user has changed.
+// What the card offers beside its repair: the worker's next step, or else the purpose of a safeguard that the user has changed.
 import { useMemo } from 'react'
 import type { NextStep } from '../../../impact/nextStep.ts'
 import type { Situation } from '../../../pattern-api/definePattern.ts'
@@ -10,18 +10,19 @@ import { stripBackticks } from '../../../text/markup.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
 import { useOffer } from './statusStore.ts'
 import { statusTexts } from './texts.ts'
+import type { RepairAction } from './useRepair.ts'
 
 export type CardAction =
-  | NextStep
+  | Extract<NextStep, { readonly kind: 'setting' | 'safeguard' }>
+  | RepairAction
   | { readonly kind: 'search'; readonly claim: string }
   | { readonly kind: 'harm'; readonly situation: Situation }
 
 export interface CardStep {
-  readonly kind: NextStep['kind'] | 'purpose' | 'failed'
+  readonly kind: 'setting' | 'safeguard' | 'search' | 'purpose' | 'failed'
   /** What the note is about. */
   readonly title?: string
-  /** A repair has none, since its button says it all. */
-  readonly note?: string
+  readonly note: string
   readonly button?: { readonly label: string; readonly action: CardAction | 'retry' }
 }
 
@@ -32,11 +33,10 @@ export function useCardStep(isViolated: boolean): CardStep | null {
   if (hasFailed)
     return { kind: 'failed', note: statusTexts[language].stepFailed, button: { label: page.retry, action: 'retry' } }
   // Once something has gone wrong, the user needs its explanation or its cure.
-  const isWrong = isViolated || step?.kind === 'repair' || step?.kind === 'setting'
+  const isWrong = isViolated || (step !== null && step.kind !== 'safeguard' && step.kind !== 'search')
   if (purpose && !isWrong && (purpose.button || !step)) return purpose
-  if (!step) return null
-  const button = { label: step.label[language], action: step }
-  return step.kind === 'repair' ? { kind: step.kind, button } : { kind: step.kind, note: step.says[language], button }
+  if (!step || step.kind === 'repair' || step.kind === 'startAgain') return null
+  return { kind: step.kind, note: step.says[language], button: { label: step.label[language], action: step } }
 }
 
 function usePurpose(): CardStep | null {

@@ -80,8 +80,9 @@ function Watch({ run, firstFaultUs, isViolated }: WatchProps) {
   // No repair brings back lost work.
   const level = useShownStatus(({ status }) => status && (isServing(status) ? 'working' : status.level))
   const actionCount = useShownStatus((shown) => shown.actionCount)
+  const hasTrouble = useAtPlayhead(({ t }) => t >= firstFaultUs) || level === 'degraded' || level === 'stopped'
   // A step could be the solution of a task.
-  const offersStep = useAtPlayhead(({ t }) => t >= firstFaultUs) && !isTask(run)
+  const offersStep = hasTrouble && !isTask(run)
   // It runs before the browser paints, so that the previous run's step is never seen beside this one.
   useLayoutEffect(() => stepFinder.withdraw(), [run, actionCount, offersStep])
   useLayoutEffect(() => {

@@ -25,7 +25,9 @@ import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useViolation } from '../claims/useViolation.ts'
 import { describeAction, formatActionTime } from '../situations/describeAction.ts'
+import { ReturnButton } from './ReturnButton.tsx'
 import css from './Strip.module.css'
+import { useOwnEditCount } from './showHarm.ts'
 import { takeStep } from './takeStep.ts'
 
 interface Props {
@@ -43,13 +45,14 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
   const texts = useTexts(statusTexts)
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
-  const hasNote = useCardStep(violation !== undefined)?.note !== undefined
+  const hasNote = useCardStep(violation !== undefined) !== null
   const suggestion = useSession(suggestionOf)
   const hasYourTurn = useScreenHas('yourTurn')
   const hasMore = hasCard && (hasNote || (hasYourTurn && suggestion !== undefined))
   const runTitle = useSideNames().open
   // An edit changes the history, and so folds the card, which would hide the edit's effect.
   const past = useSession((session) => session.past)
+  const ownEditCount = useOwnEditCount()
   const [unfoldedAt, setUnfoldedAt] = useState<typeof past | null>(null)
   const isUnfolded = hasMore && unfoldedAt === past
   // The exception is a safeguard, whose purpose is the answer to its switch.
@@ -96,7 +99,8 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
               onClick={() => setUnfoldedAt(isUnfolded ? null : past)}
             />
           )}
-          {offersUndo && past.length > 0 && (
+          <ReturnButton />
+          {offersUndo && past.length > 0 && past.length - 1 !== ownEditCount && (
             <button
               type="button"
               className={hasCard ? controls.icon : `${controls.quiet} ${css.undo}`}

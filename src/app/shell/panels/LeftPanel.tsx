@@ -7,6 +7,7 @@ import { RunSettings } from '../../lab/parameters/RunSettings.tsx'
 import { hasChanges } from '../../lab/situations/hasChanges.ts'
 import { OpenSituation } from '../../lab/situations/OpenSituation.tsx'
 import { WhatYouDid } from '../../lab/situations/WhatYouDid.tsx'
+import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { StatusSection } from '../../lab/status/StatusSection.tsx'
 import { ExercisePanel } from '../../learn/exercise/lazyComponents.ts'
 import { ChallengeList } from '../../learn/lesson/ChallengeList.tsx'
@@ -45,6 +46,7 @@ export function LeftTabContent({ tab, pattern, run }: PanelProps & { readonly ta
     case 'lab':
       return (
         <div className={css.sections} data-has-card={hasCard} data-has-all-parameters={hasAllParameters}>
+          <ReturnButton />
           {!hasCard && <NewcomerOffer pattern={pattern} run={run} />}
           {run.challenge === undefined && <OpenSituation pattern={pattern} />}
           {hasCard && <StatusSection pattern={pattern} />}

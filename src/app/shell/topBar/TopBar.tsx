@@ -7,6 +7,7 @@ import { Icon } from '../../../view/icons.tsx'
 import { toggleComparison } from '../../display/comparison/comparisonActions.ts'
 import { isYourTurn, offersYourTurn, startYourTurn } from '../../display/narration/handOver.ts'
 import { narrationTexts } from '../../display/narration/texts.ts'
+import { statusTexts } from '../../display/status/texts.ts'
 import { MenuTools } from '../../lab/stage/FoldedTools.tsx'
 import { EnglishTitle } from '../../learn/glossary/EnglishTitle.tsx'
 import { useCompact, useSideways } from '../../ui/browser/useMedia.ts'
@@ -105,13 +106,14 @@ function PatternTabs({ pattern, run }: PanelProps) {
 /** It steps aside while that situation is open and unedited, and while a conclusion offers it. */
 function YourTurnButton() {
   const texts = useTexts(narrationTexts)
+  const { startAgain } = useTexts(statusTexts)
   const isOffered = useSession((session) => offersYourTurn(session) && !isYourTurn(session))
   const isRestart = useSession(({ origin }) => origin?.situation.yourTurn !== undefined)
   const isInConclusion = usePlayback(({ concluded }) => concluded !== null && concluded !== 'end')
   if (!isOffered || isInConclusion) return null
   return (
     <button type="button" className={`${controls.button} ${css.yourTurn}`} onClick={startYourTurn}>
-      {isRestart ? texts.startAgain : texts.yourTurn}
+      {isRestart ? startAgain : texts.yourTurn}
     </button>
   )
 }

@@ -12,6 +12,7 @@ import { useHasCard } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useViolation } from '../../lab/claims/useViolation.ts'
 import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
+import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
 import { useOwnLines } from '../../lab/status/useOwnLines.ts'
 import { useWhatIf } from '../../learn/walkthrough/whatIf.ts'
@@ -43,6 +44,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
         {ownLines && <p>{ownLines}</p>}
         {!hasCard && violation && <p>{violation}</p>}
         {hasCard && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
+        <ReturnButton />
       </header>
       {hasCard ? (
         <StatusCard

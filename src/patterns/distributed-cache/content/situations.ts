@@ -261,6 +261,7 @@ export const situations: readonly SituationSpec<CacheSettings>[] = [
   {
     id: 'feeds-itself',
     demonstrates: ['keepOnError'],
+    harmOutlastsViolations: true,
     title: { en: 'A stampede that never ends', fr: 'Un cache stampede sans fin' },
     summary: {
       en: 'One invalidation overloads the database, which starts to return errors. The app deletes the cache entry after each error, so the overload never ends.',

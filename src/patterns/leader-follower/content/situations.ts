@@ -231,6 +231,7 @@ export const situations: readonly SituationSpec<ReplicationSettings>[] = [
     ...LEADER_CRASH,
     id: 'never-rewound',
     demonstrates: ['rewind'],
+    harmOutlastsViolations: true,
     title: { en: 'An old leader keeps its divergent log', fr: 'Un ancien leader garde son journal divergent' },
     summary: {
       en: 'The old leader comes back without deleting its unreplicated writes. It returns x=9, a value that no other server has.',

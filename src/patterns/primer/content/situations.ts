@@ -90,6 +90,7 @@ export const situations: readonly SituationSpec<PrimerSettings>[] = [
   {
     id: 'undetected-crash',
     demonstrates: ['detectFailures'],
+    harmOutlastsViolations: true,
     title: { en: 'A crash goes undetected', fr: 'Un crash passe inaperçu' },
     summary: {
       en: 'Without failure detection, the load balancer keeps sending requests to @s2 after its crash, and they all fail.',

@@ -1,0 +1,88 @@
+// A broken system always has a button, and the tests look at the system that it leaves.
+import type { Page } from '@playwright/test'
+import { statusTexts } from '../../../src/app/display/status/texts.ts'
+import { expect, test } from '../support/fixtures.ts'
+import { type Language, labOf } from '../support/lab.ts'
+
+const TOLERATED = '#/consensus?until=12s&do=crash+s1+at+1s&do=pause+s2+from+2s&do=drift+s3+x1.1+from+2s&at=6s'
+
+async function visit(page: Page, hash: string, language: Language = 'en') {
+  const lab = labOf(page, language)
+  await page.goto(`./${hash}`)
+  await lab.waitForSimulation()
+  const card = page.getByRole('region', { name: statusTexts[language].title })
+  return {
+    ...lab,
+    card,
+    level: card.getByRole('heading', { level: 3 }),
+    repairEverything: card.getByRole('button', { name: statusTexts[language].repairEverything }),
+    async seekToEnd(): Promise<void> {
+      await lab.pause()
+      await lab.waitForSimulation()
+      await lab.seek('end')
+    },
+  }
+}
+
+test('“Repair everything” ends every fault in one step of Undo', async ({ page }) => {
+  const lab = await visit(page, TOLERATED)
+  await lab.repairEverything.press('Enter')
+  await expect(page).toHaveURL(/pause\+s2\+from\+2s\+to\+6s.*drift.*to\+6s.*restart\+s1\+at\+6s/)
+  await lab.seekToEnd()
+  await expect(lab.level).toHaveText('Working')
+  await expect(lab.repairEverything).toHaveCount(0)
+  await page.keyboard.press('z')
+  await expect(page).not.toHaveURL(/restart|to\+6s/)
+  await expect(lab.repairEverything).toBeVisible()
+})
+
+test('a single fault keeps its own repair for as long as it lasts', async ({ page }) => {
+  const lab = await visit(page, '#/chord?situation=your-turn&do=drift+n8+x1.5+from+1s+to+9s&at=2s')
+  const repair = lab.card.getByRole('button', { name: 'End the clock drift of n8' })
+  for (const seconds of [2, 5, 8.9]) {
+    await lab.seek(seconds)
+    await expect(repair).toBeVisible()
+  }
+  await lab.seek(9.1)
+  await expect(repair).toHaveCount(0)
+})
+
+test('a node that a past fault has stranded can be restarted', async ({ page }) => {
+  const lab = await visit(page, '#/chord?situation=your-turn&do=delay+%2B400ms+on+n8->*+from+2s+to+3s&at=6s')
+  await expect(lab.card).toContainText('until it restarts')
+  await lab.card.getByRole('button', { name: 'Restart n8' }).click()
+  await lab.seekToEnd()
+  await expect(lab.card).toContainText('All 10 nodes know their true successor')
+})
+
+test('where no repair can help, the card starts again', async ({ page }) => {
+  const wipe = ['disk+lose+store+at+2s', 'crash+store+at+2s', 'restart+store+at+3s'].join('&do=')
+  const lab = await visit(page, `#/write-ahead-log?until=10s&do=${wipe}&at=6s`)
+  await expect(lab.level).toHaveText('Degraded')
+  await lab.card.getByRole('button', { name: 'Start again' }).click()
+  await expect(page).not.toHaveURL(/do=/)
+  await expect(lab.drawing).toHaveAttribute('data-playing', 'true')
+})
+
+test('in a task, only the learner’s own faults are repaired', async ({ page }) => {
+  const lab = await visit(page, '#/consensus?until=12s&do=crash+s1+at+1s&note=Stop+the+cluster&at=3s')
+  await expect(lab.level).toBeVisible()
+  await expect(lab.card.getByRole('button')).toHaveCount(0)
+  for (const name of [/^s2, /, /^s3, /]) await lab.pictureParts.getByRole('button', { name }).press('c')
+  await lab.seek(5)
+  await lab.repairEverything.click()
+  await expect(page).toHaveURL(/restart\+s2.*restart\+s3/)
+  await expect(page).not.toHaveURL(/restart\+s1/)
+})
+
+test.describe('on a phone, in French', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'fr' })
+
+  test('the strip has the repair, beside a step that it keeps folded', async ({ page }) => {
+    const lab = await visit(page, TOLERATED, 'fr')
+    await expect(lab.repairEverything).toBeInViewport({ ratio: 1 })
+    await lab.repairEverything.tap()
+    await lab.seekToEnd()
+    await expect(lab.level).toHaveText('En service')
+  })
+})
