@@ -1,6 +1,6 @@
 // This notice needs the wording of every fault, which is too large for the first download, so it is loaded on demand.
 import type { Intervention } from '../sim/intervention.ts'
-import { describeInterventionWithTime } from '../sim/interventions/wording/describe.ts'
+import { describeInWords } from '../sim/interventions/wording/describeInWords.ts'
 import { createWording } from '../sim/interventions/wording/wording.ts'
 import type { Model, Topology } from '../sim/model.ts'
 import type { Language, LocalizedText } from '../text/localizedText.ts'
@@ -13,9 +13,7 @@ export function interventionsDropped(
   topology: Topology | null,
 ): LocalizedText {
   const describeAll = (lang: Language) =>
-    interventions.map((intervention) =>
-      describeInterventionWithTime(intervention, createWording(model, topology, lang)),
-    )
+    interventions.map((intervention) => describeInWords(intervention, createWording(model, topology, lang)))
   const en = `“${describeAll('en').join('”, “')}”`
   const fr = `« ${describeAll('fr').join(' », « ')} »`
   return {

@@ -1,15 +1,12 @@
 // A line that the user has added, in the words with which the card answers it. Its time has a column of its own.
 import { type Intervention, startTime } from '../../../sim/intervention.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
-import {
-  appendTime,
-  describeIntervention,
-  describeInterventionLine,
-} from '../../../sim/interventions/wording/describe.ts'
+import { describeIntervention } from '../../../sim/interventions/wording/describe.ts'
+import { describeInWords, describePartition } from '../../../sim/interventions/wording/describeInWords.ts'
 import { smallestSide } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { Wording } from '../../../sim/interventions/wording/wording.ts'
 import { US_PER_S } from '../../../sim/time.ts'
-import { capitalize, joinWithAnd, withDe } from '../../../text/grammar.ts'
+import { capitalize, withDe } from '../../../text/grammar.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import { formatExactNumber } from '../../../text/numbers.ts'
 import { NNBSP } from '../../../text/punctuation.ts'
@@ -28,21 +25,10 @@ export function describeAction(line: Intervention, wording: Wording): string {
   return capitalize(describeIntervention(line, wording))
 }
 
-/** Describes a script line with its time, for a notice or for Undo. A partition is in words, not in its notation. */
+/** Describes a script line with its time, for a notice or for Undo. */
 export function describeEditedLine(text: string, wording: Wording): string {
   const parsed = parseLine(text)
-  if (!parsed.ok || parsed.intervention.kind !== 'partition') return describeInterventionLine(text, wording)
-  return appendTime(describePartition(parsed.intervention.groups, wording), parsed.intervention, wording.lang)
-}
-
-function describePartition(groups: readonly (readonly string[])[], { lang, sentenceNameOf }: Wording): string {
-  if (groups.length > 2)
-    return lang === 'en' ? `partition into ${groups.length} groups` : `partition en ${groups.length} groupes`
-  const side = joinWithAnd(
-    smallestSide(groups).map((id) => sentenceNameOf(id)),
-    lang,
-  )
-  return lang === 'en' ? `partition that isolates ${side}` : `partition qui isole ${side}`
+  return parsed.ok ? describeInWords(parsed.intervention, wording) : text
 }
 
 /** The playback clock's. */
