@@ -19,7 +19,7 @@ export const challenges: readonly Challenge<BloomSettings>[] = [
     },
     secondHint: {
       en: 'Play the run to the end to see which bits “dora” needs. Then add keys until those bits are set: choose “Add a key” in the client’s menu, and try a name such as “ada”.',
-      fr: 'Laissez la simulation aller jusqu’au bout pour voir de quels bits « dora » a besoin. Ajoutez ensuite des clés jusqu’à ce que ces bits vaillent 1 : choisissez « Ajouter une clé » dans le menu du client, et essayez un prénom comme « ada ».',
+      fr: 'Laissez la simulation aller jusqu’au bout pour voir de quels bits « dora » a besoin. Ajoutez ensuite des clés jusqu’à ce que ces bits vaillent 1 : choisissez « Ajouter une clé » dans le menu du client, et essayez un prénom comme « ada ».',
     },
     setup: {
       variant: 'cacheShield',
