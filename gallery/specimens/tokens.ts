@@ -34,6 +34,7 @@ export const tokenSpecimens: readonly Specimen[] = [
         everyShape('plain', () => ({})),
         everyShape('hollow', () => ({ isHollow: true })),
         everyShape('faded', () => ({ isFaded: true })),
+        everyShape('halo', () => ({ hasHalo: true })),
         everyShape('coloured', (index) => ({ colour: seriesColour(index) })),
       ]),
     }),

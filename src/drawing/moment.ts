@@ -6,7 +6,7 @@ import type { NodeSnapshot } from '../sim/replay/nodeSnapshot.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
 import type { EventLookup } from '../sim/replay/traceBuffer.ts'
 import type { Settings } from '../sim/run.ts'
-import type { TraceTypes, Untyped } from '../sim/trace.ts'
+import type { TraceTypes, TransitEvent, Untyped } from '../sim/trace.ts'
 import type { Mark } from '../sim/violation.ts'
 import type { Language } from '../text/localizedText.ts'
 import type { FaultIcon } from './canvas/faultIcons.ts'
@@ -34,7 +34,12 @@ export interface SceneProps<State = unknown, S extends Settings = Settings, T ex
   readonly selectedPart?: string | undefined
   /** The nodes and parts that a story's step leaves out. The kit does not draw them. */
   readonly hidden: readonly string[]
+  /** The messages of the user's latest request. The kit gives them a halo. */
+  readonly ownMessages?: OwnMessages | undefined
 }
+
+/** The departure of each message, then any delay or loss, by message id. */
+export type OwnMessages = ReadonlyMap<number, readonly TransitEvent[]>
 
 export interface FaultTag {
   readonly icon: FaultIcon

@@ -19,9 +19,9 @@ import { withNodeNames } from './nodeMentions.ts'
 import type { Overrides, Parameter, SettingsOf, SettingsWarning } from './parameter.ts'
 import { predictionsOf } from './prediction.ts'
 import type { Remedy } from './remedy.ts'
-import type { RequestButton } from './requestButton.ts'
+import type { RequestButton, RequestResult } from './requestButton.ts'
 import { type MessageStyle, type Role, RoleError } from './role.ts'
-import type { StatusRules } from './status.ts'
+import type { EndedRequest, StatusRules } from './status.ts'
 import type { Walkthrough } from './walkthrough.ts'
 
 export type Family = 'coordination' | 'resilience' | 'transactions' | 'messaging' | 'data' | 'replication' | 'edge'
@@ -182,6 +182,8 @@ export interface Pattern extends Model {
   readonly describeRecord?: RecordDescriber
   /** Says what the changes to a node's fields mean, in the evidence for a violation. */
   readonly describeChange?: ChangeDescriber
+  /** Says what the client has learned from a request that has succeeded, or that it has only handed work in. */
+  describeResult?(request: EndedRequest, variant: string): RequestResult | undefined
   /** The rules that give its status, and the marks of its requests. */
   impact?(settings: Settings, variant: string): StatusRules
   /** In a run with a learner's program, makes a problem of the trace more precise by reading that program. */
@@ -246,7 +248,9 @@ type PatternDefinition<List extends readonly Parameter[]> = NoInfer<SettingsDepe
     Pattern,
     'card' | 'roles' | 'untilMs' | 'speed' | 'describeRecord' | 'describeChange' | 'signedMetrics' | 'ratioMetrics'
   > &
-  Partial<Pick<Pattern, 'operations' | 'usualFaults' | 'comparesVariants'>> & { readonly parameters: List }
+  Partial<Pick<Pattern, 'operations' | 'describeResult' | 'usualFaults' | 'comparesVariants'>> & {
+    readonly parameters: List
+  }
 
 /** By default, a pattern has only the common charts and metrics. */
 const DEFAULTS = {

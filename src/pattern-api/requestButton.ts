@@ -15,6 +15,12 @@ export interface RequestButton {
   readonly freeStates?: readonly string[]
 }
 
+/**
+ * A few words in lower case, which follow the outcome in brackets: "owner: @n56". `accepted` replaces "succeeded" for a
+ * request whose work is done later.
+ */
+export type RequestResult = LocalizedText | 'accepted'
+
 export const WRITE_A_VALUE: LocalizedText = { en: 'Write a value', fr: 'Écrire une valeur' }
 
 /** A value for a write. It stands out from those of the workloads, which count from 1, and its two digits fit in a picture. */

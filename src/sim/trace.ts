@@ -274,6 +274,9 @@ export type TraceEvent<T extends TraceTypes = Untyped> =
   | Note
   | LimitReached
 
+/** The departure of a message, or its delay or loss on the way. */
+export type TransitEvent = MessageSent | MessageDuplicated | MessageDelayed | MessageDropped
+
 /** True if the event puts a message in flight, whether a node sent it or the network duplicated it. */
 export function isSending<T extends TraceTypes>(event: TraceEvent<T>): event is MessageSent<T> | MessageDuplicated<T> {
   return event.type === 'message.sent' || event.type === 'message.duplicated'

@@ -1,5 +1,6 @@
 // A frame holds everything that a view needs to draw the run at the playhead. Views subscribe to a `FrameSource` and
 // repaint themselves, so React does not render on every frame.
+import type { OwnMessages } from '../drawing/moment.ts'
 import type { Faults } from '../sim/interventions/activeFaults.ts'
 import type { MessageOutcome } from '../sim/replay/messageIndex.ts'
 import type { RunSnapshot } from '../sim/replay/runSnapshot.ts'
@@ -39,6 +40,9 @@ export interface Frame {
   /** Returns a message's delivery or loss, or undefined if the trace does not reach that far yet. */
   outcomeOf(message: number): MessageOutcome | undefined
 }
+
+/** Returns the messages of the latest request that the user has sent by `t` (µs), if there is one. */
+export type OwnMessagesAt = (t: number) => OwnMessages | undefined
 
 export interface FrameSource {
   current(): Frame

@@ -39,7 +39,7 @@ export const DASHES = '4 5'
 export const FADED = 0.35
 
 /** The glow around whatever is highlighted. `width` is how far it reaches from a node, in px. */
-export const HALO = { colour: 'var(--accent)', width: 7, opacity: 0.2 } as const
+export const HALO = { colour: 'var(--accent)', width: 7, opacity: 0.2, messageOpacity: 0.4 } as const
 
 /** A text colour: a state's tone, the normal colour (`ink`) or the muted one (`soft`). */
 export type Hue = Tone | 'ink' | 'soft'

@@ -4,7 +4,17 @@ import type { MessageTone } from '../../pattern-api/role.ts'
 import type { Canvas, Echo, Paint, Shape } from './canvas.ts'
 import { boxAround, type Point } from './geometry.ts'
 import { arcPath, circlePath, drawIcon, drawText, roundedPath, textWidthOf } from './primitives.ts'
-import { FADED, messageColour, OUTLINE, RADIUS, TEXT_STYLES, textColour, toneColour, washColour } from './style.ts'
+import {
+  FADED,
+  HALO,
+  messageColour,
+  OUTLINE,
+  RADIUS,
+  TEXT_STYLES,
+  textColour,
+  toneColour,
+  washColour,
+} from './style.ts'
 
 /** Each kind of message has its own shape, so that colour is never the only difference. The radius is about 1. */
 export const MESSAGE_SHAPES: Readonly<Record<MessageTone, string>> = {
@@ -51,6 +61,8 @@ export interface Token {
   readonly isMissing?: boolean | undefined
   /** For something that no longer matters, such as an abandoned request or a record that has been read. */
   readonly isFaded?: boolean | undefined
+  /** Marks a message of the user's own request. The kit sets it on those that travel along links. */
+  readonly hasHalo?: boolean | undefined
   /** Appears when the pointer is on the token. */
   readonly detail?: string | undefined
 }
@@ -97,6 +109,7 @@ export function drawToken(parent: Canvas, at: Point, token: Token, options: Toke
   const opacity = (options.opacity ?? 1) * (token.isFaded ? FADED : 1)
   const radius = size / 2
   const { fill, stroke, strokeWidth, dashes } = paintOf(token, radius)
+  if (token.hasHalo) drawHalo(parent, at, token, options)
   canvas.add('token', {
     layer: 'mark',
     x,
@@ -118,6 +131,30 @@ export function drawToken(parent: Canvas, at: Point, token: Token, options: Toke
     canvas.add('countdown', { layer: 'mark', x, y, opacity, track, ...ring })
   }
   if (token.text || token.subtext || token.icon) drawContents(canvas, at, token, options)
+}
+
+/** Draws the halo of a message of the user's request, which must come before its token. */
+export function drawHalo(
+  parent: Canvas,
+  { x, y }: Point,
+  { key, shape }: Token,
+  options: TokenOptions,
+  path = pathOf(shape, options.size / 2),
+): void {
+  const { size, opacity = 1, track, echo } = options
+  parent.identified(key).add('halo', {
+    layer: 'mark',
+    x,
+    y,
+    path,
+    scale: size / 2,
+    stroke: HALO.colour,
+    strokeWidth: (4 * HALO.width) / size,
+    opacity: opacity * HALO.messageOpacity,
+    track,
+    // It goes with the head of a trail, once the token itself has taken over.
+    tailOf: echo && key,
+  })
 }
 
 /** The paths have a radius of 1, so the outline's width is scaled along with them. */

@@ -165,7 +165,8 @@ function groupTravellers(
       const look = message ? message(flight) : {}
       if (!look || (look.skipsStreams && kind === 'stream')) continue
       const shown = kind === 'flying' ? (look.progress ?? progress) : progress
-      travellers.push({ flight, kind, progress: shown, age, isReadable, weight, look })
+      const isOwn = moment.ownMessages?.has(flight.id) ?? false
+      travellers.push({ flight, kind, progress: shown, age, isReadable, weight, isOwn, look })
     }
     return travellers
   }

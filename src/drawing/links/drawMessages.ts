@@ -4,7 +4,7 @@ import type { Canvas } from '../canvas/canvas.ts'
 import type { Point } from '../canvas/geometry.ts'
 import { circlePath, pathThrough } from '../canvas/primitives.ts'
 import { LARGE_TOKEN_SIZE, MESSAGE_SIZE, OUTLINE, TAIL } from '../canvas/style.ts'
-import { colourOf, drawToken, legibleColour, type Token } from '../canvas/token.ts'
+import { colourOf, drawHalo, drawToken, legibleColour, type Token } from '../canvas/token.ts'
 import { tokenSizeIn } from '../layout/form.ts'
 import type { Context } from '../layout/part.ts'
 import type { MessageLook } from '../picture.ts'
@@ -96,6 +96,7 @@ export function drawMessages(
         const { x, y } = route.pointAt(fraction, streamOffsetOf(lane, token))
         const radius = presenceOf(traveller) * (isCompact ? 3.2 : 4) * (isSparse ? 1.35 : 1)
         stream.push({ x, y, message: flight.id, token, radius })
+        if (traveller.isOwn && radius > 0) drawHalo(canvas, { x, y }, token, { size: 2 * radius, track })
         if (!isSparse) break
         traffic.messages.push({ id: flight.id, x, y, hasLanded: true })
         if (flight.id === moment.selectedMessage)
@@ -112,12 +113,13 @@ export function drawMessages(
 
 function place(context: Context, { route, barrier }: Lane, traveller: Traveller, isCrowded: boolean): Placed {
   const { moment, isCompact } = context
-  const { flight, kind, look } = traveller
+  const { flight, kind, look, isOwn } = traveller
   const key = look.key ?? `message ${flight.id}`
   const shape = look.shape ?? moment.messages[flight.message.type]?.tone ?? 'news'
   // There can be hundreds of dots, and copying the whole look of each is slow.
-  const token: Token = kind === 'stream' ? { key, shape, colour: look.colour } : { ...look, key, shape }
-  const cargo = kind === 'flying' && !isCrowded && look.cargo?.length ? look.cargo : null
+  const token: Token = kind === 'stream' ? { key, shape, colour: look.colour } : { ...look, key, shape, hasHalo: isOwn }
+  const carried = kind === 'flying' && !isCrowded && look.cargo?.length ? look.cargo : null
+  const cargo = carried && isOwn ? carried.map((item) => ({ ...item, hasHalo: true })) : carried
   const size =
     look.isLarge && !isCrowded
       ? tokenSizeIn(context, look.largeSize ?? LARGE_TOKEN_SIZE[isCompact ? 'compact' : 'normal'])
@@ -226,7 +228,7 @@ function sizeOfToken(shape: Token['shape'], isSmall: boolean, isCompact: boolean
 /** Samples by message id, so that the same messages are chosen in every frame. Otherwise they would flicker. */
 function sample(travellers: readonly Traveller[], max: number, selected: number | undefined): readonly Traveller[] {
   const stride = strideFor(travellers.length, Math.max(1, max))
-  const isChosen = ({ flight }: Traveller) => flight.id === selected || isSampled(flight.id, stride)
+  const isChosen = ({ flight, isOwn }: Traveller) => isOwn || flight.id === selected || isSampled(flight.id, stride)
   return stride === 1 ? travellers : travellers.filter(isChosen)
 }
 

@@ -1,6 +1,6 @@
 // Thins heavy traffic to a sample. A message is chosen by its id, so that it is chosen in every frame or in none.
 import type { EventLookup } from '../../sim/replay/traceBuffer.ts'
-import type { TraceEvent } from '../../sim/trace.ts'
+import type { TraceEvent, TransitEvent } from '../../sim/trace.ts'
 
 /** Returns the smallest power of two that thins `count` things to at most `max`. */
 export function strideFor(count: number, max: number): number {
@@ -13,8 +13,6 @@ export function strideFor(count: number, max: number): number {
 export function isSampled(id: number, stride: number): boolean {
   return (Math.imul(id, 0x9e3779b1) >>> 16) % stride === 0
 }
-
-type TransitEvent = Extract<TraceEvent, { type: `message.${'sent' | 'duplicated' | 'delayed' | 'dropped'}` }>
 
 const BLOCK_SIZE = 128
 

@@ -7,8 +7,9 @@
 import { partitionPoint } from '../../sim/replay/partitionPoint.ts'
 import { type Flight, flightProgress } from '../../sim/replay/runSnapshot.ts'
 import { US_PER_S } from '../../sim/time.ts'
+import type { TransitEvent } from '../../sim/trace.ts'
 import type { Moment } from '../moment.ts'
-import { sampleTransits, strideFor } from './sampling.ts'
+import { isSampled, sampleTransits, strideFor } from './sampling.ts'
 
 /** Durations in wall-clock seconds. */
 const FOLLOWABLE_S = 0.15
@@ -41,9 +42,11 @@ export interface Sighting {
   readonly isReadable?: boolean
   /** For a short flight: how many messages it stands for. That is more than one if only a sample is shown. */
   readonly weight?: number
+  /** True for a message of the user's request, which is never left out of a sample. */
+  readonly isOwn?: boolean
 }
 
-type Playback = Pick<Moment, 't' | 'snapshot' | 'events' | 'pace' | 'isPlaying'>
+type Playback = Pick<Moment, 't' | 'snapshot' | 'events' | 'pace' | 'isPlaying' | 'ownMessages'>
 
 /** `isHidden` says whether the picture leaves a message out, in which case its reply does not wait for it. */
 export function sightMessages(
@@ -120,7 +123,8 @@ function sightSparseStreams(playback: Playback, usualRate: number): Sighting[] {
 
 /** Of the dots or the losses that are at the same point of a link, keeps only the latest. */
 export function withoutOverlaps<T extends Sighting>(sightings: readonly T[]): T[] {
-  const spotOf = ({ kind, flight, progress }: T) => (kind === 'flying' ? flight.id : `${kind} ${progress}`)
+  const spotOf = ({ kind, flight, progress, isOwn }: T) =>
+    kind === 'flying' || isOwn ? flight.id : `${kind} ${progress}`
   const oldestFirst = sightings.toSorted((a, b) => a.flight.id - b.flight.id)
   return [...new Map(oldestFirst.map((sighting) => [spotOf(sighting), sighting])).values()]
 }
@@ -132,13 +136,24 @@ function firstRecentIndex({ t, snapshot, events, pace }: Playback, seconds: numb
   return oldest + partitionPoint(snapshot.index - oldest, (offset) => (events.at(oldest + offset)?.t ?? -1) >= since)
 }
 
+/** Returns the sample of the transits since event `first`, and those of the user's request. */
+function withOwnTransits({ snapshot, events, ownMessages }: Playback, first: number, stride: number): TransitEvent[] {
+  const sample = sampleTransits(events, first, snapshot.index, stride)
+  if (stride === 1 || !ownMessages) return sample
+  const since = events.at(first)?.t ?? Number.POSITIVE_INFINITY
+  const missing = [...ownMessages.values()]
+    .flat()
+    .filter(({ id, t }) => !isSampled(id, stride) && since <= t && t <= snapshot.t)
+  return missing.length > 0 ? [...sample, ...missing].sort((a, b) => a.t - b.t) : sample
+}
+
 /** Returns the flights since event `first` that were too short to follow, newest first, grouped by sender and receiver. */
 function findShortFlights(playback: Playback, first: number, stride: number): Map<string, ShortFlight[]> {
-  const { t, snapshot, events, pace } = playback
+  const { t, events, pace } = playback
   const byDirection = new Map<string, ShortFlight[]>()
   const lossTimes = new Map<number, number>()
   const delayed = new Set<number>()
-  for (const event of sampleTransits(events, first, snapshot.index, stride).reverse()) {
+  for (const event of withOwnTransits(playback, first, stride).reverse()) {
     if (event.type === 'message.dropped') lossTimes.set(event.id, event.t)
     if (event.type === 'message.delayed') delayed.add(event.id)
     if (event.type !== 'message.sent' && event.type !== 'message.duplicated') continue

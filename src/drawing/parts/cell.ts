@@ -3,7 +3,7 @@ import type { Canvas } from '../canvas/canvas.ts'
 import { boxAround, type Point, type Size } from '../canvas/geometry.ts'
 import { drawText, roundedPath } from '../canvas/primitives.ts'
 import { EMPTY_COLOUR, FADED, LARGE_TOKEN_SIZE, OUTLINE, RADIUS, type TextStyle } from '../canvas/style.ts'
-import { colourOf, inkOn, type Token } from '../canvas/token.ts'
+import { colourOf, drawHalo, inkOn, type Token } from '../canvas/token.ts'
 
 /** A large cell is a little larger than the message that lands in it. */
 export const LARGE_CELL_SIZE = { compact: LARGE_TOKEN_SIZE.compact + 4, normal: LARGE_TOKEN_SIZE.normal + 6 } as const
@@ -30,10 +30,12 @@ export function drawWideCell(parent: Canvas, at: Point, token: Token, options: W
   const colour = colourOf(token)
   // Like every token's, its path has a radius of 1, so that it can glide to and from the other parts.
   const scale = size.height / 2
+  const path = roundedPath({ width: size.width / scale, height: 2 }, radius / scale)
+  if (token.hasHalo) drawHalo(parent, at, token, { size: size.height, opacity, ...(track && { track }) }, path)
   canvas.add('token', {
     layer: 'mark',
     ...at,
-    path: roundedPath({ width: size.width / scale, height: 2 }, radius / scale),
+    path,
     scale,
     ...(isHollow ? { fill: 'var(--surface)', stroke: colour, strokeWidth: OUTLINE.normal / scale } : { fill: colour }),
     opacity: opacity * (token.isFaded ? FADED : 1),

@@ -35,6 +35,13 @@ export function countMarks(log: RequestLog, first: number, end: number, t: numbe
 
 const MARK_OF_OUTCOME = { ok: 'succeeded', fail: 'failed', unknown: 'unknown' } as const
 
+export function markOfEnded(
+  request: EndedRequest,
+  { markOf }: Pick<StatusRules, 'markOf'> = {},
+): Exclude<Mark, 'waiting'> {
+  return markOf?.(request) ?? MARK_OF_OUTCOME[request.completed.outcome]
+}
+
 export const REQUESTS: LocalizedText = { en: 'requests', fr: 'requêtes' }
 
 /** The further columns that a status needs in order to count. */
@@ -50,7 +57,8 @@ export function countEnded({ endOrder, endedAt }: FullRequestLog, t: number): nu
   return partitionPoint(endOrder.length, (place) => (endedAt[endOrder[place] as number] as number) > t)
 }
 
-export function createRequestLog({ markOf, kindOf }: Pick<StatusRules, 'markOf' | 'kindOf'> = {}) {
+export function createRequestLog(rules: Pick<StatusRules, 'markOf' | 'kindOf'> = {}) {
+  const { kindOf } = rules
   const columns = {
     sentAt: [] as number[],
     endedAt: [] as number[],
@@ -72,7 +80,7 @@ export function createRequestLog({ markOf, kindOf }: Pick<StatusRules, 'markOf' 
       const index = request.id - 1
       if (log.endedAt[index] === request.completed.t) return
       log.endedAt[index] = request.completed.t
-      log.marks[index] = markOf?.(request) ?? MARK_OF_OUTCOME[request.completed.outcome]
+      log.marks[index] = markOfEnded(request, rules)
       if (kindOf) log.kinds[index] = kindOf(request)
       if (log.marks[index] !== 'refused') log.endOrder.push(index)
     },

@@ -1,6 +1,7 @@
 import type { NodeSnapshot } from '../../sim/replay/nodeSnapshot.ts'
 import type { MessageDelivered, MessageSent, Outcome, TraceEvent } from '../../sim/trace.ts'
 import { type Gathered, type GatherTrace, gathererTimers } from '../roles/gatherTrace.ts'
+import { type HeldRequest, nextHeld } from './heldRequest.ts'
 
 export interface TrackedPart<Value = unknown> {
   readonly name: string
@@ -31,6 +32,7 @@ export interface TrackedRequest<Value = unknown, Combined = unknown> {
   readonly value: Gathered<Combined> | null
   /** When the gatherer last received an error for one of the parts. */
   readonly lastErrorAt: number | null
+  readonly held: HeldRequest
 }
 
 export const isMissing = ({ arrivedAt }: TrackedPart) => arrivedAt === null
@@ -54,16 +56,24 @@ export function trackRequest<Value, Combined>(
 ): TrackedRequest<Value, Combined> | null {
   switch (event.type) {
     case 'operation.invoked': {
-      // Keep tracking the current request until it ends.
-      if (request?.endedAt === null) return request
+      const held = nextHeld(request?.held ?? null, event)
+      // Any request but a held one waits until the current one has ended.
+      if (held ? held.id !== event.id : request?.endedAt === null) return request
       const { id: call, t: since } = event
       const unfinished = { assembledAt: null, endedAt: null, outcome: null, value: null, lastErrorAt: null }
-      return { call, since, parts: parts().map((name) => ({ name, ...NOT_REQUESTED })), ...unfinished }
+      return { call, since, held, parts: parts().map((name) => ({ name, ...NOT_REQUESTED })), ...unfinished }
     }
     case 'operation.completed': {
       if (request?.call !== event.id) return request
       const { t: endedAt, outcome, value } = event
-      return { ...request, assembledAt: request.assembledAt ?? endedAt, endedAt, outcome, value }
+      return {
+        ...request,
+        assembledAt: request.assembledAt ?? endedAt,
+        endedAt,
+        outcome,
+        value,
+        held: nextHeld(request.held, event),
+      }
     }
     case 'message.sent':
     case 'message.delivered':

@@ -58,6 +58,7 @@ export default definePattern({
   walkthroughs: [databaseOutage],
   claims,
   remedies,
+  describeResult: (_, variant) => (variant === 'synchronous' ? undefined : 'accepted'),
   captions,
   impact: statusRules,
   metrics: (trace, untilUs, _, variant) => metrics(trace, untilUs, variant),

@@ -7,6 +7,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -58,6 +59,7 @@ export default definePattern({
   walkthroughs: [falsePositive],
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   captions,
   charts: (settings) => [falsePositiveChart(settings)],

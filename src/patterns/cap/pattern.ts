@@ -8,6 +8,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -79,6 +80,7 @@ export default definePattern({
   walkthroughs: [consistencyOrAvailability],
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   captions,
   metrics,

@@ -13,6 +13,7 @@ import { isTimeoutTooShort } from './claims/monitors.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -72,6 +73,7 @@ export default definePattern({
   walkthroughs: [findingAKey, repairingTheRing],
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   describeChange,
   captions,

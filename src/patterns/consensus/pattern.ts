@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { CLIENT_NAME, ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -48,6 +49,7 @@ export default definePattern({
   walkthroughs: [normalOperation, figure8, disruptiveServer],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   describeChange,
   captions,

@@ -7,6 +7,7 @@ import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { operations, requestButton, workload } from './content/operations.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   challenges,
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   captions,
   metrics,

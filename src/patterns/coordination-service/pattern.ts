@@ -1,5 +1,7 @@
 // A coordination service: clients build a lock from ZooKeeper's ephemeral sequential znodes and its watches.
+
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { nameResult } from '../../pattern-parts/requestResults.ts'
 import { inColumns } from '../../pattern-parts/topologies.ts'
 import { pick } from '../../sim/random.ts'
 import { type NodeName, nodeName, properName } from '../../text/nodeNames.ts'
@@ -30,6 +32,7 @@ export default definePattern({
   warnings,
   claims,
   remedies,
+  describeResult: ({ completed }) => nameResult('znode', 'znode', String(completed.value)),
   impact: statusRules,
   captions,
   situations,

@@ -8,6 +8,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -30,6 +31,7 @@ export default definePattern({
   walkthroughs: [ordersAndProjections],
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   captions,
   describeRecord,

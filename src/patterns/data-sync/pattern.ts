@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { inTurn } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { linkFactory } from '../../pattern-parts/topologies.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -59,6 +60,7 @@ export default definePattern({
   walkthroughs: [conflictsAndTombstones],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   captions: (_, variant) => captions(variant),
   describeRecord,

@@ -1,9 +1,11 @@
 // Two apps share a cache in front of a database. By default, app1 reads prices and app2 updates them.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { nameResult } from '../../pattern-parts/requestResults.ts'
 import { CLIENT_NAME, linkFactory } from '../../pattern-parts/topologies.ts'
 import { COMMON_LABELS } from '../../sim/interventions/wording/argumentLabels.ts'
 import { nodeName } from '../../text/nodeNames.ts'
+import { formatAmount } from '../../text/numbers.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
@@ -33,6 +35,8 @@ export default definePattern({
   walkthroughs: [stalePrice, cacheStampede],
   claims,
   remedies,
+  describeResult: ({ operation, completed: { value } }) =>
+    operation.type === 'get' && value !== null ? nameResult('price', 'prix', formatAmount(value)) : undefined,
   impact: statusRules,
   describeChange,
   charts,

@@ -9,6 +9,7 @@ import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
 import { challenges } from './content/challenges.ts'
+import { describeResult } from './content/describeResult.ts'
 import { bankLetter } from './content/names.ts'
 import { operations, workload } from './content/operations.ts'
 import { remedies } from './content/remedies.ts'
@@ -53,6 +54,7 @@ export default definePattern({
   walkthroughs: [countingTheMoney, whatASnapshotMeans],
   untilMs: 10_000,
   speed: 0.25,
+  describeResult,
   captions,
   impact: statusRules,
   describeRecord,

@@ -1,6 +1,7 @@
 // Leader election: a cluster elects a leader with Raft, the bully algorithm or a ring, and a client sends it writes.
 
 import { definePattern, type Variant } from '../../pattern-api/definePattern.ts'
+import { nameResult } from '../../pattern-parts/requestResults.ts'
 import { ids, linkFactory } from '../../pattern-parts/topologies.ts'
 import type { Topology } from '../../sim/model.ts'
 import { randomStream, shuffle } from '../../sim/random.ts'
@@ -80,6 +81,8 @@ export default definePattern({
   walkthroughs: [raftPartition, bullyElection],
   claims,
   remedies,
+  describeResult: ({ completed: { value } }) =>
+    typeof value === 'string' ? nameResult('leader', 'leader', `@[${value}]`) : undefined,
   impact: statusRules,
   operations: {
     work: { arguments: 'none', title: { en: 'Send a write to the leader', fr: 'Envoyer une écriture au leader' } },

@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
 import { card } from './content/card.ts'
@@ -29,6 +30,7 @@ export default definePattern({
   walkthroughs: [lagAndFailover],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   captions,
   charts,

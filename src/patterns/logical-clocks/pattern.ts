@@ -76,6 +76,7 @@ export default definePattern({
   untilMs: 10_000,
   speed: 0.5,
   charts,
+  describeResult: ({ operation }) => (operation.type === 'local' ? undefined : 'accepted'),
   captions,
   impact: statusRules,
   describeRecord,

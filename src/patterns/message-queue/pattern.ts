@@ -1,6 +1,7 @@
 // Message queue: a producer sends payments to a queue, and competing consumers process them.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { accepted } from '../../pattern-parts/requestResults.ts'
 import { ids, inColumns } from '../../pattern-parts/topologies.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -46,6 +47,7 @@ export default definePattern({
   walkthroughs: [onePaymentTwoWorkers],
   claims,
   remedies,
+  describeResult: accepted,
   impact: statusRules,
   captions,
   describeRecord,

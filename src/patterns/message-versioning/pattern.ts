@@ -1,6 +1,7 @@
 // Producers and consumers are upgraded one at a time, while old messages stay in the topic.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { accepted } from '../../pattern-parts/requestResults.ts'
 import { inColumns } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
@@ -73,6 +74,7 @@ export default definePattern({
   walkthroughs: [newRequiredField],
   claims,
   remedies,
+  describeResult: accepted,
   impact: statusRules,
   describeChange,
   captions,

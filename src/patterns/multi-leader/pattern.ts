@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { WRITE_A_VALUE } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import { withDe } from '../../text/grammar.ts'
 import { nodeName, properName } from '../../text/nodeNames.ts'
@@ -42,6 +43,7 @@ export default definePattern({
   walkthroughs: [writeConflicts],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   captions,
   describeRecord,

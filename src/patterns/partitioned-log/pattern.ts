@@ -3,6 +3,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
+import { accepted } from '../../pattern-parts/requestResults.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
@@ -42,6 +43,7 @@ export default definePattern({
   walkthroughs: [topicsAndOffsets, acksAndFailover, scalingAGroup],
   claims,
   remedies,
+  describeResult: accepted,
   impact: statusRules,
   describeChange,
   metrics,

@@ -1,6 +1,7 @@
 // Single-decree Paxos: proposers compete to have one value chosen by a majority of acceptors.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { nameResult } from '../../pattern-parts/requestResults.ts'
 import { describeUnknownArgument } from '../../pattern-parts/takesNumber.ts'
 import { fullyConnected, ids, inColumns } from '../../pattern-parts/topologies.ts'
 import type { OperationForm } from '../../sim/model.ts'
@@ -68,6 +69,7 @@ export default definePattern({
   walkthroughs: [choosingAValue, proposerCrash, duelingProposers],
   claims,
   remedies,
+  describeResult: ({ completed }) => nameResult('chosen value', 'valeur choisie', String(completed.value)),
   impact: statusRules,
   operations: { propose },
   requestButton: () => ({ title: { en: 'Propose a value', fr: 'Proposer une valeur' }, freeStates: ['idle'] }),

@@ -1,6 +1,7 @@
 // Orders pass through three stages. Each stage has a queue, and workers that can join and leave.
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
+import { accepted } from '../../pattern-parts/requestResults.ts'
 import { claims } from './claims/claims.ts'
 import { describeRecord } from './claims/evidence.ts'
 import { captions } from './content/captions.ts'
@@ -44,6 +45,7 @@ export default definePattern({
   walkthroughs: [bottleneck],
   claims,
   remedies,
+  describeResult: accepted,
   captions,
   impact: statusRules,
   describeRecord,

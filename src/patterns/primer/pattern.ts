@@ -7,6 +7,7 @@ import type { Topology } from '../../sim/model.ts'
 import { type NodeName, nodeName } from '../../text/nodeNames.ts'
 import { claims } from './claims/claims.ts'
 import { card } from './content/card.ts'
+import { describeResult } from './content/describeResult.ts'
 import { remedies } from './content/remedies.ts'
 import { roles } from './content/roles.ts'
 import { situations } from './content/situations.ts'
@@ -64,6 +65,7 @@ export default definePattern({
   walkthroughs: [story],
   claims,
   remedies,
+  describeResult,
   impact: statusRules,
   operations: {
     browse: { arguments: 'none', title: { en: 'Look for tickets', fr: 'Consulter les billets' } },

@@ -30,6 +30,7 @@ export default definePattern({
   walkthroughs: [tenSeconds, oneHandlerFails],
   claims,
   remedies,
+  describeResult: (_, variant) => (variant === 'inTurn' ? undefined : 'accepted'),
   impact: statusRules,
   describeChange,
   captions: (_, variant) => captions(variant),

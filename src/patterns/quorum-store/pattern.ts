@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { newValue } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { pick } from '../../sim/random.ts'
 import { claims } from './claims/claims.ts'
 import { describeChange } from './claims/evidence.ts'
@@ -55,6 +56,7 @@ export default definePattern({
   walkthroughs: [quorumOverlap, catchingUp],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   describeChange,
   charts,

@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { inTurn } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import type { Operation } from '../../sim/trace.ts'
 import { claims } from './claims/claims.ts'
 import { captions } from './content/captions.ts'
@@ -35,6 +36,7 @@ export default definePattern({
   walkthroughs: [addingAShard],
   claims,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   captions,
   charts: (settings) => [keysByShard(settings)],

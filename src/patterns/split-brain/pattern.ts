@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { inTurn } from '../../pattern-api/requestButton.ts'
+import { nameResult } from '../../pattern-parts/requestResults.ts'
 import { CLIENT_NAME, ids, linkFactory, mesh } from '../../pattern-parts/topologies.ts'
 import type { AskArgument } from '../../sim/intervention.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -42,6 +43,7 @@ export default definePattern({
   walkthroughs: [pausedLeader],
   claims,
   remedies,
+  describeResult: ({ completed }) => nameResult('ticket', 'billet', String(completed.value)),
   impact: statusRules,
   captions,
   metrics,

@@ -2,6 +2,7 @@
 
 import { definePattern } from '../../pattern-api/definePattern.ts'
 import { inTurn } from '../../pattern-api/requestButton.ts'
+import { describeRead } from '../../pattern-parts/requestResults.ts'
 import { takesNumber } from '../../pattern-parts/takesNumber.ts'
 import { CLIENT_NAME, linkFactory } from '../../pattern-parts/topologies.ts'
 import { nodeName } from '../../text/nodeNames.ts'
@@ -53,6 +54,7 @@ export default definePattern({
   parameters,
   challenges,
   remedies,
+  describeResult: describeRead,
   impact: statusRules,
   situations,
   usualFaults: ['crash', 'diskCorrupt', 'diskFull'],

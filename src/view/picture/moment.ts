@@ -5,7 +5,7 @@ import type { Topology } from '../../sim/model.ts'
 import type { Settings } from '../../sim/run.ts'
 import type { Language } from '../../text/localizedText.ts'
 import { type NameOf, nodeNamer } from '../../text/nodeNames.ts'
-import type { Frame } from '../frame.ts'
+import type { Frame, OwnMessagesAt } from '../frame.ts'
 import { displayedNode, type PatternStyles } from '../patternStyles.ts'
 import { cutOf, globalFaultTags, linkFaultTags, nodeBadgeTags } from '../stage/nodes/labelTexts.ts'
 import { type StageTexts, stageTexts } from '../stage/texts.ts'
@@ -21,6 +21,7 @@ export interface PictureSubject
   readonly settings: Settings
   readonly variant: string
   readonly lang: Language
+  readonly ownMessagesAt?: OwnMessagesAt | undefined
 }
 
 export type PictureFrame = Pick<Frame, 't' | 'snapshot' | 'faults' | 'pace' | 'playing'> & Pick<Moment, 'events'>
@@ -49,6 +50,7 @@ export function createMomentBuilder(
       pace,
       events,
       folded,
+      ownMessages: subject.ownMessagesAt?.(t),
       isPlaying: playing,
       messages: patternStyles.messages,
       nameOf,

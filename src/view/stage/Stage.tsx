@@ -8,7 +8,7 @@ import type { EventLookup, Trace } from '../../sim/replay/traceBuffer.ts'
 import type { Settings } from '../../sim/run.ts'
 import type { Mark } from '../../sim/violation.ts'
 import { nodeNamer } from '../../text/nodeNames.ts'
-import type { FrameSource } from '../frame.ts'
+import type { FrameSource, OwnMessagesAt } from '../frame.ts'
 import type { RoutedLink } from '../geometry/targets.ts'
 import { type ToolInputProps, useToolInput } from '../input/useToolInput.tsx'
 import type { PatternStyles } from '../patternStyles.ts'
@@ -46,6 +46,8 @@ interface Props extends ToolInputProps {
   readonly reducedMotion: boolean
   /** What to point out about a violation. Must be referentially stable. */
   readonly violationMarks?: readonly Mark[] | undefined
+  /** Must be referentially stable. */
+  readonly ownMessagesAt?: OwnMessagesAt | undefined
   /** Custom node drawings, by role. Must be referentially stable. */
   readonly glyphs?: Glyphs
   /**

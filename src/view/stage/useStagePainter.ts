@@ -6,7 +6,7 @@ import type { NodePositions } from '../../pattern-api/walkthrough.ts'
 import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import { messageLabel } from '../../text/messageNames.ts'
 import { onThemeChange, readColours } from '../colours.ts'
-import type { FrameSource } from '../frame.ts'
+import type { FrameSource, OwnMessagesAt } from '../frame.ts'
 import { type Box, pad } from '../geometry/boxes.ts'
 import type { MessageLayer } from '../input/messageLayer.ts'
 import { currentTick } from '../throttleFrames.ts'
@@ -23,6 +23,7 @@ export interface PainterProps extends NodePaintOptions {
   readonly frames: FrameSource
   readonly faults: Faults
   readonly selectedMessage: number | null
+  readonly ownMessagesAt?: OwnMessagesAt | undefined
   /**
    * Receives the elements and the drawing function needed to export the stage, and null when the painter is disposed.
    */
@@ -62,7 +63,7 @@ export function useStagePainter(
   const repaint = useRef(() => {})
   const selected = useRef(props.selectedMessage)
   const { frames, layout, topology, patternStyles, texts, lang, reducedMotion } = props
-  const { walkthrough, faults, selectedMessage, registerForExport } = props
+  const { walkthrough, faults, selectedMessage, ownMessagesAt, registerForExport } = props
 
   const nodeOptions = useMemo(
     () => ({ topology, layout, patternStyles, texts, lang, reducedMotion }),
@@ -83,7 +84,13 @@ export function useStagePainter(
     const { invalidate, ...space } = createLabelSpace(element, layout, walkthrough?.scale ?? 1)
     const labelOf = (type: string) => messageLabel(patternStyles.messages, type, lang)
     const fixedOptions = { hideLabels: walkthrough !== undefined, texts, labelOf, reducedMotion, ...space }
-    const currentOptions = () => ({ ...fixedOptions, colours, hovered, selected: selected.current })
+    const currentOptions = () => ({
+      ...fixedOptions,
+      colours,
+      hovered,
+      selected: selected.current,
+      ownMessages: ownMessagesAt?.(frames.current().t),
+    })
     let lastTick = 0
 
     function paint(): void {
@@ -143,7 +150,7 @@ export function useStagePainter(
       messages.current = EMPTY_LAYER
       registerForExport?.(null)
     }
-  }, [root, canvas, walkthrough, frames, nodeOptions, registerForExport])
+  }, [root, canvas, walkthrough, frames, nodeOptions, ownMessagesAt, registerForExport])
 
   // Repaints when the selected message, the highlight or the faults change. Faults add and remove labels, so the
   // obstacles are measured again.

@@ -1,10 +1,13 @@
 // Sending a request that takes arguments, from the inspector, the context menu and the command palette.
 import type { Page } from '@playwright/test'
+import { HALO } from '../../../src/drawing/canvas/style.ts'
 import { audit } from '../support/audit.ts'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
 const QUIET_RUN = 'seed=1&until=4s&requestRate=0&at=1s'
+
+const requestLine = (page: Page) => page.getByRole('note', { name: 'Your request' })
 
 test('a transfer is sent from the inspector, to one of the other banks', async ({ page }) => {
   const lab = labOf(page)
@@ -189,6 +192,7 @@ test.describe('the request button', () => {
     await page.keyboard.press('Shift+P')
     await page.locator('[data-projector-tools]').getByRole('button', { name: 'Write a value' }).press('Enter')
     await expect(page).toHaveURL(/put\+x(=|%3D)71/)
+    await expect(requestLine(page)).toHaveText(/^Write a value, x=71: succeeded after/)
   })
 
   for (const [place, query, viewport] of [
@@ -206,13 +210,86 @@ test.describe('the request button', () => {
         await expect(writeButton(page)).toBeInViewport({ ratio: 1 })
         const box = await writeButton(page).boundingBox()
         await writeButton(page).tap()
-        await expect(
-          page
-            .getByText(/Client: Write a value, x=71/)
-            .filter({ visible: true })
-            .last(),
-        ).toBeVisible()
+        await expect(requestLine(page)).toHaveText(/^Write a value, x=71: succeeded after/)
+        await expect(requestLine(page)).toBeInViewport({ ratio: 1 })
         expect(await writeButton(page).boundingBox()).toEqual(box)
       })
     })
+})
+
+test.describe('the user’s request', () => {
+  /** Its lookup takes 540 ms, amid those of the workload. */
+  async function lookUpKey(page: Page): Promise<ReturnType<typeof labOf>> {
+    const lab = labOf(page)
+    await page.goto('./#/chord?situation=your-turn')
+    await lab.waitForSimulation()
+    await lab.pause()
+    await lab.seek(2)
+    await page.getByRole('button', { name: 'Look up a key', exact: true }).click()
+    await lab.pause()
+    await lab.seek(2.06)
+    return lab
+  }
+  const halos = (page: Page) => page.locator(`main path[stroke="${HALO.colour}"][opacity="${HALO.messageOpacity}"]`)
+
+  for (const [place, viewport] of [
+    ['a desktop', { width: 1280, height: 720 }],
+    ['a phone', { width: 390, height: 844 }],
+  ] as const)
+    test(`has a line, a mark and a halo on ${place}, which follow the playhead`, async ({ page }) => {
+      await page.setViewportSize(viewport)
+      const lab = await lookUpKey(page)
+      const mark = lab.timeline.locator('[data-own-mark]')
+      await expect(requestLine(page)).toHaveText('Look up key 54: waiting')
+      await expect(mark).toHaveAttribute('data-own-mark', 'waiting')
+      await expect(halos(page)).toHaveCount(1)
+
+      await lab.seek(4)
+      const outcome = /^Look up key 54: succeeded after \d+\sms \(owner: n56\)$/
+      await expect(requestLine(page)).toHaveText(outcome)
+      await expect(requestLine(page)).toBeInViewport({ ratio: 1 })
+      await expect(page.locator('[aria-live]', { hasText: outcome })).toBeAttached()
+      await expect(mark).toHaveAttribute('data-own-mark', 'succeeded')
+      await expect(lab.drawing).toContainText('Key 54 found on n56')
+      await expect(halos(page)).toHaveCount(0)
+      await audit(page, `request on ${place}`)
+
+      await lab.seek(1)
+      await expect(requestLine(page)).toHaveCount(0)
+      await expect(mark).toHaveCount(0)
+    })
+
+  test('is marked in the Network view and in “What you did”, keeps its line beside a status, and goes with Undo', async ({
+    page,
+  }) => {
+    const lab = await lookUpKey(page)
+    await lab.showView('topology')
+    const countHaloPixels = () =>
+      lab.drawing.locator('canvas').evaluate(
+        (canvas: HTMLCanvasElement, alpha) => {
+          // The browser warns about a canvas that is read several times.
+          const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d')
+          copy?.drawImage(canvas, 0, 0)
+          const pixels = copy?.getImageData(0, 0, canvas.width, canvas.height).data ?? []
+          let count = 0
+          for (let index = 3; index < pixels.length; index += 4) if (pixels[index] === alpha) count += 1
+          return count
+        },
+        Math.round(255 * HALO.messageOpacity),
+      )
+    await expect.poll(countHaloPixels).toBeGreaterThan(200)
+    await expect(lab.panel.getByRole('listitem').locator('[data-own-mark="waiting"]')).toBeVisible()
+    await lab.seek(1.9)
+    await expect.poll(countHaloPixels).toBeLessThan(200)
+
+    await lab.seek(2.1)
+    await lab.selectTool('crash')
+    await lab.node('n1').press('Enter')
+    const status = lab.panel.getByRole('region', { name: 'Status' })
+    await expect(status.getByRole('note')).toHaveText(/^Look up key 54: outcome unknown after 100\sms$/)
+
+    await page.keyboard.press('Control+z')
+    await page.keyboard.press('Control+z')
+    await expect(requestLine(page)).toHaveCount(0)
+  })
 })

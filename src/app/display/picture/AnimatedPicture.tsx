@@ -10,7 +10,7 @@ import type { Side } from '../../../session/side.ts'
 import type { Topology } from '../../../sim/model.ts'
 import type { Settings } from '../../../sim/run.ts'
 import type { Mark } from '../../../sim/violation.ts'
-import type { Frame } from '../../../view/frame.ts'
+import type { Frame, OwnMessagesAt } from '../../../view/frame.ts'
 import { createMomentBuilder } from '../../../view/picture/moment.ts'
 import { PictureView } from '../../../view/picture/PictureView.tsx'
 import { useMedia } from '../../ui/browser/useMedia.ts'
@@ -34,6 +34,8 @@ export interface PictureOptions {
   /** The ids of the nodes and parts to leave out. */
   readonly hidden?: readonly string[] | undefined
   readonly selectedMessage?: number | undefined
+  /** Must be referentially stable. */
+  readonly ownMessagesAt?: OwnMessagesAt | undefined
   readonly selectedPart: string | undefined
   /** Without it, the user cannot select the picture's parts. */
   readonly onSelectPart?: ((part: string | undefined) => void) | undefined
@@ -58,7 +60,7 @@ interface Props extends PictureOptions {
 
 export function AnimatedPicture(props: Props) {
   const { picture, side, pattern, topology, settings, variant, foldAt, size, isProjected, turnsAsIn } = props
-  const { selectedPart, selectedMessage, violationMarks, onSelectPart, buttonActions, onType } = props
+  const { selectedPart, selectedMessage, ownMessagesAt, violationMarks, onSelectPart, buttonActions, onType } = props
   const { language: lang } = useMessages()
   const reducesMotion = useMedia('(prefers-reduced-motion: reduce)')
   const highlighted = useStableList(props.highlighted)
@@ -76,6 +78,7 @@ export function AnimatedPicture(props: Props) {
       hidden,
       selectedPart,
       selectedMessage,
+      ownMessagesAt,
     })
     return (frame: Frame) => build(frame, foldAt(frame))
   }, [
@@ -91,6 +94,7 @@ export function AnimatedPicture(props: Props) {
     hidden,
     selectedPart,
     selectedMessage,
+    ownMessagesAt,
   ])
   // The parent renders this for a throttled frame. Reading the current one spares the fold from going back in time.
   const moment = momentOf(side.frames.current())

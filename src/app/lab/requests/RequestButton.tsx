@@ -10,7 +10,6 @@ import { useAtPlayhead } from '../../display/playback/useFrame.ts'
 import controls from '../../ui/components/controls.module.css'
 import { useText } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
-import { screenHas } from '../../ui/state/screenMode.ts'
 import { interventionTime } from '../faults/activeFaults.ts'
 import { findOfferedRequest, type OfferedRequest } from './offeredRequest.ts'
 import { findQuietTime } from './quietTime.ts'
@@ -24,11 +23,6 @@ const ALL_BUSY: LocalizedText = {
 const clientPaused = (name: LocalizedText): LocalizedText => ({
   en: `“${name.en}” is paused, and will send this request when it resumes.`,
   fr: `Le nœud « ${name.fr} » est en pause : il enverra cette requête à sa reprise.`,
-})
-
-const requestSent = (name: LocalizedText): LocalizedText => ({
-  en: `“${name.en}” sends your request.`,
-  fr: `Le nœud « ${name.fr} » envoie votre requête.`,
 })
 
 export function RequestButton() {
@@ -74,8 +68,6 @@ function send({ press }: OfferedRequest): void {
     if (problems.length > 0) return
     const { name } = namedNode(request.client, topology.nodes)
     if (obstacle === 'paused') showToast(clientPaused(name))
-    // Elsewhere, the notice of the last edit says so.
-    else if (!screenHas('stageControls')) showToast(requestSent(name))
     if (!usePlayback.getState().playing) usePlayback.getState().playOn()
   }
 }

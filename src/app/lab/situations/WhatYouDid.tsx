@@ -15,6 +15,7 @@ import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useTexts } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { openFault } from '../../ui/state/uiStore.ts'
+import { MarkOfLine } from '../ownRequest/RequestLine.tsx'
 import { decimalsFor, describeAction, formatActionTime } from './describeAction.ts'
 import css from './Situation.module.css'
 import { situationTexts } from './texts.ts'
@@ -98,7 +99,7 @@ function Action({ line, decimals }: { readonly line: Intervention; readonly deci
   const wording = useWording()
   return (
     <>
-      <span>{describeAction(line, wording)}</span>{' '}
+      <span>{describeAction(line, wording)}</span> <MarkOfLine line={line} />
       <span className={css.time}>{formatActionTime(line, wording.lang, decimals)}</span>
     </>
   )

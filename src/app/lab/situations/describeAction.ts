@@ -22,7 +22,9 @@ export function describeAction(line: Intervention, wording: Wording): string {
   if (lang === 'en' && line.kind === 'heal') return 'Heal the network'
   if (lang === 'en' && (line.kind === 'crash' || line.kind === 'restart' || line.kind === 'pause'))
     return `${capitalize(line.kind)} ${sentenceNameOf(line.node)}`
-  return capitalize(describeIntervention(line, wording))
+  const label = describeIntervention(line, wording)
+  // It starts with a node's name, such as n1.
+  return line.kind === 'ask' || line.kind === 'do' ? label : capitalize(label)
 }
 
 /** Describes a script line with its time, for a notice or for Undo. */

@@ -7,6 +7,7 @@ import { useDrawings } from '../../display/picture/useDrawings.ts'
 import { useVisibleView } from '../../display/views/visibleViews.ts'
 import { useMedia } from '../../ui/browser/useMedia.ts'
 import { useViolationMarks } from '../claims/useViolationMarks.ts'
+import { ownMessagesAt } from '../ownRequest/ownRequest.ts'
 import css from './StageArea.module.css'
 import { useAnnouncedEvents } from './useAnnouncedEvents.ts'
 import { useContextMenu } from './useContextMenu.tsx'
@@ -41,6 +42,7 @@ export function StageArea(props: StageAreaProps) {
         {...announced}
         name={name}
         violationMarks={violationMarks}
+        ownMessagesAt={side === openSide ? ownMessagesAt : undefined}
         reducedMotion={reducedMotion}
         overlay={drawings.overlay}
         settings={settings}

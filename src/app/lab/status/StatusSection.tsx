@@ -8,6 +8,7 @@ import { statusTexts } from '../../display/status/texts.ts'
 import { useCompact } from '../../ui/browser/useMedia.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 import { useViolation } from '../claims/useViolation.ts'
+import { RequestLine } from '../ownRequest/RequestLine.tsx'
 import css from './StatusSection.module.css'
 import { takeStep } from './takeStep.ts'
 
@@ -25,6 +26,7 @@ export function StatusSection({ pattern }: { readonly pattern: Pattern }) {
       <div className={css.frame} data-layout={layout}>
         <StatusCard layout={layout} violation={violation} onStep={(step) => takeStep(step, pattern)} />
       </div>
+      <RequestLine layout={layout} />
     </section>
   )
 }

@@ -15,6 +15,7 @@ import { NO_CARD, stepFinder, useShownStatus } from '../../display/status/status
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { useViolation } from '../claims/useViolation.ts'
+import { RequestAnnouncer } from '../ownRequest/RequestLine.tsx'
 import { firstFaultTime } from './firstFaultTime.ts'
 import { StatusAnnouncer } from './StatusAnnouncer.tsx'
 
@@ -28,6 +29,7 @@ export function StatusWatch({ pattern }: { readonly pattern: Pattern }) {
       {run && hasCard && <Watch run={run} firstFaultUs={firstFaultUs} isViolated={isViolated} />}
       {/* A live region is only announced if it existed before its content. */}
       <StatusAnnouncer isViolated={isViolated} />
+      <RequestAnnouncer />
     </>
   )
 }

@@ -24,6 +24,8 @@ import { IconButton } from '../../ui/components/IconButton.tsx'
 import { useMessages, useText, useTexts } from '../../ui/i18n/messages.ts'
 import { useScreenHas } from '../../ui/state/screenMode.ts'
 import { useViolation } from '../claims/useViolation.ts'
+import { useOwnRequest } from '../ownRequest/ownRequest.ts'
+import { RequestLine } from '../ownRequest/RequestLine.tsx'
 import { describeAction, formatActionTime } from '../situations/describeAction.ts'
 import { ReturnButton } from './ReturnButton.tsx'
 import css from './Strip.module.css'
@@ -84,6 +86,7 @@ export function Strip({ pattern, offersUndo, idleText, children }: Props) {
           ) : (
             <Prompt idleText={idleText} />
           )}
+          <RequestLine layout={hasCard ? 'brief' : 'panel'} />
           {isUnfolded && hasYourTurn && suggestion && (
             <p className={css.suggestion}>{`${narrationTexts[m.language].tryThis} ${suggestion[m.language]}`}</p>
           )}
@@ -170,6 +173,9 @@ function Prompt({ idleText }: { readonly idleText: string | undefined }) {
       ? session.origin.situation
       : undefined,
   )
+  // A request has a line of its own.
+  const latest = useSession(latestIntervention)
+  if (useOwnRequest(({ line }) => line === latest)) return null
   return (
     <div className={css.prompt} data-suggests={confirmation === undefined}>
       <p>{confirmation ?? (situation?.tryThis ? text(situation.tryThis) : (idleText ?? invitation))}</p>

@@ -15,7 +15,7 @@ import { statusTexts } from '../../display/status/texts.ts'
 import { useTexts } from '../../ui/i18n/messages.ts'
 
 /**
- * Tells the latest line that the user has added to the open run, or returns null. It also counts the run's faults,
+ * Tells the latest line that the user has added to the open run, requests aside, or returns null. It also counts the run's faults,
  * since the status depends on them all.
  */
 export function useOwnLines(pattern: Pattern): string | null {
@@ -26,7 +26,10 @@ export function useOwnLines(pattern: Pattern): string | null {
   const past = useSession((session) => session.past)
   // An edit that leads to a situation brings that situation's lines, which are not the user's.
   const isSituation = useSession(({ origin }) => origin?.isEdited === false)
-  const latest = run && !isSituation && groupDiskLosses(newInterventions(openedRunOf(run, past), run)).at(-1)?.main
+  const latest =
+    run &&
+    !isSituation &&
+    groupDiskLosses(newInterventions(openedRunOf(run, past), run)).findLast(({ main }) => main.kind !== 'ask')?.main
   if (!latest) return null
   const faultCount = groupDiskLosses(run.interventions).filter(({ main }) => isFaultIn(pattern, main)).length
   const name =

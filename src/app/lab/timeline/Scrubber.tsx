@@ -11,6 +11,7 @@ import { createTrackBody } from '../../../view/timeline/track/trackBody.tsx'
 import { useSize } from '../../../view/useSize.ts'
 import { textFrames } from '../../display/playback/useFrame.ts'
 import { useMessages } from '../../ui/i18n/messages.ts'
+import { useOwnMark } from '../ownRequest/ownRequest.ts'
 import { RunTimeline } from './RunTimeline.tsx'
 import css from './Scrubber.module.css'
 import { useRevealedUs } from './useRevealedUs.ts'
@@ -33,12 +34,14 @@ export function Scrubber({ pattern, run, readOnly = false, needsWords = false, v
   const { width } = useSize(element)
   const revealedUs = useRevealedUs(pattern, run)
   const isComparing = useSession(({ comparison }) => comparison !== null)
+  const own = useOwnMark()
   const body = createTrackBody({
     runs: useTrackRuns(),
     isComparing,
     hasRequests: useHasRequests(pattern),
     needsWords,
     interventions: run.interventions,
+    ownRequest: own && { t: own.line.at, mark: own.mark },
     width,
     slowUs: slowTimeOf(pattern),
     frames: textFrames,

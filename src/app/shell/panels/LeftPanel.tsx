@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { useSession } from '../../../session/store.ts'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import { NoteList } from '../../lab/notes/NoteList.tsx'
+import { RequestLine } from '../../lab/ownRequest/RequestLine.tsx'
 import { RunSettings } from '../../lab/parameters/RunSettings.tsx'
 import { hasChanges } from '../../lab/situations/hasChanges.ts'
 import { OpenSituation } from '../../lab/situations/OpenSituation.tsx'
@@ -49,7 +50,7 @@ export function LeftTabContent({ tab, pattern, run }: PanelProps & { readonly ta
           <ReturnButton />
           {!hasCard && <NewcomerOffer pattern={pattern} run={run} />}
           {run.challenge === undefined && <OpenSituation pattern={pattern} />}
-          {hasCard && <StatusSection pattern={pattern} />}
+          {hasCard ? <StatusSection pattern={pattern} /> : <RequestLine layout="panel" />}
           {isChanged && <WhatYouDid pattern={pattern} run={run} />}
           <NoteList notes={run.notes} />
           <div className={css.settings}>

@@ -11,6 +11,7 @@ import { StatusCard } from '../../display/status/StatusCard.tsx'
 import { useHasCard } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useViolation } from '../../lab/claims/useViolation.ts'
+import { RequestLine } from '../../lab/ownRequest/RequestLine.tsx'
 import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
 import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
@@ -42,6 +43,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
         <h2 id={headingId}>{whatIf || !hasCard ? m.walkthrough.whatIf : title}</h2>
         {place !== 'task' && <ChangedSettings pattern={pattern} run={run} />}
         {ownLines && <p>{ownLines}</p>}
+        <RequestLine layout={place === 'below' ? 'brief' : 'panel'} />
         {!hasCard && violation && <p>{violation}</p>}
         {hasCard && runTitle && <p className={css.runTitle}>{about(runTitle)}</p>}
         <ReturnButton />

@@ -69,7 +69,8 @@ export function drawTransit(parent: Canvas, plot: Plot, { flight, look, lostAt }
     strokeWidth: look.isMinor || lostAt !== undefined ? OUTLINE.normal : OUTLINE.strong,
     opacity: look.isMinor ? FADED : 1,
   })
-  if (lostAt === undefined) return drawTraveller(canvas, plot, at, flight.id, look)
+  const hasHalo = context.moment.ownMessages?.has(flight.id)
+  if (lostAt === undefined) return drawTraveller(canvas, plot, at, flight.id, { ...look, hasHalo })
   const end = points.at(-1) ?? at
   if (end.x > plot.left) drawChip(canvas, context, end, { key: `lost ${flight.id}`, shape: 'cross' })
 }

@@ -2,6 +2,7 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import { aboutHeldRequest } from '../../../pattern-parts/views/heldRequest.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
 import { formatDuration } from '../../../text/durations.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -22,7 +23,7 @@ import { priceOf } from '../protocol/services.ts'
 
 export function captions(settings: CompositionSettings, variant: string): Captions {
   const node = gathererOf(variant)
-  return captionsFromFold(requestFold(settings, variant), (event, before, request) => {
+  const all = captionsFromFold(requestFold(settings, variant), (event, before, request) => {
     if (event.type === 'message.dropped' || event.type === 'node.crashed') return faultCaption(event, request, node)
     if (!request || request === before) return null
     if (event.type === 'operation.completed') {
@@ -33,6 +34,7 @@ export function captions(settings: CompositionSettings, variant: string): Captio
       return { node, once: 'asks', says: (FAN_OUT_TEXTS[variant] ?? TEXTS.parallel)(request.parts.length) }
     return event.type === 'message.delivered' && lateOfferCaption(request, event.t)
   })
+  return aboutHeldRequest<RequestTrace>(all, settings, ({ call }) => call)
 }
 
 /** A source has crashed, or a call that the gatherer is waiting for is lost. */

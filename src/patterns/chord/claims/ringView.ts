@@ -1,6 +1,7 @@
 // The whole ring as an observer sees it, folded from the trace. The picture, captions, charts and metrics share it.
 
 import { withKey } from '../../../pattern-parts/node/records.ts'
+import { type HeldRequest, nextHeld } from '../../../pattern-parts/views/heldRequest.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { OperationCompleted, TraceEvent } from '../../../sim/trace.ts'
@@ -26,7 +27,8 @@ export interface RingView {
   readonly joining: readonly string[]
   readonly successors: Readonly<Record<string, string | null>>
   readonly running: SortedMap<ObservedLookup>
-  /** The lookup that started last, and the one that ended last. */
+  readonly held: HeldRequest
+  /** The lookup that is held or else started last, and the one that ended last. */
   readonly latest: ObservedLookup | null
   readonly ended: ObservedLookup | null
 }
@@ -39,10 +41,14 @@ export const ringFold: TraceFold<RingView, ChordTrace> = {
       INITIAL_MEMBERS.map((node) => [node, successorAmong(INITIAL_MEMBERS, node) ?? null]),
     ),
     running: SortedMap.EMPTY,
+    held: null,
     latest: null,
     ended: null,
   },
-  next: nextView,
+  next(view, event) {
+    const held = nextHeld(view.held, event)
+    return nextView(held === view.held ? view : { ...view, held }, event)
+  },
 }
 
 function nextView(view: RingView, event: TraceEvent<ChordTrace>): RingView {
@@ -58,8 +64,9 @@ function nextView(view: RingView, event: TraceEvent<ChordTrace>): RingView {
     }
     case 'operation.invoked': {
       const { id, client: origin, operation } = event
-      const latest = { id, origin, key: operation.key, path: [origin], status: 'running' } as const
-      return { ...view, latest, running: view.running.set(id, latest) }
+      const lookup = { id, origin, key: operation.key, path: [origin], status: 'running' } as const
+      const latest = view.held && view.held.id !== id ? view.latest : lookup
+      return { ...view, latest, running: view.running.set(id, lookup) }
     }
     case 'message.delivered':
       return event.message.type === 'FindSuccessor' ? afterHop(view, event.to, event.message) : view

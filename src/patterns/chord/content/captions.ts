@@ -1,6 +1,8 @@
 // Captions for the start and the result of a lookup, for every change of successor, and for a ring that fails to converge.
+
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold } from '../../../pattern-parts/views/folds.ts'
+import { aboutHeldRequest } from '../../../pattern-parts/views/heldRequest.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { pluralize } from '../../../text/pluralize.ts'
 import { type Convergence, convergenceFold, findBrokenNode } from '../claims/convergence.ts'
@@ -9,15 +11,17 @@ import type { ChordSettings } from '../parameters.ts'
 import { isBetween, successorAmong } from '../protocol/ring.ts'
 
 export function captions(settings: ChordSettings): Captions {
-  return captionsFromFold(convergenceFold, (event, { ring: before }, convergence) => {
+  const all = captionsFromFold(convergenceFold, (event, { ring: before }, convergence) => {
     if (event.type === 'claim.violated' && event.claim === 'ring-converges')
       return explainBrokenRing(convergence, settings)
     const after = convergence.ring
-    if (event.type === 'node.context' && after !== before) return describeNewSuccessor(event.node, before, after)
+    if (event.type === 'node.context' && after.successors !== before.successors)
+      return describeNewSuccessor(event.node, before, after)
     if (event.type === 'operation.invoked')
-      return settings.requestRate === 0 && after.latest && describeLookup(after.latest)
+      return after.held?.id === event.id && after.latest && describeLookup(after.latest)
     return after.ended !== before.ended && describeEndedLookup(after, settings)
   })
+  return aboutHeldRequest(all, settings)
 }
 
 function describeEndedLookup({ ended, live, joining }: RingView, { requestRate }: ChordSettings): Caption | null {

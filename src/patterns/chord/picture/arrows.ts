@@ -71,15 +71,20 @@ export function isFinalReply({ folded: { latest } }: Props, { from, to, message 
  */
 function currentHop(props: Props, { origin, path, key }: ObservedLookup): Pointer[] {
   const from = path.at(-1) ?? origin
-  const hop = { ...HOP, from, rider: { key: 'lookup', shape: 'cell', text: String(key) } } as const
+  const rider = { key: 'lookup', shape: 'cell', text: String(key) } as const
+  const hopOf = ({ id }: Flight<ChordTrace>) => ({
+    ...HOP,
+    from,
+    rider: { ...rider, hasHalo: props.ownMessages?.has(id) },
+  })
   return [...props.snapshot.flights.values()]
     .flatMap((flight): Pointer | [] => {
       const progress = flightProgress(flight, props.t)
       if (isOfLookup(props, flight) && !path.includes(flight.to))
-        return { ...hop, to: flight.to, progress: from === origin ? progress : (1 + progress) / 2 }
+        return { ...hopOf(flight), to: flight.to, progress: from === origin ? progress : (1 + progress) / 2 }
       if (flight.message.type !== 'FindSuccessorReply' || flight.from !== from || flight.to !== origin) return []
       const { next } = flight.message
-      return next ? { ...hop, to: next, progress: progress / 2 } : []
+      return next ? { ...hopOf(flight), to: next, progress: progress / 2 } : []
     })
     .slice(0, 1)
 }

@@ -3,6 +3,7 @@
 
 import type { CallOf } from '../../../pattern-parts/roles/messages.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
+import { nextHeld } from '../../../pattern-parts/views/heldRequest.ts'
 import { nodeOf } from '../../../pattern-parts/views/serverJobs.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent } from '../../../sim/trace.ts'
@@ -72,7 +73,8 @@ export function countWaiting({ servers }: Load): number {
 }
 
 function nextFollowed(followed: number | null, event: TraceEvent<LoadBalancingTrace>): number | null {
-  if (event.type === 'operation.invoked') return followed ?? (event.id % FOLLOWED_STRIDE === 1 ? event.id : null)
+  if (event.type === 'operation.invoked')
+    return nextHeld(null, event)?.id ?? followed ?? (event.id % FOLLOWED_STRIDE === 1 ? event.id : null)
   return event.type === 'operation.completed' && event.id === followed ? null : followed
 }
 

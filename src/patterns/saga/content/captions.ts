@@ -3,6 +3,7 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions, eventCaptions } from '../../../pattern-parts/views/folds.ts'
+import { aboutHeldRequest } from '../../../pattern-parts/views/heldRequest.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { SortedMap } from '../../../sim/sortedMap.ts'
 import type { MessageSent } from '../../../sim/trace.ts'
@@ -33,12 +34,13 @@ const orchestratorStatus: TraceFold<OrchestratorStatus, SagaTrace> = {
 
 export function captions(settings: SagaSettings): Captions {
   const steps = labelledStepsOf(settings)
-  return combineCaptions(
+  const all = combineCaptions(
     outageCaptions(steps, settings),
     orchestratorCaptions(steps),
     serviceCaptions(steps),
     outcomeCaptions,
   )
+  return aboutHeldRequest<SagaTrace>(all, settings, (message) => (isAboutSaga(message) ? message.saga : undefined))
 }
 
 function orchestratorCaptions(steps: readonly LabelledStep[]): Captions {

@@ -1,6 +1,7 @@
 // The picture's fold: the commands that each saga has sent, and when each open local transaction began.
 
 import { withKey } from '../../../pattern-parts/node/records.ts'
+import { type HeldRequest, nextHeld } from '../../../pattern-parts/views/heldRequest.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { TraceEvent, TraceTypes } from '../../../sim/trace.ts'
 import { serviceFields } from '../protocol/localTransactions.ts'
@@ -19,6 +20,7 @@ export interface Activity {
   readonly startTimes: StartTimes
   /** The last saga to have started or ended. */
   readonly latest: number | undefined
+  readonly held: HeldRequest
 }
 
 function nextStartTimes(before: StartTimes, event: TraceEvent<TraceTypes>): StartTimes {
@@ -32,14 +34,16 @@ function nextStartTimes(before: StartTimes, event: TraceEvent<TraceTypes>): Star
 }
 
 export const activityFold: TraceFold<Activity, SagaTrace> = {
-  start: { retries: retriesFold.start, startTimes: {}, latest: undefined },
+  start: { retries: retriesFold.start, startTimes: {}, latest: undefined, held: null },
   next: (before, event, id) => {
     const retries = retriesFold.next(before.retries, event, id)
     const startTimes = nextStartTimes(before.startTimes, event)
     const message = event.type === 'message.sent' ? event.message : undefined
     const latest = message?.type === 'request' || message?.type === 'result' ? message.saga : before.latest
-    const isSame = retries === before.retries && startTimes === before.startTimes && latest === before.latest
-    return isSame ? before : { retries, startTimes, latest }
+    const held = nextHeld(before.held, event)
+    const isSame =
+      held === before.held && retries === before.retries && startTimes === before.startTimes && latest === before.latest
+    return isSame ? before : { retries, startTimes, latest, held }
   },
 }
 

@@ -12,8 +12,8 @@ function featuredAt(untilMs: number, ...interventions: readonly string[]) {
     interventions,
     untilMs,
   })
-  const { latest, retries } = foldTrace(activityFold, trace)
-  return { saga: featuredSaga(last, settings, variant, latest), retry: lastRetryOf(retries, 1) }
+  const activity = foldTrace(activityFold, trace)
+  return { saga: featuredSaga(last, settings, variant, activity), retry: lastRetryOf(activity.retries, 1) }
 }
 
 const REJECTED = ['do payment refuseNext at 10ms', 'ask client order at 20ms']

@@ -1,12 +1,13 @@
 // Chooses the saga that the picture shows, and finds its evidence: a read of it, and its retries.
 
+import type { HeldRequest } from '../../../pattern-parts/views/heldRequest.ts'
 import { EMPTY, lookUp, type PersistentMap, put } from '../../../sim/persistentMap.ts'
 import type { RunSnapshot } from '../../../sim/replay/runSnapshot.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { SagaSettings } from '../parameters.ts'
 import { BUS, type Command, isCommandOrEvent, type StepEvent } from '../protocol/messages.ts'
 import { asReadResult, type ReadResult, type SagaTrace } from '../protocol/trace.ts'
-import { latestSagas, type Row, type SagaStatus } from './progress.ts'
+import { latestSagas, type Row, rowOf, type SagaStatus } from './progress.ts'
 
 const CANDIDATES = 6
 const NOTABLE: readonly SagaStatus[] = ['compensating', 'stuck', 'inconsistent', 'abandoned']
@@ -16,15 +17,22 @@ export interface FeaturedSaga extends Row {
   readonly read: (ReadResult & { readonly t: number }) | undefined
 }
 
-/** The latest saga that is in trouble, or else the oldest one that is running, or else the last to start or end. */
+/**
+ * The saga that is held amid traffic, or else the latest one that is in trouble, or else the oldest one that is running,
+ * or else the last to start or end.
+ */
 export function featuredSaga(
   snapshot: RunSnapshot<SagaTrace>,
   settings: SagaSettings,
   variant: string,
-  latest: number | undefined,
+  { latest, held }: { readonly latest: number | undefined; readonly held: HeldRequest },
 ): FeaturedSaga | null {
   const rows = latestSagas(snapshot, settings, variant, CANDIDATES)
+  const isHeld =
+    settings.requestRate > 0 &&
+    snapshot.operations.some(({ id, operation }) => id === held?.id && operation.type === settings.example)
   const row =
+    (held && isHeld ? rowOf(snapshot, settings, variant, held.id) : undefined) ??
     rows.findLast(({ state }) => NOTABLE.includes(state)) ??
     rows.find(({ state }) => state === 'executing') ??
     rows.find(({ saga }) => saga === latest) ??

@@ -137,7 +137,7 @@ function describe(props: Props): string {
 
 const withSaga = <P extends SceneProps<Activity, SagaSettings, SagaTrace>>(props: P) => ({
   ...props,
-  saga: featuredSaga(props.snapshot, props.settings, props.variant, props.folded.latest),
+  saga: featuredSaga(props.snapshot, props.settings, props.variant, props.folded),
 })
 
 export const picture: Picture<Activity, SagaSettings, SagaTrace> = {

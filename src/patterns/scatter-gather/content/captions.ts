@@ -2,6 +2,7 @@
 
 import type { Caption, Captions } from '../../../pattern-api/caption.ts'
 import { captionsFromFold, combineCaptions } from '../../../pattern-parts/views/folds.ts'
+import { aboutHeldRequest } from '../../../pattern-parts/views/heldRequest.ts'
 import { isMissing, type TrackedRequest } from '../../../pattern-parts/views/trackedRequest.ts'
 import { parseLine } from '../../../sim/interventions/syntax/parse.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -13,7 +14,8 @@ import { type RequestStats, requestStats } from '../picture/requestStats.ts'
 import type { ScatterGatherTrace } from '../protocol/trace.ts'
 
 export function captions(settings: ScatterGatherSettings, variant: string): Captions {
-  return combineCaptions(requestCaptions(settings, variant), stragglerCaptions(settings))
+  const all = combineCaptions(requestCaptions(settings, variant), stragglerCaptions(settings))
+  return aboutHeldRequest<ScatterGatherTrace>(all, settings, ({ call }) => call)
 }
 
 interface StragglerState {

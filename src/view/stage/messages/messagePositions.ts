@@ -38,7 +38,7 @@ export interface MessagePositions {
   readonly tone: number[]
   lossCount: number
   /** Paths of recent messages that were too fast to see. `age` goes from 0 to 1 as a trail fades. */
-  trails: readonly { readonly path: FlightPath; readonly tone: number; readonly age: number }[]
+  trails: readonly { readonly id: number; readonly path: FlightPath; readonly tone: number; readonly age: number }[]
   readonly losses: { x: number; y: number; progress: number; reason: DropReason }[]
 }
 
@@ -120,7 +120,7 @@ export function createMessageLocator(layout: Layout, patternStyles: PatternStyle
   function trailsOf(frame: Frame): MessagePositions['trails'] {
     return trailsAt(frame, (type) => toneIndexOf(type) !== PROBE_TONE).flatMap(({ sent, age }) => {
       const trajectory = trajectoryOf(sent.from, sent.to, frame)
-      return trajectory ? [{ path: trajectory.path, tone: toneIndexOf(sent.message.type), age }] : []
+      return trajectory ? [{ id: sent.id, path: trajectory.path, tone: toneIndexOf(sent.message.type), age }] : []
     })
   }
 

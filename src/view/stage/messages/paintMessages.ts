@@ -1,12 +1,12 @@
 // Paints the canvas that covers the stage: messages in flight, lost messages, and labels where they can be read. For
 // speed, messages are drawn from sprites.
-import { MESSAGE_SIZE, OUTLINE } from '../../../drawing/canvas/style.ts'
+import { HALO, MESSAGE_SIZE, OUTLINE } from '../../../drawing/canvas/style.ts'
 import type { Flight } from '../../../sim/replay/runSnapshot.ts'
 import type { Colours } from '../../colours.ts'
 import type { Frame } from '../../frame.ts'
 import type { Point } from '../../geometry/boxes.ts'
 import { createBlitter } from './blit.ts'
-import { fadeOpacity } from './flightPath.ts'
+import { fadeOpacity, writePointAt } from './flightPath.ts'
 import type { MessagePositions } from './messagePositions.ts'
 import { createLabelPainter } from './paintLabels.ts'
 import type { MessagePaintOptions, ShapeContext, VectorContext } from './paintOptions.ts'
@@ -48,6 +48,7 @@ export function createMessagePainter(canvas: HTMLCanvasElement) {
       if (!options.reducedMotion) paintTails(context, positions, options, radius)
       paintDots(context, positions, sprites)
     }
+    paintHalos(context, positions, options, radius, frame.playing)
     paintHighlightRings(context, positions, options, radius)
     paintLosses(context, positions, options)
     if (!options.hideLabels) paintLabels(context, positions, frame, options)
@@ -96,6 +97,35 @@ function paintDots(context: CanvasRenderingContext2D, positions: MessagePosition
       sprites.size,
     )
   }
+}
+
+/** Surrounds the messages of the user's request, and the heads of their trails. */
+function paintHalos(
+  context: ShapeContext,
+  { count, flights, x, y, trails }: MessagePositions,
+  { ownMessages, colours }: MessagePaintOptions,
+  radius: number,
+  isPlaying: boolean,
+): void {
+  if (!ownMessages) return
+  const centres: Point[] = []
+  for (let k = 0; k < count; k++)
+    if (ownMessages.has((flights[k] as Flight).id)) centres.push({ x: x[k] as number, y: y[k] as number })
+  for (const { id, path, age } of isPlaying ? trails : []) {
+    if (!ownMessages.has(id)) continue
+    const head = { x: 0, y: 0 }
+    writePointAt(path, age, head)
+    centres.push(head)
+  }
+  context.strokeStyle = colours.accent
+  context.lineWidth = HALO.width
+  context.globalAlpha = HALO.messageOpacity
+  for (const centre of centres) {
+    context.beginPath()
+    context.arc(centre.x, centre.y, radius + HALO.width / 2, 0, 2 * Math.PI)
+    context.stroke()
+  }
+  context.globalAlpha = 1
 }
 
 function paintHighlightRings(

@@ -1,3 +1,4 @@
+import type { OwnMessages } from '../../../drawing/moment.ts'
 import type { Colours } from '../../colours.ts'
 import type { Box, Point } from '../../geometry/boxes.ts'
 import type { StageTexts } from '../texts.ts'
@@ -17,6 +18,7 @@ export interface MessagePaintOptions {
   readonly reducedMotion: boolean
   readonly hovered: number | null
   readonly selected: number | null
+  readonly ownMessages?: OwnMessages | undefined
 }
 
 /** The part of a canvas context that drawing tails, rings and crosses needs. */

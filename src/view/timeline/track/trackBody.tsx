@@ -1,10 +1,12 @@
 // The body of the folded timeline: a track for each run, with a dot for each scripted request or operator action.
+import type { Mark } from '../../../pattern-api/status.ts'
 import { type Intervention, startTime } from '../../../sim/intervention.ts'
 import { categoryOf, isRequestOrAction } from '../../../sim/interventionCategory.ts'
 import type { Language } from '../../../text/localizedText.ts'
 import type { FrameSource } from '../../frame.ts'
 import type { TimelineBody } from '../body.ts'
-import { xOf } from '../timeScale.ts'
+import { type TimeScale, xOf } from '../timeScale.ts'
+import { RequestMark } from './RequestMark.tsx'
 import styles from './Track.module.css'
 import { Track, type TrackRun } from './Track.tsx'
 import { heightOf, middleOf, TRACK_ROOM, type TrackShape } from './trackPaths.ts'
@@ -31,6 +33,8 @@ const WORDED_TOTALS = {
   ],
 }
 const NO_TOTALS = { form: 'hidden', px: 0 }
+/** The mark of the user's request is above the track, where the knob does not hide it. */
+const OWN_MARK_Y = 3
 const TRACK_MIN_PX = 220
 const WORDED_TRACK_MIN_PX = 100
 
@@ -42,6 +46,8 @@ interface Options {
   /** Hides the totals if there is no room for their words. */
   readonly needsWords?: boolean
   readonly interventions: readonly Intervention[]
+  /** The user's latest request, which stands out on the first track. `t` is when it was sent (µs). */
+  readonly ownRequest?: { readonly t: number; readonly mark: Mark } | undefined
   /** The width of the whole timeline, in px. */
   readonly width: number
   /** A request that has taken this long (µs) has the tallest mark. */
@@ -51,8 +57,10 @@ interface Options {
   onSeek(t: number): void
 }
 
+const isInView = ({ from, span }: TimeScale, t: number): boolean => t >= from && t <= from + span
+
 export function createTrackBody(options: Options): TimelineBody {
-  const { runs, isComparing, hasRequests, needsWords, interventions, width, slowUs, ...common } = options
+  const { runs, isComparing, hasRequests, needsWords, interventions, ownRequest, width, slowUs, ...common } = options
   const count = isComparing ? 'two' : 'one'
   const [allForms, trackMinPx] =
     needsWords && hasRequests ? [WORDED_TOTALS, WORDED_TRACK_MIN_PX] : [TOTALS, TRACK_MIN_PX]
@@ -74,9 +82,10 @@ export function createTrackBody(options: Options): TimelineBody {
           <Track key={index} {...run} {...common} scale={scale} shape={shape} isScrubbing={isScrubbing} />
         ))}
         {[...requestTimes].map(
-          (t) =>
-            t >= scale.from &&
-            t <= scale.from + scale.span && <i key={t} style={{ left: xOf(scale, t), top: middleOf(shape) }} />,
+          (t) => isInView(scale, t) && <i key={t} style={{ left: xOf(scale, t), top: middleOf(shape) }} />,
+        )}
+        {ownRequest && isInView(scale, ownRequest.t) && (
+          <RequestMark mark={ownRequest.mark} at={{ left: xOf(scale, ownRequest.t), top: OWN_MARK_Y }} />
         )}
       </div>
     ),

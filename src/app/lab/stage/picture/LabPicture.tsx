@@ -18,6 +18,7 @@ import { useScreenHas } from '../../../ui/state/screenMode.ts'
 import { useViolationMarks } from '../../claims/useViolationMarks.ts'
 import { interventionTime } from '../../faults/activeFaults.ts'
 import { findRestriction } from '../../faults/restrictions.ts'
+import { ownMessagesAt } from '../../ownRequest/ownRequest.ts'
 import { performAction } from '../performAction.ts'
 import type { StageAreaProps } from '../StageArea.tsx'
 import { useAnnouncedEvents } from '../useAnnouncedEvents.ts'
@@ -73,6 +74,7 @@ export function LabPicture(props: Props) {
           highlighted={highlightedNodes}
           hidden={hidden}
           violationMarks={violationMarks}
+          ownMessagesAt={side === openSide ? ownMessagesAt : undefined}
           selectedMessage={selection?.kind === 'message' ? selection.id : undefined}
         >
           {(drawn) => (
