@@ -32,6 +32,7 @@ const ADVICE = {
   },
 }
 const MAX_ADVICE_ITEM_CHARACTERS = 320
+const MAX_SIMPLIFICATION_WORDS = { en: 200, fr: 220 }
 
 const plainText = (markdown: string): string => markdown.replace(/^#.*|\]\([^)]*\)|[[*`]/gm, '').trim()
 
@@ -54,6 +55,10 @@ export function findOutlineProblems(markdown: string, language: Language): strin
     if (lines.length > PSEUDOCODE.lines || lines.some((line) => line.length > PSEUDOCODE.columns))
       problems.push(`Pseudocode has at most ${PSEUDOCODE.lines} lines of ${PSEUDOCODE.columns} characters.`)
   }
+  const simplifications = plainText(/^## [^\n]*simulation simplifie.*?(?=^## |$(?!\n))/ms.exec(markdown)?.[0] ?? '')
+  const words = simplifications.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length
+  if (words > MAX_SIMPLIFICATION_WORDS[language])
+    problems.push(`The simplifications take ${words} words. Move the lesser ones to \`Simplified:\` comments in the code.`)
   const answers = readAnswers(markdown, language)
   if (answers.length !== QUESTION_COUNT || answers.includes(''))
     problems.push(

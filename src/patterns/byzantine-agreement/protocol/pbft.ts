@@ -1,6 +1,6 @@
 // The normal case of Castro and Liskov, "Practical Byzantine Fault Tolerance", §4.2. The commander is the primary.
 // Simplified: there is no client, view change, checkpoint or retransmission, and links stand in for signatures. A
-// replica works only on its latest order, and gives it up if it crashes.
+// replica keeps only each sender's latest votes, works only on its latest order, and gives it up if it crashes.
 import { setup } from 'xstate'
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { SYNC } from '../../../pattern-parts/node/effects.ts'

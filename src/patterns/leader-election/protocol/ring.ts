@@ -2,6 +2,7 @@
 // highest-ranked node returns to its owner. With failure detection, each hop is acknowledged and a silent successor is
 // skipped. Without it, this is exactly the original algorithm, which assumes that nothing fails.
 // Simplified: every node knows the whole ring and never repairs it, so the next token tries a skipped node again.
+// The token of a crashed node is discarded.
 
 import { assign, cancel, not, setup } from 'xstate'
 import { rank } from '../../../pattern-parts/election/rank.ts'

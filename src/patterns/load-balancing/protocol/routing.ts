@@ -3,6 +3,8 @@
 // Simplified: a failed request is neither retried on another server nor counted against its server (nginx's
 // `proxy_next_upstream` and `max_fails`). Only `weightedRoundRobin` uses weights. Removing a server takes as many failed
 // health checks just after a start as it does later.
+// A server's checks never overlap, so a long timeout makes them less frequent. The power of two choices draws two distinct
+// servers, whereas independent draws could pick one twice.
 
 import {
   leastConnections,

@@ -1,6 +1,7 @@
 // The connection of an MQTT publisher or subscriber. While `connecting`, it repeats CONNECT and queues what it must publish.
 // While `connected`, it exchanges packets and pings the broker (MQTT 3.1.1, §3.1.2.10 and §4.8).
-// Simplified: it tries to reconnect every second, whereas real clients wait longer for CONNACK, and back off.
+// Simplified: it tries to reconnect every second, whereas real clients wait longer for CONNACK (30 s in Paho for
+// Java), and back off.
 
 import { setup } from 'xstate'
 import { enqueueEffects } from '../../../pattern-parts/node/effects.ts'

@@ -3,6 +3,7 @@
 // return.
 // Simplified: there is one topic, and queues are unbounded. A QoS 2 message is passed on at its PUBLISH rather than its
 // PUBREL, which the specification allows (figure 4.3).
+// A session never expires, as in 3.1.1, and QoS 0 messages are not queued, although a broker may do so.
 
 import { diskRecords } from '../../../pattern-parts/node/diskRecords.ts'
 import { type Effect, erase, SYNC } from '../../../pattern-parts/node/effects.ts'

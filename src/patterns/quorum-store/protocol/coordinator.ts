@@ -1,5 +1,7 @@
 // How a node coordinates a request (Dynamo §4.5). It contacts the key's replicas, responds to the client once R or W of
 // them have responded, and then waits for the rest until the timeout. A write that misses its quorum is not rolled back.
+// Simplified: a read contacts all N replicas. Cassandra contacts R, plus one if a response is slow (speculative retry), and
+// sends an unacknowledged repair to another replica. It waits 2 s for a write and 5 s for a read.
 
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import { contextOfVersions, mergeVersions, type Versions } from '../../../pattern-parts/algorithms/versions.ts'

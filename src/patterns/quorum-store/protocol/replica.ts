@@ -2,6 +2,7 @@
 // stale ones. There is no leader, so every node does all of this (Dynamo §4).
 // Simplified: a coordinator also contacts replicas that it knows to be down, whereas Cassandra rejects the request
 // immediately if too few are up. Nothing is ever deleted, so there are no tombstones.
+// A key holds one value, whereas each column of a Cassandra row has its own timestamp.
 
 import { setup } from 'xstate'
 import type { TimerFired } from '../../../pattern-parts/node/effects.ts'

@@ -35,7 +35,8 @@ export function pages(partition: number, log: Log, from: number, written: number
  * Recovers the log from disk: the longest contiguous run of segments that ends with the newest one. As in Kafka's
  * LogLoader, the segments before `start` were deleted, even if that leaves none, and a corrupt segment is dropped with
  * all those after it (recoverLog). `written` is the last segment on disk, so that the next flush erases them.
- * Simplified: Kafka keeps a segment's records up to the damage, and checks only the segments that were not flushed.
+ * Simplified: Kafka keeps a segment's records up to the damage, and checks only the segments that were not flushed,
+ * after an unclean shutdown.
  */
 export function logOnDisk(partition: number, disk: Readonly<Record<string, Json>>, start: number, slots: number) {
   const stored: Segment[] = []

@@ -116,6 +116,8 @@ export function dropBefore(log: Log, before: number): Log {
 /**
  * The offset before which retention deletes records. It deletes only whole segments below the high watermark.
  * Simplified: the active segment never expires, whereas Kafka then starts a new one and deletes it (deleteSegments).
+ * As in Kafka, a record dated in the future holds up deletion by age. Ours are dated by their leader. Kafka's are dated by
+ * the producer by default, and since 4.0 it rejects those that are more than an hour ahead.
  */
 export function expiredBefore(log: Log, hw: number, records: number, ageMs: number, now: number): number {
   let before = log.start

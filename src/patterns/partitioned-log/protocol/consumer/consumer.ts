@@ -3,7 +3,7 @@
 // Membership follows Kafka's classic consumer (AbstractCoordinator, ConsumerCoordinator). Heartbeats continue during processing,
 // and their responses take effect at the next poll. Without a response, the consumer keeps its partitions and keeps working.
 // Simplified: the coordinator never moves. max.poll.interval.ms is not enforced, so a rebalance waits for a busy consumer.
-// A consumer that is told to leave drops its current batch.
+// A consumer that is told to leave drops its current batch. It reads only from leaders.
 import { setup } from 'xstate'
 import { handlerActions } from '../../../../pattern-parts/node/handlerActions.ts'
 import { inOrder } from '../../../../pattern-parts/node/reducerMachine.ts'
