@@ -57,6 +57,11 @@ test('a student goes from their book to a chapter, a lesson, the quiz and their 
   await nextDay.close()
 
   await link(labOf(page).labels.topBar.home).click()
+  await button('My progress').click()
+  await expect(page.getByRole('list', { name: 'Chapter quizzes' }).getByRole('listitem')).toHaveText([
+    `DDIA, 1st edition, chapter 6: Partitioning Last score: 0 out of ${count}`,
+  ])
+  await page.keyboard.press('Escape')
   await link('Programming exercises').click()
   await expect(page.getByRole('dialog').getByRole('link', { name: /^Token bucket/ })).toBeVisible()
   await expectNoTeaching(page.getByRole('dialog'))

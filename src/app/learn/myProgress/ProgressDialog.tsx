@@ -1,4 +1,4 @@
-// Shows the learner's progress topic by topic, and exports, imports or erases it.
+// Shows the learner's quiz scores and progress by topic, and exports, imports or erases it.
 import { useEffect, useState } from 'react'
 import { lastActivity } from '../../../runs/progress/progress.ts'
 import { writeProgressFile } from '../../../runs/progress/progressFile.ts'
@@ -16,6 +16,7 @@ import { useMissedQuestions } from '../progress/missedQuestions.ts'
 import { eraseProgress, useProgress } from '../progress/progressStore.ts'
 import { ReviewButton } from '../progress/ReviewButton.tsx'
 import { progressTexts } from '../progress/texts.ts'
+import { ChapterScores } from './ChapterScores.tsx'
 import css from './ProgressDialog.module.css'
 import { Topics } from './Topics.tsx'
 import { progressDialogTexts } from './texts.ts'
@@ -33,6 +34,7 @@ export function ProgressDialog() {
     <Dialog title={title} width="wide" onClose={closeDialog}>
       <div className={css.content}>
         <ReviewButton questions={missed} className={controls.primary} />
+        <ChapterScores />
         <Topics missed={missed} />
         <a className={css.practice} href={PRACTICE_LINK} onClick={closeDialog}>
           {text(PRACTICE_TITLE)}

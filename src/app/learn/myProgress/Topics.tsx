@@ -135,7 +135,8 @@ function Topic({ card, isOpen, missed: allMissed }: TopicProps) {
                 <span className={css.left} role="img" aria-label={texts.left} />
               )}
               <span>
-                <small>{kind}</small> <span>{text(itemTitle)}</span>
+                <small>{kind}</small> <span>{text(itemTitle)}</span>{' '}
+                {key in progress.done && hasMisses(key) && <small>{texts.notCounted}</small>}
               </span>
             </a>
           </li>

@@ -2,6 +2,8 @@ const en = {
   empty: 'Read a lesson or start a story, and its topic will appear here.',
   counts: (done: number, left: number) => `${done} done · ${left} left`,
   left: 'to do',
+  notCounted: 'Counts as done once you get its missed questions right',
+  quizzes: 'Chapter quizzes',
   notStarted: (count: number) => `Topics not started (${count})`,
   storage: {
     saved: 'Your progress is saved in this browser only. To continue on another device, export it and import it there.',
@@ -26,6 +28,8 @@ const fr: typeof en = {
   empty: 'Lisez une leçon ou commencez une histoire\u00a0: son sujet apparaîtra ici.',
   counts: (done, left) => `${done} ${done > 1 ? 'terminés' : 'terminé'} · ${left} à faire`,
   left: 'à faire',
+  notCounted: 'Ne comptera qu’une fois ses questions manquées réussies',
+  quizzes: 'Quiz des chapitres',
   notStarted: (count) => `Sujets non commencés (${count})`,
   storage: {
     saved:
