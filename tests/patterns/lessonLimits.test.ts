@@ -60,7 +60,7 @@ test('message-queue: after a restart of the queue, a message waits for a poll to
 
 test.each([
   ['cut zk->c1 from 1.5s', 'a client’s attempts to reconnect keep its session alive, so its znode blocks the queue'],
-  ['delay +4s on zk->c1 from 1.5s', 'once a round trip takes two thirds of the timeout, so its znode then blocks'],
+  ['delay +2s on zk->c1 from 1.5s', 'a third of the timeout, it therefore keeps reconnecting, and its znode blocks'],
 ])('coordination-service: the lock is never passed on after “%s”', async (fault, quotation) => {
   const lines = ['ask c1 lock at 1s', fault, 'ask c2 lock at 2s']
   const { nodes } = await play('coordination-service', quotation, lines, {
@@ -68,6 +68,17 @@ test.each([
   })
   expect(nodes.zk?.znodes).toMatchObject([{ client: 'c1' }, { client: 'c2' }])
   expect(nodes.c2?.state).toBe('waiting')
+})
+
+test('coordination-service: a client stays connected until a round trip takes a third of the 6 s timeout', async () => {
+  const connectsWith = async (delay: string) => {
+    const quotation = 'Once a round trip takes a third of the timeout'
+    const spec = { parameters: { requestRate: 0, latency: 20, jitter: 0 } }
+    const { eventsAfter } = await play('coordination-service', quotation, [`delay +${delay} on zk->c1 from 1.5s`], spec)
+    return countMessages(eventsAfter(2)).Connect ?? 0
+  }
+  expect(await connectsWith('1900ms')).toBe(0)
+  expect(await connectsWith('2s')).toBeGreaterThan(5)
 })
 
 test('sidecar: a crash of the collector resets its count, but no line counts as lost', async () => {
@@ -167,6 +178,18 @@ test.each([
 ])('leader-follower: requests go on failing, as in “%s”', async (quotation, lines) => {
   const { outcomesAfter } = await play('leader-follower', quotation, lines)
   expect(outcomesAfter(20).filter((outcome) => outcome !== 'ok').length).toBeGreaterThan(5)
+})
+
+test('leader-follower: synchronous replication carries on with the other follower, and never without one', async () => {
+  const quotation = 'If that follower fails, another takes its place, but replication never becomes asynchronous'
+  const writeAfter = async (...crashes: string[]) => {
+    const spec = { ...NO_TRAFFIC, variant: 'sync' }
+    const { outcomesAfter } = await play('leader-follower', quotation, [...crashes, 'ask client put x=1 at 2s'], spec)
+    return outcomesAfter(2)
+  }
+  expect(await writeAfter('crash f1 at 1s')).toEqual(['ok'])
+  expect(await writeAfter('crash f2 at 1s')).toEqual(['ok'])
+  expect(await writeAfter('crash f1 at 1s', 'crash f2 at 1s')).toEqual(['unknown'])
 })
 
 test('split-brain: a duplicated request sells a second ticket', async () => {

@@ -407,8 +407,8 @@ export const lagAndFailover: Walkthrough<ReplicationSettings> = {
         fr: 'Dans cette exécution, x=7 attend un follower depuis près de 10 s : sa case est encore creuse. Observez le client.',
       },
       says: {
-        en: 'Both followers are cut off. The leader waits 10 s for them, then falls back to asynchronous replication. It acknowledges x=7 and x=8 as usual, although it holds the only copy of each. This is MySQL’s “semi-synchronous”: Kleppmann’s book uses the word for one synchronous follower, with no timeout.',
-        fr: 'Les deux followers sont injoignables. Le leader les attend 10 s, puis repasse en réplication asynchrone. Il acquitte x=7 et x=8 comme d’habitude, alors qu’il en détient la seule copie. C’est le « semi-synchrone » de MySQL : chez Kleppmann, ce mot désigne un seul follower synchrone, sans timeout.',
+        en: 'Both followers are cut off. The leader waits 10 s for them, then falls back to asynchronous replication. It acknowledges x=7 and x=8 as usual, although it holds the only copy of each. This is MySQL’s “semi-synchronous”: Kleppmann’s book uses the word for always having one synchronous follower.',
+        fr: 'Les deux followers sont injoignables. Le leader les attend 10 s, puis repasse en réplication asynchrone. Il acquitte x=7 et x=8 comme d’habitude, alors qu’il en détient la seule copie. C’est le « semi-synchrone » de MySQL : chez Kleppmann, ce mot signifie qu’il y a toujours un follower synchrone.',
       },
       short: {
         en: 'After 10 s without a follower, the leader falls back to asynchronous replication.',
