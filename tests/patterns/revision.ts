@@ -58,7 +58,9 @@ export function findOutlineProblems(markdown: string, language: Language): strin
   const simplifications = plainText(/^## [^\n]*simulation simplifie.*?(?=^## |$(?!\n))/ms.exec(markdown)?.[0] ?? '')
   const words = simplifications.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length
   if (words > MAX_SIMPLIFICATION_WORDS[language])
-    problems.push(`The simplifications take ${words} words. Move the lesser ones to \`Simplified:\` comments in the code.`)
+    problems.push(
+      `The simplifications take ${words} words. Move the lesser ones to \`Simplified:\` comments in the code.`,
+    )
   const answers = readAnswers(markdown, language)
   if (answers.length !== QUESTION_COUNT || answers.includes(''))
     problems.push(

@@ -163,8 +163,8 @@ export const choosingAnOffer: Walkthrough<CompositionSettings, CompositionTrace>
       numbers: (now) => ({ parts: Number(responseOf(now).parts), missing: String(responseOf(now).missing) }),
       question: {
         premise: {
-          en: 'An aggregator requests an offer from four shops, and returns the cheapest that arrives before its deadline. It has no other rule. @s3 usually wins, at €9, but it was too slow last time.',
-          fr: 'Un agrégateur demande une offre à quatre vendeurs, et renvoie la moins chère de celles qui arrivent avant sa deadline. Il n’a pas d’autre règle. @s3 l’emporte d’habitude, à 9 €, mais il a été trop lent la dernière fois.',
+          en: 'An aggregator requests an offer from four shops, and returns the cheapest that arrives before its deadline. It has no other rule. @s3 usually wins, at €9, but it was too slow for the latest request.',
+          fr: 'Un agrégateur demande une offre à quatre vendeurs, et renvoie la moins chère de celles qui arrivent avant sa deadline. Il n’a pas d’autre règle. @s3 l’emporte d’habitude, à 9 €, mais il a été trop lent à la dernière requête.',
         },
         asks: {
           en: '@s3 is fast again, but a bug makes @s2 quote €0. Which offer will win?',

@@ -75,7 +75,7 @@ export const composingAPage: Walkthrough<CompositionSettings, CompositionTrace> 
             right: (now) => latencyMs(now) >= 165 && latencyMs(now) < 230,
           },
           {
-            says: { en: 'About half as long as before', fr: 'À peu près deux fois moins qu’avant' },
+            says: { en: 'About half as long', fr: 'À peu près deux fois moins' },
             why: {
               en: 'That could happen if one call had to wait for the result of another, but these calls are independent.',
               fr: 'Ce serait possible si un appel devait attendre le résultat d’un autre, mais ici les appels sont indépendants.',

@@ -232,7 +232,7 @@ export const singleEntryPoint: Walkthrough<GatewaySettings> = {
         },
         answers: [
           {
-            says: { en: 'The same as before', fr: 'Au même qu’avant' },
+            says: { en: 'The same as with one gateway', fr: 'Au même qu’avec une seule passerelle' },
             why: {
               en: 'That would be true if the gateways shared their counters.',
               fr: 'Ce serait vrai si les passerelles partageaient leurs compteurs.',

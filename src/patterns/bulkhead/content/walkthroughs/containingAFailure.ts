@@ -137,7 +137,7 @@ export const containingAFailure: Walkthrough<BulkheadSettings> = {
             right: (now) => rejectedCheckouts(now) === 0,
           },
           {
-            says: { en: 'Half as many as before', fr: 'Deux fois moins qu’avant' },
+            says: { en: 'Half as many as with one pool', fr: 'Deux fois moins qu’avec un seul pool' },
             why: {
               en: '@a keeps half of the permits, which is more than it needs.',
               fr: '@a conserve la moitié des permis, ce qui lui suffit largement.',

@@ -137,8 +137,8 @@ export const noisyNeighbour: Walkthrough<DatabaseSettings> = {
           {
             says: { en: 'None of them', fr: 'Aucun' },
             why: {
-              en: 'The reports are no faster than before, and now have only two connections.',
-              fr: 'Les rapports ne sont pas plus rapides qu’avant, et n’ont plus que deux connexions.',
+              en: 'The reports are just as slow, and now have only two connections.',
+              fr: 'Les rapports sont toujours aussi lents, et n’ont plus que deux connexions.',
             },
             right: (now) => waitingAt(now, 'reportsDb') === 0,
           },

@@ -225,7 +225,7 @@ export const cacheStampede: Walkthrough<CacheSettings> = {
             right: (now) => outageS(DELETED_MS, now) < 1,
           },
           {
-            says: { en: 'Just as long as before', fr: 'Aussi longtemps qu’avant' },
+            says: { en: 'Just as long', fr: 'Tout aussi longtemps' },
             why: {
               en: 'The database is no faster, but it stops receiving queries once the price stays in the cache.',
               fr: 'La base n’est pas plus rapide, mais elle ne reçoit plus de requêtes dès que le prix reste dans le cache.',

@@ -57,8 +57,8 @@ export const countingTheMoney: Walkthrough<SnapshotSettings, SnapshotTrace> = {
           {
             says: { en: 'It can be too low or too high', fr: 'Il peut être trop bas ou trop haut' },
             why: {
-              en: 'Here, money in transit is missed. The banks also reply at different times, so money can be counted twice, as you will see next.',
-              fr: 'Ici, l’argent en transit est oublié. Et comme les banques répondent à des instants différents, un virement peut aussi être compté deux fois, comme vous allez le voir.',
+              en: 'Here, money in transit is missed. The banks also reply at different times, so money can be counted twice.',
+              fr: 'Ici, l’argent en transit est oublié. Et comme les banques répondent à des instants différents, un virement peut aussi être compté deux fois.',
             },
             right: true,
           },

@@ -54,7 +54,7 @@ export const brokenIsFastest: Walkthrough<LoadBalancingSettings> = {
         },
         answers: [
           {
-            says: { en: 'Fewer than before', fr: 'Moins qu’avant' },
+            says: { en: 'Less than a quarter', fr: 'Moins d’un quart' },
             why: {
               en: 'The load balancer counts active requests, but does not look at the responses.',
               fr: 'Le load balancer compte les requêtes actives, mais n’examine pas les réponses.',
@@ -62,7 +62,7 @@ export const brokenIsFastest: Walkthrough<LoadBalancingSettings> = {
             right: (now) => shareOfBroken(now) < 20,
           },
           {
-            says: { en: 'A quarter, as before', fr: 'Un quart, comme avant' },
+            says: { en: 'Still a quarter', fr: 'Toujours un quart' },
             why: {
               en: 'That would be true with round robin.',
               fr: 'Ce serait vrai en round robin.',

@@ -193,7 +193,7 @@ export const equalTurns: Walkthrough<LoadBalancingSettings> = {
             right: false,
           },
           {
-            says: { en: 'To @s2, as before', fr: 'À @s2, comme avant' },
+            says: { en: 'Still to @s2', fr: 'Toujours à @s2' },
             why: {
               en: 'At first, a crashed server looks just like a slow one.',
               fr: 'Au début, rien ne distingue un serveur en panne d’un serveur lent.',

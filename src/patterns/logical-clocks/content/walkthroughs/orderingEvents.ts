@@ -162,8 +162,8 @@ export const orderingEvents: Walkthrough<ClockSettings> = {
           fr: 'Trois nœuds rejouent une exécution avec des horloges vectorielles, dont les compteurs sont dans l’ordre n1, n2, n3. n1 a envoyé une question à n2, et a reçu la réponse lors d’un événement D, estampillé [2,2,0]. Il n’y a pas eu d’autre message.',
         },
         asks: {
-          en: 'As before, @n3 is about to record its first event, E, well after D. Which timestamp will E get?',
-          fr: 'Comme tout à l’heure, @n3 va enregistrer son premier événement, E, bien après D. Quelle sera son estampille ?',
+          en: '@n3 is about to record its first event, E, well after D. Which timestamp will E get?',
+          fr: '@n3 va enregistrer son premier événement, E, bien après D. Quelle sera son estampille ?',
         },
         answers: [
           {

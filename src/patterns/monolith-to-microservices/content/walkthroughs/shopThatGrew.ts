@@ -163,7 +163,7 @@ export const shopThatGrew: Walkthrough<ShopSettings> = {
       holds: [(now) => queueLength(now, 'users') > 30 && queueLength(now, 'p1') === 0],
       question: {
         premise: {
-          en: 'A shop’s monolith has been split into a user service and a product service, on separate machines behind a gateway. Each page calls one and then the other, and needs the same 50 ms of work as before.',
+          en: 'A shop’s monolith has been split into a user service and a product service, on separate machines behind a gateway. Each page calls one and then the other, and needs the same 50 ms of work as in the monolith.',
           fr: 'Le monolithe d’une boutique a été découpé en un service utilisateurs et un service produits, sur des machines distinctes, derrière une passerelle. Chaque page appelle l’un puis l’autre, et demande toujours 50 ms de travail.',
         },
         asks: {

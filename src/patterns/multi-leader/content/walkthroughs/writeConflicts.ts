@@ -129,8 +129,8 @@ export const writeConflicts: Walkthrough<MultiLeaderSettings> = {
           fr: 'Deux sites, @lyon et @oslo, règlent les conflits par last write wins. Pendant une partition réseau, @lyon a renommé un produit « Red shoes » à 4 s, et @oslo l’a renommé « Warm shoes » à 6 s. Avec des horloges justes, les deux sites ont fini par garder « Warm shoes ».',
         },
         asks: {
-          en: 'Now suppose that @lyon’s clock is 5 s ahead. The users rename the product at the same moments as before. Which name do the sites end up with?',
-          fr: 'Supposons maintenant que l’horloge de @lyon avance de 5 s. Les utilisateurs renomment le produit aux mêmes instants qu’avant. Quel nom les sites gardent-ils ?',
+          en: 'Now suppose that @lyon’s clock is 5 s ahead. The product is still renamed there at 4 s, and in @oslo at 6 s. Which name do the sites end up with?',
+          fr: 'Supposons maintenant que l’horloge de @lyon avance de 5 s. Le produit y est toujours renommé à 4 s, puis à @oslo à 6 s. Quel nom les sites gardent-ils ?',
         },
         answers: [
           {
@@ -238,7 +238,7 @@ export const writeConflicts: Walkthrough<MultiLeaderSettings> = {
           fr: 'Deux sites, @lyon et @oslo, ont chacun un leader et une horloge juste. Ils stockent les « j’aime » d’un produit sous la forme d’un simple nombre, qui valait 5 au début d’une partition réseau. @lyon en a ensuite reçu 2, et en affiche 7. Plus tard, @oslo en a reçu 3, et en affiche 8.',
         },
         asks: {
-          en: 'The sites use last write wins again. How many likes will they show once the network heals?',
+          en: 'The sites use last write wins. How many likes will they show once the network heals?',
           fr: 'Les sites appliquent de nouveau la règle last write wins. Combien de « j’aime » afficheront-ils une fois le réseau rétabli ?',
         },
         answers: [

@@ -250,7 +250,7 @@ export const acksAndFailover: Walkthrough<LogSettings, LogTrace> = {
             right: (now) => allEndAt(now, FOLLOWERS, 2),
           },
           {
-            says: { en: 'It will be lost, as before', fr: 'Il sera perdu, comme avant' },
+            says: { en: 'It will still be lost', fr: 'Il sera tout de même perdu' },
             why: {
               en: 'The copy on @b1 is lost, but the producer still has its own.',
               fr: 'La copie de @b1 est perdue, mais le producteur a encore la sienne.',

@@ -212,8 +212,8 @@ export const topicsAndOffsets: Walkthrough<LogSettings> = {
           {
             says: { en: 'It will get errors', fr: 'Il recevra des erreurs' },
             why: {
-              en: 'The broker is still running, so it accepts every record as before.',
-              fr: 'Le broker fonctionne toujours, et accepte donc tous les messages comme avant.',
+              en: 'The broker is still running, so it keeps accepting every record.',
+              fr: 'Le broker fonctionne toujours, et continue donc d’accepter tous les messages.',
             },
             right: ({ metrics }) => Number(metrics.recordsGivenUp) > 0,
           },

@@ -88,8 +88,8 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
           },
           {
             says: {
-              en: 'About as many as before',
-              fr: 'À peu près autant qu’avant',
+              en: 'About the same number',
+              fr: 'À peu près autant',
             },
             why: {
               en: 'One pricing worker handles 4 orders per second, so no more than 4 can leave the pipeline.',
@@ -99,8 +99,8 @@ export const bottleneck: Walkthrough<PipelineSettings> = {
           },
           {
             says: {
-              en: 'Fewer than before',
-              fr: 'Moins qu’avant',
+              en: 'Fewer orders',
+              fr: 'Moins de commandes',
             },
             why: {
               en: 'The queue protects the pricing worker, which takes one order at a time however many are waiting.',

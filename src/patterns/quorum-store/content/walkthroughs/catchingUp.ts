@@ -278,7 +278,7 @@ export const catchingUp: Walkthrough<QuorumSettings> = {
         },
         answers: [
           {
-            says: { en: '7, as before', fr: '7, comme avant' },
+            says: { en: 'Still 7', fr: 'Toujours 7' },
             why: {
               en: 'The client only reads, but the coordinator sees that this copy is stale, and replaces it.',
               fr: 'Le client ne fait que lire, mais le coordinateur voit que cette copie est obsolète, et la remplace.',

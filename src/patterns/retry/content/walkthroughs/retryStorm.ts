@@ -240,10 +240,10 @@ export const retryStorm: Walkthrough<RetrySettings> = {
             right: (now) => recoveredAtS(now) <= SPIKE_END_S + 5,
           },
           {
-            says: { en: 'In about 22 seconds, as before', fr: 'En 22 secondes environ, comme avant' },
+            says: { en: 'In about 22 seconds, as with the budget', fr: 'En 22 secondes environ, comme avec le budget' },
             why: {
-              en: 'Last time it processed the whole queue. Now it skips most of it.',
-              fr: 'Tout à l’heure, il traitait toute la file. Cette fois, il en écarte la plus grande partie.',
+              en: 'With the budget, it processed the whole queue. Here it skips most of it.',
+              fr: 'Avec le budget, il traitait toute la file. Ici, il en écarte la plus grande partie.',
             },
             right: (now) => recoveredAtS(now) > SPIKE_END_S + 5 && !isDown(now),
           },

@@ -222,7 +222,7 @@ export const eviction: Walkthrough<RegistrySettings, RegistryTrace> = {
         },
         answers: [
           {
-            says: { en: 'When its lease expires, as before', fr: 'À l’expiration de son bail, comme avant' },
+            says: { en: 'When its lease expires', fr: 'À l’expiration de son bail' },
             why: {
               en: 'That would be true with seven instances or more, where one is less than 15% of the total.',
               fr: 'Ce serait vrai à partir de sept instances, car une seule représente alors moins de 15 % du total.',

@@ -134,8 +134,8 @@ export const whenToStopWaiting: Walkthrough<WindowSettings> = {
           fr: 'Un opérateur de flux compte les événements de deux sources, par fenêtres en temps d’événement. Jusqu’ici, il a deux règles. Son watermark est le plus petit de ceux des sources, dont chacun suit le plus grand horodatage reçu de sa source. Une fenêtre se déclenche quand ce watermark dépasse sa fin.',
         },
         asks: {
-          en: 'In a new run, @s2 crashes at 5 s, while @s1 keeps sending. With only the rules so far, what happens to the next windows?',
-          fr: 'Dans une nouvelle exécution, @s2 tombe en panne à 5 s, tandis que @s1 continue d’émettre. Avec les seules règles vues jusqu’ici, que deviennent les fenêtres suivantes ?',
+          en: 'In a new run, @s2 crashes at 5 s, while @s1 keeps sending. Without any further rule, what happens to the next windows?',
+          fr: 'Dans une nouvelle exécution, @s2 tombe en panne à 5 s, tandis que @s1 continue d’émettre. Sans autre règle, que deviennent les fenêtres suivantes ?',
         },
         answers: [
           {

@@ -151,7 +151,7 @@ export const skippedEvent: Walkthrough<OutboxSettings> = {
           fr: 'La transaction de chaque commande écrit un événement dans une table outbox. Un premier relais se fiait aux numéros, et a sauté l’événement de la commande B, validée après la commande C. Un deuxième relais l’a évité en marquant chaque événement comme envoyé.',
         },
         asks: {
-          en: 'A third relay marks nothing. It reads the database’s transaction log, and only remembers how far it has read. B starts before C and commits after it, as before. What happens to B’s event?',
+          en: 'A third relay marks nothing. It reads the database’s transaction log, and only remembers how far it has read. B starts before C and commits after it. What happens to B’s event?',
           fr: 'Un troisième relais ne marque rien. Il lit le journal des transactions de la base, et retient seulement jusqu’où il a lu. B commence toujours avant C, et se termine après. Que devient son événement ?',
         },
         answers: [
