@@ -29,7 +29,7 @@ function listAsks({ run, past, origin }: SessionState): Ask[] {
 }
 
 /** `t` is the playhead (µs). A paused one can be just short of the whole µs at which a request was added. */
-export function ownRequestAt(t: number): OwnRequest | undefined {
+function ownRequestAt(t: number): OwnRequest | undefined {
   const session = useSession.getState()
   const { run, past, pattern, settings } = session
   if (run !== listedFor?.run || past !== listedFor.past) {
