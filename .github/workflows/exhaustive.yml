@@ -42,3 +42,20 @@ jobs:
         env:
           # The runner comes with Firefox.
           FAULTLINE_FIREFOX: firefox
+
+  # The tests' random runs are fixed. This job tries others, and only reports how many have a wrong status.
+  statuses:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: lts/*
+          cache: npm
+      - run: npm ci
+      - name: Check the statuses with this week's seed
+        run: |
+          npm run -s statuses -- --runs 6 --seed "$(date +%G%V)" > statuses.txt || true
+          cat statuses.txt
+          grep 'runs fail' statuses.txt >> "$GITHUB_STEP_SUMMARY"

@@ -12,6 +12,7 @@ export const STARTER_FOLDER = `src/templates/${STARTER.id}`
 export const STARTER_TEST_FILES = [
   `tests/crosscheck/patterns/${STARTER.id}.ts`,
   `tests/recovery/patterns/${STARTER.id}.ts`,
+  `tests/status/patterns/${STARTER.id}.ts`,
   `tests/status/sentences/${STARTER.id}.md`,
   `tests/status/unfelt/${STARTER.id}.md`,
   `tests/status/withoutLevel/${STARTER.id}.txt`,

@@ -58,7 +58,7 @@ export function kindOf(run: Period, healthy: Period, unsent: number): ImpactKind
   const isOverdue = requests.longestWait > slowAfter(Math.max(requests.slowest, usual.slowest, usual.longestWait))
   const isSlower = requests.median > slowAfter(usual.median) || requests.slowest > slowAfter(usual.slowest)
 
-  if (status.level === 'stopped') return 'down'
+  if (status.level === 'stopped' && healthy.status.level !== 'stopped') return 'down'
   if (status.kind === 'partly-down') return status.kind
   if (isSilent && !isServing(status)) return 'down'
   if (wasStopped || isSilent || requests.pastSilences.some(isOutage)) return 'interrupted'

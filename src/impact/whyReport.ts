@@ -1,6 +1,6 @@
 // What `why --json` prints and the library's `why` returns: the impact of a run's faults, then each of its violations.
 import type { Pattern } from '../pattern-api/definePattern.ts'
-import type { Level } from '../pattern-api/status.ts'
+import type { Level, Status } from '../pattern-api/status.ts'
 import { writeLink } from '../runs/links/link.ts'
 import { reportViolations, type Violations } from '../runs/why/violationReport.ts'
 import type { Run } from '../sim/run.ts'
@@ -12,18 +12,21 @@ import { type Comparer, createComparer } from './comparer.ts'
 import { faultsUntil, healthyRunOf } from './faults.ts'
 import { type ImpactKind, isOngoing } from './kind.ts'
 import { findNextStep, type NextStep } from './nextStep.ts'
+import { createObserver } from './observer.ts'
 import { haveSameMessages } from './sameMessages.ts'
 import { describeLatestAction, describePast } from './story.ts'
 
 export interface Why extends Violations {
   /** The version of this format. */
   readonly faultlineWhy: 1
+  /** The status at the end of the run, which a setting can spoil as well as a fault. */
+  readonly status: StatusReport
   /** Null for a run without faults. */
   readonly impact: ImpactReport | null
 }
 
 interface StatusReport {
-  /** Null if the pattern has no rule for these faults. */
+  /** Null if neither the pattern's rules nor the requests decide it. */
   readonly level: Level | null
   readonly says: LocalizedText
 }
@@ -50,12 +53,19 @@ export interface ImpactReport {
 }
 
 export async function createWhyReport(run: Run, pattern: Pattern): Promise<Why> {
-  // Both start at once, because the library's time limit on a program only covers what happens before the first await.
+  // Everything starts at once, because the library's time limit on a program only covers what happens before the first await.
+  const own = faultsUntil(run, pattern, run.until).length === 0 ? reportStatus(run, pattern) : undefined
   const [impact, violations] = await Promise.all([
     reportImpact(run, pattern, findNextStep),
     reportViolations(run, pattern),
   ])
-  return { faultlineWhy: 1, impact, ...violations }
+  return { faultlineWhy: 1, status: own ?? impact?.status ?? reportStatus(run, pattern), impact, ...violations }
+}
+
+function reportStatus(run: Run, pattern: Pattern): StatusReport {
+  const { history, t } = createObserver(run, pattern)(run, run.until)
+  const { level, says } = history.statusAt(t) as Status
+  return { level, says }
 }
 
 /** Without `findStep`, it gives only what happened and why, which is much quicker. */

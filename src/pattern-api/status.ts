@@ -10,7 +10,8 @@ import type { TraceTypes } from '../sim/trace.ts'
 import type { LocalizedText } from '../text/localizedText.ts'
 
 /**
- * What happens if the run plays on with the faults that are in force.
+ * What happens if the run plays on with the faults that are in force. A level that comes from the marks only says the same
+ * of the latest requests.
  * - `working`: new work succeeds about as often and as quickly as without faults.
  * - `degraded`: something succeeds or makes progress, but only in part or late, or the system is recovering by itself, or
  *   it has lost work.
@@ -35,6 +36,8 @@ export interface Status {
 export interface Ruling extends Status {
   /** Asks for the count of the marks after `says`. A ruling without a level always gets it. */
   readonly isCounted?: true
+  /** Says that requests are refused by design, as a rate limiter's are, so that those failures do not refute `working`. */
+  readonly refusesOnPurpose?: true
   /** A last sentence, which is dropped if the status would be too long. */
   readonly mechanism?: LocalizedText
 }

@@ -9,9 +9,10 @@ import { TEMPLATES } from '../../src/designer/templates/templates.ts'
 import { createObserver } from '../../src/impact/observer.ts'
 import { US_PER_S } from '../../src/sim/time.ts'
 import { parseLines } from '../recovery/repairedRuns.ts'
-import { checkTrial, checkWording, createSentenceList } from '../status/checkStatuses.ts'
+import { checkTrial, checkWording } from '../status/checkStatuses.ts'
 import type { LevelCheck } from '../status/levelCheck.ts'
 import { drawTrial } from '../status/randomRuns.ts'
+import { createSentenceList } from '../status/sentenceList.ts'
 import { sample, sampleSize } from '../tools/level.ts'
 
 const EXAMPLES = new URL('../../examples/designs/', import.meta.url)

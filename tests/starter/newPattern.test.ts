@@ -1,13 +1,14 @@
 // Runs `npm run new-pattern` in a copy of the project, then the checks that the new pattern must pass. The starter
 // itself is type-checked and linted with the rest of the project.
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 
-const ID = 'made-by-test'
 const PROJECT = join(import.meta.dirname, '../..')
+/** The id that the guide uses, unless someone has followed it in this clone. */
+const ID = existsSync(join(PROJECT, 'src/patterns/token-ring')) ? 'made-by-test' : 'token-ring'
 const copy = mkdtempSync(join(tmpdir(), 'faultline-'))
 
 function run(command: string) {

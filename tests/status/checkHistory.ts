@@ -1,11 +1,13 @@
-// Checks what only a whole history shows: a level that flaps, lost work that goes unsaid, and missing levels. Times are in µs.
+// Checks what only a whole history shows: a level that flaps or miscounts, lost work that goes unsaid, and missing levels. Times are in µs.
 import { maskNumbers } from '../../src/app/display/status/holdStatus.ts'
+import type { FullRequestLog } from '../../src/impact/status/requestLog.ts'
 import type { StatusHistory } from '../../src/impact/status/statusHistory.ts'
 import { isServing } from '../../src/pattern-api/status.ts'
+import { faultsAt } from '../../src/sim/interventions/activeFaults.ts'
 import { boundariesOf } from '../../src/sim/interventions/boundaries.ts'
 import type { Recording } from '../../src/sim/replay/recording.ts'
 import type { Run } from '../../src/sim/run.ts'
-import { US_PER_MS } from '../../src/sim/time.ts'
+import { US_PER_MS, US_PER_S } from '../../src/sim/time.ts'
 import type { LevelCheck } from './levelCheck.ts'
 
 interface Finding {
@@ -29,6 +31,29 @@ export function findFlap({ changes }: StatusHistory, run: Run): Finding | undefi
     return series.length > RECOVERIES_MAX && isRepeated && !actions.some((at) => (series[0]?.t ?? 0) < at && at <= t)
   })
   return flap && { t: flap.t, problem: `it has recovered ${RECOVERIES_MAX + 1} times since the latest action` }
+}
+
+const COUNTS_HARM = /\blast [^.]* (failed|incomplete)\.| overdue\.| (take about|request took) [^,]* instead of /
+
+/** Checks each level that comes from the marks against those marks, and that a status which counts harm has a level. */
+export function findMiscount({ changes, requests }: StatusHistory, { interventions }: Run): Finding | undefined {
+  const { sentAt, endedAt, marks, endOrder } = requests as FullRequestLog
+  const isServed = (index: number) => marks[index] === 'succeeded' || marks[index] === 'partial'
+  for (const { t, level, says, countedFrom } of changes) {
+    if (level === null && COUNTS_HARM.test(says.en)) return { t, problem: 'it counts harm without a level' }
+    if (countedFrom === undefined) continue
+    const ended = endOrder.filter((index) => Number(sentAt[index]) >= countedFrom && Number(endedAt[index]) <= t)
+    const { drops, fail } = faultsAt(interventions, t)
+    const isRandom = [...drops.map(({ percent }) => percent), ...Object.values(fail)].some((percent) => percent < 100)
+    const latest = ended.slice(-100)
+    const isSilent = !latest.some((index) => isServed(index) && t - Number(endedAt[index]) < US_PER_S)
+    const needed = latest.some(isServed) ? 20 : 10
+    const hasStopped = ended.length >= needed && !ended.slice(-needed).some(isServed)
+    const expected = hasStopped && isSilent && !isRandom ? 'stopped' : 'degraded'
+    if (level !== expected) return { t, problem: `the marks make it ${expected}` }
+    if (!sentAt.some((at) => countedFrom <= at && at <= t)) return { t, problem: 'there is no request to count' }
+  }
+  return undefined
 }
 
 export function findHiddenLoss(

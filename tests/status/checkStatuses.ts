@@ -8,7 +8,7 @@ import { simulateAndRecord } from '../../src/runs/walkthroughs/rehearsal.ts'
 import type { Recording } from '../../src/sim/replay/recording.ts'
 import type { Run } from '../../src/sim/run.ts'
 import { findGrammarFaults } from '../patterns/grammar.ts'
-import { findFlap, findHiddenLoss } from './checkHistory.ts'
+import { findFlap, findHiddenLoss, findMiscount } from './checkHistory.ts'
 import type { LevelCheck } from './levelCheck.ts'
 import { findContradictions } from './playOn.ts'
 import type { Trial } from './randomRuns.ts'
@@ -39,12 +39,13 @@ export function checkTrial(pattern: Pattern, check: LevelCheck, { run, instants 
     ...history.changes.flatMap((change) =>
       report(change.t, history.resolve(change), findWordingProblems(change, history.resolve(change), recording)),
     ),
-    ...[findFlap(history, run), findHiddenLoss(history, recording, run, check)].flatMap((found) =>
-      found ? report(found.t, history.statusAt(found.t) as Status, [found.problem]) : [],
+    ...[findFlap(history, run), findMiscount(history, run), findHiddenLoss(history, recording, run, check)].flatMap(
+      (found) => (found ? report(found.t, history.statusAt(found.t) as Status, [found.problem]) : []),
     ),
     ...instants.flatMap((t, index) => {
       const status = checked[index] as Status
-      return report(t, status, findContradictions(pattern, check, run, t, status))
+      // A level that comes from the marks predicts nothing.
+      return 'countedFrom' in status ? [] : report(t, status, findContradictions(pattern, check, run, t, status))
     }),
   ]
   return { history, problems, checked }
@@ -72,24 +73,4 @@ function findWordingProblems(change: StatusChange, { says }: Status, recording: 
     ...findGrammarFaults([says]),
     ...misnamed,
   ]
-}
-
-/** Keeps one example of each sentence. Those that differ only in their numbers and their nodes are the same. */
-export function createSentenceList() {
-  const examples = new Map<string, string>()
-  return {
-    add({ changes, resolve }: StatusHistory): void {
-      for (const change of changes) {
-        if (change.isFallback) continue
-        const key = `${change.level} ${change.says.en.replace(/@[\w-]+/g, '@').replace(/\d+(\.\d+)?(\sm?s\b)?/g, '#')}`
-        const { says, level, kind } = resolve(change)
-        if (!examples.has(key)) examples.set(key, `- **${kind ?? level ?? 'no level'}** ${says.en}\n  ${says.fr}\n`)
-      }
-    },
-    format: (): string =>
-      [...examples.keys()]
-        .sort()
-        .map((key) => examples.get(key))
-        .join(''),
-  }
 }

@@ -54,7 +54,7 @@ export function checkToolUse(pattern: Pattern, check: LevelCheck, trial: ToolTri
   const findSilence = ({ isFallback, says }: Status, index: number) => {
     if (isFallback) return 'is the fallback'
     if (says.en === usual.statusAt(instants[index] as number)?.says.en) return 'is the same as without it'
-    return says.en === bare && index === instants.length - 1 && 'gives no reason'
+    return says.en.replace(/ [^.]* succeeded\.$/, '') === bare && index === instants.length - 1 && 'gives no reason'
   }
   const silences = checked.flatMap((status, index) => {
     const silence = findSilence(status, index)

@@ -17,6 +17,8 @@ export interface PlayedOn {
 }
 
 export interface LevelCheck {
+  /** Decides which random runs are drawn. Default: the pattern's id. */
+  readonly streamName?: string
   /** How long a `degraded` system may take to get something done. Default: 10 s. */
   readonly playOnMs?: number
   /** How long the pattern takes to start, after which it is `working` without faults. Default: 2 s. */

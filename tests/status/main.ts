@@ -4,10 +4,11 @@ import { parseArgs } from 'node:util'
 import { loadPattern } from '../../src/patterns/loadPattern.ts'
 import { registry } from '../../src/patterns/registry.ts'
 import { loadRecovery } from '../recovery/recovery.ts'
-import { checkTrial, createSentenceList } from './checkStatuses.ts'
+import { checkTrial } from './checkStatuses.ts'
 import { checkToolUse, listToolTrials } from './checkTools.ts'
 import { loadLevelCheck } from './levelCheck.ts'
 import { drawTrial } from './randomRuns.ts'
+import { createSentenceList } from './sentenceList.ts'
 
 const PROBLEMS_SHOWN = 5
 
@@ -23,6 +24,7 @@ const { positionals, values } = parseArgs({
 const [runs, seed] = [Number(values.runs), Number(values.seed)]
 if (![runs, seed].every(Number.isInteger)) throw new Error('--runs and --seed take whole numbers.')
 
+const outcomes: boolean[] = []
 for (const id of positionals.length > 0 ? positionals : registry.map((entry) => entry.id)) {
   const pattern = await loadPattern(id)
   if (!pattern) throw new Error(`There is no pattern ${id}.`)
@@ -38,7 +40,9 @@ for (const id of positionals.length > 0 ? positionals : registry.map((entry) => 
   const sentences = createSentenceList()
   for (const { id: variant } of pattern.variants) {
     const results = Array.from({ length: runs }, (_, index) => {
-      const { history, ...result } = checkTrial(pattern, check, drawTrial(pattern, settings, variant, seed, index))
+      const trial = drawTrial(pattern, settings, variant, seed, index, { streamName: check.streamName ?? id })
+      const { history, ...result } = checkTrial(pattern, check, trial)
+      outcomes.push(result.problems.length === 0)
       sentences.add(history)
       return result
     })
@@ -58,3 +62,5 @@ for (const id of positionals.length > 0 ? positionals : registry.map((entry) => 
   }
   if (values.sentences) console.log(sentences.format())
 }
+if (!values.tools)
+  console.log(`With seed ${seed}, ${outcomes.filter((passed) => !passed).length} of ${outcomes.length} runs fail.`)

@@ -10,10 +10,11 @@ import { loadRecovery } from '../recovery/recovery.ts'
 import { healthyRun } from '../recovery/repairedRuns.ts'
 import { sample } from '../tools/level.ts'
 import { shareWithoutLevel } from './checkHistory.ts'
-import { checkTrial, checkWording, createSentenceList } from './checkStatuses.ts'
+import { checkTrial, checkWording } from './checkStatuses.ts'
 import { checkToolUse, listToolTrials } from './checkTools.ts'
 import { loadLevelCheck } from './levelCheck.ts'
 import { drawTrial } from './randomRuns.ts'
+import { createSentenceList } from './sentenceList.ts'
 
 const INDEXES = Array.from({ length: 24 }, (_, index) => index)
 /** The runs of a pattern that give its share of samples without a level. */
@@ -41,7 +42,7 @@ export function testStatuses(pattern: Pattern): void {
 
   test.each(variants)('the levels of %s hold when the run plays on', { tags: 'long' }, async (variant, indexes) => {
     const check = await loadLevelCheck(id)
-    const trials = await drawTrials(variant, indexes)
+    const trials = await drawTrials(variant, indexes, check.streamName)
     expect(trials.flatMap((trial) => checkTrial(pattern, check, trial).problems)).toEqual([])
   })
 
@@ -74,7 +75,10 @@ export function testStatuses(pattern: Pattern): void {
 
   test('a tool that is not felt gets its reason, in a sample', { tags: 'long' }, async () => {
     const trials = listToolTrials(pattern)
-    const everyNth = trials.filter((_, index) => (index + id.length) % Math.ceil(trials.length / TOOL_SAMPLE) === 0)
+    const { streamName = id } = await loadLevelCheck(id)
+    const everyNth = trials.filter(
+      (_, index) => (index + streamName.length) % Math.ceil(trials.length / TOOL_SAMPLE) === 0,
+    )
     for (const text of await describeUnfelt(everyNth)) expect(readFileSync(unfeltPin, 'utf8')).toContain(text)
   })
 

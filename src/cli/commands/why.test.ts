@@ -90,6 +90,14 @@ test.each([
     })
 })
 
+test('`why` gives the status of a run that a setting has stopped, and of no healthy one', async () => {
+  const command = ['why', 'two-phase-commit', '--until', '12s']
+  expect((await runCommand([...command, '--set', 'voteTimeout=1'])).out).toMatch(
+    /^At the end {2}Stopped\. A vote takes/,
+  )
+  expect((await runCommand(command)).out).toMatch(/^No claim is violated/)
+})
+
 test.each([
   ['traffic x0.5 from 2s', 'unnoticed'],
   ['crash client at 2s', 'some-failed'],

@@ -6,7 +6,7 @@ import { type Io, printToStderr } from '../io.ts'
 import { parseOptions } from '../options.ts'
 import { RUN_OPTIONS, resolveRun } from '../resolveRun.ts'
 import { describeLimitOf, runWithinTimeLimit } from './run.ts'
-import { formatImpact, formatViolation } from './whyReport.ts'
+import { formatFinalStatus, formatImpact, formatViolation } from './whyReport.ts'
 
 const NO_VIOLATION = {
   en: 'No claim is violated in this run. “run” shows which ones were tested.',
@@ -21,7 +21,9 @@ export async function why(args: readonly string[], io: Io): Promise<number> {
     const title = pattern.claims.find(({ id }) => id === violation.claim)?.title[io.language]
     return [`✗ ${violation.claim} · ${title}`, ...formatViolation(violation, io.language)].join('\n    ')
   })
-  const impact = report.impact ? [formatImpact(report.impact, io.language).join('\n    ')] : []
+  const isHarmed = report.status.level === 'degraded' || report.status.level === 'stopped'
+  const status = isHarmed ? [formatFinalStatus(report.status, io.language)] : []
+  const impact = report.impact ? [formatImpact(report.impact, io.language).join('\n    ')] : status
   const text = [...impact, sections.join('\n\n') || NO_VIOLATION[io.language]].join('\n\n')
   io.out(`${options.flag('json') ? JSON.stringify(report) : text}\n`)
   const settings = resolveSettings(pattern, run.variant, run.parameters)

@@ -20,16 +20,20 @@ const AT_THE_END = { en: 'At the end', fr: 'À la fin' }
 const timed = (ms: number, text: string, lang: Language) =>
   `${formatInstant(Math.round(ms * US_PER_MS), lang)}  ${text}`
 
+const withLevel = ({ level, says }: ImpactReport['status'], lang: Language) =>
+  level ? `${LEVEL_NAMES[level][lang]}. ${says[lang]}` : says[lang]
+
+export const formatFinalStatus = (status: ImpactReport['status'], lang: Language): string =>
+  toSafeLine(`${AT_THE_END[lang]}  ${withLevel(status, lang)}`)
+
 /** Returns a heading and the lines under it. */
 export function formatImpact(
   { kind, status, changes, says, next }: ImpactReport,
   lang: Language,
 ): [string, ...string[]] {
-  const withLevel = (level: ImpactReport['status']['level'], text: string) =>
-    level ? `${LEVEL_NAMES[level][lang]}. ${text}` : text
   const lines = [
-    ...changes.map((change) => timed(change.at, withLevel(change.level, change.says[lang]), lang)),
-    `${AT_THE_END[lang]}  ${withLevel(status.level, status.says[lang])}`,
+    ...changes.map((change) => timed(change.at, withLevel(change, lang), lang)),
+    formatFinalStatus(status, lang),
     // The summary starts with that status.
     says[lang].slice(status.says[lang].length).trim(),
     next?.link ?? '',

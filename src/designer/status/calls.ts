@@ -1,5 +1,5 @@
 // Follows a call through the replicas that would get it now, and returns the worst that would happen to it.
-import { findObstacle } from '../../pattern-parts/status/obstacles.ts'
+import { findNoReply } from '../../pattern-parts/status/obstacles.ts'
 import { frenchPercent } from '../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { getsRequests, nodesIn } from '../control/configuration.ts'
@@ -111,7 +111,7 @@ function call(walk: Walk, caller: Caller, id: string | undefined, subject: Subje
 }
 
 function attempt(walk: Walk, from: string, to: Caller, subject: Subject): Trouble | undefined {
-  const cause = findObstacle(walk, from, to.node)
+  const cause = findNoReply(walk, from, to.node)
   return cause ? { harm: 'all', cause } : serve(walk, to, subject)
 }
 

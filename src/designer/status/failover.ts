@@ -1,7 +1,7 @@
 // Why a database has no working primary, and whether a failover will give it one. The rules are control/failover.ts's.
 
 import { formatMs } from '../../pattern-api/say.ts'
-import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
+import { describeOut, findNoReply } from '../../pattern-parts/status/obstacles.ts'
 import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { CONTROL_PLANE, nodesIn } from '../control/configuration.ts'
@@ -18,7 +18,7 @@ export function findPrimaryTrouble(now: Now, database: FailingOver): Trouble | u
     const rule = { en: `That takes ${en}.`, fr: `Elle dure ${fr}.` }
     return { harm: 'some', cause, rule, isUnsure: !now.canTalk(successor, CONTROL_PLANE) }
   }
-  const obstacle = now.isRunning(primary) ? findObstacle(now, primary, CONTROL_PLANE) : describeOut(now, primary)
+  const obstacle = now.isRunning(primary) ? findNoReply(now, primary, CONTROL_PLANE) : describeOut(now, primary)
   if (!obstacle) return findSilentStandby(now, database, primary)
   const refusal = findRefusal(now, database, primary)
   if (!refusal) {
@@ -72,7 +72,7 @@ export function findRefusal(
 /** Synchronous writes wait for a silent standby until it is given up. */
 function findSilentStandby(now: Now, database: FailingOver, primary: string): Trouble | undefined {
   const standbys = nodesIn(now.phases, database, 'standby')
-  const obstacles = standbys.flatMap((node) => findObstacle(now, primary, node) ?? [])
+  const obstacles = standbys.flatMap((node) => findNoReply(now, primary, node) ?? [])
   const [cause] = obstacles
   if (!cause || database.lagMs !== undefined) return undefined
   if (database.failover.anyStandby && obstacles.length < standbys.length) return undefined

@@ -3,7 +3,7 @@
 import { explain, say } from '../../pattern-api/say.ts'
 import type { Status } from '../../pattern-api/status.ts'
 import { describeWaiting } from '../../pattern-parts/status/messaging.ts'
-import { findObstacle } from '../../pattern-parts/status/obstacles.ts'
+import { findNoReply } from '../../pattern-parts/status/obstacles.ts'
 
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
@@ -54,7 +54,7 @@ function findStall(walk: Walk, queue: Queue): Status | undefined {
   const workers = workersOf(walk, queue)
   const damage = toSentence(describeWaiting(countIn(walk, [queue], 'messages')))
   for (const source of nodeIdsOf(queue)) {
-    const obstacles = workers.map(({ node }) => findObstacle(walk, node, source))
+    const obstacles = workers.map(({ node }) => findNoReply(walk, node, source))
     const [obstacle] = obstacles
     if (!obstacle || !obstacles.every(Boolean)) continue
     const cause =

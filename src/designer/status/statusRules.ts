@@ -4,7 +4,7 @@ import { joinClauses } from '../../pattern-api/joinClauses.ts'
 import { counting, explain, explainWith, say, tolerating } from '../../pattern-api/say.ts'
 import type { Ruling, StatusRules } from '../../pattern-api/status.ts'
 import { SECOND_RESPONSE } from '../../pattern-parts/status/absorbed.ts'
-import { describeOut, findObstacle } from '../../pattern-parts/status/obstacles.ts'
+import { describeOut, findNoReply } from '../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
@@ -158,5 +158,5 @@ function findSilentClient(now: Now): Ruling | undefined {
 
 /** A fault that no request runs into, such as that of one worker among several. */
 function findIdleFault(now: Now): LocalizedText | undefined {
-  return now.topology.links.map(({ a, b }) => findObstacle(now, a, b)).find(Boolean)
+  return now.topology.links.map(({ a, b }) => findNoReply(now, a, b)).find(Boolean)
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import type { Mark, Present } from '../../pattern-api/status.ts'
+import type { Mark } from '../../pattern-api/status.ts'
 import { READS, WRITES } from '../../pattern-parts/status/requestKinds.ts'
 import { faultsAt } from '../../sim/interventions/activeFaults.ts'
 import { parseScript } from '../../sim/interventions/syntax/parse.ts'
 import { US_PER_MS, US_PER_S } from '../../sim/time.ts'
-import { describeHarm } from './effect.ts'
+import { describeHarm, describeSlowShare } from './effect.ts'
 import { levelOfMarks } from './levelOfMarks.ts'
 import { type Baseline, type Ended, NO_BASELINE, type Recent } from './recentRequests.ts'
 import { REQUESTS } from './requestLog.ts'
@@ -18,7 +18,7 @@ const some = (count: number, mark: Mark, ms = 650, kind: Ended['kind'] = REQUEST
 function recentOf(ended: ReturnType<typeof some>, waiting: ReturnType<typeof some> = [], gapMs = 1000): Recent {
   return {
     ended: ended.map((request, index) => ({ ...request, endedAt: NOW - index * gapMs * US_PER_MS })),
-    countWaiting: (test = () => true) => waiting.filter(({ kind, duration }) => test(kind, duration)).length,
+    countWaiting: (test) => waiting.filter(({ kind, duration }) => test(kind, duration)).length,
   }
 }
 
@@ -50,7 +50,7 @@ test.each([
 test.each([
   ['only some are slow', recentOf([...some(3, 'succeeded', 2300), ...some(3, 'succeeded')]), BASELINE],
   ['a request is simply on its way', recentOf([], some(3, 'waiting', 600)), BASELINE],
-  ['there is no baseline', recentOf(some(5, 'succeeded', 5000), some(3, 'waiting', 9000)), NO_BASELINE],
+  ['there is no baseline', recentOf(some(5, 'succeeded', 5000), some(3, 'waiting', 4000)), NO_BASELINE],
   ['the failures are no harm', recentOf(some(5, 'failed', 650, null)), BASELINE],
   [
     'as many failed before the fault',
@@ -74,18 +74,34 @@ test('a request is overdue once it has waited longer than usual, and than the ot
   expect(describeHarm(recentOf(slow, some(4, 'waiting', 5000)), BASELINE)?.en).toBe('4 requests are overdue')
 })
 
+test('one overdue request does not hide several failures', () => {
+  const recent = recentOf([...some(30, 'succeeded'), ...some(4, 'failed')], some(1, 'waiting', 900))
+  expect(describeHarm(recent, BASELINE)?.en).toBe('4 of the last 34 requests failed')
+})
+
+test('the share of the slow requests is counted until none is left', () => {
+  const slow = some(2, 'succeeded', 2000)
+  expect(describeSlowShare(recentOf([...some(8, 'succeeded'), ...slow]), BASELINE)).toEqual({
+    en: '2 of the last 10 requests were slow',
+    fr: '2 des 10 dernières requêtes ont été lentes',
+  })
+  expect(describeSlowShare(recentOf([...some(20, 'succeeded'), ...slow]), BASELINE)).toBeUndefined()
+})
+
 test.each([
-  ['degraded', '', recentOf([...some(2, 'failed'), ...some(1, 'succeeded')])],
-  [null, '', recentOf(some(9, 'failed'))],
-  [null, '', recentOf(some(3, 'succeeded', 900), some(12, 'waiting'))],
-  ['degraded', 'drop 30% on * from 0s', recentOf(some(3, 'succeeded', 900), some(12, 'waiting'))],
-  [null, 'drop 30% on * from 0s', recentOf([], some(12, 'waiting'))],
-  ['stopped', '', recentOf(some(10, 'failed'))],
-  // At a high rate, ten failures in a row are only a moment.
-  ['degraded', '', recentOf([...some(10, 'failed'), ...some(1, 'succeeded')], [], 2)],
-  ['degraded', 'drop 30% on * from 0s', recentOf(some(9, 'failed'))],
-  [null, 'drop 30% on * from 0s', recentOf(some(10, 'failed'))],
-])('harm gives the level %s (case %#)', (level, script, recent) => {
-  const present = { t: NOW, faults: faultsAt(parseScript(script).interventions, NOW) } as Present
-  expect(levelOfMarks(recent, present)).toBe(level)
+  ['degraded', '', []],
+  ['degraded', '', some(9, 'failed')],
+  ['stopped', '', some(10, 'failed')],
+  ['degraded', '', [...some(19, 'failed'), ...some(1, 'partial')]],
+  ['stopped', '', [...some(20, 'failed'), ...some(1, 'succeeded')]],
+  ['degraded', 'drop 30% on * from 0s', some(50, 'failed')],
+  ['stopped', 'drop 100% on * from 0s', some(10, 'unknown')],
+])('harm gives the level %s (case %#)', (level, script, ended) => {
+  const faults = faultsAt(parseScript(script).interventions, NOW)
+  expect(levelOfMarks(recentOf(ended).ended, { t: NOW, faults })).toBe(level)
+})
+
+test('at a high rate, twenty failures in a row are only a moment', () => {
+  const { ended } = recentOf([...some(20, 'failed'), ...some(1, 'succeeded')], [], 2)
+  expect(levelOfMarks(ended, { t: NOW, faults: faultsAt([], NOW) })).toBe('degraded')
 })

@@ -13,6 +13,7 @@ import {
   type Group,
   groupByKind,
   hasSucceeded,
+  PATIENCE_US,
   percentileOf,
   type Recent,
 } from './recentRequests.ts'
@@ -22,7 +23,7 @@ import { REQUESTS } from './requestLog.ts'
 const TIMED = 10
 /** A duration is given if more than this share of the requests are slow. */
 const MOST = 0.6
-/** From this number on, overdue requests tell more than the duration of those that ended. */
+/** From this number on, overdue requests tell more than those that ended. */
 const MANY_OVERDUE = 3
 
 const lateAfter = (usual: number) => 1.1 * usual + 10 * US_PER_MS
@@ -35,17 +36,26 @@ export function describeHarm(recent: Recent, baseline: Baseline): LocalizedText 
   // A single failure tells less than the duration of all the other requests.
   if (failures && !(slowness && failuresIn(recent.ended).length === 1)) return failures
   const overdue = countOverdue(recent, groups, baseline)
-  if (overdue >= (slowness ? MANY_OVERDUE : 1))
+  const ofEnded = slowness ?? findFailures(recent, groups, baseline, ENDED_MAX)
+  if (overdue >= (ofEnded ? MANY_OVERDUE : 1))
     return counted(
       overdue,
       ['# request is overdue', '# requests are overdue'],
       ['une requête tarde à aboutir', '# requêtes tardent à aboutir'],
     )
-  return slowness ?? findFailures(recent, groups, baseline, ENDED_MAX)
+  return ofEnded
+}
+
+/** The harm of a fault that hits only some requests. It is too weak a sign to begin with, but shows that the harm goes on. */
+export function describeSlowShare({ ended }: Recent, baseline: Baseline): LocalizedText | undefined {
+  const latest = ended.filter(({ kind }) => kind).slice(0, COUNTED)
+  const isSlow = ({ kind, duration }: Ended) => duration > lateAfter(baseline.get(kind?.en ?? '')?.high ?? Infinity)
+  const count = latest.filter(isSlow).length
+  return count > 0 ? describeShare(count, latest.length, REQUESTS, OUTCOMES.slow) : undefined
 }
 
 export function describeSuccesses({ ended }: Recent): LocalizedText | undefined {
-  const latest = ended.slice(0, TIMED)
+  const latest = ended.filter(({ kind }) => kind).slice(0, TIMED)
   const count = latest.filter(hasSucceeded).length
   return count > 0 ? describeShare(count, latest.length, REQUESTS, OUTCOMES.succeeded) : undefined
 }
@@ -61,6 +71,10 @@ const OUTCOMES = {
   failed: [
     ['failed', 'failed'],
     ['a échoué', 'ont échoué'],
+  ],
+  slow: [
+    ['was slow', 'were slow'],
+    ['a été lente', 'ont été lentes'],
   ],
   partial: [
     ['was incomplete', 'were incomplete'],
@@ -131,6 +145,5 @@ function countOverdue(recent: Recent, groups: readonly Group[], baseline: Baseli
       return [name, lateAfter(Math.max(high, ...latest.map(({ duration }) => duration)))]
     }),
   )
-  if (limits.size === 0) return 0
-  return recent.countWaiting((kind, duration) => kind !== null && duration > (limits.get(kind.en) ?? Infinity))
+  return recent.countWaiting((kind, duration) => kind !== null && duration > (limits.get(kind.en) ?? PATIENCE_US))
 }

@@ -8,11 +8,13 @@ const WORDS_MAX = 24
 /** Matches a word, and captures its id if it is a mention. A number and its unit are one word. */
 const WORD = /@([\w-]+)[^ ]*|\d[^ ]* (?:m?s|min)\b[^ ]*|[^ ]+/g
 
-const LATER_SENTENCES = /(?<=\.) .*/
 /** The same few sentences come back at every frame, so this many keep their count. */
 const COUNTS_MAX = 100
 
 type Fitter = (sentences: readonly [LocalizedText, ...(LocalizedText | undefined)[]]) => LocalizedText
+
+export const firstSentenceOf = (text: LocalizedText): LocalizedText =>
+  inBoth((lang) => text[lang].replace(/(?<=\.) .*/, ''))
 
 /** The first text always stays, or at least its opening sentence, and each of the others if it still fits. */
 export function createFitter(topology: Topology): Fitter {
@@ -28,7 +30,7 @@ export function createFitter(topology: Topology): Fitter {
     return count
   }
   return ([first, ...others]) => {
-    const kept = [countWords(first) > WORDS_MAX ? inBoth((lang) => first[lang].replace(LATER_SENTENCES, '')) : first]
+    const kept = [countWords(first) > WORDS_MAX ? firstSentenceOf(first) : first]
     let room = WORDS_MAX - countWords(kept[0] as LocalizedText)
     for (const sentence of others) {
       const count = sentence ? countWords(sentence) : Infinity

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Pattern } from '../../pattern-api/definePattern.ts'
 import { counting, say } from '../../pattern-api/say.ts'
-import type { StatusRules } from '../../pattern-api/status.ts'
+import type { Ruling, StatusRules } from '../../pattern-api/status.ts'
 import { absorbing } from '../../pattern-parts/status/absorbed.ts'
 import { findStrain, STRAINS } from '../../pattern-parts/status/strain.ts'
 import { simulateSpec } from '../../pattern-parts/testing/simulate.ts'
@@ -17,7 +17,7 @@ const inBoth = (text: string) => ({ en: text, fr: text })
 const FINE = say('working', 'All is well.', 'Tout va bien.')
 
 function statusesOf(rules: StatusRules, interventions: readonly string[], changes: Settings = {}) {
-  const pattern = { ...retry, impact: () => rules }
+  const pattern = { ...retry, impact: () => rules, warnings: () => [] }
   const spec = simulateSpec(pattern, { interventions, parameters: { ...STEADY, ...changes }, untilMs: 0 })
   const run = { ...spec.run, until: 20 * US_PER_S }
   const { history } = createObserver(run, pattern)(run, run.until)
@@ -64,8 +64,25 @@ test('a ruling that several faults have made too long keeps its first sentence',
 
 test('timeouts refute `working`', () => {
   const at = statusesOf({ status: () => FINE }, [], { callTimeout: 150 })
-  expect(at(19)).toMatch(/: No fault is active\. The last 20 requests failed\.$/)
-  expect(at(19)).not.toMatch(/^working/)
+  expect(at(19)).toBe('stopped: No fault is active. The last 20 requests failed.')
+})
+
+test('failures refute `working`, unless they are on purpose', () => {
+  const endOf = (ruling: Ruling) =>
+    statusesOf({ examines: ['fail'], status: () => ruling }, ['fail 100% at service from 1s'])(19)
+  expect(endOf(FINE)).toMatch(/^stopped: .* The last 20 requests failed\.$/)
+  expect(endOf({ ...FINE, refusesOnPurpose: true })).toBe('working: All is well.')
+})
+
+test('requests that stay unanswered refute `working`, but not while they may be on their way', () => {
+  const at = statusesOf({ status: () => FINE }, ['pause service from 1s'], { callTimeout: 30_000 })
+  expect(at(5)).toBe('working: All is well.')
+  expect(at(12)).toMatch(/^degraded: The service is paused\. 1\d requests are overdue\.$/)
+})
+
+test('a counted fault that does no harm says so, without a level', () => {
+  const at = statusesOf(strainRules(), ['delay +1ms on service->* from 3s'])
+  expect(at(19)).toBe('null: The service sends everything 1 ms late. The last 10 requests succeeded.')
 })
 
 test('an absorbed fault gets its reason, until a cut follows it', () => {

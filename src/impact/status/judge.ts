@@ -12,12 +12,12 @@ import type { SortedMap } from '../../sim/sortedMap.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { toSentence } from '../../text/sentences.ts'
 import { explainAbsorbed, findReason } from './absorbedFault.ts'
-import { describeHarm, describeSuccesses } from './effect.ts'
+import { describeHarm, describeSlowShare, describeSuccesses } from './effect.ts'
 import { fallbackRuling } from './fallback.ts'
 import type { FaultsInForce } from './faultsInForce.ts'
-import { createFitter } from './fitSentences.ts'
-import { levelOfMarks } from './levelOfMarks.ts'
-import { type Baseline, countTimeouts, recentRequests } from './recentRequests.ts'
+import { createFitter, firstSentenceOf } from './fitSentences.ts'
+import { levelOfMarks, refutesWorking, strikeAtRandom } from './levelOfMarks.ts'
+import { type Baseline, NO_BASELINE, recentRequests } from './recentRequests.ts'
 import type { FullRequestLog } from './requestLog.ts'
 
 /** What a status reads besides the snapshot, which has only the latest requests. */
@@ -34,28 +34,31 @@ interface Moment {
   /** When the latest fault, repair or operator's action took place. Only later requests are counted. */
   readonly since: number
   readonly baseline: Baseline
-  /** The status just before, and since when it has been the same. */
-  readonly previous: (Judged & { readonly t: number }) | undefined
+  /** The status just before. */
+  readonly previous: Judged | undefined
 }
 
 /** Its texts still have their mentions. */
 export interface Judged extends Status {
   /** Since when the rules have said `working`, if they do. */
   readonly workingSince?: number
+  /** Set if the level comes from the marks: it describes the requests that were sent at this time or later. */
+  readonly countedFrom?: number
 }
 
 export type Judge = (moment: Moment) => Judged
 
-interface Counted extends Ruling {
+interface Counted extends Ruling, Judged {
   readonly effect?: LocalizedText | undefined
 }
 
-/** Without `rules`, as for a learner's program, there is never a level. */
+/** Without `rules`, as for a learner's program, there is never a level. `warning` says why the settings cannot work. */
 export function createJudge(
   pattern: Pattern,
   topology: Topology,
   rules: StatusRules | null,
   log: FullRequestLog,
+  warning: LocalizedText | undefined,
 ): Judge {
   const examined = new Set([...BLOCKING, ...(rules?.examines ?? [])])
   const clients = topology.nodes.filter(({ role }) => pattern.roles[role]?.client).map(({ id }) => id)
@@ -74,18 +77,19 @@ export function createJudge(
   }
 
   /** Adds what the marks show, and their level if the ruling has none. */
-  function count(ruling: Ruling, moment: Moment, present: Present): Counted {
+  function count(ruling: Ruling, present: Present, { since, baseline, previous }: Moment): Counted {
     if (ruling.level !== null && !ruling.isCounted) return ruling
-    const { t, since, baseline, previous } = moment
-    const recent = recentRequests(log, since, t, present.openRequests)
-    const harm = describeHarm(recent, baseline)
-    const isHarmed = harm !== undefined || (previous?.level === 'degraded' && previous.t >= since)
-    const level = ruling.level ?? (rules && isHarmed ? levelOfMarks(recent, present) : null)
-    const effect = harm ?? (ruling.isFallback && describeSuccesses(recent))
-    return { ...ruling, level, effect: effect && toSentence(effect) }
+    const recent = recentRequests(log, since, present.t, present.openRequests)
+    const isHarmRandom = previous?.countedFrom === since && strikeAtRandom(present.faults)
+    const harm = describeHarm(recent, baseline) ?? (isHarmRandom ? describeSlowShare(recent, baseline) : undefined)
+    const effect = harm ?? (ruling.level === null ? describeSuccesses(recent) : undefined)
+    const counted = { ...ruling, effect: effect && toSentence(effect) }
+    if (!harm || !rules || ruling.level !== null) return counted
+    return { ...counted, level: levelOfMarks(recent.ended, present), countedFrom: since }
   }
 
-  function write({ says, effect, mechanism, isCounted: _, ...status }: Counted, present: Present): Status {
+  function write(counted: Counted, present: Present): Judged {
+    const { says, effect, mechanism, isCounted: _, refusesOnPurpose: __, ...status } = counted
     const loss = rules?.findLoss?.(present)
     const disk = status.isFallback ? undefined : findFatalDisk(present)
     if (!loss) return { ...status, says: fitWords([says, effect, mechanism, disk]) }
@@ -106,12 +110,15 @@ export function createJudge(
     if (hasTraffic && hasServers && clients.length > 0 && !clients.some(present.isRunning))
       return write(withoutClients(present, clients), present)
     const ruling = rule(present, inForce.lines)
-    if (ruling.level !== 'working') return write(count(ruling, moment, present), present)
-    // The rules do not predict timeouts, so they give way if the clients keep giving up.
+    const status = ruling.level === 'working' ? ruling : count(ruling, present, moment)
+    // `behind` also says that clients are served, and a setting that cannot work may bring it back with each request.
+    if (ruling.level !== 'working' && !(warning && ruling.kind === 'behind')) return write(status, present)
     const workingSince = previous?.workingSince ?? t
-    const isRefuted = countTimeouts(log, Math.max(since, workingSince), t) >= (present.wasWorking ? 2 : 1)
-    const kept = isRefuted ? count(fallbackRuling(present, inForce.lines), moment, present) : ruling
-    return { ...write(kept, present), workingSince }
+    const from = Math.max(since, workingSince)
+    if (!refutesWorking(log, from, present, ruling)) return { ...write(status, present), workingSince }
+    // A baseline would absorb the failures that a setting causes.
+    const cause = warning ? { level: null, says: firstSentenceOf(warning) } : fallbackRuling(present, inForce.lines)
+    return { ...write(count(cause, present, { ...moment, since: from, baseline: NO_BASELINE }), present), workingSince }
   }
 }
 

@@ -1,30 +1,46 @@
-// The level that the marks give where a pattern's rules give none. A few lucky marks prove nothing, so it is never `working`.
-import type { Level, Present } from '../../pattern-api/status.ts'
+// What the marks say about the level. They describe the latest requests, and predict nothing. Times are in µs.
+import type { Level, Present, Ruling } from '../../pattern-api/status.ts'
+import type { Faults } from '../../sim/interventions/activeFaults.ts'
 import { US_PER_S } from '../../sim/time.ts'
-import type { Ended, Recent } from './recentRequests.ts'
+import { COUNTED, type Ended, PATIENCE_US } from './recentRequests.ts'
+import { countEnded, countSent, type FullRequestLog } from './requestLog.ts'
 
-/** A stop takes this many failures in a row, and no success in the last second. */
+/** A stop takes this many failures in a row, or `COUNTED` once a request has been served. */
 const FAILURES_TO_STOP = 10
-/** Between this many failures in a row and a stop, it could go either way. */
-const FAILURES_TO_DOUBT = 3
-
-/** Requests pile up if this many times more are waiting than have ended. */
-const PILE_UP = 2
+/** Fewer requests than this can be most of them by chance. */
+const FEWEST_TO_REFUTE = 5
 
 const isServed = ({ mark }: Ended) => mark === 'succeeded' || mark === 'partial'
 
-/** For marks that show harm, or have done so since the latest action. */
-export function levelOfMarks({ ended, countWaiting }: Recent, { t, faults }: Present): Level | null {
-  // Under faults that strike at random, the next request may always get through.
-  const percents = [...faults.drops.map(({ percent }) => percent), ...Object.values(faults.fail)]
-  const isRandom = percents.some((percent) => percent < 100)
+/** Under such faults, the next request may always get through, and may always be hit. */
+export const strikeAtRandom = ({ drops, fail }: Faults): boolean =>
+  drops.some(({ percent }) => percent < 100) || Object.values(fail).some((percent) => percent < 100)
+
+/** For marks that show harm. A few lucky marks prove nothing, so it is never `working`. */
+export function levelOfMarks(ended: readonly Ended[], { t, faults }: Pick<Present, 't' | 'faults'>): Level {
   const latestServed = ended.findIndex(isServed)
-  // While requests pile up, the few that have ended say little about the next, unless only chance tells them apart.
-  const isPilingUp = ended.length < FAILURES_TO_STOP && countWaiting() > PILE_UP * ended.length
-  if (isPilingUp && !(isRandom && latestServed >= 0)) return null
-  const failuresInARow = latestServed < 0 ? ended.length : latestServed
-  if (isRandom ? failuresInARow < FAILURES_TO_STOP : latestServed >= 0 && failuresInARow < FAILURES_TO_DOUBT)
-    return 'degraded'
-  if (t - (ended[latestServed]?.endedAt ?? -Infinity) < US_PER_S) return 'degraded'
-  return !isRandom && failuresInARow >= FAILURES_TO_STOP ? 'stopped' : null
+  const hasStopped = latestServed < 0 ? ended.length >= FAILURES_TO_STOP : latestServed >= COUNTED
+  // At a high rate, that many failures are only a moment.
+  const isBrief = t - (ended[latestServed]?.endedAt ?? -Infinity) < US_PER_S
+  return hasStopped && !isBrief && !strikeAtRandom(faults) ? 'stopped' : 'degraded'
+}
+
+/** True if, of the latest requests sent at `from` or later, several have timed out, or most have failed or stay unanswered. */
+export function refutesWorking(log: FullRequestLog, from: number, { t, wasWorking }: Present, ruling: Ruling): boolean {
+  const isCounted = (index: number) => log.kinds[index] !== null && (log.sentAt[index] as number) >= from
+  const isMost = (count: number, total: number) => count >= FEWEST_TO_REFUTE && count > total / (wasWorking ? 2 : 4)
+  let [ended, timeouts, failures, old, unanswered] = [0, 0, 0, 0, 0]
+  for (let end = countEnded(log, t), place = Math.max(0, end - COUNTED); place < end; place++) {
+    const index = log.endOrder[place] as number
+    if (!isCounted(index)) continue
+    ended += 1
+    if (log.marks[index] === 'unknown') timeouts += 1
+    if (log.marks[index] === 'failed' && !ruling.refusesOnPurpose) failures += 1
+  }
+  for (let end = countSent(log, t - PATIENCE_US - 1), index = Math.max(0, end - COUNTED); index < end; index++) {
+    if (!isCounted(index)) continue
+    old += 1
+    if ((log.endedAt[index] as number) > t) unanswered += 1
+  }
+  return timeouts >= (wasWorking ? 2 : 1) || isMost(timeouts + failures, ended) || isMost(unanswered, old)
 }

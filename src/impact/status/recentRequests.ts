@@ -2,6 +2,7 @@
 // Times are in µs.
 import type { Mark } from '../../pattern-api/status.ts'
 import type { OperationSnapshot } from '../../sim/replay/runSnapshot.ts'
+import { US_PER_S } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { countEnded, type FullRequestLog } from './requestLog.ts'
 
@@ -16,7 +17,7 @@ export interface Recent {
   /** The latest first. They are taken in the order in which they ended, since successes end sooner than timeouts. */
   readonly ended: readonly Ended[]
   /** Counts those that are still waiting, and for which `test` holds. */
-  countWaiting(test?: (kind: LocalizedText | null, duration: number) => boolean): number
+  countWaiting(test: (kind: LocalizedText | null, duration: number) => boolean): number
 }
 
 /** How one kind of request went before the first fault. */
@@ -35,6 +36,8 @@ export const NO_BASELINE: Baseline = new Map()
 /** A status counts this many requests, or up to `ENDED_MAX` if failures are rare. That bounds its cost at any rate. */
 export const COUNTED = 20
 export const ENDED_MAX = 100
+/** Without a baseline, a request is simply on its way for this long. */
+export const PATIENCE_US = 5 * US_PER_S
 
 /** Returns the latest requests that were sent at `from` or later, and have ended by `to`. */
 function endedBetween(log: FullRequestLog, from: number, to: number): Ended[] {
@@ -43,13 +46,8 @@ function endedBetween(log: FullRequestLog, from: number, to: number): Ended[] {
     const index = log.endOrder[place] as number
     const [sentAt, endedAt] = [log.sentAt[index] as number, log.endedAt[index] as number]
     if (endedAt < from) break
-    if (sentAt >= from)
-      ended.push({
-        kind: log.kinds[index] ?? null,
-        mark: log.marks[index] as Mark,
-        endedAt,
-        duration: endedAt - sentAt,
-      })
+    const kind = log.kinds[index] ?? null
+    if (sentAt >= from) ended.push({ kind, mark: log.marks[index] as Mark, endedAt, duration: endedAt - sentAt })
   }
   return ended
 }
@@ -60,21 +58,13 @@ export function recentRequests(
   t: number,
   openRequests: () => readonly OperationSnapshot[],
 ): Recent {
-  const countWaiting: Recent['countWaiting'] = (test = () => true) => {
+  const countWaiting: Recent['countWaiting'] = (test) => {
     let count = 0
     for (const { id, invoked } of openRequests())
       if (invoked >= since && test(log.kinds[id - 1] ?? null, t - invoked)) count += 1
     return count
   }
   return { ended: endedBetween(log, since, t), countWaiting }
-}
-
-/** Counts the requests whose client gave up, among the latest that have ended, if they were sent at `from` or later. */
-export function countTimeouts(log: FullRequestLog, from: number, t: number): number {
-  const end = countEnded(log, t)
-  const isTimeout = (index: number) =>
-    log.marks[index] === 'unknown' && log.kinds[index] !== null && (log.sentAt[index] as number) >= from
-  return log.endOrder.slice(Math.max(0, end - COUNTED), end).filter(isTimeout).length
 }
 
 export interface Group {

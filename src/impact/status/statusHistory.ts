@@ -21,7 +21,7 @@ import { createJudge, type Folded, type Judged } from './judge.ts'
 import { type Baseline, measureBaseline, NO_BASELINE } from './recentRequests.ts'
 import { createRequestLog, type RequestLog } from './requestLog.ts'
 
-export interface StatusChange extends Status {
+export interface StatusChange extends Judged {
   readonly t: number
 }
 
@@ -67,8 +67,10 @@ export function createStatusHistory(first: Run, pattern: Pattern, getRecording: 
   // A learner's program need not follow the protocol that the rules describe.
   const rules = (first.program === undefined && ownRules) || null
   const { log, recordStart, recordEnd, rewind } = createRequestLog(ownRules)
-  const judge = createJudge(pattern, topology, rules, log)
-  const changes: (StatusChange & Judged)[] = []
+  // A design's warnings name no parameter, and are only advice.
+  const warning = pattern.warnings?.(settings, first.variant).find(({ parameters }) => parameters.length > 0)
+  const judge = createJudge(pattern, topology, rules, log, warning?.text)
+  const changes: StatusChange[] = []
   const saved: Cursor[] = [{ index: 0, t: -1, state: rules?.fold?.start, open: SortedMap.EMPTY }]
   let run = first
   let times = timesOf(first, pattern)

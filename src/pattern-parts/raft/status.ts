@@ -9,18 +9,11 @@ import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
 import { explainDamagedDisk, withDamage } from '../status/damageFold.ts'
 import { absorbCopies, CLIENT_RETRIES, findMisledClient, findRepeatedWrites } from '../status/leaderClient.ts'
+import { roundTripMs } from '../status/messaging.ts'
 import { describeMissing, describeOut, membersOf } from '../status/obstacles.ts'
 import { describeTooFew, largestGroup, majorityOf, promptPeers } from '../status/quorum.ts'
 import { combineFolds, sinceLatestAction } from '../status/statusFolds.ts'
-import {
-  describeStrain,
-  findStrain,
-  findStrainOn,
-  type Hop,
-  roundTrip,
-  STRAINS,
-  type Strain,
-} from '../status/strain.ts'
+import { describeStrain, findStrain, type Hop, roundTrip, STRAINS, type Strain } from '../status/strain.ts'
 import { electionsFold, successionFold, wipedLogsFold } from './succession.ts'
 import { membershipFields, voterFields } from './trace.ts'
 
@@ -32,6 +25,8 @@ interface RaftOptions {
     readonly preVote: boolean
     readonly checkQuorum: boolean
     readonly heartbeatInterval: number
+    readonly electionTimeoutMax: number
+    readonly latency: number
     readonly requestRate: number
     readonly sessions?: boolean
   }
@@ -129,6 +124,13 @@ function hasMajority(cluster: Cluster, server: string, voters = groupOf(cluster,
   return voters.length >= majorityOf(membersFor(cluster, server).length)
 }
 
+function canWinInTime(cluster: Cluster, server: string): boolean {
+  const { latency, electionTimeoutMax } = cluster.settings
+  const isQuick = (other: string) =>
+    other === server || roundTripMs(cluster, latency, server, other) < electionTimeoutMax
+  return hasMajority(cluster, server, groupOf(cluster, server).filter(isQuick))
+}
+
 function withoutLeader(cluster: Cluster): Status {
   const { servers, clients, leaders, canTalk, noun, settings, strain } = cluster
   const electable = servers.filter((server) => hasMajority(cluster, server))
@@ -168,7 +170,7 @@ function withoutLeader(cluster: Cluster): Status {
     )
   const electing = strain || isPartlyConnected(cluster) ? null : 'degraded'
   const { leader = '', rival } = cluster.folded.succession
-  if (rival && !settings.preVote && canTalk(rival, leader) && !findStrainOn(cluster, [[leader, rival]]))
+  if (rival && !settings.preVote && canTalk(rival, leader) && !findStrain(cluster, [[leader, rival]]))
     return say(
       cluster.randomizedTimeouts ? electing : null,
       `@${rival} is back with a higher term, so @${leader} steps down. Without Pre-Vote, even a failed election raises the term.`,
@@ -178,7 +180,13 @@ function withoutLeader(cluster: Cluster): Status {
     const missing = members.filter((server) => !group.includes(server))
     const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
     const { en, fr } = toSentence(describeStrain(strain, out))
-    return say(null, `${en} There is no working leader.`, `${fr} Aucun leader n’est en fonction.`)
+    if (electable.some((server) => canWinInTime(cluster, server)))
+      return say(null, `${en} There is no working leader.`, `${fr} Aucun leader n’est en fonction.`)
+    const why = {
+      en: 'a round trip outlasts the election timeout',
+      fr: 'un aller-retour dépasse le timeout d’élection',
+    }
+    return say(null, `${en} There is no leader, as ${why.en}.`, `${fr} Il n’y a pas de leader, car ${why.fr}.`)
   }
   const candidates = servers.filter((server) => cluster.nodes[server]?.state === 'candidate')
   if (settings.heartbeatInterval === 0 && candidates.length === 0)
@@ -253,7 +261,7 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   const missing = members.filter((server) => !canTalk(leader, server))
   const out = missing.length > 0 && describeMissing(cluster, missing, members.length, noun)
   const hops = [...members, ...clients].flatMap((node) => roundTrip(leader, node))
-  const strained = strain && withStrain(cluster, leader, findStrainOn(cluster, hops) ?? strain, out)
+  const strained = strain && withStrain(cluster, leader, findStrain(cluster, hops) ?? strain, out)
   if (strained && strained.level !== 'working') return strained
   const { count, at } = cluster.folded.elections
   if (!strain && count >= UNSTABLE.elections && cluster.t - at < UNSTABLE.forUs)
@@ -279,7 +287,7 @@ function withStrain(cluster: Cluster, leader: string, strain: Strain, out: Local
   const needed = majorityOf(members.length)
   const followers = counted(needed - 1, ['# follower', '# followers'], ['# follower', '# followers'])
   const requestHops = cluster.clients.flatMap((client) => roundTrip(client, leader))
-  const onRequests = findStrainOn(cluster, requestHops)
+  const onRequests = findStrain(cluster, requestHops)
   if (!hasMajority(cluster, leader, promptPeers(cluster, leader, members)))
     return counting(cause, {
       en: `Commits need ${followers.en} besides the leader, @${leader}.`,
@@ -288,7 +296,7 @@ function withStrain(cluster: Cluster, leader: string, strain: Strain, out: Local
   if (onRequests)
     return counting(describeStrain(onRequests, out), onRequests.lossPercent > 0 ? CLIENT_RETRIES : undefined)
   const heartbeatHops = members.map((server): Hop => [leader, server])
-  if (!cluster.settings.preVote && findStrainOn(cluster, heartbeatHops))
+  if (!cluster.settings.preVote && findStrain(cluster, heartbeatHops))
     return counting(cause, {
       en: 'Without Pre-Vote, a follower that timed out would depose the leader.',
       fr: 'Sans Pre-Vote, un follower dont le timeout expirerait destituerait le leader.',

@@ -3,8 +3,8 @@
 import type { Present, Ruling } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { counted, toSentence } from '../../text/sentences.ts'
-import { findObstacle } from './obstacles.ts'
-import { describeStrain, findStrainOn, roundTrip, type Strain } from './strain.ts'
+import { findNoReply } from './obstacles.ts'
+import { describeStrain, findStrain, roundTrip, type Strain } from './strain.ts'
 
 export function describeWaiting(count: number): LocalizedText {
   if (count === 0) return { en: 'no message is waiting yet', fr: 'aucun message n’attend pour l’instant' }
@@ -26,13 +26,13 @@ export function fallingBehind(cause: LocalizedText | undefined, detail: Localize
 }
 
 /** Names the strain, after a crash or a cut anywhere in the system. */
-export function describeHindrance(present: Present, strain: Strain): LocalizedText {
+export function describeWithCuts(present: Present, strain: Strain): LocalizedText {
   const isMember = (node: string) => present.nodes[node]?.status !== 'away'
   const broken = present.topology.links.find(({ a, b }) => isMember(a) && isMember(b) && !present.canTalk(a, b))
-  return describeStrain(strain, broken && findObstacle(present, broken.a, broken.b))
+  return describeStrain(strain, broken && findNoReply(present, broken.a, broken.b))
 }
 
 /** The time of a request and its response, with the delays that are in force. */
 export function roundTripMs(present: Present, latencyMs: number, from: string, to: string): number {
-  return roundTrip(from, to).reduce((sum, hop) => sum + latencyMs + (findStrainOn(present, [hop])?.delayMs ?? 0), 0)
+  return roundTrip(from, to).reduce((sum, hop) => sum + latencyMs + (findStrain(present, [hop])?.delayMs ?? 0), 0)
 }

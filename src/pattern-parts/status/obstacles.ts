@@ -49,7 +49,7 @@ export const describeCut = (from: string, to: string): LocalizedText => ({
 })
 
 /** Says why a call from one node to the other gets no response. Returns nothing if it can get one. */
-export function findObstacle(present: Network, from: string, to: string): LocalizedText | undefined {
+export function findNoReply(present: Network, from: string, to: string): LocalizedText | undefined {
   if (present.canTalk(from, to)) return undefined
   const out = [to, from].find((node) => !present.isRunning(node))
   if (out) return describeOut(present, out)

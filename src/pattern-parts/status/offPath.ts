@@ -4,7 +4,7 @@ import { describeFault } from '../../pattern-api/faultClauses.ts'
 import { counting, tolerating } from '../../pattern-api/say.ts'
 import type { Present, Ruling, Status } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { describeStrain, findStrain, findStrainOn, type Hop } from './strain.ts'
+import { describeStrain, findStrain, type Hop } from './strain.ts'
 
 const OFF_PATH = { en: 'requests do not go that way', fr: 'les requêtes ne passent pas par là' }
 
@@ -18,7 +18,7 @@ interface Heartbeats {
 export function findOffPathStrain(present: Present, out?: LocalizedText, heartbeats?: Heartbeats): Ruling | undefined {
   const strain = findStrain(present, Object.keys(present.nodes))
   if (!strain) return undefined
-  const late = heartbeats && findStrainOn(present, heartbeats.hops)
+  const late = heartbeats && findStrain(present, heartbeats.hops)
   return late && (late.lossPercent > 0 || !present.wasWorking)
     ? counting(describeStrain(late, out), heartbeats.risk)
     : tolerating(describeStrain(strain, out), OFF_PATH)

@@ -2,7 +2,7 @@
 
 import type { Present } from '../../pattern-api/status.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
-import { findStrainOn, roundTrip } from './strain.ts'
+import { findStrain, roundTrip } from './strain.ts'
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1
 
@@ -14,7 +14,7 @@ export function largestGroup({ canTalk }: Pick<Present, 'canTalk'>, nodes: reado
 
 /** The `peers` that the node can talk to without any loss or delay. */
 export function promptPeers(present: Present, node: string, peers: readonly string[]): string[] {
-  return peers.filter((peer) => present.canTalk(node, peer) && !findStrainOn(present, roundTrip(node, peer)))
+  return peers.filter((peer) => present.canTalk(node, peer) && !findStrain(present, roundTrip(node, peer)))
 }
 
 /** "only 2 of 5 servers are running", where `count` of the `nodes` remain. The French `noun` is a masculine plural. */

@@ -1,4 +1,5 @@
 // The route of a call through a chain of servers: where it is broken, how long it takes, and how loaded it is.
+import { describeErrors } from '../../pattern-api/faultClauses.ts'
 import type { Present } from '../../pattern-api/status.ts'
 import { selectsLink } from '../../sim/interventions/activeFaults.ts'
 import { handlingUs } from '../../sim/interventions/slowdown.ts'
@@ -7,7 +8,7 @@ import { US_PER_MS } from '../../sim/time.ts'
 import type { LocalizedText } from '../../text/localizedText.ts'
 import { joinPhrases } from '../../text/sentences.ts'
 import { meanWorkMs, workMs } from '../algorithms/serviceTime.ts'
-import { describeOut, findObstacle } from './obstacles.ts'
+import { describeOut, findNoReply } from './obstacles.ts'
 
 /** A node that a call passes through. By default, it only relays the call. */
 export interface Stop {
@@ -47,7 +48,7 @@ export function trafficOf({ t, faults: { traffic, ramp } }: Present): number {
 }
 
 /** Names what stops a call from going along the path and back. Of several obstacles, it names two. */
-export function findBreak(present: Present, path: readonly string[]): LocalizedText | undefined {
+export function findBrokenPath(present: Present, path: readonly string[]): LocalizedText | undefined {
   const out = path.filter((node) => !present.isRunning(node))
   const statuses = new Set(out.map((node) => present.nodes[node]?.status))
   if (out.length > 1 && statuses.size === 1) {
@@ -58,10 +59,16 @@ export function findBreak(present: Present, path: readonly string[]): LocalizedT
   }
   const cuts = path.slice(1).flatMap((to, index) => {
     const from = path[index] as string
-    return (present.isRunning(from) && present.isRunning(to) && findObstacle(present, from, to)) || []
+    return (present.isRunning(from) && present.isRunning(to) && findNoReply(present, from, to)) || []
   })
   const obstacles = [...out.map((node) => describeOut(present, node)), ...cuts.slice(0, 1)]
   return obstacles.length > 0 ? joinPhrases(obstacles.slice(0, 2)) : undefined
+}
+
+/** Names what lets no call along the path succeed, however long its caller waits. */
+export function findFatalFault(present: Present, path: readonly string[]): LocalizedText | undefined {
+  const failing = path.slice(1).find((node) => present.faults.fail[node] === 100)
+  return findBrokenPath(present, path) ?? (failing ? describeErrors(failing, 100) : undefined)
 }
 
 const slowdownOf = ({ faults }: Present, node: string) => faults.slow[node] ?? 1

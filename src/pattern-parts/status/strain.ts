@@ -39,22 +39,6 @@ export const roundTrip = (a: string, b: string): Hop[] => [
 export const roundTrips = (these: readonly string[], those: readonly string[]): Hop[] =>
   these.flatMap((a) => those.flatMap((b) => roundTrip(a, b)))
 
-/** Returns the strain on the `nodes` that are running, and on the links between them, if there is any. */
-export function findStrain(network: Network, nodes: readonly string[]): Strain | undefined {
-  const isUsed = (link: LinkSelector) =>
-    network.topology.links.some(
-      ({ a, b }) =>
-        nodes.includes(a) && nodes.includes(b) && (uses(network, link, [a, b]) || uses(network, link, [b, a])),
-    )
-  return strainOf(network, isUsed, (node) => nodes.includes(node))
-}
-
-/** Returns the strain on messages that go these ways, and on the nodes that receive them, if there is any. */
-export function findStrainOn(network: Network, hops: readonly Hop[]): Strain | undefined {
-  const isUsed = (link: LinkSelector) => hops.some((hop) => uses(network, link, hop))
-  return strainOf(network, isUsed, (node) => hops.some(([, to]) => to === node))
-}
-
 /** Names the strain, after the crash or the partition in `out`, which it must never hide. */
 export const describeStrain = (strain: Strain, out?: LocalizedText | false): LocalizedText =>
   out ? joinClauses([out, strain.brief]) : strain.clause
@@ -64,12 +48,14 @@ const hasStrain = ({ drops, delays, slow }: Faults) => drops.length + delays.len
 const uses = ({ canSend }: Network, link: LinkSelector, [from, to]: Hop) =>
   from !== to && selectsLink(link, from, to) && canSend(from, to)
 
-function strainOf(
-  { faults, isRunning }: Network,
-  isUsed: (link: LinkSelector) => boolean,
-  isInvolved: (node: string) => boolean,
-): Strain | undefined {
+/** Returns the strain on nodes and on the links between them, or on messages that go these ways and on their receivers. */
+export function findStrain(network: Network, places: readonly (string | Hop)[]): Strain | undefined {
+  const { faults, topology, isRunning } = network
   if (!hasStrain(faults)) return undefined
+  const links = topology.links.filter(({ a, b }) => places.includes(a) && places.includes(b))
+  const hops = [...places.filter((place) => typeof place !== 'string'), ...links.flatMap(({ a, b }) => roundTrip(a, b))]
+  const isUsed = (link: LinkSelector) => hops.some((hop) => uses(network, link, hop))
+  const isInvolved = (node: string) => places.includes(node) || hops.some(([, to]) => to === node)
   const drops = faults.drops.filter(({ link, percent }) => percent > 0 && isUsed(link))
   const delays = faults.delays.filter(({ link }) => isUsed(link))
   const slow = Object.entries(faults.slow).filter(([node, factor]) => factor > 1 && isInvolved(node) && isRunning(node))

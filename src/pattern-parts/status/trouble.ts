@@ -2,8 +2,7 @@
 
 import { describeErrors } from '../../pattern-api/faultClauses.ts'
 import { joinClauses } from '../../pattern-api/joinClauses.ts'
-import type { Explanation } from '../../pattern-api/say.ts'
-import { formatMs } from '../../pattern-api/say.ts'
+import { type Explanation, formatMs } from '../../pattern-api/say.ts'
 import type { Present } from '../../pattern-api/status.ts'
 import type { InterventionKind } from '../../sim/intervention.ts'
 import type { Json } from '../../sim/json.ts'
@@ -13,11 +12,10 @@ import { counted } from '../../text/sentences.ts'
 import { shownFields } from '../node/shownFields.ts'
 import { isBacklog } from './messaging.ts'
 import { describeMissing } from './obstacles.ts'
-import { bottleneckOf, findBreak, type Load, nodesOn, type Route, timesOf } from './routes.ts'
-import type { Strain } from './strain.ts'
-import { findStrain, STRAINS } from './strain.ts'
+import { bottleneckOf, findBrokenPath, findFatalFault, type Load, nodesOn, type Route, timesOf } from './routes.ts'
+import { findStrain, STRAINS, type Strain } from './strain.ts'
 
-/** The kinds that `findTrouble` reads, or that do not affect a route. */
+/** The kinds that `diagnoseRoute` reads, or that do not affect a route. */
 export const ROUTE_FAULTS: readonly InterventionKind[] = [...STRAINS, 'fail', 'traffic', 'skew']
 /** A server that is busier than this may or may not keep up. */
 export const NEAR_CAPACITY = 0.85
@@ -65,11 +63,11 @@ export const describeTurn = (server: string, count: number): LocalizedText => ({
   fr: `@${server} reçoit toujours une requête sur ${count}.`,
 })
 
-export function findTrouble(present: Present, route: Route): Trouble | undefined {
+export function diagnoseRoute(present: Present, route: Route): Trouble | undefined {
   const strain = findStrain(present, nodesOn(route))
   // Under loss, fewer calls arrive than the formula says.
   const overload = strain?.lossPercent ? undefined : findOverload(present, route)
-  return findStop(present, route) ?? overload ?? findHindrance(present, route, strain)
+  return findStop(present, route) ?? overload ?? findMildSymptom(present, route, strain)
 }
 
 const NO_SUCCESS = { en: 'no request succeeds', fr: 'aucune requête n’aboutit' }
@@ -82,12 +80,10 @@ function findSlowness(present: Present, route: Route): LocalizedText | undefined
 }
 
 function findStop(present: Present, route: Route): Trouble | undefined {
-  const obstacle = findBreak(present, nodesOn(route))
-  if (obstacle) return { symptom: 'broken', level: 'stopped', cause: obstacle, effect: NO_SUCCESS }
-  const failing = route.stops.find(({ id }) => present.faults.fail[id] === 100)
-  if (failing) {
-    const cause = describeErrors(failing.id, 100)
-    return { symptom: 'failing', level: 'stopped', cause, effect: NO_SUCCESS }
+  const cause = findFatalFault(present, nodesOn(route))
+  if (cause) {
+    const symptom = findBrokenPath(present, nodesOn(route)) ? 'broken' : 'failing'
+    return { symptom, level: 'stopped', cause, effect: NO_SUCCESS }
   }
   if (timesOf(present, route).minMs <= route.timeoutMs) return undefined
   const { en, fr } = formatMs(route.timeoutMs)
@@ -134,7 +130,7 @@ function findOverload(present: Present, route: Route): Trouble | undefined {
 }
 
 /** The marks show what these do. */
-function findHindrance(present: Present, route: Route, strain: Strain | undefined): Trouble | undefined {
+function findMildSymptom(present: Present, route: Route, strain: Strain | undefined): Trouble | undefined {
   const failing = route.stops.find(({ id }) => present.faults.fail[id])?.id
   if (failing) {
     const cause = joinClauses([describeErrors(failing, present.faults.fail[failing] ?? 0), strain?.brief])

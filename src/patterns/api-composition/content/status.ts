@@ -4,10 +4,10 @@ import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
-import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { describeDead, diagnoseRoute, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { CompositionSettings } from '../parameters.ts'
 import { responseTimeoutMs } from '../protocol/client.ts'
@@ -69,7 +69,7 @@ function findMissingParts(present: Now, settings: CompositionSettings, variant: 
   const perSecond = settings.requestRate * trafficOf(present)
   const stops = [{ id: gatherer, events: calls.length + 1 }]
   const front = { from: 'client', stops, perSecond, timeoutMs: responseTimeoutMs(settings), settings }
-  const atFront = findTrouble(present, front)
+  const atFront = diagnoseRoute(present, front)
   if (atFront && isFatal(atFront)) return explain(atFront)
   const routeTo = (id: string): Route => ({
     from: gatherer,
@@ -79,11 +79,11 @@ function findMissingParts(present: Now, settings: CompositionSettings, variant: 
     settings,
   })
   const sources = [...new Set(calls)]
-  const dead = sources.filter((id) => findOutage(present, [gatherer, id]))
+  const dead = sources.filter((id) => findFatalFault(present, [gatherer, id]))
   const noun = variant === 'withRules' ? { en: 'shops', fr: 'vendeurs' } : { en: 'services', fr: 'services' }
   const out = dead.length > 0 ? describeDead(present, [gatherer], dead, sources.length, noun) : undefined
   const gaps = out && describeGaps(present, out, dead, settings, variant, calls)
-  const hindrance = findHindrance(present, [front, ...sources.map(routeTo)], out)
+  const hindrance = diagnoseOpenRoutes(present, [front, ...sources.map(routeTo)], out)
   if (!hindrance || gaps?.level === 'stopped') return gaps
   if (atFront) return explain(hindrance)
   return explain(hindrance, hindrance.isLossy ? NO_RETRY : describeWait(variant, calls.length))

@@ -4,9 +4,9 @@ import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { nodesOn, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, nodesOn, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -80,7 +80,7 @@ function findFault(present: Now, settings: GatewaySettings, variant: string): Ru
   const callers = variant === 'gateway' ? open : clients
   const count = variant === 'gateway' && settings.loadBalancing ? settings.instances : 1
   const instances = SERVICES.flatMap((service) => instanceIds(service, count))
-  const dead = instances.filter((id) => callers.every((caller) => findOutage(present, [caller, id])))
+  const dead = instances.filter((id) => callers.every((caller) => findFatalFault(present, [caller, id])))
   const noun = count > 1 ? { en: 'instances', fr: 'instances' } : { en: 'services', fr: 'services' }
   const noService = dead.length > 0 ? describeDead(present, callers, dead, instances.length, noun) : undefined
   const served = new Set(instances.filter((id) => !dead.includes(id)).map(baseId)).size
@@ -93,14 +93,15 @@ function findFault(present: Now, settings: GatewaySettings, variant: string): Ru
   const call = { perSecond: admitted, timeoutMs: variant === 'gateway' ? settings.callTimeout : Infinity, settings }
   const calls = callers.flatMap((from) => instances.map((id) => ({ ...call, from, stops: [serverStop(id, settings)] })))
   const routes = [...doors, ...calls]
-  const out = noService ?? noGateway ?? routes.map((route) => findOutage(present, nodesOn(route))).find(Boolean)
-  const hindrance = findHindrance(present, routes, out)
+  const out = noService ?? noGateway ?? routes.map((route) => findFatalFault(present, nodesOn(route))).find(Boolean)
+  const hindrance = diagnoseOpenRoutes(present, routes, out)
   const isOpen = openBreakers(present).length > 0
   if (hindrance) {
     const ofCustomers = routes.filter(({ from }) => from !== 'bot')
-    if (!out && !findHindrance(present, ofCustomers)) return explain(hindrance, ONLY_BOT)
+    if (!out && !diagnoseOpenRoutes(present, ofCustomers)) return explain(hindrance, ONLY_BOT)
     if (isOpen && count === 1) return explain(hindrance, FAILS_FAST)
-    const isRetried = variant === 'gateway' && settings.retry && hindrance.isLossy && !findHindrance(present, doors)
+    const isRetried =
+      variant === 'gateway' && settings.retry && hindrance.isLossy && !diagnoseOpenRoutes(present, doors)
     return explain(hindrance, isRetried ? RETRY : undefined)
   }
   if (noService && (served < SERVICES.length || !noGateway)) return explainRoutes(noService, served, isOpen)

@@ -7,8 +7,8 @@ import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import { isBacklog } from '../../../pattern-parts/status/messaging.ts'
-import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findBreak, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { findBrokenPath, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
@@ -87,7 +87,7 @@ function isOverdue(present: Now, { serviceTime, workers, latency }: MessagingSet
 
 function withoutQueue(present: Now, settings: MessagingSettings): Ruling {
   const errors = present.faults.fail.db === 100 && findShortfall(present, settings, 1)
-  const obstacle = findObstacle(present, 'shop', 'db') ?? errors
+  const obstacle = findNoReply(present, 'shop', 'db') ?? errors
   if (obstacle)
     return withBacklog(
       present,
@@ -116,7 +116,7 @@ function withoutQueue(present: Now, settings: MessagingSettings): Ruling {
 }
 
 function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean): Ruling {
-  const obstacle = !present.canTalk('shop', 'queue') && findBreak(present, ['shop', 'queue', 'db'])
+  const obstacle = !present.canTalk('shop', 'queue') && findBrokenPath(present, ['shop', 'queue', 'db'])
   if (obstacle)
     return withBacklog(
       present,
@@ -124,7 +124,7 @@ function withQueue(present: Now, settings: MessagingSettings, isBatch: boolean):
       `${obstacle.en}, so no order is confirmed.`,
       `${obstacle.fr}, donc aucune commande n’est confirmée.`,
     )
-  const outage = findObstacle(present, 'queue', 'db')
+  const outage = findNoReply(present, 'queue', 'db')
   const front = findStrain(present, ['shop', 'queue'])
   if (front) return counting(describeStrain(front, outage))
   const holdUp = outage ?? findShortfall(present, settings, 1) ?? findStrain(present, ['queue', 'db'])?.clause

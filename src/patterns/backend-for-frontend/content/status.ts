@@ -4,9 +4,9 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findPartialFault } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { mentionAll } from '../../../text/mentions.ts'
@@ -46,11 +46,11 @@ export function statusRules(settings: BffSettings, variant: string): StatusRules
 function findFault(present: Now, settings: BffSettings, variant: string): Ruling | undefined {
   const screenPath = (device: Device) => [device, backendOf(device, variant)]
   const pricePath = (device: Device) => [backendOf(device, variant), 'prices']
-  const cutOff = DEVICES.filter((device) => findOutage(present, screenPath(device)))
+  const cutOff = DEVICES.filter((device) => findFatalFault(present, screenPath(device)))
   const reached = DEVICES.filter((device) => !cutOff.includes(device))
   const asking = settings.oneRule ? reached : []
-  const unpriced = asking.filter((device) => findOutage(present, pricePath(device)))
-  const noPrice = unpriced[0] && findOutage(present, pricePath(unpriced[0]))
+  const unpriced = asking.filter((device) => findFatalFault(present, pricePath(device)))
+  const noPrice = unpriced[0] && findFatalFault(present, pricePath(unpriced[0]))
   const noBackend = describeCutOff(present, cutOff, variant)
   const fails = { en: 'no screen loads', fr: 'aucun écran ne se charge' }
   if (noBackend && reached.length === 0) return explain({ level: 'stopped', cause: noBackend, effect: fails })
@@ -63,11 +63,11 @@ function findFault(present: Now, settings: BffSettings, variant: string): Ruling
     return explain({ level: 'stopped', cause: joinClauses([noBackend, TOO_SLOW]), effect: fails })
   const screens = reached.map(screenPath)
   const prices = asking.filter((device) => !unpriced.includes(device)).map(pricePath)
-  const impairment = findImpairment(present, [...screens, ...prices], noBackend ?? noPrice)
+  const impairment = findPartialFault(present, [...screens, ...prices], noBackend ?? noPrice)
   if (impairment) {
     const { en, fr } = formatMs(settings.priceTimeout)
     const rule = { en: `A price must arrive within ${en}.`, fr: `Un prix doit arriver en moins de ${fr}.` }
-    return explain(impairment, findImpairment(present, screens) ? undefined : rule)
+    return explain(impairment, findPartialFault(present, screens) ? undefined : rule)
   }
   if (served.length < DEVICES.length) {
     const cause = noBackend ?? TOO_SLOW
@@ -129,7 +129,7 @@ function describeCutOff(present: Now, devices: readonly Device[], variant: strin
   const backend = backendOf(first, variant)
   const isSharedAndUp = variant === 'generic' && devices.length < DEVICES.length
   if (devices.length === 1 || isSharedAndUp || present.canTalk(first, backend))
-    return findOutage(present, [first, backend])
+    return findFatalFault(present, [first, backend])
   return describeMissing(present, [...new Set(backends)], DEVICES.length, BFFS)
 }
 

@@ -3,10 +3,10 @@
 import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
 import { WRITES } from '../../../pattern-parts/status/requestKinds.ts'
-import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { findFatalFault, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { diagnoseRoute, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -50,16 +50,16 @@ function statusOf(present: Now, settings: BloomSettings, isBlocklist: boolean): 
     timeoutMs: settings.callTimeout,
     settings,
   }
-  const atFilter = findTrouble(present, route)
+  const atFilter = diagnoseRoute(present, route)
   if (atFilter && isFatal(atFilter)) return explain(atFilter)
   // Half of the lookups are for stored keys.
   const passing = isBlocklist ? 0 : (1 + ratesOf(present.folded, settings).expected / 100) / 2
   const store = { ...serverStop('store', settings), perSecond: perSecond * (isLoading ? 1 : passing) }
-  const noStore = findOutage(present, ['filter', 'store'])
+  const noStore = findFatalFault(present, ['filter', 'store'])
   const outage = noStore && withoutStore(present, noStore, isBlocklist)
   if (outage?.level === 'stopped') return outage
   const routes = isBlocklist && !isLoading ? [route] : [route, { ...route, stops: [...route.stops, store] }]
-  const hindrance = findHindrance(present, routes, noStore)
+  const hindrance = diagnoseOpenRoutes(present, routes, noStore)
   if (hindrance) return explain(hindrance, atFilter || isLoading ? undefined : PASSING)
   if (outage) return outage
   if (isLoading)

@@ -7,7 +7,7 @@ import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { type Route, serverStop, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { describeDead, diagnoseRoute, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type BulkheadSettings, clientTimeoutMs } from '../parameters.ts'
@@ -49,9 +49,9 @@ function routeTo(present: Now, service: Service, settings: BulkheadSettings): Ro
 }
 
 function statusOf(present: Now, settings: BulkheadSettings, variant: string): Ruling {
-  const front = findTrouble(present, frontRoute(present, settings))
+  const front = diagnoseRoute(present, frontRoute(present, settings))
   if (front && isFatal(front)) return explain(front)
-  const [a, b] = SERVICES.map((service) => findTrouble(present, routeTo(present, service, settings)))
+  const [a, b] = SERVICES.map((service) => diagnoseRoute(present, routeTo(present, service, settings)))
   if (a && b && isFatal(a) && isFatal(b))
     return explain({ ...a, cause: describeDead(present, ['app'], SERVICES, SERVICES.length, BOTH) })
   const [struck, other, trouble] = isFatal(b) || !a ? (['b', 'a', b] as const) : (['a', 'b', a] as const)

@@ -7,7 +7,7 @@ import type { Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeCut, describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { describeStrain, findStrain, findStrainOn, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases } from '../../../text/sentences.ts'
@@ -72,7 +72,8 @@ function statusOf(army: Army, variant: string): Ruling {
         )
   }
   const loyal = generals.filter((id) => isRunning(id) && !treasonOf(id) && (isPbft || id !== COMMANDER))
-  const causes = [describeTraitors(army), describeSilence(army)]
+  const [traitors, silences] = [describeTraitors(army), listSilences(army)]
+  const causes = [traitors, ...silences].filter(Boolean).slice(0, 2)
   const strain = findStrain(army, generals)
   /** Continues the sentence that starts with the cause. */
   const saying = (level: Outlook, en: string, fr: string, cause = joinPhrases(causes)) =>
@@ -99,12 +100,12 @@ function statusOf(army: Army, variant: string): Ruling {
   const isSplit = decided.some((order) => order !== first)
   const canSend = (from: string, to: string) =>
     army.canSend(from, to) &&
-    !findStrainOn(army, [
+    !findStrain(army, [
       [from, from],
       [from, to],
     ])
   const isAtStake = strain && loyal.some((id, index) => forecast({ ...army, canSend }, id) !== decisions[index])
-  const out = causes[1] ?? causes[0]
+  const out = silences[0] ?? traitors
   const clock = findWrongClock(army, isPbft)
   if (isAtStake) return countFailedOrders(army, loyal, isPbft, describeStrain(strain, out))
   if (clock) return countFailedOrders(army, loyal, isPbft, joinClauses([out, clock]))
@@ -114,7 +115,7 @@ function statusOf(army: Army, variant: string): Ruling {
       ['# loyal general goes', '# loyal generals go'],
       ['# général loyal désobéit', '# généraux loyaux désobéissent'],
     )
-    const isSilenceToBlame = !isPbft && !causes[0]
+    const isSilenceToBlame = !isPbft && !traitors
     const [en, fr] = isSilenceToBlame
       ? ['. Silence counts as “retreat”, so', '. Le silence compte pour «\u00a0retraite\u00a0», donc']
       : [', so', ', donc']
@@ -198,8 +199,8 @@ function countFailedOrders(army: Army, loyal: readonly string[], isPbft: boolean
   const [en, fr] = isPbft ? ['failed to decide', 'est resté indécis'] : ['decided wrongly on', 'a mal décidé']
   const effect = { en: `${who} loyal general ${en} ${orders.en}.`, fr: `${qui} général loyal ${fr} pour ${orders.fr}.` }
   // Only faults that strike at random let a later order through.
-  const withoutFollowers = total > 2 && !isRandom ? 'stopped' : null
-  return explain({ level: followers.slice(-3).some(Boolean) ? 'degraded' : withoutFollowers, cause }, effect)
+  if (isRandom || followers.slice(-3).some(Boolean)) return explain({ level: 'degraded', cause }, effect)
+  return explain({ level: total > 2 ? 'stopped' : null, cause }, effect)
 }
 
 function describeTraitors({ generals, treasonOf, isRunning }: Army): LocalizedText | undefined {
@@ -209,17 +210,16 @@ function describeTraitors({ generals, treasonOf, isRunning }: Army): LocalizedTe
   return { en: `${others.length + 1} generals are traitors`, fr: `${others.length + 1} généraux sont des traîtres` }
 }
 
-function describeSilence(army: Army): LocalizedText | undefined {
-  const { generals, canTalk } = army
+function listSilences(army: Army): LocalizedText[] {
+  const { generals, canTalk, canSend } = army
   const together = largestGroup(army, generals)
   const missing = generals.filter((id) => !together.includes(id))
-  if (missing.length > 0) return describeMissing(army, missing, generals.length, GENERALS)
-  const cuts = generals.flatMap((a) => generals.filter((b) => a < b && !canTalk(a, b)).map((b) => [a, b] as const))
-  const [first] = cuts
-  if (!first) return undefined
-  const [a, b] = first
-  const [from, to] = army.canSend(a, b) ? [b, a] : [a, b]
-  return cuts.length > 1
-    ? { en: `${cuts.length} links are cut`, fr: `${cuts.length} liens sont coupés` }
-    : describeCut(from, to)
+  const out = missing.length > 0 ? [describeMissing(army, missing, generals.length, GENERALS)] : []
+  const [first, ...others] = together.flatMap((a) =>
+    together.filter((b) => a < b && !canTalk(a, b)).map((b) => ({ a, b })),
+  )
+  if (!first) return out
+  const cut = canSend(first.a, first.b) ? describeCut(first.b, first.a) : describeCut(first.a, first.b)
+  const cuts = { en: `${others.length + 1} links are cut`, fr: `${others.length + 1} liens sont coupés` }
+  return [...out, others.length > 0 ? cuts : cut]
 }

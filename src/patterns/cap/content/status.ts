@@ -5,12 +5,12 @@ import { counting, explain, explainWith, formatMs, say } from '../../../pattern-
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
+import { kindByClient } from '../../../pattern-parts/status/requestKinds.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { formatEuros } from '../../../text/numbers.ts'
@@ -154,7 +154,7 @@ function findNoMajority(bank: Bank): Status | undefined {
 
 function findStrained(bank: Bank): Ruling | undefined {
   const { atms, primary, obstacle } = bank
-  const strain = findStrainOn(bank, roundTrips(primary ? [primary] : atms, atms))
+  const strain = findStrain(bank, roundTrips(primary ? [primary] : atms, atms))
   if (!strain) return undefined
   const mechanism = primary
     ? {

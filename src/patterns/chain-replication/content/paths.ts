@@ -1,6 +1,6 @@
 // Follows a write and a read through the chain, as each node knows it, to find what stops them.
 import type { Present } from '../../../pattern-api/status.ts'
-import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeOut, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { isHead, isTail, serverFields } from '../protocol/server.ts'
@@ -35,7 +35,7 @@ export function describeSilence(present: Now, server: string): LocalizedText {
 
 function findHopObstacle(present: Now, from: string, to: string): LocalizedText | undefined {
   if (SERVERS.includes(to) && !isServing(present, to)) return describeSilence(present, to)
-  return present.canSend(from, to) ? undefined : findObstacle(present, from, to)
+  return present.canSend(from, to) ? undefined : findNoReply(present, from, to)
 }
 
 /** The servers that a write passes through. */
@@ -94,7 +94,7 @@ export function findReadObstacles(present: Now, variant: string): (LocalizedText
     const tail = tailOf(chainOf(present, server))
     const viaTail = answersAlone
       ? undefined
-      : (findHopObstacle(present, server, tail) ?? findObstacle(present, server, tail))
-    return findHopObstacle(present, 'reader', server) ?? findObstacle(present, 'reader', server) ?? viaTail
+      : (findHopObstacle(present, server, tail) ?? findNoReply(present, server, tail))
+    return findHopObstacle(present, 'reader', server) ?? findNoReply(present, 'reader', server) ?? viaTail
   })
 }

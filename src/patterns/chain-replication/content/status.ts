@@ -11,14 +11,7 @@ import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import {
-  describeStrain,
-  findStrain,
-  findStrainOn,
-  type Hop,
-  roundTrips,
-  STRAINS,
-} from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, type Hop, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { hasSameJson } from '../../../sim/json.ts'
 import { isAlive } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -196,7 +189,7 @@ function findStrained(present: Now, variant: string, noMaster: LocalizedText | u
   const left = { en: `@${removed} is out of the chain`, fr: `@${removed} ne fait plus partie de la chaîne` }
   const out = noMaster ?? (removed ? left : undefined)
   const forwards = chain.slice(1).map((to, index): Hop => [chain[index] as string, to])
-  const strain = findStrainOn(present, [
+  const strain = findStrain(present, [
     ['writer', headOf(chain)],
     ...forwards,
     [tailOf(chain), 'writer'],
@@ -204,7 +197,7 @@ function findStrained(present: Now, variant: string, noMaster: LocalizedText | u
     ...roundTrips(variant === 'craq' ? chain : [], [tailOf(chain)]),
   ])
   if (strain)
-    return counting(describeStrain(strain, out), findStrainOn(present, forwards)?.lossPercent ? NO_RESEND : undefined)
+    return counting(describeStrain(strain, out), findStrain(present, forwards)?.lossPercent ? NO_RESEND : undefined)
   const hops = chain.map((server): Hop => [server, 'master'])
   return findOffPathStrain(present, out, { hops, risk: FALSE_ALARM })
 }

@@ -4,9 +4,9 @@ import { counting, explain, explainWith, formatMs, say } from '../../../pattern-
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findBreak, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findBrokenPath, type Route, timesOf, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { describeCapacity, findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { describeCapacity, diagnoseRoute, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { NodeSnapshot } from '../../../sim/replay/nodeSnapshot.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -54,7 +54,7 @@ function routesOf(present: Now, settings: BreakerSettings): [Route, Route] {
 
 function statusOf(present: Now, settings: BreakerSettings, variant: string): Ruling {
   const state = present.nodes.breaker?.state ?? ''
-  const noBreaker = !present.canTalk('client', 'breaker') && findBreak(present, ['client', 'breaker', 'service'])
+  const noBreaker = !present.canTalk('client', 'breaker') && findBrokenPath(present, ['client', 'breaker', 'service'])
   if (noBreaker)
     return say(
       'stopped',
@@ -71,8 +71,8 @@ function statusOf(present: Now, settings: BreakerSettings, variant: string): Rul
   if (!present.canSend('breaker', 'service'))
     return explainWith({ level: 'stopped', cause: describeOut(present, 'service') }, breaker)
   const [ofBreaker, ofClient] = routesOf(present, settings)
-  const behind = findTrouble(present, ofBreaker)
-  const trouble = behind?.symptom === 'tooSlow' ? behind : findTrouble(present, ofClient)
+  const behind = diagnoseRoute(present, ofBreaker)
+  const trouble = behind?.symptom === 'tooSlow' ? behind : diagnoseRoute(present, ofClient)
   if (trouble?.symptom === 'tooSlow') return explain(trouble, STATES[state])
   // What the breaker has counted is the effect, if every failure is one that it sees.
   const isStrained = findStrain(present, ['client', 'breaker', 'service'])

@@ -3,7 +3,7 @@
 import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { READS, WRITES } from '../../../pattern-parts/status/requestKinds.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
@@ -34,7 +34,7 @@ export function statusRules(settings: TimestampSettings, variant: string): Statu
     status(present) {
       const strain = findStrain(present, [...CLIENTS, ...SHARDS])
       return (
-        findOutage(present, strain) ??
+        findMissingShard(present, strain) ??
         (strain && counting(strain.clause, strain.lossPercent > 0 ? NO_RETRY : ON_PATH)) ??
         findLongWait(present, setup) ??
         describeOrder(present, setup)
@@ -58,13 +58,13 @@ function findReason(kind: InterventionKind, node: string | undefined, variant: s
       }
 }
 
-function findOutage(present: Present, strain: Strain | undefined): Ruling | undefined {
+function findMissingShard(present: Present, strain: Strain | undefined): Ruling | undefined {
   const { canSend, canTalk } = present
   const missing = SHARDS.filter((shard) => !CLIENTS.some((client) => canTalk(client, shard)))
   const isAbsent = (client: string) => !SHARDS.some((shard) => canTalk(client, shard))
   const absent = missing.length < SHARDS.length ? CLIENTS.filter(isAbsent) : []
   const cuts = CLIENTS.filter((client) => !isAbsent(client)).flatMap((client) =>
-    SHARDS.flatMap((shard) => (missing.includes(shard) ? [] : (findObstacle(present, client, shard) ?? []))),
+    SHARDS.flatMap((shard) => (missing.includes(shard) ? [] : (findNoReply(present, client, shard) ?? []))),
   )
   const [first, second] = [
     ...(missing.length > 0 ? [describeMissing(present, missing, SHARDS.length, { en: 'shards', fr: 'shards' })] : []),

@@ -5,12 +5,12 @@ import { counting, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { findDivergence } from '../../../pattern-parts/status/missingWrites.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { largestGroup } from '../../../pattern-parts/status/quorum.ts'
-import { findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { kindByClient } from '../../../pattern-parts/status/requestKinds.ts'
+import { findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { counted } from '../../../text/sentences.ts'
 import { type ConsistencySettings, PEOPLE, PRIMARY } from '../parameters.ts'
 import { replicaFields } from '../protocol/replica.ts'
@@ -78,7 +78,7 @@ function withPrimary(present: Now): Ruling {
       `${fr}. Seuls ceux qui peuvent joindre le primaire, @${PRIMARY}, peuvent lire et écrire.`,
     )
   }
-  const strain = findStrainOn(present, roundTrips([PRIMARY], PEOPLE))
+  const strain = findStrain(present, roundTrips([PRIMARY], PEOPLE))
   if (strain)
     return counting(strain.clause, {
       en: `Every request goes through @${PRIMARY}, the primary.`,

@@ -3,6 +3,7 @@
 import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
+import { roundTripMs } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -64,8 +65,17 @@ function findAbsence(present: Now, { client, guid }: Znode): LocalizedText | und
   return { en: `@${client} has restarted`, fr: `@${client} a redémarré` }
 }
 
+/** Beyond a third of the timeout, each connection ends before its first reply. Beyond two thirds, the session may expire. */
+function keepsReconnecting(present: Now, client: string, { latency, sessionTimeout }: LockSettings): boolean {
+  const thirds = (3 * roundTripMs(present, latency, client, SERVICE)) / sessionTimeout
+  const sent = [...present.flights.values()].filter(({ from }) => from === client)
+  const isDeleting = sent.some(({ message }) => message.type === 'Delete')
+  const isCycling = ['connecting', 'listing'].includes(present.nodes[client]?.state ?? '')
+  return thirds > 1 && thirds < 2 && isCycling && !isDeleting && present.faults.drops.length === 0
+}
+
 /** A new request goes behind every znode, so any one that stays for ever stops them all. */
-function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
+function findStop(present: Now, settings: LockSettings): Status | undefined {
   const { nodes, flights, canSend, canTalk } = present
   if (!CLIENTS.some((client) => canTalk(client, SERVICE))) {
     const { en, fr } = describeOut(present, SERVICE)
@@ -84,20 +94,21 @@ function findStop(present: Now, { recheck }: LockSettings): Status | undefined {
         `${absence.en}, and its znode is not ephemeral, so it stays and blocks the queue.`,
         `${absence.fr}, et son znode n’est pas éphémère\u00a0: il reste en place et bloque la file.`,
       )
-    if (
-      !absence &&
-      !canSend(SERVICE, client) &&
-      !isHolding(nodes[client]?.state) &&
-      nodes[client]?.state !== 'releasing'
-    )
+    if (absence || isHolding(nodes[client]?.state) || nodes[client]?.state === 'releasing') continue
+    const isDeaf = !canSend(SERVICE, client)
+    const [en, fr] = isDeaf
+      ? ['gets no replies', 'ne reçoit aucune réponse']
+      : ['keeps reconnecting', 'se reconnecte sans cesse']
+    if (isDeaf || keepsReconnecting(present, client, settings))
       return say(
         'stopped',
-        `@${client} gets no replies, but its messages keep its session alive, so its znode blocks the queue.`,
-        `@${client} ne reçoit aucune réponse, mais ses messages maintiennent sa session\u00a0: son znode bloque la file.`,
+        `@${client} ${en}, but its messages keep its session alive, so its znode blocks the queue.`,
+        `@${client} ${fr}, mais ses messages maintiennent sa session\u00a0: son znode bloque la file.`,
       )
   }
   const [first] = znodesOf(present)
-  if (recheck || !first || nodes[first.client]?.state !== 'waiting' || findAbsence(present, first)) return undefined
+  if (settings.recheck || !first || nodes[first.client]?.state !== 'waiting' || findAbsence(present, first))
+    return undefined
   const isNotified = [...flights.values()].some(
     ({ to, message }) => to === first.client && message.type === 'WatchEvent',
   )

@@ -5,10 +5,10 @@ import { explain, explainWith, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { findImpairment } from '../../../pattern-parts/status/hindrance.ts'
-import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { findPartialFault } from '../../../pattern-parts/status/partialFaults.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { findBreak } from '../../../pattern-parts/status/routes.ts'
+import { findBrokenPath } from '../../../pattern-parts/status/routes.ts'
 import { STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
@@ -56,7 +56,9 @@ export function statusRules(settings: CqrsSettings, variant: string): StatusRule
     findLoss: (present) => findWrongProjection(present) ?? describeLostUpdates(present.folded.lostUpdates),
     kindOf: readOrWrite,
     status: (present) =>
-      findOutage(present, setup) ?? findFullDisk(present, WRITERS) ?? findLag(present, setup) ?? following(setup),
+      findBrokenSide(present, setup) ??
+      findFullDisk(present, WRITERS) ??
+      findLag(present, setup) ?? { ...following(setup), refusesOnPurpose: true },
   }
 }
 
@@ -80,29 +82,30 @@ const furthestBehind = (present: Present, ids: readonly string[]) =>
 
 /** What impairs the way from the store to a projection, and a sentence on the lag that results. */
 function findSlowFeed(present: Present, feeder: string) {
-  const impairmentOf = (id: string) => findImpairment(present, [['store', feeder, id]])
+  const impairmentOf = (id: string) => findPartialFault(present, [['store', feeder, id]])
   const id = furthestBehind(present, projectionsOf(present).filter(impairmentOf))
   const cause = id ? impairmentOf(id)?.cause : undefined
   return cause && { cause, lag: toSentence(describeLag(present, id)) }
 }
 
-function findOutage(present: Present, { feeder, readShare }: Setup): Ruling | undefined {
-  const ofOrders = findBreak(present, WRITE_PATH)
-  const ofQueries = feeder === 'broker' ? ofOrders : findObstacle(present, 'client', 'queries')
+function findBrokenSide(present: Present, { feeder, readShare }: Setup): Ruling | undefined {
+  const ofOrders = findBrokenPath(present, WRITE_PATH)
+  const ofQueries = feeder === 'broker' ? ofOrders : findNoReply(present, 'client', 'queries')
   if (ofOrders && ofQueries) {
     const effect = { en: 'orders and queries get no response', fr: 'les achats et les lectures restent sans réponse' }
     const rule = { en: 'They share one path.', fr: 'Ils suivent le même chemin.' }
     if (feeder === 'broker') return explain({ level: 'stopped', cause: ofOrders, effect }, rule)
     const isIsolated = ['commands', 'queries'].every((id) => present.isRunning(id) && !present.canTalk('client', id))
-    const first = findObstacle(present, 'client', 'commands') ?? ofOrders
+    const first = findNoReply(present, 'client', 'commands') ?? ofOrders
     const cause = isIsolated ? describeOut(present, 'client') : joinClauses([first, ofQueries])
     return explain({ level: 'stopped', cause, effect })
   }
-  const lagging = projectionsOf(present).find((id) => findBreak(present, ['store', feeder, id]))
+  const findOn = (...path: string[]) => findBrokenPath(present, path)
+  const lagging = projectionsOf(present).find((id) => findOn('store', feeder, id))
   // The feeder calls both the store and the projection.
-  const ofFeed = lagging ? (findBreak(present, [feeder, 'store']) ?? findBreak(present, [feeder, lagging])) : undefined
+  const ofFeed = lagging ? (findOn(feeder, 'store') ?? findOn(feeder, lagging)) : undefined
   const paths = [ofOrders ? [] : WRITE_PATH, ofQueries || feeder === 'broker' ? [] : ['client', 'queries']]
-  const impairment = findImpairment(present, paths, ofOrders ?? ofQueries ?? ofFeed)
+  const impairment = findPartialFault(present, paths, ofOrders ?? ofQueries ?? ofFeed)
   if (impairment) return explain(impairment, findSlowFeed(present, feeder)?.lag)
   if (ofOrders)
     return explain(

@@ -41,7 +41,7 @@ export function statusRules(settings: CrdtSettings, variant: string): StatusRule
     // An editor refuses such an edit for its text's sake, which says nothing about the system.
     markOf: ({ completed: { value } }) => (value === 'tooLong' || value === 'noCharacter' ? 'refused' : undefined),
     status: (present) =>
-      withFullDisk(present, findObstacle(present, settings) ?? findLag(present, settings) ?? withEditsFlowing(variant)),
+      withFullDisk(present, findCutOff(present, settings) ?? findLag(present, settings) ?? withEditsFlowing(variant)),
   }
 }
 
@@ -66,7 +66,7 @@ function describeUndelivered({ folded: { undelivered } }: Now): LocalizedText {
   )
 }
 
-function findObstacle(present: Now, { antiEntropy }: CrdtSettings): Status | undefined {
+function findCutOff(present: Now, { antiEntropy }: CrdtSettings): Status | undefined {
   const obstacle = findPeerObstacle(present, EDITORS, { en: 'editors', fr: 'éditeurs' })
   const logs = EDITORS.filter(present.isRunning).map((editor) => copyOf(present.folded.copies, editor))
   if (obstacle && logs.length === 0)

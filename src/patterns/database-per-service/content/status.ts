@@ -6,10 +6,10 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
-import { findImpairment, findOutage } from '../../../pattern-parts/status/hindrance.ts'
 import { isBacklog } from '../../../pattern-parts/status/messaging.ts'
-import { describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { describeOut, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { findPartialFault } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { loadOf } from '../../../pattern-parts/views/serverJobs.ts'
 import { lookUp } from '../../../sim/persistentMap.ts'
@@ -73,7 +73,7 @@ const pathOf = (service: string, setup: Setup) => [service, dbOf(service, setup)
 const RENAMED = { en: '@payments reads a renamed column', fr: '@payments lit une colonne renommée' }
 
 const findCause = (present: Now, service: string, setup: Setup) =>
-  findOutage(present, pathOf(service, setup)) ??
+  findFatalFault(present, pathOf(service, setup)) ??
   (service === 'payments' && present.nodes.db?.disk[RENAMED_KEY] ? RENAMED : undefined)
 
 function describeFailing(present: Now, failing: readonly string[], setup: Setup): LocalizedText | undefined {
@@ -106,7 +106,7 @@ function findFault(present: Now, setup: Setup): Ruling | undefined {
       effect: { en: 'no request succeeds', fr: 'aucune requête n’aboutit' },
     })
   const paths = spared.map((id) => pathOf(id, setup))
-  const impairment = findImpairment(present, paths, out)
+  const impairment = findPartialFault(present, paths, out)
   const busy = findBusyPool(present, setup)
   if (impairment) return explain(impairment, busy?.says)
   if (!out) return busy ?? findDuplicateReports(present, setup)
@@ -195,7 +195,7 @@ function serving(present: Now, setup: Setup): Ruling {
           'All three services use the connections of @db.',
           'Les trois services utilisent les connexions de @db.',
         )
-  const [cut] = SERVICES.flatMap((from) => SERVICES.flatMap((to) => findObstacle(present, from, to) ?? []))
+  const [cut] = SERVICES.flatMap((from) => SERVICES.flatMap((to) => findNoReply(present, from, to) ?? []))
   return cut
     ? tolerating(cut, {
         en: 'that only matters for requests that need both',

@@ -4,10 +4,10 @@ import { explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findFatalFault, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
@@ -44,10 +44,10 @@ export function statusRules(settings: CacheSettings, variant: string): StatusRul
       kind === 'drift' && node === 'cache' ? onCacheClock : absorbs(kind, node, present),
     kindOf: readOrWrite,
     status(present) {
-      const noApp = findOutage(present, ['client', 'app1'])
-      const noCache = findObstacle(present, 'app1', 'cache')
-      const noDb = findOutage(present, ['client', 'app1', 'db'])
-      const noWrites = findObstacle(present, 'client', 'app2') ?? findOutage(present, ['app2', 'db'])
+      const noApp = findFatalFault(present, ['client', 'app1'])
+      const noCache = findNoReply(present, 'app1', 'cache')
+      const noDb = findFatalFault(present, ['client', 'app1', 'db'])
+      const noWrites = findNoReply(present, 'client', 'app2') ?? findFatalFault(present, ['app2', 'db'])
       const shop = { ...present, settings, variant, noApp, noCache, noDb, noWrites }
       const unserved = findUnserved(shop)
       if (unserved?.level === 'stopped') return unserved
@@ -179,12 +179,12 @@ function findSlowness(shop: Shop): Ruling | undefined {
   const writes = { ...toApp, stops: [{ id: 'app2' }, db], perSecond: writeRate }
   const refreshes = { ...writes, from: writerOf(variant), stops: [{ id: 'cache' }] }
   const out = noApp ?? noDb ?? noWrites ?? noCache
-  const hindrance = findHindrance(shop, [reads, hits, misses, writes, refreshes], out)
+  const hindrance = diagnoseOpenRoutes(shop, [reads, hits, misses, writes, refreshes], out)
   if (!hindrance) return undefined
   const stale = describeStale(shop)
   if (stale) return explain(hindrance, { en: `@cache holds ${stale.en}.`, fr: `@cache contient ${stale.fr}.` })
-  if (out || findHindrance(shop, [reads])) return explain(hindrance)
-  if (!findHindrance(shop, [hits])) return explain(hindrance, HITS_SPARED)
+  if (out || diagnoseOpenRoutes(shop, [reads])) return explain(hindrance)
+  if (!diagnoseOpenRoutes(shop, [hits])) return explain(hindrance, HITS_SPARED)
   const { en, fr } = formatMs(CACHE_TIMEOUT_MS)
   return explain(hindrance, {
     en: `After ${en}, reads try @db.`,

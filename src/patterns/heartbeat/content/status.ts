@@ -5,14 +5,7 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
-import {
-  describeStrain,
-  findStrain,
-  findStrainOn,
-  type Hop,
-  STRAINS,
-  type Strain,
-} from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, type Hop, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import { US_PER_S } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -69,7 +62,7 @@ export function statusRules(settings: HeartbeatSettings, variant: string): Statu
         [server, server],
         [server, MONITOR],
       ])
-      const strain = isSwim ? findStrain(present, [MONITOR, ...servers]) : findStrainOn(present, hops)
+      const strain = isSwim ? findStrain(present, [MONITOR, ...servers]) : findStrain(present, hops)
       const watch = { ...present, settings, isSwim, servers, dead, failed, strain }
       return findWrongBelief(watch) ?? findFalsePositives(watch) ?? withRightBeliefs(watch)
     },

@@ -5,7 +5,7 @@ import { counting, explain, explainWith } from '../../../pattern-api/say.ts'
 import type { Present, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findTrouble, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseRoute, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -29,7 +29,7 @@ export function statusRules(settings: IdempotenceSettings, variant: string): Sta
     absorbs: absorbedByCalls(['client'], ['service']),
     findLoss: (present) => findDamage(present, variant),
     status(present) {
-      const trouble = findTrouble(present, routeOf(present))
+      const trouble = diagnoseRoute(present, routeOf(present))
       if (trouble?.symptom === 'broken')
         return explain({ ...trouble, effect: describeGivingUp(settings) }, describeDoubt(present))
       if (trouble?.symptom === 'failing') return explain(trouble)

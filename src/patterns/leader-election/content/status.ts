@@ -15,7 +15,6 @@ import { describeMissing, membersOf } from '../../../pattern-parts/status/obstac
 import {
   describeStrain,
   findStrain,
-  findStrainOn,
   type Hop,
   roundTrip,
   STRAINS,
@@ -147,13 +146,13 @@ function withLeader(cluster: Cluster, leader: string): Ruling {
   const repeats = findRepeatedWrites(cluster, ['client'], leader, out)
   if (strain) {
     const cause = describeStrain(strain, out)
-    const onWrites = findStrainOn(cluster, roundTrip('client', leader))
+    const onWrites = findStrain(cluster, roundTrip('client', leader))
     if (onWrites) return counting(cause, onWrites.lossPercent > 0 ? CLIENT_RETRIES : undefined)
     const heartbeatHops = running.map((node): Hop => [leader, node])
     const isElecting = [...cluster.flights.values()].some(({ message }) =>
       ELECTION_MESSAGES.some((type) => type === message.type),
     )
-    if (isSettled && !isElecting && !findStrainOn(cluster, heartbeatHops)) return repeats ?? tolerating(cause, ALONE)
+    if (isSettled && !isElecting && !findStrain(cluster, heartbeatHops)) return repeats ?? tolerating(cause, ALONE)
     return counting(cause, {
       en: 'A node that misses heartbeats starts an election.',
       fr: 'Un nœud privé de heartbeats lance une élection.',

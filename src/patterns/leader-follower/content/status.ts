@@ -11,10 +11,10 @@ import {
   withDamage,
 } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
 import { logLength, logOf } from '../claims/disks.ts'
@@ -230,7 +230,7 @@ function withStuckFailover(cluster: Cluster, count: number, needed: number): Rul
 
 function findLeaderTrouble(cluster: Cluster): Ruling | undefined {
   const { leader, nodes, isRunning, canSend, canTalk } = cluster
-  const obstacle = findObstacle(cluster, 'client', leader)
+  const obstacle = findNoReply(cluster, 'client', leader)
   const named = isRunning('monitor') ? monitorFields.of(nodes.monitor).leader : null
   if (named && named !== leader) {
     const willHear = canSend('monitor', 'client')
@@ -354,8 +354,8 @@ const FALSE_ALARM = {
 
 function findStrained(cluster: Cluster, out: LocalizedText | undefined): Ruling | undefined {
   const { leader, followers, folded } = cluster
-  const onRequests = findStrainOn(cluster, roundTrips(['client'], [leader, ...readersOf(cluster, folded.session.up)]))
-  const onLog = findStrainOn(cluster, roundTrips([leader], followers))
+  const onRequests = findStrain(cluster, roundTrips(['client'], [leader, ...readersOf(cluster, folded.session.up)]))
+  const onLog = findStrain(cluster, roundTrips([leader], followers))
   const [last = leader] = followers
     .filter((id) => isCopying(cluster, id))
     .sort((a, b) => lagOf(cluster, b) - lagOf(cluster, a))

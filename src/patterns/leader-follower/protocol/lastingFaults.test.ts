@@ -42,7 +42,7 @@ describe('the monitor', () => {
     const failovers = ['crash leader at 1s', 'restart leader at 5s', 'crash f1 at 6s', 'restart f1 at 11s']
     const { run } = simulate([...failovers, ...damage('lose', 'monitor', 13)], 20_000)
     expect(createObserver(run, pattern)(run, run.until).history.statusAt(run.until)?.says.en).toBe(
-      'The monitor has forgotten epoch 3, so the servers in that epoch ignore it.',
+      'The monitor has forgotten epoch 3, so the servers in that epoch ignore it. The last 10 requests succeeded.',
     )
   })
 })

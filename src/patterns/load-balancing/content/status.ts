@@ -10,7 +10,7 @@ import { findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeDead,
   describeTurn,
-  findTrouble,
+  diagnoseRoute,
   isFatal,
   ROUTE_FAULTS,
   type Trouble,
@@ -71,7 +71,7 @@ function routesVia(present: Now, server: string, settings: LoadBalancingSettings
 }
 
 function failEveryCheck(present: Now, servers: readonly string[], settings: LoadBalancingSettings): boolean {
-  return servers.every((server) => isFatal(findTrouble(present, routesVia(present, server, settings).check)))
+  return servers.every((server) => isFatal(diagnoseRoute(present, routesVia(present, server, settings).check)))
 }
 
 function findFailover(present: Now): Ruling | undefined {
@@ -116,7 +116,7 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
   const { folded: balancer, nodes } = present
   const perSecond = settings.requestRate * trafficOf(present)
   const timeoutMs = 2 * settings.callTimeout
-  const front = findTrouble(present, { from: 'client', stops: [{ id: balancer }], perSecond, timeoutMs, settings })
+  const front = diagnoseRoute(present, { from: 'client', stops: [{ id: balancer }], perSecond, timeoutMs, settings })
   if (front?.symptom === 'broken' && settings.standby) return explain(front, describeNoFailover(present))
   if (front && isFatal(front)) return explain(front)
   // A slow load balancer has no bounded queue. It is hopeless once nearly every request that has not timed out is waiting.
@@ -126,7 +126,7 @@ function statusOf(present: Now, settings: LoadBalancingSettings, variant: string
   const removed = nodes[balancer]?.state === 'panicking' ? [] : (balancerFields.of(nodes[balancer]).down ?? [])
   const used = servers.filter((server) => !removed.includes(server))
   const troubleOf = (server: string, share = 0) =>
-    findTrouble(present, { ...routesVia(present, server, settings).call, perSecond: perSecond * share })
+    diagnoseRoute(present, { ...routesVia(present, server, settings).call, perSecond: perSecond * share })
   const dead = servers.filter((server) => isFatal(troubleOf(server)))
   const able = servers.filter((server) => !dead.includes(server))
   const describe = (group: readonly string[]) => describeDead(present, [balancer], group, servers.length, SERVERS)
@@ -193,7 +193,7 @@ function findDatabaseTrouble(
   const { databaseShare, deepChecks, healthChecks, callTimeout: timeoutMs } = settings
   if (!(deepChecks && healthChecks) && databaseShare === 0) return undefined
   const troubles = servers.map((from) =>
-    findTrouble(present, { from, stops: [{ id: 'db' }], perSecond: 0, timeoutMs, settings }),
+    diagnoseRoute(present, { from, stops: [{ id: 'db' }], perSecond: 0, timeoutMs, settings }),
   )
   const trouble = troubles.find(isFatal) ?? troubles.find(Boolean)
   if (!trouble || !troubles.every(isFatal)) return trouble && { ...trouble, level: null }

@@ -9,7 +9,7 @@ import { bottleneckOf, nodesOn, type Route, timesOf, trafficOf } from '../../../
 import { describeStrain, findStrain } from '../../../pattern-parts/status/strain.ts'
 import {
   describeCapacity,
-  findTrouble,
+  diagnoseRoute,
   isFatal,
   NEAR_CAPACITY,
   ROUTE_FAULTS,
@@ -59,7 +59,7 @@ function routesOf(present: Now, settings: SheddingSettings): Route[] {
 
 function statusOf(present: Now, settings: SheddingSettings, variant: string): Ruling {
   const routes = routesOf(present, settings)
-  const troubles = routes.map((route) => findTrouble(present, route))
+  const troubles = routes.map((route) => diagnoseRoute(present, route))
   const [lost] = troubles.filter(isFatal)
   const route = routes.find((_, index) => !isFatal(troubles[index]))
   if (!route) {

@@ -4,7 +4,7 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { formatMs, type Outlook, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { describeStrain, findStrain, STRAINS, type Strain } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, joinPhrases, toSentence } from '../../../text/sentences.ts'
@@ -155,8 +155,8 @@ function findMissingOutput(present: Now, { rerunLostMaps }: MapReduceSettings): 
 function findBadLink(present: Now): LocalizedText | undefined {
   const heard = WORKERS.filter((id) => present.canSend(id, 'coordinator'))
   const obstacles = heard.flatMap((id) => [
-    findObstacle(present, 'coordinator', id),
-    ...['store', ...heard].map((to) => findObstacle(present, id, to)),
+    findNoReply(present, 'coordinator', id),
+    ...['store', ...heard].map((to) => findNoReply(present, id, to)),
   ])
   return obstacles.find(Boolean)
 }

@@ -7,7 +7,7 @@ import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findDuplicates, findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import { describeWaiting, fallingBehind, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
-import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, type Hop, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
@@ -20,6 +20,8 @@ import { consumerFields, pollTimeoutMs } from '../protocol/consumer.ts'
 import type { QueueTrace } from '../protocol/trace.ts'
 
 const WORKERS = { en: 'workers', fr: 'workers' }
+const ALL_FAIL = { en: 'the workers all fail on every message', fr: 'les workers échouent tous sur chaque message' }
+const NOTHING_PROCESSED = { en: 'nothing is processed', fr: 'rien n’est traité' }
 const KEEPS_UP = { en: 'the workers have enough capacity to keep up', fr: 'la capacité des workers reste suffisante' }
 
 function survey(present: Present<Activity, QueueTrace>, settings: QueueSettings) {
@@ -95,7 +97,7 @@ function findLoss(
 
 function findStop(now: Now): Ruling | undefined {
   const { settings, folded, active, deaf, out, waiting } = now
-  const obstacle = findObstacle(now, 'producer', 'queue')
+  const obstacle = findNoReply(now, 'producer', 'queue')
   if (obstacle) {
     const [en, fr] = membersOf(now, 'consumer').some(now.isRunning)
       ? ['', '']
@@ -113,8 +115,7 @@ function findStop(now: Now): Ruling | undefined {
       `${out.en}, and @queue is full, so it rejects new messages.`,
       `${out.fr}, et @queue est pleine\u00a0: elle rejette les nouveaux messages.`,
     )
-  const effect = { en: 'nothing is processed', fr: 'rien n’est traité' }
-  return explain({ level: 'behind', cause: out, effect }, toSentence(waiting))
+  return explain({ level: 'behind', cause: out, effect: NOTHING_PROCESSED }, toSentence(waiting))
 }
 
 function findHinderedSends(now: Now): Ruling | undefined {
@@ -168,6 +169,8 @@ function findMissingAck(now: Now): Ruling | undefined {
       `${out.fr}. ${fr} pendant le délai de visibilité de ${lease.fr}.`,
     )
   }
+  if (active.length > 1 && active.every((worker) => faults.fail[worker] === 100))
+    return explain({ level: 'partly-down', cause: ALL_FAIL, effect: NOTHING_PROCESSED })
   const failing = active.find((worker) => faults.fail[worker])
   if (failing) {
     const percent = faults.fail[failing] ?? 0

@@ -6,8 +6,8 @@ import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
 import {
-  describeHindrance,
   describeWaiting,
+  describeWithCuts,
   fallingBehind,
   isBacklog,
   roundTripMs,
@@ -113,7 +113,7 @@ function findStop(now: Now): Ruling | undefined {
 
 function findHinderedProducer(now: Now): Ruling | undefined {
   const strain = findStrain(now, [...PRODUCERS, 'topic'])
-  return strain && counting(describeHindrance(now, strain), strain.lossPercent > 0 ? NO_RETRY : undefined)
+  return strain && counting(describeWithCuts(now, strain), strain.lossPercent > 0 ? NO_RETRY : undefined)
 }
 
 /** What a consumer makes of the backlog that it is reading, and of the next order of each producer. */

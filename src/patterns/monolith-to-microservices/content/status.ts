@@ -6,9 +6,9 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { findHindrance, findImpairment, findOutage, type Hindrance } from '../../../pattern-parts/status/hindrance.ts'
-import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
+import { findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { diagnoseOpenRoutes, findPartialFault, type PartialFault } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, nodesOn, type Route } from '../../../pattern-parts/status/routes.ts'
 import type { Hop } from '../../../pattern-parts/status/strain.ts'
 import { describeDead, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { ids } from '../../../pattern-parts/topologies.ts'
@@ -88,12 +88,12 @@ export function statusRules(settings: ShopSettings, variant: string): StatusRule
 
 function findFault(present: Now, settings: ShopSettings, variant: string): Ruling | undefined {
   const journeys = routesOf(present, settings, variant)
-  const open = journeys.filter(({ routes }) => !routes.some((route) => findOutage(present, nodesOn(route))))
+  const open = journeys.filter(({ routes }) => !routes.some((route) => findFatalFault(present, nodesOn(route))))
   const routesIn = (some: readonly Routed[]) => some.flatMap(({ routes }) => routes)
   const obstacles = open.length < journeys.length ? listObstacles(present, routesIn(journeys), settings) : []
   const out = obstacles.length > 0 ? joinClauses(obstacles.slice(0, 2)) : undefined
   if (out && open.length === 0) return withoutServers(present, settings, variant, obstacles)
-  const hindrance = findHindrance(present, routesIn(open), out)
+  const hindrance = diagnoseOpenRoutes(present, routesIn(open), out)
   if (hindrance) return explain(hindrance, out ? undefined : describeReach(present, open, hindrance))
   if (out && obstacles.length > 1) return explain({ level: 'partly-down', cause: out })
   return out && withSomeServers(present, settings, variant, out, journeys.length - open.length)
@@ -104,7 +104,7 @@ function listObstacles(present: Now, routes: readonly Route[], { copies }: ShopS
   const byNode = new Map<string, LocalizedText>()
   for (const path of routes.map(nodesOn))
     for (const [index, node] of path.slice(1).entries()) {
-      const outage = findOutage(present, [path[index] as string, node])
+      const outage = findFatalFault(present, [path[index] as string, node])
       if (!outage) continue
       byNode.set(node, outage)
       break
@@ -114,8 +114,12 @@ function listObstacles(present: Now, routes: readonly Route[], { copies }: ShopS
   return replicas.length > 0 ? [...others, describeDead(present, ['balancer'], replicas, copies, REPLICAS)] : others
 }
 
-function describeReach(present: Now, journeys: readonly Routed[], { isLossy }: Hindrance): LocalizedText | undefined {
-  const affected = journeys.filter(({ routes }) => findImpairment(present, routes.map(nodesOn)))
+function describeReach(
+  present: Now,
+  journeys: readonly Routed[],
+  { isLossy }: PartialFault,
+): LocalizedText | undefined {
+  const affected = journeys.filter(({ routes }) => findPartialFault(present, routes.map(nodesOn)))
   if (isLossy || affected.length === 0 || affected.length === journeys.length) return undefined
   const percent = Math.round(100 * affected.reduce((sum, { share }) => sum + share, 0))
   const share = frenchPercent(percent)
@@ -201,7 +205,7 @@ function describeService(present: Now, settings: ShopSettings, variant: string):
     )
   const { share = 0 } = facadeFields.of(present.nodes.gateway)
   const unused = calleesOf(settings, variant)
-    .gateway?.map((id) => findObstacle(present, 'gateway', id))
+    .gateway?.map((id) => findNoReply(present, 'gateway', id))
     .find(Boolean)
   if (unused)
     return say(

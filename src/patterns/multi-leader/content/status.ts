@@ -6,11 +6,11 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { hasSeen } from '../../../pattern-parts/algorithms/causalContext.ts'
 import type { Versions } from '../../../pattern-parts/algorithms/versions.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
 import { findDivergence, findLag } from '../../../pattern-parts/status/missingWrites.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { findPeerObstacle } from '../../../pattern-parts/status/peerObstacle.ts'
-import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { kindByClient } from '../../../pattern-parts/status/requestKinds.ts'
+import { describeStrain, findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted, toSentence } from '../../../text/sentences.ts'
@@ -70,7 +70,7 @@ export function statusRules(settings: MultiLeaderSettings): StatusRules<Leaders,
 /** Strain between a user and the local leader, which is all that a request goes through. */
 function findStrainedSite(present: Now, settings: MultiLeaderSettings, out?: LocalizedText): Ruling | undefined {
   const sites = citiesOf(settings).map((city, index) => [city, CLIENTS[index] as string] as const)
-  const strain = findStrainOn(
+  const strain = findStrain(
     present,
     sites.flatMap(([city, user]) => roundTrips([city], [user])),
   )
@@ -86,7 +86,7 @@ function findStrainedSite(present: Now, settings: MultiLeaderSettings, out?: Loc
 
 function findUnservedSite(present: Now, settings: MultiLeaderSettings): Ruling | undefined {
   const cities = citiesOf(settings)
-  const obstacles = cities.map((city, index) => findObstacle(present, CLIENTS[index] as string, city))
+  const obstacles = cities.map((city, index) => findNoReply(present, CLIENTS[index] as string, city))
   const served = cities.filter((_, index) => !obstacles[index])
   const unserved = cities.filter((city) => !served.includes(city))
   const [first, second] = obstacles.filter((obstacle) => obstacle !== undefined)

@@ -44,7 +44,7 @@ const OBSTACLES: Readonly<Record<string, (group: Group) => Status | undefined>> 
 
 export function statusRules(settings: MutexSettings, variant: string): StatusRules<string | null, MutexTrace> {
   const peers = peersOf(settings)
-  const findObstacle = OBSTACLES[variant] ?? findPermissionObstacle
+  const findBlockedEntry = OBSTACLES[variant] ?? findPermissionObstacle
   return {
     fold: tokenHolderFold,
     examines: [...STRAINS, 'duplicate'],
@@ -54,7 +54,7 @@ export function statusRules(settings: MutexSettings, variant: string): StatusRul
       operation.type === 'enter' && completed.outcome === 'fail' ? 'refused' : undefined,
     status(present) {
       const group = { ...present, settings, variant, peers, strain: findStrain(present, [...peers, SERVER]) }
-      return findObstacle(group) ?? withoutObstacle(group)
+      return findBlockedEntry(group) ?? withoutObstacle(group)
     },
   }
 }

@@ -54,7 +54,7 @@ export function statusRules(settings: PaxosSettings): StatusRules<History, Paxos
     // A proposer never gives up, so a request only fails if the proposer is busy with another.
     markOf: ({ completed }) => (completed.outcome === 'fail' ? 'refused' : undefined),
     status: (present) =>
-      findTrouble(present, settings) ??
+      findNoChoice(present, settings) ??
       findSlowBallots(present, settings) ??
       findForgetfulAcceptor(present) ??
       findUninformedLearner(present, settings) ??
@@ -84,7 +84,7 @@ function withChoice(present: Now, status: Status): Ruling {
   return mechanism ? { ...status, mechanism } : status
 }
 
-function findTrouble(present: Now, settings: PaxosSettings): Ruling | undefined {
+function findNoChoice(present: Now, settings: PaxosSettings): Ruling | undefined {
   const { nodes, isRunning } = present
   const proposers = membersOf(present, 'proposer')
   const needed = majorityOf(settings.acceptors)

@@ -5,7 +5,7 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { describeMissing, describeOut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
-import { findStrain, findStrainOn, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findStrain, roundTrip, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { joinSentences, toSentence } from '../../../text/sentences.ts'
 import { exceeds, type Reading, readingsFold } from '../claims/readings.ts'
 import { describeError, formatMs } from '../claims/wording.ts'
@@ -141,11 +141,11 @@ function findStrainedPolls(clocks: Clocks, variant: string): Ruling | undefined 
   const { hasSample, unanswered } = folded.polls
   const level = hasSample ? 'degraded' : null
   const strain = findStrain(clocks, [...clients, SERVER])
-  const strained = clients.filter((id) => findStrainOn(clocks, roundTrip(id, SERVER)))
+  const strained = clients.filter((id) => findStrain(clocks, roundTrip(id, SERVER)))
   // The latest poll is still under way.
   const starved = clients.find((id) => (unanswered[id] ?? 0) > 2)
   if (starved) {
-    const onPolls = findStrainOn(clocks, roundTrip(starved, SERVER))
+    const onPolls = findStrain(clocks, roundTrip(starved, SERVER))
     const { en, fr } = onPolls && onPolls.clause !== onPolls.brief ? onPolls.clause : NO_REPLIES
     const missed = `${(unanswered[starved] ?? 0) - 1} corrections`
     const own = { ...clocks, worst: findWorst(folded, [starved]) ?? clocks.worst }

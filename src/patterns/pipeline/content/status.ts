@@ -6,8 +6,8 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeHindrance, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
-import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeWithCuts, isBacklog, roundTripMs } from '../../../pattern-parts/status/messaging.ts'
+import { describeMissing, describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -58,7 +58,7 @@ export function statusRules(settings: PipelineSettings): StatusRules<Folded, Pip
     status: (present) =>
       findStop(present) ??
       findStuckOrder(present) ??
-      findHindrance(present) ??
+      findStrainedStage(present) ??
       findBottleneck(present, settings) ??
       describeFlow(present, settings),
   }
@@ -101,7 +101,7 @@ function lateAt(present: Now, stage: Stage, en: string, fr: string): Ruling {
 }
 
 function findStop(present: Now): Ruling | undefined {
-  const entry = findObstacle(present, 'client', queueBefore('address'))
+  const entry = findNoReply(present, 'client', queueBefore('address'))
   if (entry)
     return say('stopped', `${entry.en}, so no order is accepted.`, `${entry.fr}, donc aucune commande n’est acceptée.`)
   const stage = STAGES.find((one) => !workersIn(present, one).some((id) => isUsable(present, id)))
@@ -151,14 +151,14 @@ function findStuckOrder(present: Now): Ruling | undefined {
 const longestQueue = (present: Now) =>
   STAGES.reduce((a, b) => (waitingFor(present, b) > waitingFor(present, a) ? b : a))
 
-function findHindrance(present: Now): Ruling | undefined {
+function findStrainedStage(present: Now): Ruling | undefined {
   const backlog = describeBacklog(present, longestQueue(present))
   const entry = findStrain(present, ['client', queueBefore('address')])
-  if (entry) return counting(describeHindrance(present, entry), backlog)
+  if (entry) return counting(describeWithCuts(present, entry), backlog)
   const strain = findStrain(present, Object.keys(present.nodes))
   if (!strain?.lossPercent) return undefined
   const effect = { en: 'orders wait for retries', fr: 'des commandes attendent un nouvel envoi' }
-  return explain({ level: 'behind', cause: describeHindrance(present, strain), effect }, backlog)
+  return explain({ level: 'behind', cause: describeWithCuts(present, strain), effect }, backlog)
 }
 
 /** In orders per minute. A stateful worker sends the store two requests for each order. */

@@ -7,7 +7,7 @@ import { meanWorkMs } from '../../../pattern-parts/algorithms/serviceTime.ts'
 import { serverFields } from '../../../pattern-parts/roles/server.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
-import { describeMissing, describeOut, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
 import { type Route, timesOf } from '../../../pattern-parts/status/routes.ts'
 import { describeStrain, findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -76,8 +76,8 @@ export function statusRules(settings: PrimerSettings, variant: string): StatusRu
       const usable = reachable.filter((id) => !reader || present.canTalk(id, reader))
       const shop = { ...present, settings, variant, servers, reachable, usable, reader }
       return (
-        findOutage(shop) ??
-        findHindrance(shop, describeUnusable(shop)) ??
+        findUnserved(shop) ??
+        findSlowOrLossy(shop, describeUnusable(shop)) ??
         findMissingServer(shop) ??
         withEveryServer(shop)
       )
@@ -96,9 +96,9 @@ function routesVia(server: string, store: string | undefined, settings: PrimerSe
   ]
 }
 
-function findOutage(shop: Shop): Ruling | undefined {
+function findUnserved(shop: Shop): Ruling | undefined {
   const { variant, servers, reachable, usable, reader, isRunning, canTalk } = shop
-  const noEntry = findObstacle(shop, CLIENT, hasBalancer(variant) ? BALANCER : 's1')
+  const noEntry = findNoReply(shop, CLIENT, hasBalancer(variant) ? BALANCER : 's1')
   const hasNoServer = hasBalancer(variant) && (isRunning(BALANCER) ? reachable.length === 0 : !servers.some(isRunning))
   const noServer = hasNoServer && describeMissing(shop, servers, servers.length, SERVERS)
   if (noEntry || noServer) {
@@ -116,7 +116,7 @@ function findOutage(shop: Shop): Ruling | undefined {
   if (canRead && canSell) return undefined
   const out = describeOut(shop, canSell ? reader : DATABASE)
   const { en, fr } = out
-  const hindrance = (canRead || canSell) && findHindrance(shop, out)
+  const hindrance = (canRead || canSell) && findSlowOrLossy(shop, out)
   if (hindrance) return hindrance
   if (canRead)
     return say(
@@ -151,7 +151,7 @@ function describeUnusable(shop: Shop): LocalizedText | undefined {
 }
 
 /** Loss, delay, a slow node or too much traffic on the way of the requests, besides the node that is `out`. */
-function findHindrance(shop: Shop, out: LocalizedText | undefined): Ruling | undefined {
+function findSlowOrLossy(shop: Shop, out: LocalizedText | undefined): Ruling | undefined {
   const { servers, reachable, reader = DATABASE } = shop
   const removed = removedOf(shop)
   const inUse = servers.filter((id) => !removed.includes(id) || removed.length === servers.length)

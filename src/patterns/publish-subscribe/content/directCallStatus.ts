@@ -4,7 +4,7 @@ import { explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling } from '../../../pattern-api/status.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { type Route, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findTrouble, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseRoute, isFatal, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import { mentionAll } from '../../../text/mentions.ts'
 import type { PubSubSettings } from '../parameters.ts'
 import { HANDLERS } from './topology.ts'
@@ -24,7 +24,7 @@ export function directCallStatus(present: Present, settings: PubSubSettings): Ru
       settings,
     }),
   )
-  const troubles = routes.map((route) => findTrouble(present, route))
+  const troubles = routes.map((route) => diagnoseRoute(present, route))
   const fatal = troubles.find(isFatal)
   if (fatal?.symptom === 'tooSlow') return explain(fatal, IN_TURN)
   if (fatal) {

@@ -4,15 +4,10 @@ import { counting, explain, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
-import {
-  describeHindrance,
-  describeWaiting,
-  fallingBehind,
-  isBacklog,
-} from '../../../pattern-parts/status/messaging.ts'
-import { describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeWaiting, describeWithCuts, fallingBehind, isBacklog } from '../../../pattern-parts/status/messaging.ts'
+import { describeMissing, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findStrain, findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -98,7 +93,7 @@ function findLoss(present: Present<History, PubSubTrace>, settings: PubSubSettin
 
 function findStop(now: Now): Ruling | undefined {
   const { settings, nodes, publisher, broker } = now
-  const cause = findObstacle(now, publisher, broker)
+  const cause = findNoReply(now, publisher, broker)
   if (!cause) return undefined
   const effect = now.canSend(publisher, broker)
     ? { en: 'the connection fails', fr: 'la connexion échoue' }
@@ -130,7 +125,7 @@ function findHinderedPublisher(now: Now): Ruling | undefined {
   const strain = findStrain(now, [now.publisher, now.broker])
   // With QoS 0, the publisher waits for nothing.
   if (!strain || (now.settings.qos === '0' && strain.lossPercent === 0)) return undefined
-  return counting(describeHindrance(now, strain), strain.lossPercent > 0 ? toSentence(BREAKS) : undefined)
+  return counting(describeWithCuts(now, strain), strain.lossPercent > 0 ? toSentence(BREAKS) : undefined)
 }
 
 /** Why the broker keeps nothing for this subscriber, if it does not. */
@@ -215,7 +210,7 @@ function findDelay(now: Now): Ruling | undefined {
     })
   }
   if (strain?.lossPercent) return fallingBehind(strain.clause, BREAKS)
-  const onTheWay = findStrainOn(now, [[publisher, broker], ...subscribers.map((id): Hop => [broker, id])])
+  const onTheWay = findStrain(now, [[publisher, broker], ...subscribers.map((id): Hop => [broker, id])])
   if (!onTheWay?.delayMs) return undefined
   const effect = { en: 'messages arrive late', fr: 'des messages arrivent en retard' }
   return explain({ level: 'behind', cause: onTheWay.clause, effect })

@@ -4,13 +4,12 @@ import { counting, formatMs, type Outlook, say, tolerating } from '../../../patt
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { type Damage, explainDamagedDisk, LOST_DATA, withDamage } from '../../../pattern-parts/status/damageFold.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { kindByClient } from '../../../pattern-parts/status/kindByClient.ts'
-import { describeCut, describeMissing, findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { describeCut, describeMissing, findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { findCutPair } from '../../../pattern-parts/status/peerObstacle.ts'
 import { describeTooFew } from '../../../pattern-parts/status/quorum.ts'
-import { readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
-import { describeStrain, findStrain, findStrainOn, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { kindByClient, readOrWrite } from '../../../pattern-parts/status/requestKinds.ts'
+import { describeStrain, findStrain, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findWrongClock, NO_CLOCKS } from '../../../pattern-parts/status/wrongClock.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -164,7 +163,7 @@ function findBadCoordinator(store: Store): Ruling | undefined {
     !clients.some((client) => canTalk(client, node)) ||
     keys.some((key) => replicasOf(store, key).includes(node) && responsesTo(store, node, key) < needed)
   const bad = used.filter(isBad)
-  const [cut] = clients.flatMap((client) => used.flatMap((node) => findObstacle(store, client, node) ?? []))
+  const [cut] = clients.flatMap((client) => used.flatMap((node) => findNoReply(store, client, node) ?? []))
   const obstacle = bad.length > 0 ? describeMissing(store, bad, ring.length, REPLICAS) : cut
   const strain = obstacle && strainOn(store)
   if (strain) return counting(describeStrain(strain, obstacle))
@@ -202,7 +201,7 @@ function findMissedWrites(store: Store): Ruling | undefined {
   if (strain) {
     const [used, out] = [usedReplicas(store), cut ?? describeIdleClients(store)]
     const cause = describeStrain(strain, out)
-    if (findStrainOn(store, roundTrips(clients, used)))
+    if (findStrain(store, roundTrips(clients, used)))
       return counting(cause, strain.lossPercent > 0 ? NO_RETRY : findStrain(store, used) ? COORDINATOR : ROUND_TRIP)
     const [needed, all] = [Math.max(settings.R, settings.W), copyCount(settings)]
     const isOneLink = !out && faults.drops.length + faults.delays.length === 1

@@ -5,7 +5,7 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findTrouble, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseRoute, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { CLIENT_TIMEOUT_MS, type RateLimiterSettings } from '../parameters.ts'
@@ -31,7 +31,7 @@ export function statusRules(settings: RateLimiterSettings): StatusRules<unknown,
       const limit = settings.rate * (present.faults.drift.limiter ?? 1)
       return routeOf(present, settings).perSecond < NEAR_CAPACITY * limit ? UNDER_LIMIT : undefined
     },
-    status: (present) => statusOf(present, settings),
+    status: (present) => ({ ...statusOf(present, settings), refusesOnPurpose: true }),
   }
 }
 
@@ -46,7 +46,7 @@ function statusOf(present: Now, settings: RateLimiterSettings): Ruling {
   const { limiter, rate, requestRate } = settings
   const route = routeOf(present, settings)
   const { perSecond } = route
-  const trouble = findTrouble(present, route)
+  const trouble = diagnoseRoute(present, route)
   if (trouble?.symptom === 'overload' && (present.faults.slow.limiter ?? 1) === 1)
     return explain(
       trouble,

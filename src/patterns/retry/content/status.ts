@@ -6,7 +6,7 @@ import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.t
 import { deliveryRatio, findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
 import { type Affected, lastingActionFold } from '../../../pattern-parts/status/lastingAction.ts'
 import { bottleneckOf, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { findTrouble, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseRoute, isFatal, NEAR_CAPACITY, queuedAt, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { RetrySettings } from '../parameters.ts'
 import type { RetryTrace } from '../protocol/trace.ts'
@@ -36,7 +36,7 @@ function routeOf(present: Now, settings: RetrySettings): Route {
 
 function statusOf(present: Now, settings: RetrySettings): Ruling {
   const route = routeOf(present, settings)
-  const trouble = findTrouble(present, route)
+  const trouble = diagnoseRoute(present, route)
   if (trouble?.symptom !== 'broken' && present.folded.service === 'affected')
     return settings.tellErrorsApart || settings.maxAttempts === 1
       ? say(

@@ -6,7 +6,7 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeMissing, describeOut, findObstacle, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, findNoReply, findOutAndCut } from '../../../pattern-parts/status/obstacles.ts'
 import { READS } from '../../../pattern-parts/status/requestKinds.ts'
 import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
@@ -61,7 +61,7 @@ export function statusRules(settings: SagaSettings, variant: string): StatusRule
     findLoss: (present) => describeAbandoned(listAbandoned(present, setup).length, setup),
     kindOf: ({ client }) => (client === 'reader' ? READS : SAGAS),
     status: (present) =>
-      findOutage(present, setup) ??
+      findMissingService(present, setup) ??
       findSetback(present, setup) ??
       findLeftover(present, setup) ??
       completing(present, setup),
@@ -99,11 +99,11 @@ const describeUnfinished = ({ folded }: Now) =>
     ['# saga reste inachevée', '# sagas restent inachevées'],
   )
 
-function findOutage(present: Now, setup: Setup): Ruling | undefined {
+function findMissingService(present: Now, setup: Setup): Ruling | undefined {
   const { hub, entry, readShare, requestRate } = setup
   const services = servicesOf(setup)
   const hasReads = requestRate > 0 && readShare > 0
-  const [unread] = services.flatMap((service) => findObstacle(present, 'reader', service) ?? [])
+  const [unread] = services.flatMap((service) => findNoReply(present, 'reader', service) ?? [])
   const level = hasReads && !unread ? 'partly-down' : 'stopped'
   const unfinished = present.folded.size > 0 ? toSentence(describeUnfinished(present)) : undefined
   const missing = services.filter((id) => !(present.isRunning(hub) ? present.canTalk(hub, id) : present.isRunning(id)))
@@ -114,7 +114,7 @@ function findOutage(present: Now, setup: Setup): Ruling | undefined {
     const both = out ? undefined : findOutAndCut(present, hub, services)
     return explain({ level, cause: both ?? joinClauses([describeOut(present, hub), out]), effect: none }, unfinished)
   }
-  const obstacle = missing.includes(entry) ? undefined : findObstacle(present, 'client', entry)
+  const obstacle = missing.includes(entry) ? undefined : findNoReply(present, 'client', entry)
   if (out && obstacle) return explain({ level, cause: joinClauses([obstacle, out]), effect: none })
   if (out) {
     const effect =

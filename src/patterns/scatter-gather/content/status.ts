@@ -5,9 +5,9 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { clientTimeoutMs } from '../../../pattern-parts/roles/partialResults.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { explainGaps, markPartial } from '../../../pattern-parts/status/gaps.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
-import { serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { describeDead, diagnoseRoute, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import type { ScatterGatherSettings } from '../parameters.ts'
 import { leavesOf } from '../protocol/root.ts'
@@ -35,16 +35,16 @@ function statusOf(present: Now, settings: ScatterGatherSettings, variant: string
   const route = { perSecond: settings.requestRate * trafficOf(present), settings }
   const stops = [{ id: 'root', events: total + 1 }]
   const front = { ...route, from: 'client', stops, timeoutMs: clientTimeoutMs(settings) }
-  const atFront = findTrouble(present, front)
+  const atFront = diagnoseRoute(present, front)
   if (atFront && isFatal(atFront)) return explain(atFront)
   const leaves = leavesOf(settings)
   const calls = leaves.map((id) => ({ ...route, from: 'root', stops: [serverStop(id, settings)], timeoutMs: deadline }))
-  const dead = leaves.filter((id) => findOutage(present, ['root', id]))
+  const dead = leaves.filter((id) => findFatalFault(present, ['root', id]))
   const out = dead.length > 0 ? describeDead(present, ['root'], dead, total, LEAVES) : undefined
-  const hindrance = findHindrance(present, [front, ...calls], out)
+  const hindrance = diagnoseOpenRoutes(present, [front, ...calls], out)
   const cause = hindrance?.cause ?? out
   if (!cause) return withHealthyLeaves(settings, variant, needed)
-  const countHindered = () => calls.filter((call) => findHindrance(present, [call])).length
+  const countHindered = () => calls.filter((call) => diagnoseOpenRoutes(present, [call])).length
   if (needed < total && !atFront && total - dead.length - countHindered() >= needed) {
     const enough = {
       en: `@root needs only the first ${needed} of ${total} parts.`,

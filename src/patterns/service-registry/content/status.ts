@@ -4,10 +4,10 @@ import { joinClauses } from '../../../pattern-api/joinClauses.ts'
 import { counting, explain, formatMs, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
-import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { describeTurn, findTrouble, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
+import { describeTurn, diagnoseRoute, isFatal, ROUTE_FAULTS, worstOf } from '../../../pattern-parts/status/trouble.ts'
 import type { InterventionKind } from '../../../sim/intervention.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -89,10 +89,10 @@ function findStop(now: Discovery): Ruling | undefined {
     instances.length > 0
       ? describeMissing(now, instances, instances.length, INSTANCES)
       : { en: 'every instance has left', fr: 'toutes les instances sont parties' }
-  const obstacle = findObstacle(now, 'client', caller) ?? (alive.length === 0 && none)
+  const obstacle = findNoReply(now, 'client', caller) ?? (alive.length === 0 && none)
   if (obstacle)
     return say('stopped', `${obstacle.en}, so no request succeeds.`, `${obstacle.fr}, donc aucune requête n’aboutit.`)
-  const noLookup = findObstacle(now, caller, 'registry')
+  const noLookup = findNoReply(now, caller, 'registry')
   if (noLookup && !settings.clientCache)
     return say(
       'stopped',
@@ -170,7 +170,7 @@ function explainStaleness(now: Discovery, dead: readonly string[]): LocalizedTex
 function findSlowCalls(now: Discovery): Ruling | undefined {
   const { caller, called, settings, canTalk } = now
   const alive = called.filter((id) => canTalk(caller, id))
-  const troubles = alive.map((id) => findTrouble(now, routeTo(now, id)))
+  const troubles = alive.map((id) => diagnoseRoute(now, routeTo(now, id)))
   const trouble = worstOf(troubles)
   if (trouble && troubles.every(isFatal)) return explain(trouble)
   const front = findStrain(now, ['client', caller]) ?? (!settings.clientCache && findStrain(now, [caller, 'registry']))
@@ -194,7 +194,7 @@ function withTrueList(now: Discovery): Ruling {
     en: '@registry has restarted and ignores lookups',
     fr: '@registry a redémarré et ne répond pas encore',
   }
-  const noLookup = findObstacle(now, caller, 'registry') ?? (now.isWarmingUp && warmingUp)
+  const noLookup = findNoReply(now, caller, 'registry') ?? (now.isWarmingUp && warmingUp)
   if (noLookup)
     return say(
       'working',

@@ -4,10 +4,10 @@ import { counting, explain, say, tolerating } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls, offRoute } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { findHindrance, findOutage } from '../../../pattern-parts/status/hindrance.ts'
-import { describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
-import { type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
-import { describeDead, findTrouble, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { diagnoseOpenRoutes } from '../../../pattern-parts/status/partialFaults.ts'
+import { findFatalFault, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { describeDead, diagnoseRoute, isFatal, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -70,10 +70,10 @@ function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Rul
   // The client's timeout, as in roles.ts.
   const timeoutMs = 4 * settings.callTimeout
   const front = { from: 'client', stops: [{ id: 'router' }], perSecond, timeoutMs, settings }
-  const atFront = findTrouble(present, front)
+  const atFront = diagnoseRoute(present, front)
   if (atFront && isFatal(atFront)) return explain(atFront)
   const shards = shardsInUse(present)
-  const dead = shards.filter((shard) => findOutage(present, ['router', shard]))
+  const dead = shards.filter((shard) => findFatalFault(present, ['router', shard]))
   const out = dead.length > 0 ? describeDead(present, ['router'], dead, shards.length, SHARDS) : undefined
   const outage = findNoPlacement(present, settings) ?? (out && describeLostKeys(present, out, dead))
   if (outage?.level === 'stopped') return outage
@@ -84,10 +84,10 @@ function statusOf(present: Now, settings: ShardingSettings, hotKey: string): Rul
     const stops = [serverStop(shard, settings)]
     return { from: 'router', stops, perSecond: share * perSecond, timeoutMs: settings.callTimeout, settings }
   }
-  const hindrance = findHindrance(present, [front, ...shards.map(routeTo)], out)
+  const hindrance = diagnoseOpenRoutes(present, [front, ...shards.map(routeTo)], out)
   if (!hindrance)
     return outage ?? findFullDisk(present, shards) ?? findRebalancing(present, settings) ?? settled(present)
-  const [shard, ...others] = out || atFront ? [] : shards.filter((id) => findHindrance(present, [routeTo(id)]))
+  const [shard, ...others] = out || atFront ? [] : shards.filter((id) => diagnoseOpenRoutes(present, [routeTo(id)]))
   if (!shard || others.length > 0) return explain(hindrance)
   const { length } = keysOn(present, shard)
   const keys = `${length} ${length > 1 ? 'clés' : 'clé'} sur ${total}`
@@ -112,7 +112,7 @@ const shardsInUse = (present: Now) =>
   )
 
 function findNoPlacement(present: Now, { redirects }: ShardingSettings): Ruling | undefined {
-  const obstacle = findObstacle(present, 'router', COORDINATOR)
+  const obstacle = findNoReply(present, 'router', COORDINATOR)
   if (redirects || !present.folded.isRouterNew || !obstacle) return undefined
   return say(
     'stopped',
@@ -161,7 +161,7 @@ function findRebalancing(present: Now, { redirects }: ShardingSettings): Ruling 
     ['# clé doit encore migrer', '# clés doivent encore migrer'],
   )
   const stuck = moves.find(({ from, to }) => !present.canTalk(from, to))
-  const obstacle = stuck ? findObstacle(present, stuck.from, stuck.to) : undefined
+  const obstacle = stuck ? findNoReply(present, stuck.from, stuck.to) : undefined
   if (obstacle)
     return say(
       'behind',
@@ -193,14 +193,14 @@ function settled(present: Now): Ruling {
       fr: `${fr}, mais @router lui attribue encore des clés`,
     })
   }
-  const obstacle = shards.map((shard) => findObstacle(present, shard, COORDINATOR)).find(Boolean)
+  const obstacle = shards.map((shard) => findNoReply(present, shard, COORDINATOR)).find(Boolean)
   if (obstacle)
     return say(
       'working',
       `${obstacle.en}, so no rebalancing can finish, but requests go straight from @router to the shards.`,
       `${obstacle.fr}, donc aucun rééquilibrage ne peut aboutir, mais les requêtes vont droit aux shards.`,
     )
-  const cut = findObstacle(present, 'router', COORDINATOR)
+  const cut = findNoReply(present, 'router', COORDINATOR)
   if (cut) return tolerating(cut, STRAIGHT)
   const total = countKeys(present, shards)
   return say(

@@ -5,9 +5,9 @@ import { counting, explain, formatMs, say, tolerating } from '../../../pattern-a
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbedByCalls } from '../../../pattern-parts/status/absorbedByCalls.ts'
 import { findDuplicates } from '../../../pattern-parts/status/duplicates.ts'
-import { findBreak, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
+import { findBrokenPath, type Route, serverStop, trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain } from '../../../pattern-parts/status/strain.ts'
-import { findTrouble, isFatal, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
+import { diagnoseRoute, isFatal, NEAR_CAPACITY, ROUTE_FAULTS } from '../../../pattern-parts/status/trouble.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
@@ -75,12 +75,12 @@ function proxyRoutes(present: Now, settings: SidecarSettings) {
 }
 
 function ofLogShipper(present: Now, settings: SidecarSettings): Ruling {
-  const orders = findTrouble(present, orderRoute(present, settings))
+  const orders = diagnoseRoute(present, orderRoute(present, settings))
   if (orders && isFatal(orders)) return explain(orders)
   const { diskSize, keepEveryLine, shipInterval, requestRate } = settings
   const lines = linesOnVolume(present)
   const isFull = lines >= diskSize
-  const obstacle = findBreak(present, ['volume', 'sidecar', 'collector'])
+  const obstacle = findBrokenPath(present, ['volume', 'sidecar', 'collector'])
   if (obstacle && isFull && keepEveryLine)
     return say(
       'stopped',
@@ -124,7 +124,7 @@ function ofLogShipper(present: Now, settings: SidecarSettings): Ruling {
 function ofProxy(present: Now, settings: SidecarSettings): Ruling {
   const { nodes, folded, t } = present
   const { whole, ofSidecar } = proxyRoutes(present, settings)
-  const local = findTrouble(present, { ...whole, stops: whole.stops.slice(0, 2) })
+  const local = diagnoseRoute(present, { ...whole, stops: whole.stops.slice(0, 2) })
   if (local && isFatal(local)) {
     const rule = { en: 'All calls must go through it.', fr: 'Tous les appels doivent passer par lui.' }
     return explain(local, present.canTalk('client', 'app') && !present.isRunning('sidecar') ? rule : undefined)
@@ -136,10 +136,10 @@ function ofProxy(present: Now, settings: SidecarSettings): Ruling {
       `@${ended} ${nodes[ended]?.state === 'ended' ? 'has shut down' : 'is shutting down'}, so new orders fail.`,
       `@${ended} ${nodes[ended]?.state === 'ended' ? 'est à l’arrêt' : 's’arrête'}, donc les nouvelles commandes échouent.`,
     )
-  const remote = findTrouble(present, ofSidecar)
+  const remote = diagnoseRoute(present, ofSidecar)
   if (remote && isFatal(remote))
     return remote.symptom === 'overload' ? explain(remote) : explain(remote, describeRetries(settings))
-  const trouble = findTrouble(present, whole)
+  const trouble = diagnoseRoute(present, whole)
   const isRetried = remote?.symptom === 'errors' || remote?.symptom === 'loss'
   if (trouble) return explain(trouble, isRetried ? describeRetries(settings) : undefined)
   if (nodes.sidecar?.state === 'starting') {

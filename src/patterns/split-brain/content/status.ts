@@ -6,17 +6,10 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { withFullDisk } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeMissing, describeOut, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, describeOut, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut, findOffPathStrain } from '../../../pattern-parts/status/offPath.ts'
 import { describeTooFew, largestGroup, majorityOf } from '../../../pattern-parts/status/quorum.ts'
-import {
-  describeStrain,
-  findStrain,
-  findStrainOn,
-  type Hop,
-  roundTrips,
-  STRAINS,
-} from '../../../pattern-parts/status/strain.ts'
+import { describeStrain, findStrain, type Hop, roundTrips, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { counted } from '../../../text/sentences.ts'
 import { historyFold, type WriteHistory } from '../claims/history.ts'
@@ -88,7 +81,7 @@ const isFenced = (cluster: Cluster, server: string) =>
 function findBlock(cluster: Cluster, server: string): LocalizedText | undefined {
   const { servers, canSend } = cluster
   const isServing = canSend(server, 'client') && servers.some((via) => canSend('client', via) && canSend(via, server))
-  return findObstacle(cluster, server, 'storage') ?? (isServing ? undefined : findObstacle(cluster, 'client', server))
+  return findNoReply(cluster, server, 'storage') ?? (isServing ? undefined : findNoReply(cluster, 'client', server))
 }
 
 function describeNoLease(cluster: Cluster): LocalizedText {
@@ -218,9 +211,9 @@ const requestHops = ({ servers }: Cluster, leader: string): Hop[] =>
 function findStrained(cluster: Cluster, leader: string, out: LocalizedText | undefined): Ruling | undefined {
   const { servers, nodes, variant } = cluster
   const hops = [...requestHops(cluster, leader), ...roundTrips([leader], ['storage', 'client'])]
-  const strain = out ? findStrain(cluster, Object.keys(nodes)) : findStrainOn(cluster, hops)
+  const strain = out ? findStrain(cluster, Object.keys(nodes)) : findStrain(cluster, hops)
   if (strain) {
-    const isOfFollowers = !out && !findStrainOn(cluster, roundTrips([leader], ['storage', 'client']))
+    const isOfFollowers = !out && !findStrain(cluster, roundTrips([leader], ['storage', 'client']))
     return counting(describeStrain(strain, out), isOfFollowers ? FORWARDED : undefined)
   }
   const voters = variant === 'manual' ? [] : variant === 'lease' ? ['lock'] : servers

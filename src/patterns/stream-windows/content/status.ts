@@ -5,8 +5,8 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
 import { fallingBehind } from '../../../pattern-parts/status/messaging.ts'
 import { describeMissing, describeOut } from '../../../pattern-parts/status/obstacles.ts'
-import { findBreak } from '../../../pattern-parts/status/routes.ts'
-import { findStrainOn, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
+import { findBrokenPath } from '../../../pattern-parts/status/routes.ts'
+import { findStrain, type Hop, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { findBarrier } from '../../../sim/interventions/activeFaults.ts'
 import { US_PER_MS } from '../../../sim/time.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -78,7 +78,7 @@ function findLoss({ events, results, discarded }: Losses): LocalizedText | undef
 
 function findStop(present: Now): Ruling | undefined {
   const { nodes, canSend, isRunning } = present
-  const both = ![OPERATOR, SINK].some(isRunning) && findBreak(present, [OPERATOR, SINK])
+  const both = ![OPERATOR, SINK].some(isRunning) && findBrokenPath(present, [OPERATOR, SINK])
   if (both)
     return say(
       'stopped',
@@ -170,12 +170,12 @@ function findWrongTime(present: Now, { windowSize }: WindowSettings, isEventTime
 }
 
 function findLateEvents(present: Now, isEventTime: boolean): Ruling | undefined {
-  const strain = findStrainOn(present, [...INPUTS, [OPERATOR, SINK]])
+  const strain = findStrain(present, [...INPUTS, [OPERATOR, SINK]])
   if (!strain || strain.lossPercent + strain.delayMs === 0) return undefined
   const cause = strain.clause
   if (strain.lossPercent > 0)
     return say('degraded', `${cause.en}, and nothing is resent.`, `${cause.fr}, et rien n’est renvoyé.`)
-  const isInputLate = Boolean(findStrainOn(present, INPUTS)?.delayMs)
+  const isInputLate = Boolean(findStrain(present, INPUTS)?.delayMs)
   if (isInputLate && !isEventTime)
     return fallingBehind(cause, {
       en: 'a late event counts in the window in which it arrives',

@@ -9,7 +9,7 @@ import { type Load, nodesOn, type Route, timesOf, trafficOf } from '../../../pat
 import { findStrain, type Hop } from '../../../pattern-parts/status/strain.ts'
 import {
   describeCapacity,
-  findTrouble,
+  diagnoseRoute,
   isFatal,
   queuedAt,
   ROUTE_FAULTS,
@@ -58,7 +58,7 @@ function routesOf(present: Now, settings: TimeoutSettings, variant: string): [Ro
 
 function statusOf(present: Now, settings: TimeoutSettings, variant: string): Ruling {
   const [route, ofShop] = routesOf(present, settings, variant)
-  const trouble = findTrouble(present, route)
+  const trouble = diagnoseRoute(present, route)
   if (trouble?.symptom === 'broken') return explainWith(trouble, describeWait(present, settings, variant))
   if (trouble?.symptom === 'tooSlow')
     return explain(
@@ -76,7 +76,7 @@ function statusOf(present: Now, settings: TimeoutSettings, variant: string): Rul
   // Only a deadline removes a call from the queue once its client has given up.
   const isHopeless =
     load.arriving > 1.2 * load.capacity && (1000 * (queued + 1)) / load.capacity > route.timeoutMs && queued > 0
-  if (cause && isHopeless && variant === 'fixed' && trouble?.symptom !== 'errors') {
+  if (cause && isHopeless && variant === 'fixed' && trouble?.symptom !== 'errors' && trouble?.symptom !== 'loss') {
     const effect = {
       en: 'calls time out while they wait for a worker',
       fr: 'les appels expirent en attendant un worker',

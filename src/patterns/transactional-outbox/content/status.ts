@@ -6,9 +6,9 @@ import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.t
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
 import { absorbingWithDisks } from '../../../pattern-parts/status/fullDisk.ts'
-import { describeHindrance, fallingBehind, isBacklog } from '../../../pattern-parts/status/messaging.ts'
-import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
-import { findBreak } from '../../../pattern-parts/status/routes.ts'
+import { describeWithCuts, fallingBehind, isBacklog } from '../../../pattern-parts/status/messaging.ts'
+import { findNoReply } from '../../../pattern-parts/status/obstacles.ts'
+import { findBrokenPath } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { maxLatencyMs } from '../../../pattern-parts/topologies.ts'
 import { frenchPercent } from '../../../sim/interventions/wording/kindPhrases.ts'
@@ -54,7 +54,7 @@ export function statusRules(settings: OutboxSettings, variant: string): StatusRu
       const events = countEvents(present, setup)
       return (
         findHinderedOrders(present) ??
-        findOutage(present, setup, events) ??
+        findStalledEvents(present, setup, events) ??
         findDelay(present, setup, events) ??
         flowing(present, setup)
       )
@@ -98,7 +98,7 @@ function describeLost({ lost }: Events): LocalizedText | undefined {
 }
 
 function findHinderedOrders(present: Now): Ruling | undefined {
-  const obstacle = findBreak(present, ORDER_PATH)
+  const obstacle = findBrokenPath(present, ORDER_PATH)
   const effect = { en: 'no order is confirmed', fr: 'aucune commande n’est confirmée' }
   if (obstacle) return explain({ level: 'stopped', cause: obstacle, effect })
   const percent = present.faults.fail.db
@@ -109,7 +109,7 @@ function findHinderedOrders(present: Now): Ruling | undefined {
       '@db annule chaque transaction\u00a0: aucune commande n’est enregistrée.',
     )
   const strain = findStrain(present, ORDER_PATH)
-  if (!percent) return strain && counting(describeHindrance(present, strain))
+  if (!percent) return strain && counting(describeWithCuts(present, strain))
   const errors = {
     en: `@db rolls back ${percent}% of the orders`,
     fr: `@db annule ${frenchPercent(percent)} des commandes`,
@@ -117,12 +117,12 @@ function findHinderedOrders(present: Now): Ruling | undefined {
   return counting(joinClauses([errors, strain?.brief]))
 }
 
-function findOutage(present: Now, { variant, awaitAck }: Setup, events: Events): Ruling | undefined {
+function findStalledEvents(present: Now, { variant, awaitAck }: Setup, events: Events): Ruling | undefined {
   const publisher = variant === 'dualWrite' ? 'service' : 'relay'
-  const toRelay = publisher === 'relay' ? findObstacle(present, 'relay', 'db') : undefined
+  const toRelay = publisher === 'relay' ? findNoReply(present, 'relay', 'db') : undefined
   const isPublishing = awaitAck ? present.canTalk(publisher, 'broker') : present.canSend(publisher, 'broker')
-  const toBroker = isPublishing ? undefined : findObstacle(present, publisher, 'broker')
-  const cause = toRelay ?? toBroker ?? findObstacle(present, 'broker', 'consumer')
+  const toBroker = isPublishing ? undefined : findNoReply(present, publisher, 'broker')
+  const cause = toRelay ?? toBroker ?? findNoReply(present, 'broker', 'consumer')
   if (!cause) return undefined
   let place = { en: 'wait in @broker', fr: 'attendent dans @broker' }
   if (toRelay || toBroker) place = { en: 'wait in the outbox', fr: 'attendent dans l’outbox' }

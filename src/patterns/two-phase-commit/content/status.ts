@@ -5,7 +5,7 @@ import { counting, explain, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
 import { explainDamagedDisk, withDamage } from '../../../pattern-parts/status/damageFold.ts'
-import { describeMissing, findObstacle, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply, findOutAndCut, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { findOffPathCut } from '../../../pattern-parts/status/offPath.ts'
 import { combineFolds, sinceLatestAction } from '../../../pattern-parts/status/statusFolds.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
@@ -71,7 +71,7 @@ export function statusRules(settings: TwoPhaseSettings): StatusRules<typeof fold
       return explainDamagedDisk(present.folded, node, findLoss(present) ? undefined : NOT_NEEDED)
     },
     findLoss,
-    status: (present) => findOutage(present, settings) ?? withEnoughBanks(present, settings),
+    status: (present) => findBlockedCommit(present, settings) ?? withEnoughBanks(present, settings),
   }
 }
 
@@ -124,11 +124,11 @@ function findMissingBanks(present: Present): string[] {
   )
 }
 
-function findOutage(present: Present, settings: TwoPhaseSettings): Ruling | undefined {
+function findBlockedCommit(present: Present, settings: TwoPhaseSettings): Ruling | undefined {
   const banks = banksOf(present)
   const doubt = () => describeDoubt(present, settings)
   const both = findOutAndCut(present, 'coordinator', ['client', ...banks])
-  const obstacle = findObstacle(present, 'client', 'coordinator')
+  const obstacle = findNoReply(present, 'client', 'coordinator')
   const missing = findMissingBanks(present)
   const out = missing.length > 0 ? describeMissing(present, missing, banks.length, BANKS) : undefined
   const areTooFew = banks.length - missing.length < 2

@@ -3,7 +3,7 @@
 import { counting, explain, explainWith, formatMs, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing } from '../../../pattern-parts/status/absorbed.ts'
-import { describeMissing, findObstacle, membersOf } from '../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply, membersOf } from '../../../pattern-parts/status/obstacles.ts'
 import { combineFolds } from '../../../pattern-parts/status/statusFolds.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { SYNC_MS } from '../../../sim/interventions/slowdown.ts'
@@ -112,14 +112,14 @@ function findBlockage(present: Now, rule: string): Status | undefined {
   if (out) return explain({ level, cause: out, effect: waits }, blocked)
   for (const site of SITES) {
     const holder = folded.progress.graph.tables[site]?.holder
-    const cause = holder && !canSend(holder.client, site) && findObstacle(present, holder.client, site)
+    const cause = holder && !canSend(holder.client, site) && findNoReply(present, holder.client, site)
     if (!holder || !cause) continue
     const name = nameOf(holder)
     const effect = { en: `${name} keeps its lock on @${site}`, fr: `${name} garde son verrou sur @${site}` }
     const why = { en: 'Only its client can release it.', fr: 'Seul son client peut le libérer.' }
     return explain({ level, cause, effect }, blocked ?? why)
   }
-  const [cut] = running.flatMap((client) => SITES.flatMap((site) => findObstacle(present, client, site) ?? []))
+  const [cut] = running.flatMap((client) => SITES.flatMap((site) => findNoReply(present, client, site) ?? []))
   if (cut) return explain({ level, cause: cut, effect: waits }, blocked)
   const absent = clients.filter((client) => !isRunning(client))
   if (absent.length === 0) return undefined

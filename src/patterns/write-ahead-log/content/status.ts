@@ -7,7 +7,7 @@ import type { Present, Ruling, Status, StatusRules } from '../../../pattern-api/
 import { SECOND_RESPONSE } from '../../../pattern-parts/status/absorbed.ts'
 import { describeLostWrites, explainDamagedDisk } from '../../../pattern-parts/status/damageFold.ts'
 import { findRepeats } from '../../../pattern-parts/status/duplicates.ts'
-import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../pattern-parts/status/routes.ts'
 import { findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import { NEAR_CAPACITY } from '../../../pattern-parts/status/trouble.ts'
@@ -92,10 +92,9 @@ const describeAcknowledged = (count: number): LocalizedText =>
 
 function findStop(present: Now, variant: string): Status | undefined {
   const { nodes, faults, folded } = present
-  const isFull = faults.diskFull.includes('store')
+  const disk = folded.damagedDisks.store
   if (nodes.store?.status === 'crashed') {
     const down = { en: '@store is down', fr: '@store est en panne' }
-    const disk = folded.damagedDisks.store
     const { en, fr } = joinPhrases([
       down,
       disk?.isWiped && !disk.readAt && { en: 'its disk was wiped', fr: 'son disque a été effacé' },
@@ -120,20 +119,24 @@ function findStop(present: Now, variant: string): Status | undefined {
       `${fr}. Aucun réplica ne prend le relais, mais un redémarrage rejoue son journal.`,
     )
   }
-  const obstacle = findObstacle(present, 'client', 'store')
+  const obstacle = findNoReply(present, 'client', 'store')
   if (obstacle)
     return say(
       'stopped',
       `${obstacle.en}, and no replica can take over.`,
       `${obstacle.fr}, et aucun réplica ne peut prendre le relais.`,
     )
-  if (nodes.store?.state === 'damaged')
+  if (nodes.store?.state === 'damaged') {
+    const [en, fr] = disk?.isWiped
+      ? ['Wiping the disk left a gap', 'L’effacement du disque a laissé un trou']
+      : ['Recovery found a corrupt record', 'La reprise a trouvé un enregistrement corrompu']
     return say(
       'stopped',
-      'Recovery found a corrupt record, so @store refuses all requests until an operator truncates the log.',
-      'La reprise a trouvé un enregistrement corrompu\u00a0: @store refuse tout tant qu’un opérateur n’a pas tronqué le journal.',
+      `${en}, so @store refuses all requests until an operator truncates the log.`,
+      `${fr}\u00a0: @store refuse tout tant qu’un opérateur n’a pas tronqué le journal.`,
     )
-  if (!isFull) return undefined
+  }
+  if (!faults.diskFull.includes('store')) return undefined
   // With a periodic fsync, writes are acknowledged until then.
   return say(
     variant === 'background' ? 'degraded' : 'stopped',

@@ -3,7 +3,7 @@
 import { counting, say } from '../../../pattern-api/say.ts'
 import type { Present, Ruling, StatusRules } from '../../../pattern-api/status.ts'
 import { absorbing, ONLY_TIMEOUTS } from '../../../pattern-parts/status/absorbed.ts'
-import { findObstacle } from '../../../pattern-parts/status/obstacles.ts'
+import { findNoReply } from '../../../pattern-parts/status/obstacles.ts'
 import { describeStrain, findStrain, STRAINS } from '../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../sim/replay/traceFold.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
@@ -51,7 +51,7 @@ function describeLostWrites(count: number): LocalizedText {
 }
 
 function statusOf(present: Present): Ruling {
-  const obstacle = findObstacle(present, 'client', 'store')
+  const obstacle = findNoReply(present, 'client', 'store')
   if (obstacle)
     return say(
       'stopped',

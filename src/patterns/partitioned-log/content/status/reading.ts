@@ -4,10 +4,10 @@ import { describeErrors } from '../../../../pattern-api/faultClauses.ts'
 import { joinClauses } from '../../../../pattern-api/joinClauses.ts'
 import { explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
-import { describeHindrance, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
-import { describeOut, findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
+import { describeWithCuts, fallingBehind, isBacklog } from '../../../../pattern-parts/status/messaging.ts'
+import { describeOut, findNoReply } from '../../../../pattern-parts/status/obstacles.ts'
 import { trafficOf } from '../../../../pattern-parts/status/routes.ts'
-import { findStrainOn, type Hop, roundTrip, type Strain } from '../../../../pattern-parts/status/strain.ts'
+import { findStrain, type Hop, roundTrip, type Strain } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { toSentence } from '../../../../text/sentences.ts'
 import { CONTROLLER, DATABASE, groupOf, groupsOf } from '../../protocol/config.ts'
@@ -74,7 +74,7 @@ function findStall(now: Now, group: string): Ruling | undefined {
     const needed = leaders.length > 0 ? [DATABASE, ...leaders] : []
     const mustAskController = config.commitBefore || nodes[id]?.state === 'joining'
     if (mustAskController) needed.push(CONTROLLER)
-    const cause = needed.map((node) => findObstacle(now, id, node)).find(Boolean)
+    const cause = needed.map((node) => findNoReply(now, id, node)).find(Boolean)
     if (cause && leaders.length > 0) return explainLag(now, group, cause, waits)
     if (cause)
       return explainLag(now, group, cause, {
@@ -98,13 +98,13 @@ function findHinderedReads(now: Now, anywhere: Strain): Ruling | undefined {
       ]),
     ]
   })
-  const strain = findStrainOn(now, hops)
+  const strain = findStrain(now, hops)
   const effect = { en: 'reading takes longer', fr: 'la lecture prend plus de temps' }
   if (strain && strain.lossPercent + strain.delayMs > 0)
-    return explainLag(now, slowestGroup(now), describeHindrance(now, strain), effect)
+    return explainLag(now, slowestGroup(now), describeWithCuts(now, strain), effect)
   if (anywhere.lossPercent === 0) return undefined
   const { en, fr } = formatMs(config.sessionMs)
-  return fallingBehind(describeHindrance(now, anywhere), {
+  return fallingBehind(describeWithCuts(now, anywhere), {
     en: `a node loses its partitions after ${en} without heartbeats`,
     fr: `un nœud perd ses partitions après ${fr} sans heartbeat`,
   })

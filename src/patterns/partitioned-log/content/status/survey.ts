@@ -2,7 +2,7 @@
 
 import type { Present } from '../../../../pattern-api/status.ts'
 import { withoutKey } from '../../../../pattern-parts/node/records.ts'
-import { describeMissing, findObstacle, membersOf } from '../../../../pattern-parts/status/obstacles.ts'
+import { describeMissing, findNoReply, membersOf } from '../../../../pattern-parts/status/obstacles.ts'
 import { largestGroup } from '../../../../pattern-parts/status/quorum.ts'
 import { findStrain } from '../../../../pattern-parts/status/strain.ts'
 import type { TraceFold } from '../../../../sim/replay/traceFold.ts'
@@ -133,5 +133,5 @@ export function describeCluster(now: Now): LocalizedText | undefined {
   const connected = largestGroup(now, brokers)
   const missing = brokers.filter((id) => !connected.includes(id))
   if (missing.length > 0) return describeMissing(now, missing, brokers.length, { en: 'brokers', fr: 'brokers' })
-  return brokers.flatMap((from) => [...brokers, CONTROLLER].flatMap((to) => findObstacle(now, from, to) ?? []))[0]
+  return brokers.flatMap((from) => [...brokers, CONTROLLER].flatMap((to) => findNoReply(now, from, to) ?? []))[0]
 }

@@ -2,9 +2,9 @@
 
 import { counting, explain, formatMs, say } from '../../../../pattern-api/say.ts'
 import type { Ruling } from '../../../../pattern-api/status.ts'
-import { describeHindrance } from '../../../../pattern-parts/status/messaging.ts'
-import { findObstacle } from '../../../../pattern-parts/status/obstacles.ts'
-import { findStrainOn, roundTrip } from '../../../../pattern-parts/status/strain.ts'
+import { describeWithCuts } from '../../../../pattern-parts/status/messaging.ts'
+import { findNoReply } from '../../../../pattern-parts/status/obstacles.ts'
+import { findStrain, roundTrip } from '../../../../pattern-parts/status/strain.ts'
 import type { LocalizedText } from '../../../../text/localizedText.ts'
 import { counted } from '../../../../text/sentences.ts'
 import { brokerFields } from '../../protocol/broker/fields.ts'
@@ -83,7 +83,7 @@ function findBlock(now: Now, partition: Partition, producer: string): Block | un
     en: 'Only a partition’s leader takes writes.',
     fr: 'Seul le leader d’une partition accepte les écritures.',
   }
-  return { partition: index, cause: findObstacle(now, producer, first), rule }
+  return { partition: index, cause: findNoReply(now, producer, first), rule }
 }
 
 const NO_LEADER = { en: 'a leader is missing', fr: 'il manque un leader' }
@@ -127,7 +127,7 @@ export function findHinderedWrites(now: Now): Ruling | undefined {
   const recovery = findElection(now) ?? findCopying(now) ?? findIsrChange(now) ?? findRetries(now)
   if (!strain) return recovery
   const strainBetween = (peersOf: (isr: readonly string[]) => readonly string[]) =>
-    findStrainOn(
+    findStrain(
       now,
       partitions.flatMap(({ acting: [leader] }) =>
         leader ? peersOf(leader.isr).flatMap((id) => roundTrip(id, leader.id)) : [],
@@ -136,7 +136,7 @@ export function findHinderedWrites(now: Now): Ruling | undefined {
   const ofProducers = config.acks !== '0' ? strainBetween(() => producers) : undefined
   const ofReplicas = config.acks === 'all' ? strainBetween((isr) => isr) : undefined
   if (!recovery && !ofProducers && !ofReplicas) return undefined
-  return counting(describeHindrance(now, strain), recovery?.says ?? (ofReplicas && RULES.allReplicas))
+  return counting(describeWithCuts(now, strain), recovery?.says ?? (ofReplicas && RULES.allReplicas))
 }
 
 /** A broker that has lost its disk copies each log again before it rejoins the in-sync replicas. */
