@@ -20,7 +20,7 @@ export function isFault(intervention: Pick<Intervention, 'kind'>): boolean {
 }
 
 /** The faults that take a node down until it restarts. */
-export const CRASHING: readonly InterventionKind[] = ['crash', 'kill']
+const CRASHING: readonly InterventionKind[] = ['crash', 'kill']
 /** Those that keep a node from being reached at all. */
 export const BLOCKING: readonly InterventionKind[] = [...CRASHING, 'pause', 'partition', 'cut']
 

@@ -1,7 +1,7 @@
 // A JSON parser for files edited by hand. It accepts comments, trailing commas, unquoted keys, single quotes and the
 // curly quotes that word processors insert. Errors give the line number, and duplicate keys are an error.
 import type { LocalizedText } from '../../text/localizedText.ts'
-import * as errorTexts from './fileErrorTexts.ts'
+import * as errorTexts from './jsonErrorTexts.ts'
 
 /** The maximum nesting depth, which is more than any valid run file needs. */
 const DEPTH_MAX = 20

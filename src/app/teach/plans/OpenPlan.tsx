@@ -8,12 +8,12 @@ import { Dialog } from '../../ui/dialog/Dialog.tsx'
 import { toLocalizedText, useMessages } from '../../ui/i18n/messages.ts'
 import { LoadingMessage } from '../../ui/lazy/LoadingMessage.tsx'
 import { lazyComponent } from '../../ui/lazy/lazyComponent.tsx'
-import { PlanDialog } from './PlanDialog.tsx'
-import { PlanProblem, ReceivedPlan } from './ReceivedPlan.tsx'
-import { usePlanProblem } from './receivePlan.ts'
+import { PlanProblem, usePlanProblem } from './PlanProblem.tsx'
 import { PLAN_NOT_KEPT } from './texts.ts'
 
+const PlanDialog = lazyComponent(async () => (await import('./PlanDialog.tsx')).PlanDialog)
 const PlanEditor = lazyComponent(async () => (await import('./PlanEditor.tsx')).PlanEditor)
+const ReceivedPlan = lazyComponent(async () => (await import('./ReceivedPlan.tsx')).ReceivedPlan)
 
 interface Props {
   readonly hash: string

@@ -4,10 +4,8 @@ import { readPlanLink } from '../../../runs/plans/planLink.ts'
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import { BUILT_INS } from '../../learn/course/builtIns.ts'
 import { keepReceivedPlan, useMyPlans } from '../../learn/course/planStore.ts'
-import { Dialog } from '../../ui/dialog/Dialog.tsx'
-import { useText, useTexts } from '../../ui/i18n/messages.ts'
 import { PlanDialog } from './PlanDialog.tsx'
-import { planTexts } from './texts.ts'
+import { PlanProblem } from './PlanProblem.tsx'
 
 type Outcome = { readonly id: string } | { readonly why: LocalizedText }
 
@@ -22,14 +20,4 @@ export function ReceivedPlan({ link, onClose }: { readonly link: string; onClose
   if (outcome && 'why' in outcome) return <PlanProblem why={outcome.why} onClose={onClose} />
   const plan = plans.find(({ id }) => id === outcome?.id)
   return plan && <PlanDialog plan={plan} onClose={onClose} />
-}
-
-export function PlanProblem({ why, onClose }: { readonly why: LocalizedText; onClose(): void }) {
-  const text = useText()
-  const texts = useTexts(planTexts)
-  return (
-    <Dialog title={texts.cannotOpen} width="narrow" onClose={onClose}>
-      <p role="alert">{text(why)}</p>
-    </Dialog>
-  )
 }

@@ -1,18 +1,14 @@
 // Opens a course plan that arrives as a file or a link. A plan that is refused changes nothing.
-import { create } from 'zustand'
 import { tooLarge } from '../../../runs/plans/errorTexts.ts'
 import type { PlanResult } from '../../../runs/plans/planFile.ts'
 import { readPlanLink } from '../../../runs/plans/planLink.ts'
 import { readPlanFile } from '../../../runs/plans/readPlan.ts'
 import { useSession } from '../../../session/store.ts'
-import type { LocalizedText } from '../../../text/localizedText.ts'
 import { BUILT_INS } from '../../learn/course/builtIns.ts'
 import { planLink } from '../../learn/course/navigation.ts'
 import { keepReceivedPlan } from '../../learn/course/planStore.ts'
 import { closeDialog } from '../../ui/state/uiStore.ts'
-
-/** Why the last plan was refused. The start page shows this in a dialog, because a notice needs an open run. */
-export const usePlanProblem = create<LocalizedText | null>()(() => null)
+import { usePlanProblem } from './PlanProblem.tsx'
 
 /** Returns true if the plan was opened. */
 export async function openPlanFile(text: string): Promise<boolean> {
