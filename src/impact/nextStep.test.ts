@@ -156,6 +156,15 @@ test('a node that a past fault has stranded is restarted, after which its lookup
   expect(new Set(late)).toEqual(new Set(['ok']))
 })
 
+test('a system that is only slow to recover is not started again', { tags: 'long' }, async () => {
+  const pattern = (await loadPattern('bulkhead')) as Pattern
+  const interventions = ['crash a at 2s', 'restart a at 3s']
+  const { run } = simulateSpec(pattern, { ...situationSpec(pattern, 'your-turn'), interventions })
+  const comparer = createComparer(run, pattern)
+  expect(comparer.compare(run, 8e6)?.run.status.level).toBe('degraded')
+  expect((await findPageStep(comparer, run, 8e6, async () => null))?.kind).not.toBe('startAgain')
+})
+
 test.each([
   ['write-ahead-log', ['disk lose store at 1s', 'crash store at 1s', 'restart store at 2s'], true],
   ['consensus', ['crash s1 at 1s', 'crash s2 at 1s', 'crash s3 at 1s', 'restart s1 at 3.99s'], false],

@@ -40,7 +40,7 @@ export function findRepair(comparer: Comparer, run: Run, difference: Difference)
   const candidates: Repairs[] =
     inForce.length > 0
       ? listSubsets(inForce.filter((fault) => endOf(fault, run, topology.nodes) > soon)).map((faults) => ({ faults }))
-      : listSubsets(findStuckNodes(settled, difference)).map((stuck) => ({ faults: [], stuck }))
+      : listRestarts(comparer, run, difference, settled).map((stuck) => ({ faults: [], stuck }))
 
   let partial: Repair | undefined
   // Any way out of a stop can violate a claim, as when a paused node gets its whole backlog at once.
@@ -69,14 +69,21 @@ export function findRepair(comparer: Comparer, run: Run, difference: Difference)
 export function isHarmLasting(comparer: Comparer, run: Run, t: number): boolean {
   const status = comparer.observe(run, t).history.statusAt(t)
   if (!status?.level || status.level === 'working') return false
-  const { level, hasLostWork } = planTrials(comparer, comparer.compare(run, t) ?? { t }).playOn(run)
-  return hasLostWork || level === 'stopped' || level === 'degraded'
+  // A system that is merely slow to recover must not be given up.
+  return [1, 3].every((horizons) => {
+    const { level, hasLostWork } = planTrials(comparer, comparer.compare(run, t) ?? { t }, horizons).playOn(run)
+    return hasLostWork || level === 'stopped' || level === 'degraded'
+  })
 }
 
 /** Returns the instant of a repair that is made at `t`, and a function that plays a version of the run on from there. */
-function planTrials({ pattern, observe }: Comparer, { t, healthy }: { readonly t: number; readonly healthy?: Period }) {
+function planTrials(
+  { pattern, observe }: Comparer,
+  { t, healthy }: { readonly t: number; readonly healthy?: Period },
+  horizons = 1,
+) {
   const at = (Math.floor(t / US_PER_MS) + 1) * US_PER_MS
-  const until = Math.ceil((at + horizonOf(pattern)) / US_PER_S) * US_PER_S
+  const until = Math.ceil((at + horizons * horizonOf(pattern)) / US_PER_S) * US_PER_S
   // A fault that is about to end needs no repair, so the script is followed until then.
   const soon = at + US_PER_S
   const usual = healthy?.requests.counts
@@ -111,10 +118,19 @@ function listSubsets<Item>(items: readonly Item[]): (readonly Item[])[] {
   return [...smaller.slice(0, TRIALS_MAX - 1), items]
 }
 
-/** The running nodes that the faults have left in another state than in the healthy run, or that an action has turned faulty. */
-function findStuckNodes(settled: readonly NodeSnapshot[], { faults, healthyNodes }: Difference): string[] {
+/** The nodes that are stuck in another state than in the healthy run. If none is, a server may still hold a call that was lost. */
+function listRestarts(
+  comparer: Comparer,
+  run: Run,
+  { t, healthyNodes }: Difference,
+  settled: readonly NodeSnapshot[],
+): (readonly string[])[] {
+  if (!isHarmLasting(comparer, run, t)) return []
+  const { pattern, topology } = comparer
   const healthy = healthyNodes()
   const isAltered = ({ id, state }: NodeSnapshot) => !healthy.some((node) => node.id === id && node.state === state)
-  const stranded = settled.filter((node) => node.status === 'up' && isAltered(node)).map(({ id }) => id)
-  return [...new Set([...stranded, ...faults.flatMap((fault) => (fault.kind === 'do' ? fault.node : []))])]
+  const stuck = settled.filter((node) => node.status === 'up' && isAltered(node)).map(({ id }) => id)
+  if (stuck.length > 0) return listSubsets(stuck)
+  const servers = topology.nodes.filter(({ role, member }) => !pattern.roles[role]?.client && member !== 'away')
+  return servers.slice(0, TRIALS_MAX / 2).map(({ id }) => [id])
 }
