@@ -8,7 +8,7 @@ import type { LocalizedText } from '../../src/text/localizedText.ts'
 export interface Axis {
   readonly title: LocalizedText
   /** These are the same in both languages. */
-  readonly unit?: 'ms' | '%' | 'places'
+  readonly unit?: 'ms' | '%'
 }
 
 export interface Curve {

@@ -160,7 +160,6 @@ function describeValues(point: Point, axis: Panel['axis'], language: Language): 
 function formatValue(value: number, { unit }: Axis, language: Language): string {
   const number = formatNumber(value, language)
   if (unit === '%') return curveTexts[language].percent(number)
-  if (unit === 'places' && value === 1) return `${number}\u00a0place`
   return unit ? `${number}\u00a0${unit}` : number
 }
 

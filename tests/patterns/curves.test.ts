@@ -28,8 +28,9 @@ interface Sources {
 const NUMBERS: Readonly<Record<string, (sources: Sources) => readonly (number | undefined)[]>> = {
   utilization: ({ x, y, setting }) => [
     setting('serviceTime'), 1000 / setting('serviceTime'),
-    x(50), y(50, 1),
+    y(50, 1), x(50),
     y(70, 1), x(70), y(95, 1), x(95),
+    x(85),
     x(70),
   ],
   'call-timeout': ({ x, y, setting, fault }) => [
@@ -37,7 +38,7 @@ const NUMBERS: Readonly<Record<string, (sources: Sources) => readonly (number | 
     setting('workBank'), fault[0],
     x(200), y(200),
     x(10_000), y(10_000),
-    y(2000),
+    x(600), x(4000), y(2000),
     x(1000),
   ],
   'election-spread': ({ x, y, setting }) => [
@@ -46,7 +47,7 @@ const NUMBERS: Readonly<Record<string, (sources: Sources) => readonly (number | 
     x(5), y(5),
     x(25), y(25),
     x(2250), y(2250),
-    x(150), y(150),
+    setting('electionTimeoutMin'), setting('electionTimeoutMin') + x(150), y(150),
   ],
   'hedging-delay': ({ x, y, setting }) => [
     setting('serviceTime'), setting('slowPercent'),
@@ -58,7 +59,7 @@ const NUMBERS: Readonly<Record<string, (sources: Sources) => readonly (number | 
     setting('interval'),
     fault[0], fault.at(-1),
     x(700), y(700),
-    y(1200), y(1700), y(1700, 1) - y(1200, 1),
+    y(1700, 1) - y(1200, 1), y(1200), y(1700), y(2200),
     x(2700), y(2700), y(2700, 1),
   ],
   'queue-length': ({ y, setting }) => [
@@ -125,4 +126,11 @@ describe.each(Object.entries(curves))('the curve %s', (id, curve) => {
     const paragraph = blocks[blocks.findIndex((block) => block.endsWith(`](curve:${id})`)) - 1] ?? ''
     expect(numbersIn(paragraph, language)).toEqual(expected)
   })
+})
+
+test('without hedging, the p95 latency of that curve’s run is about a second', { tags: 'long' }, async () => {
+  const { run } = curves['hedging-delay'] ?? expect.fail('The curve is gone.')
+  const { report } = await simulate({ ...run, parameters: { ...run.parameters, hedgingDelay: 5000 } })
+  expect(readMetric(report, 'latencyP95Ms')).toBeGreaterThan(900)
+  expect(readMetric(report, 'latencyP95Ms')).toBeLessThan(1100)
 })
