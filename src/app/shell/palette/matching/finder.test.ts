@@ -116,7 +116,7 @@ test.each([
   ['variante bully', 'Variant: Bully'],
   ['garde-fou disque', 'Turn off: Votes on disk'],
   ['réparer réseau', 'Heal network'],
-  ['traffic', 'Traffic ×5'],
+  ['traffic', 'Traffic ×2'],
   ['garanties', 'Show panel: Claims'],
   ['diagramme', 'View: Space-time'],
   ['graphiques', 'Timeline content: Charts'],
