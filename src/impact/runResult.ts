@@ -1,4 +1,4 @@
-// Lists how the result of a run differs from that of a story's own run, each difference as a clause. Times are in µs.
+// Lists how the result of a run differs from that of the run before a change, each difference as a clause. Times are in µs.
 import type { Level } from '../pattern-api/status.ts'
 import { quote } from '../runs/why/texts.ts'
 import type { Claim } from '../sim/claim.ts'
@@ -83,8 +83,7 @@ function findKeptClaim(before: Result, after: Result): Difference | undefined {
 type Forms = readonly [none: string, one: string, several: string]
 
 function describeCount(count: number, was: number, [noneEn, ...en]: Forms, [noneFr, ...fr]: Forms): LocalizedText {
-  if (count === 0)
-    return { en: `${noneEn}, against ${was} in the story`, fr: `${noneFr}, contre ${was} dans l’histoire` }
+  if (count === 0) return { en: `${noneEn}, against ${was} before`, fr: `${noneFr}, contre ${was} auparavant` }
   const now = counted(count, en, fr)
   const then = was === 0 ? { en: 'none', fr: 'd’aucune' } : { en: was, fr: `de ${was}` }
   return { en: `${now.en} instead of ${then.en}`, fr: `${now.fr} au lieu ${then.fr}` }
@@ -155,8 +154,8 @@ function compareRecoveries(before: Result, after: Result): Difference | undefine
   return {
     kind,
     clause: {
-      en: `the system ${en} at the end, unlike in the story`,
-      fr: `le système ${fr} à la fin, contrairement à l’histoire`,
+      en: `the system ${en} at the end, unlike before`,
+      fr: `le système ${fr} à la fin, à la différence de l’exécution d’origine`,
     },
   }
 }

@@ -55,7 +55,7 @@ test.each<[what: string, story: string, step: number, change: Change, says: stri
     REPLICATION,
     4,
     { parameters: { rewind: false } },
-    'With your change, the system is not back to normal at the end, unlike in the story.',
+    'With your change, the system is not back to normal at the end, unlike before.',
   ],
   [
     'a safeguard that the run never needs',

@@ -1,5 +1,5 @@
-// Says in one sentence what a “what if?” has changed, by simulating its run and the story's own up to the same instant.
-// Times are in µs.
+// Says in one sentence what a “what if?” or a setting has changed, by simulating the run with and without it up to the same
+// instant. Times are in µs.
 
 import type { Pattern } from '../pattern-api/definePattern.ts'
 import { isFaultIn } from '../pattern-api/faultActions.ts'
@@ -23,6 +23,8 @@ export interface WhatIfOutcome {
   readonly says: LocalizedText
   /** The id of the violated claim that it names, if there is one. */
   readonly claim?: string | undefined
+  /** Set if the change alters no message. */
+  readonly isIdle?: true
 }
 
 const NO_EFFECT: LocalizedText = {
@@ -37,20 +39,29 @@ const OTHER_REQUESTS: LocalizedText = {
   fr: 'Cette variante n’accepte pas les requêtes de l’histoire : les deux exécutions ne sont donc pas comparables.',
 }
 
-/** `run` is an edited version of `story`, and may be longer. */
-export function describeWhatIf(story: Run, run: Run, pattern: Pattern): WhatIfOutcome {
+/** These stand beside a setting, so they need not name it. */
+const IDLE_SETTING: LocalizedText = { en: 'No effect in this run.', fr: 'Aucun effet dans cette exécution.' }
+const SUBTLE_SETTING: LocalizedText = {
+  en: 'The run changes, with no clear effect on its requests or its claims.',
+  fr: 'L’exécution change, sans effet net sur ses requêtes ni sur ses propriétés.',
+}
+
+/**
+ * `run` is an edited version of `story`, and may be longer. Outside a story, `setting` names the edit: "100 ms instead of
+ * 800 ms".
+ */
+export function describeWhatIf(story: Run, run: Run, pattern: Pattern, setting?: LocalizedText): WhatIfOutcome {
   const after = play(run, pattern)
   const original = { ...story, until: after.t }
   const before = play(original, pattern)
   if (run.variant !== story.variant && before.takesRequests && !after.takesRequests) return { says: OTHER_REQUESTS }
 
-  const change = describeChange(original, run, pattern)
+  const change = describeChange(original, run, pattern, setting)
   const differences = listDifferences(before, after)
   const [main] = differences
-  if (!main)
-    return haveSameMessages(original, run, pattern)
-      ? { says: sayOf(change, NO_EFFECT) }
-      : describeSameResult(change, before, after)
+  if (!main && haveSameMessages(original, run, pattern))
+    return setting ? { says: IDLE_SETTING, isIdle: true } : { says: sayOf(change, NO_EFFECT) }
+  if (!main) return setting ? { says: SUBTLE_SETTING } : describeSameResult(change, before, after)
   // A gain is never told without its price, nor a violation without the one that it replaces.
   const other = differences.find(({ kind }) => (main.kind === 'harm' ? kind === 'claimKept' : kind === 'harm'))
   const says = {
@@ -106,14 +117,19 @@ const YOUR_CHANGE: LocalizedText = { en: 'your change', fr: 'votre modification'
  * A fault drops the story's lines that cannot go with it, and a setting those of the nodes that it removes. A difference
  * may only come from their absence, so the sentence mentions them.
  */
-function describeChange(story: Run, run: Run, pattern: Pattern): LocalizedText {
+function describeChange(story: Run, run: Run, pattern: Pattern, setting: LocalizedText | undefined): LocalizedText {
   const changed = linesOnlyIn(run, story)
   const dropped = linesOnlyIn(story, run).filter(
     // A line whose end has moved, or whose nodes another variant has renamed, is still there.
     (line) => !changed.some((other) => other.kind === line.kind && startTime(other) === startTime(line)),
   )
-  if (dropped.length === 0) return YOUR_CHANGE
-  const { en, fr } = nameOutage(dropped, story, pattern) ?? countLines(dropped, pattern)
+  if (dropped.length === 0) return setting ?? YOUR_CHANGE
+  const count = countLines(dropped, pattern)
+  if (setting) return { en: `${setting.en}, which cancels ${count.en}`, fr: `${setting.fr}, ce qui annule ${count.fr}` }
+  const { en, fr } = nameOutage(dropped, story, pattern) ?? {
+    en: `${count.en} of the story`,
+    fr: `${count.fr} de l’histoire`,
+  }
   return { en: `${YOUR_CHANGE.en}, which cancels ${en}`, fr: `${YOUR_CHANGE.fr}, qui annule ${fr}` }
 }
 
@@ -161,11 +177,10 @@ const NOUNS = {
 
 function countLines(lines: readonly Intervention[], pattern: Pattern): LocalizedText {
   const categories = lines.map((line) => (isFaultIn(pattern, line) ? 'fault' : categoryOf(line)))
-  const { en, fr } = joinPhrases(
+  return joinPhrases(
     Object.entries(NOUNS).map(([category, [en, fr]]) => {
       const count = categories.filter((one) => one === category).length
       return count > 0 && counted(count, en, fr)
     }),
   )
-  return { en: `${en} of the story`, fr: `${fr} de l’histoire` }
 }

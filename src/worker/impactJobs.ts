@@ -34,6 +34,6 @@ async function rememberSafetyStep(comparer: Comparer, run: Run): Promise<NextSte
   return safetyStep.step
 }
 
-export async function runWhatIfJob({ story, run }: WhatIfJob): Promise<WhatIfOutcome> {
-  return describeWhatIf(story, run, await patternOf(run))
+export async function runWhatIfJob({ story, run, setting }: WhatIfJob): Promise<WhatIfOutcome> {
+  return describeWhatIf(story, run, await patternOf(run), setting)
 }

@@ -76,10 +76,12 @@ export interface ImpactJob {
   readonly t: number
 }
 
-/** A story's run, and the version of it that a “what if?” has made. */
+/** A run, and the version of it that a “what if?” or a setting has made. */
 export interface WhatIfJob {
   readonly story: Run
   readonly run: Run
+  /** The words for that setting. */
+  readonly setting?: LocalizedText
 }
 
 /** A job for a worker that searches, grades, marks or explains. Such a worker is sent one job at a time. */

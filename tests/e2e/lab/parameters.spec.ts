@@ -1,4 +1,5 @@
 // Changing a parameter or a safeguard resimulates the run with the same interventions.
+import type { Page } from '@playwright/test'
 import { expect, test } from '../support/fixtures.ts'
 import { labOf } from '../support/lab.ts'
 
@@ -31,6 +32,61 @@ test('a parameter accepts only values in its range, and can be reset', async ({ 
   expect((await lab.readShareDialog()).hash).toBe(before)
 })
 
+async function openParameters(page: Page, pattern: string) {
+  const lab = labOf(page)
+  await page.goto(`./#/${pattern}?situation=your-turn&at=1s`)
+  await lab.waitForSimulation()
+  await lab.showParameters()
+  return lab
+}
+
+test('a changed setting is answered beside its row, and restored to the situation’s value', async ({ page }) => {
+  const lab = await openParameters(page, 'two-phase-commit')
+  const { panel } = lab
+  const restore = panel.getByRole('button', { name: lab.labels.parameters.reset('') })
+  const timeout = panel.getByRole('textbox', { name: 'Vote timeout' })
+  const original = await timeout.inputValue()
+  await expect(restore).toHaveCount(0)
+  await expect(timeout).toHaveAccessibleDescription(/default: \d/)
+
+  await timeout.fill('100')
+  await timeout.press('Enter')
+  const answer = panel.getByText(
+    new RegExp(`^With 100\\sms instead of ${original}\\sms, \\d+ requests fail instead of`),
+  )
+  await expect(answer).toBeInViewport({ ratio: 1 })
+  await restore.click()
+  await expect(timeout).toHaveValue(original)
+
+  await panel.getByRole('checkbox', { name: 'Cooperative termination' }).click()
+  await expect(panel.getByText('No effect in this run.')).toBeInViewport({ ratio: 1 })
+  await timeout.fill('100')
+  await timeout.press('Enter')
+  await panel.getByRole('button', { name: 'Compare with the former value' }).click()
+  await expect(page).toHaveURL(new RegExp(`compare=voteTimeout\\+${original}`))
+})
+
+test('six rows are in view at once, and only the one with the focus shows its help', async ({ page }) => {
+  const { panel } = await openParameters(page, 'partitioned-log')
+  const sliders = panel.getByRole('slider')
+  const ranges = panel.getByText(/default: /).filter({ visible: true })
+  await expect(ranges).toHaveCount(0)
+  await sliders.nth(5).focus()
+  await sliders.first().press('ArrowRight')
+  await expect(panel.getByText(/^(With \d|No effect in this run|The run changes)/)).toBeVisible()
+  await expect(ranges).toHaveCount(1)
+  await sliders.nth(8).focus()
+  await expect(ranges).toHaveCount(2)
+  // They count below the card, with the help of one of them open.
+  await sliders.nth(8).evaluate((slider) => slider.scrollIntoView({ block: 'end' }))
+  await sliders.nth(7).focus()
+  const values = await panel.getByRole('textbox').or(panel.getByRole('combobox')).all()
+  const boxes = await Promise.all(values.map((value) => value.boundingBox()))
+  const card = await page.getByRole('region', { name: 'Status' }).boundingBox()
+  const top = Number(card?.y) + Number(card?.height)
+  expect(boxes.filter((box) => box && box.y > top && box.y + box.height < 720).length).toBeGreaterThanOrEqual(6)
+})
+
 test('removing a node removes its interventions, with a notice that lists them @exhaustive', async ({ page }) => {
   const lab = labOf(page)
   await lab.open('#/leader-election?nodes=5&seed=7&do=crash+n5+at+5s&do=crash+n1+at+6s')
@@ -45,9 +101,11 @@ test('removing a node removes its interventions, with a notice that lists them @
 
 test('resetting a parameter discards an invalid draft @exhaustive', async ({ page }) => {
   const lab = labOf(page)
-  await lab.open('#/leader-election?nodes=3&until=2s')
+  await lab.open('#/leader-election?until=2s')
   await lab.showParameters()
   const nodes = lab.panel.getByRole('textbox', { name: 'Nodes' })
+  await nodes.fill('3')
+  await nodes.press('Enter')
   await nodes.fill('many')
   await nodes.press('Enter')
   await expect(nodes).toHaveAttribute('aria-invalid', 'true')
@@ -150,6 +208,10 @@ test('a product’s setting name appears without its backticks, in the panel and
   const lab = labOf(page)
   await lab.open('#/rate-limiter?variant=tokenBucket')
   await lab.showParameters()
+  await lab.panel
+    .getByRole('textbox', { description: /\brate\b/ })
+    .first()
+    .focus()
   await expect(lab.panel.getByRole('code').filter({ hasText: /^rate$/ })).toBeVisible()
   await expect(lab.panel).not.toContainText('`')
 

@@ -19,15 +19,16 @@ export function useChangedStory(pattern: Pattern): WhatIfJob | null {
   }, [pattern, story, run])
 }
 
-/** Returns null if there is no job, or if the worker has failed. */
-export function useWhatIfOutcome(job: WhatIfJob | null): WhatIfOutcome | 'pending' | null {
+/** Returns null if there is no job, or if the worker has failed. A job that is replaced within `delayMs` never starts. */
+export function useWhatIfOutcome(job: WhatIfJob | null, delayMs = 0): WhatIfOutcome | 'pending' | null {
   const [slot] = useState(() => createJobSlot(createWhatIfRunner()))
   const [answer, setAnswer] = useState<{ readonly job: WhatIfJob; readonly outcome: WhatIfOutcome | null }>()
   useEffect(() => {
     if (!job) return
     const publish = (outcome: WhatIfOutcome | null) => setAnswer({ job, outcome })
-    slot.start(job, publish, () => publish(null))
-  }, [slot, job])
+    const timer = setTimeout(() => slot.start(job, publish, () => publish(null)), delayMs)
+    return () => clearTimeout(timer)
+  }, [slot, job, delayMs])
   useEffect(() => slot.close, [slot])
   if (!job) return null
   return answer?.job === job ? answer.outcome : 'pending'

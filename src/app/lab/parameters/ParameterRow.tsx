@@ -2,7 +2,6 @@
 import { type ReactNode, useId } from 'react'
 import type { ChoiceParameter, Parameter, SettingsWarning } from '../../../pattern-api/parameter.ts'
 import type { ParameterValue } from '../../../sim/run.ts'
-import { stripBackticks } from '../../../text/markup.ts'
 import { Icon } from '../../../view/icons.tsx'
 import controls from '../../ui/components/controls.module.css'
 import { Select } from '../../ui/components/Select.tsx'
@@ -11,70 +10,74 @@ import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { NumberField } from './NumberField.tsx'
 import css from './Parameters.module.css'
 import { ParameterTitle } from './ParameterTitle.tsx'
+import { Row } from './Row.tsx'
 
 interface Props {
   readonly parameter: Parameter
   readonly value: ParameterValue
   /** The default for the open variant. */
   readonly defaultValue: ParameterValue
+  /** The value in the open situation or task, which the row's button restores. */
+  readonly originalValue: ParameterValue
   readonly warnings: readonly SettingsWarning[]
-  /** Makes the help text a tooltip. Screen readers still read it. */
-  readonly isBrief?: boolean | undefined
+  /** Set on the row that was changed last. */
+  readonly answer?: ReactNode
   onChange(value: ParameterValue): void
   /** Compares the run with a copy of it (its twin) in which this parameter has another value. */
   onCompare?: (() => void) | undefined
 }
 
-export function ParameterRow({ parameter, value, defaultValue, warnings, isBrief, onChange, onCompare }: Props) {
+export function ParameterRow(props: Props) {
+  const { parameter, value, defaultValue, originalValue, warnings, answer, onChange, onCompare } = props
   const m = useMessages()
   const text = useText()
   const id = useId()
   const title = text(parameter.title)
-  return (
-    <div
-      className={css.row}
-      data-kind={parameter.kind}
-      data-brief={isBrief}
-      title={isBrief ? stripBackticks(text(parameter.help)) : undefined}
+  const reset = value !== originalValue && (
+    <button
+      type="button"
+      className={css.reset}
+      aria-label={m.parameters.reset(title)}
+      title={m.parameters.reset(title)}
+      onClick={() => onChange(originalValue)}
     >
-      <div className={css.header}>
-        <label htmlFor={id}>
-          <ParameterTitle {...parameter} />
-        </label>
-        {value !== defaultValue && (
-          <button
-            type="button"
-            className={css.reset}
-            aria-label={m.parameters.reset(title)}
-            title={m.parameters.reset(title)}
-            onClick={() => onChange(defaultValue)}
-          >
-            <Icon name="undo" size={16} />
-          </button>
-        )}
-      </div>
-      {renderControl(parameter, value, id, m.parameters, onChange, text)}
-      <p id={`${id}-help`} className={css.help}>
-        <TextWithCode text={text(parameter.help)} />{' '}
-        <span className={css.limits}>{describeRangeAndDefault(parameter, defaultValue, m, text)}</span>
-        {warnings.map((warning) => (
-          <span key={warning.text.en} className={css.warning}>
-            <Icon name="warning" size={16} />
-            <span>{text(warning.text)}</span>
-          </span>
-        ))}
-      </p>
-      {onCompare && (
-        <button
-          type="button"
-          className={`${controls.link} ${css.compare}`}
-          aria-label={m.compare.named(title, compareLabel(parameter, value, m))}
-          onClick={onCompare}
-        >
-          {compareLabel(parameter, value, m)}
-        </button>
-      )}
-    </div>
+      <Icon name="undo" size={16} />
+    </button>
+  )
+  const compare = onCompare && !answer && (
+    <button
+      type="button"
+      className={`${controls.link} ${css.link}`}
+      aria-label={m.compare.named(title, compareLabel(parameter, value, m))}
+      onClick={onCompare}
+    >
+      {compareLabel(parameter, value, m)}
+    </button>
+  )
+  return (
+    <Row
+      id={id}
+      kind={parameter.kind}
+      title={<ParameterTitle {...parameter} />}
+      reset={reset}
+      control={renderControl(parameter, value, id, m.parameters, onChange, text)}
+      help={
+        <>
+          <TextWithCode text={text(parameter.help)} />{' '}
+          <span className={css.limits}>{describeRangeAndDefault(parameter, defaultValue, m, text)}</span>
+        </>
+      }
+      action={compare}
+      isOpen={Boolean(answer)}
+    >
+      {answer}
+      {warnings.map((warning) => (
+        <p key={warning.text.en} className={css.warning}>
+          <Icon name="warning" size={16} />
+          <span>{text(warning.text)}</span>
+        </p>
+      ))}
+    </Row>
   )
 }
 

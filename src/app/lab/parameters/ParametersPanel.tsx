@@ -2,7 +2,10 @@
 
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
+import { resolveSettings } from '../../../pattern-api/settings.ts'
 import { flipParameter } from '../../../runs/comparison.ts'
+import { setVariant } from '../../../session/edits.ts'
+import { openedRunOf } from '../../../session/origin.ts'
 import { useSession } from '../../../session/store.ts'
 import type { Run } from '../../../sim/run.ts'
 import { compareWith } from '../../display/comparison/comparisonActions.ts'
@@ -10,9 +13,11 @@ import { useMessages, useText } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { useSettingsWarnings } from '../../ui/notices/useSettingsWarnings.ts'
 import { adjustableParameters } from './adjustable.ts'
+import { useLatestSetting } from './latestSetting.ts'
 import { ParameterRow } from './ParameterRow.tsx'
 import css from './Parameters.module.css'
 import { RunFields } from './RunFields.tsx'
+import { SettingAnswer } from './SettingAnswer.tsx'
 import { VariantPicker } from './VariantPicker.tsx'
 
 interface Props {
@@ -38,7 +43,6 @@ export function ParametersPanel({ pattern, run }: Props) {
       {safeguards.length > 0 && (
         <section>
           <h2>{m.parameters.safeguards}</h2>
-          <p className={css.introduction}>{m.parameters.safeguardsHelp}</p>
           <ParameterRows parameters={safeguards} pattern={pattern} run={run} />
         </section>
       )}
@@ -58,7 +62,7 @@ export function ParametersPanel({ pattern, run }: Props) {
 
 interface ParameterRowsProps extends Props {
   readonly parameters: readonly Parameter[]
-  /** Leaves out the help texts and the comparisons. */
+  /** Leaves out the answer and the comparisons, where the panel closes after a change. */
   readonly isBrief?: boolean
 }
 
@@ -66,15 +70,19 @@ export function ParameterRows({ parameters, pattern, run, isBrief }: ParameterRo
   const settings = useSession((session) => session.settings)
   const setParameter = useSession((session) => session.setParameter)
   const warnings = useSettingsWarnings()
-  const defaults = pattern.variants.find((variant) => variant.id === run.variant)?.defaults ?? {}
+  const latest = useLatestSetting()
+  const opened = useSession(({ origin, past }) => (origin?.isEdited === false ? run : openedRunOf(run, past)))
+  const original = resolveSettings(pattern, run.variant, setVariant(pattern, run.variant)(opened).parameters)
+  const defaults = resolveSettings(pattern, run.variant, {})
   return parameters.map((parameter) => (
     <ParameterRow
       key={parameter.id}
       parameter={parameter}
       value={settings[parameter.id] ?? parameter.default}
       defaultValue={defaults[parameter.id] ?? parameter.default}
+      originalValue={original[parameter.id] ?? parameter.default}
       warnings={warnings.filter((warning) => warning.parameters.includes(parameter.id))}
-      isBrief={isBrief}
+      answer={!isBrief && latest?.parameter.id === parameter.id && <SettingAnswer {...latest} />}
       onChange={(value) => reportProblems(setParameter(parameter.id, value))}
       onCompare={
         parameter.safeguard && !isBrief ? () => compareWith(flipParameter(parameter, run, pattern)) : undefined

@@ -8,6 +8,7 @@ import { useMessages } from '../../ui/i18n/messages.ts'
 import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { NumberField } from './NumberField.tsx'
 import css from './Parameters.module.css'
+import { Row } from './Row.tsx'
 import { LENGTH_RANGE_S, randomSeed, SEED_RANGE } from './runRanges.ts'
 
 export function RunFields({ run }: { readonly run: Run }) {
@@ -16,11 +17,12 @@ export function RunFields({ run }: { readonly run: Run }) {
   const id = useId()
   return (
     <>
-      <div className={css.row}>
-        <div className={css.header}>
-          <label htmlFor={`${id}-seed`}>{m.parameters.seed}</label>
-        </div>
-        <div className={css.seed}>
+      <Row
+        id={`${id}-seed`}
+        kind="number"
+        title={m.parameters.seed}
+        help={m.parameters.seedHelp}
+        control={
           <NumberField
             id={`${id}-seed`}
             describedBy={`${id}-seed-help`}
@@ -28,30 +30,32 @@ export function RunFields({ run }: { readonly run: Run }) {
             range={SEED_RANGE}
             onChange={(seed) => reportProblems(setSeed(seed))}
           />
-          <button type="button" className={controls.button} onClick={() => reportProblems(setSeed(randomSeed()))}>
-            {m.parameters.anotherSeed}
-          </button>
-        </div>
-        <p id={`${id}-seed-help`} className={css.help}>
-          {m.parameters.seedHelp}
-        </p>
-      </div>
-      <div className={css.row}>
-        <div className={css.header}>
-          <label htmlFor={`${id}-length`}>{m.parameters.length}</label>
-        </div>
-        <NumberField
-          id={`${id}-length`}
-          describedBy={`${id}-length-help`}
-          value={run.until / US_PER_S}
-          range={LENGTH_RANGE_S}
-          unit={m.parameters.units.s}
-          onChange={(seconds) => reportProblems(setUntil(Math.round(seconds * US_PER_S)))}
-        />
-        <p id={`${id}-length-help`} className={css.help}>
-          {m.parameters.lengthHelp}
-        </p>
-      </div>
+        }
+      >
+        <button
+          type="button"
+          className={`${controls.link} ${css.link}`}
+          onClick={() => reportProblems(setSeed(randomSeed()))}
+        >
+          {m.parameters.anotherSeed}
+        </button>
+      </Row>
+      <Row
+        id={`${id}-length`}
+        kind="number"
+        title={m.parameters.length}
+        help={m.parameters.lengthHelp}
+        control={
+          <NumberField
+            id={`${id}-length`}
+            describedBy={`${id}-length-help`}
+            value={run.until / US_PER_S}
+            range={LENGTH_RANGE_S}
+            unit={m.parameters.units.s}
+            onChange={(seconds) => reportProblems(setUntil(Math.round(seconds * US_PER_S)))}
+          />
+        }
+      />
     </>
   )
 }

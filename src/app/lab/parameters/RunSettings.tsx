@@ -1,5 +1,6 @@
 // The settings in the Lab tab. It offers the safeguards and the variant, and unfolds into all parameters.
 
+import { Fragment } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
 import { useSession } from '../../../session/store.ts'
@@ -12,8 +13,10 @@ import { reportProblems } from '../../ui/notices/reportProblems.ts'
 import { choosePanels } from '../../ui/state/panels.ts'
 import { useUiStore } from '../../ui/state/uiStore.ts'
 import { adjustableParameters, selectableVariants } from './adjustable.ts'
+import { useLatestSetting } from './latestSetting.ts'
 import { ParameterTitle } from './ParameterTitle.tsx'
 import css from './RunSettings.module.css'
+import { SettingAnswer } from './SettingAnswer.tsx'
 import { VariantPicker } from './VariantPicker.tsx'
 
 const ParametersPanel = lazyComponent(async () => (await import('./ParametersPanel.tsx')).ParametersPanel)
@@ -74,15 +77,19 @@ function Switches({ parameters }: Pick<Pattern, 'parameters'>) {
   const text = useText()
   const settings = useSession((session) => session.settings)
   const { setParameter } = useSession.getState()
+  const latest = useLatestSetting()
   return parameters.map(({ id, help, ...parameter }) => (
-    <label key={id} className={css.safeguard} title={text(help).replaceAll('`', '')}>
-      <ParameterTitle {...parameter} />
-      <input
-        type="checkbox"
-        className={controls.switch}
-        checked={settings[id] === true}
-        onChange={({ target }) => reportProblems(setParameter(id, target.checked))}
-      />
-    </label>
+    <Fragment key={id}>
+      <label className={css.safeguard} title={text(help).replaceAll('`', '')}>
+        <ParameterTitle {...parameter} />
+        <input
+          type="checkbox"
+          className={controls.switch}
+          checked={settings[id] === true}
+          onChange={({ target }) => reportProblems(setParameter(id, target.checked))}
+        />
+      </label>
+      {latest?.parameter.id === id && <SettingAnswer {...latest} />}
+    </Fragment>
   ))
 }

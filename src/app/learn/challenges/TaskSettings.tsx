@@ -19,6 +19,7 @@ export function TaskSettings({ task, pattern, run }: Props) {
   const settings = useSession((session) => session.settings)
   const setParameter = useSession((session) => session.setParameter)
   const original = resolveSettings(pattern, run.variant, challengeRun(pattern, task).parameters)
+  const defaults = resolveSettings(pattern, run.variant, {})
   return task.limits.settings?.map((id) => {
     const parameter = pattern.parameters.find((candidate) => candidate.id === id)
     return parameter ? (
@@ -26,9 +27,9 @@ export function TaskSettings({ task, pattern, run }: Props) {
         key={id}
         parameter={parameter}
         value={settings[id] ?? parameter.default}
-        defaultValue={original[id] ?? parameter.default}
+        defaultValue={defaults[id] ?? parameter.default}
+        originalValue={original[id] ?? parameter.default}
         warnings={[]}
-        isBrief
         onChange={(value) => reportProblems(setParameter(id, value))}
       />
     ) : (

@@ -12,6 +12,8 @@ import { useHasCard } from '../../display/status/statusStore.ts'
 import { statusTexts } from '../../display/status/texts.ts'
 import { useViolation } from '../../lab/claims/useViolation.ts'
 import { RequestLine } from '../../lab/ownRequest/RequestLine.tsx'
+import { useLatestSetting } from '../../lab/parameters/latestSetting.ts'
+import { SettingAnswer } from '../../lab/parameters/SettingAnswer.tsx'
 import { useChangeDescriber } from '../../lab/situations/useChangeDescriber.ts'
 import { ReturnButton } from '../../lab/status/ReturnButton.tsx'
 import { takeStep } from '../../lab/status/takeStep.ts'
@@ -33,6 +35,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
   const { title, invitation, about } = useTexts(statusTexts)
   const whatIf = useWhatIf()
   const ownLines = useOwnLines(pattern)
+  const setting = useLatestSetting()
   const hasCard = useHasCard()
   const violation = useViolation(pattern)
   const runTitle = useSideNames().open
@@ -42,6 +45,7 @@ export function ProjectedStatus({ pattern, run, place }: Props) {
       <header>
         <h2 id={headingId}>{whatIf || !hasCard ? m.walkthrough.whatIf : title}</h2>
         {place !== 'task' && <ChangedSettings pattern={pattern} run={run} />}
+        {place !== 'task' && !whatIf && setting && <SettingAnswer {...setting} />}
         {ownLines && <p>{ownLines}</p>}
         <RequestLine layout={place === 'below' ? 'brief' : 'panel'} />
         {!hasCard && violation && <p>{violation}</p>}
