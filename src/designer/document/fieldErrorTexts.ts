@@ -54,6 +54,11 @@ export function missingKind(kinds: readonly string[]): LocalizedText {
 }
 
 export function unknownChoice(value: unknown, choices: readonly string[]): LocalizedText {
+  if (value === null)
+    return {
+      en: `This field is empty. Choose from: ${choices.join(', ')}.`,
+      fr: `Ce champ est vide. Choix possibles : ${choices.join(', ')}.`,
+    }
   const written = printValue(value)
   const kind = choices.find((choice) => choice === kindOfName(written))
   return unknownName({ en: 'choice', fr: 'de choix' }, written, choices, kind)
@@ -72,6 +77,8 @@ const TYPES: Readonly<Record<string, LocalizedText>> = {
 
 export function wrongType(expected: string, value: unknown, field: string): LocalizedText {
   const type = describeExpected(expected, value, field)
+  if (value === null)
+    return { en: `This field is empty. It needs ${type.en}.`, fr: `Ce champ est vide. Indiquez ${type.fr}.` }
   const found = quote(printValue(value))
   return { en: `Replace ${found.en} with ${type.en}.`, fr: `Remplacez ${found.fr} par ${type.fr}.` }
 }

@@ -3,6 +3,7 @@ import * as z from 'zod'
 import defaults from '../../../tests/compat/design-defaults-1.json' with { type: 'json' }
 import { EXAMPLE_DESIGNS, exampleDesign } from '../../../tests/tools/exampleDesigns.ts'
 import { parseLine } from '../../sim/interventions/syntax/parse.ts'
+import { scaleDown } from '../scaling/scaleDown.ts'
 import { designOf } from '../testing.ts'
 import { readDesign, requireDesign } from './readDesign.ts'
 import { designSchema, type WrittenDesign } from './schema.ts'
@@ -81,6 +82,34 @@ describe('a valid design', () => {
       expect(JSON.stringify(writeDesign(requireDesign(design)))).toBe(JSON.stringify(written))
     },
   )
+
+  test.each([
+    ...EXAMPLE_DESIGNS.map(exampleDesign),
+    requireDesign({ ...smallest, name: '30', layout: { db: [-1, 2] } }),
+  ])('is the same with its numbers and booleans in quotation marks (%#)', (design) => {
+    const quoted = JSON.stringify(design, (key, value) =>
+      key !== 'faultlineDesign' && ['number', 'boolean'].includes(typeof value) ? String(value) : value,
+    )
+    expect(requireDesign(JSON.parse(quoted))).toEqual(design)
+  })
+
+  test.each([null, ''])('has no name where that is %j', (name) => {
+    const components = smallest.components.map((component) => ({ ...component, name }))
+    expect(requireDesign({ ...smallest, name, components })).toEqual(requireDesign(smallest))
+  })
+
+  test('is scaled down in the same way with numbers in quotation marks', () => {
+    const scaled = (rate: unknown, workers: unknown) =>
+      scaleDown({
+        ...base,
+        components: [
+          { ...users, rate },
+          { ...api, workers },
+        ],
+      })
+    expect(scaled(4000, 64)).toMatchObject({ design: { components: [{ rate: 1000 }, { workers: 16 }] } })
+    expect(scaled('4000', '64')).toEqual(scaled(4000, 64))
+  })
 
   test('is written without its defaults and implied connections', () => {
     const components = [{ ...users, routes: { read: 1 } }, { ...api, routes: { read: [{ call: 'db' }] } }, db]
@@ -171,7 +200,14 @@ const MISTAKES: readonly (readonly [document: unknown, where: string, message: s
   [withApi({ kind: 'servise' }), 'components[1].kind', 'Did you mean “service”?'],
   [withApi({ kind: undefined }), 'components[1].kind', 'required. Choose from: client, cdn, gateway'],
   [withApi({ id: undefined }), 'components[1].id', 'required'],
-  [withApi({ workers: '4' }), 'components[1].workers', 'Replace “4” with a number'],
+  [withApi({ workers: '4 each' }), 'components[1].workers', 'Replace “4 each” with a number'],
+  [withApi({ workers: '0' }), 'components[1].workers', 'at least 1, not 0'],
+  [withApi({ queue: '' }), 'components[1].queue', 'with a number'],
+  [withUsers({ rate: '1,000' }), 'components[0].rate', 'with a number'],
+  [withUsers({ rate: null }), 'components[0].rate', 'is empty. It needs a number'],
+  [withPolicy({ retry: null }), 'connections[0].retry', 'is empty. It needs an object in braces, such as'],
+  [withApi({ shape: null }), 'components[1].shape', 'is empty. Choose from: fixed'],
+  [withApi({ kind: null }), 'components[1].kind', 'is empty. Choose from: client'],
   [withApi({ workers: 1.5 }), 'components[1].workers', 'Replace “1.5” with a whole number'],
   [withSteps([{ call: 'db', lateFill: true }]), 'components[1].routes.read[0].lateFill', 'without “cache”'],
   [withSteps([{ call: 'db', essential: true, optional: true }]), 'components[1].routes.read[0]', 'both essential and'],

@@ -6,16 +6,17 @@ import { wiringProblems } from './checkWiring.ts'
 import { completeDesign } from './completeDesign.ts'
 import { parseDesign } from './parseDesign.ts'
 import { describeProblem, type Problem, printPath } from './problem.ts'
+import { tidyDocument } from './tidyDocument.ts'
 
 /** `where` is the place of the mistake, such as `components[1].workers`. It is empty for the document as a whole. */
 export type DesignReadResult = { readonly design: Design } | { readonly why: LocalizedText; readonly where: string }
 
 export function readDesign(document: unknown): DesignReadResult {
-  const result = designOrProblem(document)
+  const result = designOrProblem(tidyDocument(document))
   return 'why' in result ? { why: describeProblem(result, document), where: printPath(result.path) } : result
 }
 
-/** Like `readDesign`, but leaves the place of a mistake out of its message. */
+/** Like `readDesign`, but takes the document literally, and leaves the place of a mistake out of its message. */
 export function designOrProblem(document: unknown): { readonly design: Design } | Problem {
   const parsed = parseDesign(document)
   if ('why' in parsed) return parsed

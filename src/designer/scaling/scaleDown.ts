@@ -7,6 +7,7 @@ import { RATE_MAX } from '../document/limits.ts'
 import { valueAt } from '../document/problem.ts'
 import { readDesign } from '../document/readDesign.ts'
 import * as schema from '../document/schema.ts'
+import { tidyDocument } from '../document/tidyDocument.ts'
 import { connectionName, displayName } from '../document/wiring.ts'
 import { mapValues } from '../editing/changes.ts'
 import { describeScaling, type Rounding, stillInvalid } from './scalingTexts.ts'
@@ -32,7 +33,8 @@ const TOLERANCE = 0.05
 const EXTRA_DIVISORS_MAX = 100
 
 /** Returns null if the traffic is within the limit, and the reason if the scaled design has another mistake. */
-export function scaleDown(document: unknown): Scaling | { readonly why: LocalizedText } | null {
+export function scaleDown(written: unknown): Scaling | { readonly why: LocalizedText } | null {
+  const document = tidyDocument(written)
   const components = listAt('components', document).map(withDefaults)
   const connections = listAt('connections', document)
   const traffic = trafficOf(components)
