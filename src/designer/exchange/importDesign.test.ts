@@ -122,6 +122,29 @@ test.each([
   expect(notes).toMatch(new RegExp(`^API → .*${note}`))
 })
 
+test.each([
+  ['Booking service', 'Booking service'],
+  ['Booking service', 'Booking service 2'],
+])('“%s” and “%s” give the same design as with a number each', (first, second) => {
+  for (const caller of ['LB', 'API']) {
+    const draw = (a: string, b: string) => chart(`User --> ${caller} --> a[${a}] & b[${b}] --> DB`)
+    const { design, kinds, notes } = draw(first, second)
+    expect(kinds['Booking service']).toBe('service × 2')
+    expect(design).toEqual(draw('Booking service 1', 'Booking service 2').design)
+    expect(notes).toContain(`${first}, ${second}: Merged`)
+  }
+})
+
+test.each([
+  'API --> q1[Mail queue] & q2[Video queue]; q1 --> a[Worker] --> DB; q2 --> b[Worker] --> DB',
+  'GW --> Orders & Stock; Orders --> a[(Postgres)]; Stock --> b[(Postgres)]',
+  'a[Load balancer] --> Web --> b[Load balancer] --> API',
+  'API --> a[Stripe] & b[Stripe]',
+  'API --> Bank & a[Bank A] & b[Bank B]',
+])('a repeated name makes no replicas in %s', (body) => {
+  expect(chart(`User --> ${body}`).notes).not.toContain('Merged')
+})
+
 test('numbered services and shards are not replicas', () => {
   expect(chart('User --> GW --> Service1 & Service2 --> Shard1 & Shard2').design.components).toHaveLength(6)
 })
@@ -239,6 +262,12 @@ describe('a job queue', () => {
     const { design, sourceKeys = [] } = importDesign(`graph LR\nUser --> API --> DB; ${body}`, 'en')
     expect(design?.components[sourceKeys.indexOf('c')]?.kind).toBe('cache')
     expect(design?.connections).not.toContainEqual(expect.objectContaining({ from: 'api', to: 'worker' }))
+  })
+
+  test('is said to be absent from the Redis of a worker that is drawn with a caller', () => {
+    const { wiring, notes } = chart('User --> API --> Worker; API & Worker --> Redis & DB')
+    expect(wiring).toContain('API > Worker')
+    expect(notes).toContain('Redis: Assumed to hold no jobs')
   })
 
   test('is added where only an arrow’s label has it', () => {

@@ -85,6 +85,14 @@ export const workerStartOrder: LocalizedText = {
   en: 'A worker that depends on its application is assumed only to start after it, and not to call it.',
   fr: 'Un worker qui dépend de son application est supposé démarrer après elle, sans l’appeler.',
 }
+export const callToWorker: LocalizedText = {
+  en: 'A worker is assumed to get all its work from its queue. If it mainly serves these calls, change its kind to service.',
+  fr: 'Un worker est supposé recevoir tout son travail de sa file. S’il sert surtout ces appels, choisissez le type « service ».',
+}
+export const outsideAddress: LocalizedText = {
+  en: 'This setting seems to refer to something outside the file. If the service calls it, add it to the design, for example as a third party.',
+  fr: 'Ce réglage semble désigner un système extérieur au fichier. Si le service l’appelle, ajoutez-le à l’architecture, par exemple comme service tiers.',
+}
 export const clientToThirdParty: LocalizedText = {
   en: 'A client’s own calls to a third party do not go through your system.',
   fr: 'Les appels directs d’un client à un service tiers ne passent pas par votre système.',
@@ -174,6 +182,10 @@ export const subgraphArrows: LocalizedText = {
 export const cacheAsQueue: LocalizedText = {
   en: 'Imported as a queue, because jobs or messages seem to go through it. If it also caches data, add a cache to the design.',
   fr: 'Importé comme file, car des tâches ou des messages semblent y transiter. S’il sert aussi de cache, ajoutez-en un à l’architecture.',
+}
+export const holdsNoJobs: LocalizedText = {
+  en: 'Assumed to hold no jobs, because the worker that uses it gets its work from another component.',
+  fr: 'Supposé ne contenir aucune tâche, car le worker qui l’utilise reçoit son travail d’un autre composant.',
 }
 export const addedQueue: LocalizedText = {
   en: 'A queue was added in front of this worker, because its arrow carries jobs.',

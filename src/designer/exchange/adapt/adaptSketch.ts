@@ -19,6 +19,7 @@ import {
   pullFromQueue,
   settleBroker,
   settleWorker,
+  skipCallsToWorker,
   skipEchoes,
   splitQueue,
 } from './queueRules.ts'
@@ -31,6 +32,7 @@ export function adaptSketch(sketch: Sketch, lang: Language): Sketch {
     settleClient,
     skipResponses,
     skipIdleClient,
+    skipCallsToWorker,
     settleBroker,
     addQueue,
     readFromStore,

@@ -2,6 +2,7 @@
 import type { LocalizedText } from '../../../text/localizedText.ts'
 import * as texts from '../importTexts.ts'
 import { adapted, type Box, distinctArrows, type Sketch, sourcesOf, targetsOf } from '../sketch/sketch.ts'
+import { isOutsider } from './providerRules.ts'
 
 const NUMBER = /[ _#-]*\d{1,2}$|[ _-]N$|(?<=(?:[Ss]erver|[Ii]nstance|[Nn]ode|[Rr]eplica|[Ww]orker)) [A-F]$/
 /** “Bank A” and “Bank B” differ, so such an ending needs more evidence than a number. */
@@ -21,7 +22,7 @@ function partsOf({ name, heading = '' }: Box): string[] {
 }
 const stemOf = (box: Box): string => partsOf(box).join('')
 
-/** Merges the boxes whose names differ only in a number or a letter, if they are behind one load balancer or are wired alike. */
+/** Merges the boxes whose names differ at most in a number or a letter, if they are behind one load balancer or are wired alike. */
 export function mergeReplicas(sketch: Sketch): Sketch {
   for (const box of sketch.boxes) {
     const twins = twinsOf(box, sketch)
@@ -75,8 +76,12 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
   if (details.length > 1) return []
   if (hasStandbys(box)) return []
   const isBalanced = sourcesOf(sketch, box).some(({ kind }) => kind === 'load-balancer')
-  const isNumbered = NUMBER.test(box.name) || NUMBER.test(box.heading ?? '') || details.length > 0
-  if (stem === box.name || (GENERIC_NAME.test(counted) && !(isBalanced && isNumbered))) return []
+  const isPlain = ({ name }: Box) => name === stem
+  // A provider that is drawn twice is called twice. With replicas, it would be taken for the user's own service.
+  if (isPlain(box) && isOutsider(box)) return []
+  // A repeated name is as much evidence as a number.
+  const isNumbered = isPlain(box) || NUMBER.test(box.name) || NUMBER.test(box.heading ?? '') || details.length > 0
+  if (GENERIC_NAME.test(counted) && !(isBalanced && isNumbered)) return []
   if (!isNumbered && !isBalanced && box.kind !== 'worker') return []
   const sharesSource = (other: Box) =>
     sourcesOf(sketch, other).some((source) => sourcesOf(sketch, box).includes(source))
@@ -90,7 +95,9 @@ function twinsOf(box: Box, sketch: Sketch): Box[] {
       other.kind === box.kind &&
       other.software === box.software &&
       stemOf(other) === stem &&
-      stem !== other.name &&
+      !other.isExact &&
+      // Two queues may each have a “Worker”, and a “Bank” does not make replicas of “Bank A” and “Bank B”.
+      (isPlain(other) ? sharesSource(other) : !isPlain(box)) &&
       !hasStandbys(other) &&
       isAlike(other),
   )

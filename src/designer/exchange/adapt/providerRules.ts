@@ -23,7 +23,7 @@ export const findCdn: Rule = (box, sketch) => {
   return hasOneOrigin && callers.length > 0 && callers.every(is('client')) ? { boxes: [{ ...box, kind: 'cdn' }] } : null
 }
 
-const isOutsider = ({ name, heading = name, isOutside }: Box): boolean =>
+export const isOutsider = ({ name, heading = name, isOutside }: Box): boolean =>
   isOutside === true || [name, heading].some(namesThirdParty)
 
 /**

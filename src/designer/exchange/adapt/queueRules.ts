@@ -4,12 +4,25 @@ import { mayHoldJobs, namesThirdParty } from '../sketch/guessKind.ts'
 import { adapted, arrowBetween, arrowName, type Box, cluesOf, skipped, sourcesOf, targetsOf } from '../sketch/sketch.ts'
 import { convert, is, isCallable, type Rule } from './rule.ts'
 
+/** A container that has a worker's address, such as its sidecar, does not stop it from consuming a broker that is fed. */
+export const skipCallsToWorker: Rule = (box, sketch) => {
+  if (box.kind !== 'worker' || box.software === undefined) return null
+  const isBroker = (store: Box) => store.kind === 'queue' || (store.kind === 'cache' && mayHoldJobs(cluesOf(store)))
+  const brokers = targetsOf(sketch, box).filter(isBroker)
+  if (!brokers.some((broker) => sourcesOf(sketch, broker).some(isCallable))) return null
+  const callers = sourcesOf(sketch, box).filter((source) => !isBroker(source))
+  return {
+    removed: callers.map((caller) => arrowBetween(caller, box)),
+    notes: callers.map((caller) => skipped(arrowName(caller, box), texts.callToWorker)),
+  }
+}
+
 /** A worker without a queue takes its jobs from the Redis that it uses, as with Celery or Sidekiq. */
 export const settleBroker: Rule = (box, sketch) => {
   if (box.kind !== 'cache' || box.isKindChosen) return null
   const isCalledCache = /cache/i.test(box.name)
-  const needsQueue = (worker: Box) =>
-    sourcesOf(sketch, worker).every((source) => source === box) && !targetsOf(sketch, worker).some(is('queue'))
+  const lacksQueue = (worker: Box) => ![...sourcesOf(sketch, worker), ...targetsOf(sketch, worker)].some(is('queue'))
+  const isCalled = (worker: Box) => sourcesOf(sketch, worker).some((source) => source !== box)
   // What is called a cache is the last place to look for jobs, and the worker may only be there to fill it.
   const isOnlyBroker = (worker: Box) =>
     mayHoldJobs(cluesOf(box)) &&
@@ -17,7 +30,10 @@ export const settleBroker: Rule = (box, sketch) => {
     !targetsOf(sketch, worker).some((other) => other.kind === 'cache' && !/cache/i.test(other.name))
   const callers = sourcesOf(sketch, box)
   const workers = [...callers.filter((caller) => !isCalledCache || isOnlyBroker(caller)), ...targetsOf(sketch, box)]
-  if (!box.hasJobArrow && !workers.filter(is('worker')).some(needsQueue)) return null
+    .filter(is('worker'))
+    .filter(lacksQueue)
+  if (!box.hasJobArrow && workers.every(isCalled))
+    return workers.length > 0 ? { notes: [adapted(box.name, texts.holdsNoJobs)] } : null
   // An arrow to a database belongs to its other use, as a cache.
   const databases = targetsOf(sketch, box).filter(is('database'))
   return {

@@ -4,6 +4,7 @@ import * as texts from '../importTexts.ts'
 import { kindOfName, kindOfProduct } from '../sketch/guessKind.ts'
 import { isJob, isTool, namesScheduler } from '../sketch/guessTool.ts'
 import type { Kind } from '../sketch/sketch.ts'
+import { addressedBy } from './addresses.ts'
 import type { ComposeService } from './composeFile.ts'
 
 const TOOL_IMAGE = /(?:^|\/)(?:(?:prom|prometheus(?:community)?|grafana|jaegertracing)\/|redpandadata\/console)/
@@ -30,9 +31,21 @@ export function reasonToSkip(service: ComposeService, all: readonly ComposeServi
   if (TOOL_IMAGE.test(image) || [name, lastPart(image)].some(isTool)) return texts.tooling
   if (isScheduler(service)) return texts.scheduler
   const isAwaited = all.some(({ awaitedJobs }) => awaitedJobs.includes(name))
-  return isDeployedAsJob || isAwaited || (isJob(name) && !hasPorts) ? texts.job : undefined
+  return isDeployedAsJob || isAwaited || (!hasPorts && (isJob(name) || runsOnce(service, all))) ? texts.job : undefined
 }
 
+/** A server may be left without restarts too, so it must be the exception in its file, and nothing may call it. */
+function runsOnce(service: ComposeService, all: readonly ComposeService[]): boolean {
+  if (!service.isNeverRestarted || all.every(({ isNeverRestarted }) => isNeverRestarted)) return false
+  const others = all.filter((other) => other !== service)
+  const dependents = others.filter(({ dependencies }) => dependencies.includes(service.name))
+  const isCalled =
+    others.some((other) => addressedBy(other, [service]).length > 0) ||
+    dependents.some((other) => productOf(service) !== undefined || PROXIES.includes(kindOfService(other)))
+  return !isCalled && kindOfService(service) !== 'worker'
+}
+
+const PROXIES: readonly Kind[] = ['gateway', 'load-balancer']
 const STORES: readonly (Kind | undefined)[] = ['cache', 'database', 'queue']
 
 /** The kind of the product that a service runs. An image such as `kafka-consumer` or `postgres-api` only uses one. */

@@ -352,6 +352,36 @@ describe('a worker', () => {
     expect(notes).toContain('The worker is assumed to share it')
   })
 
+  test.each([
+    ['redis', 'sandbox', ''],
+    ['redis', 'sandbox', ', depends_on: [sandbox]'],
+    ['rabbitmq', 'sandbox', ''],
+    ['redis', 'web', ''],
+  ])('keeps its jobs in %s although %s has its address%s', (image, caller, fields) => {
+    const address = (name: string) => (name === caller ? ', "JOBS_URL=http://jobs:7000"' : '')
+    const text = compose(
+      `web: { ports: [80], links: [db, kv], environment: [A=1${address('web')}] }`,
+      `jobs: { command: worker, links: [db, kv]${fields} }`,
+      `sandbox: { environment: [A=1${address('sandbox')}] }`,
+      'db: { image: postgres }',
+      `kv: { image: ${image} }`,
+    )
+    const { kinds, wiring, notes } = imported(text)
+    expect(kinds).toMatchObject({ kv: 'queue', jobs: 'worker' })
+    expect(wiring).toEqual(expect.arrayContaining(['web > kv', 'kv > jobs', 'jobs > db']))
+    expect(notes).toContain(`${caller} → jobs: A worker is assumed to get all its work from its queue`)
+  })
+
+  test('is called again once the user makes it a service', () => {
+    const text = compose(
+      'web: { ports: [80], links: [kafka], environment: ["URL=http://worker"] }',
+      'worker: { links: [kafka] }',
+      'kafka:',
+    )
+    expect(imported(text).wiring).not.toContain('web > worker')
+    expect(imported(text, { kinds: new Map([['worker', 'service']]) }).wiring).toContain('web > worker')
+  })
+
   test('shares only the queue of an application with other code', () => {
     const { wiring } = imported(compose(...APPLICATION, 'mailworker: { build: ./mail, depends_on: [web] }'))
     expect(wiring).toEqual(['Users > web', 'kv > mailworker', 'web > db', 'web > kv'])
@@ -409,4 +439,62 @@ test('the settings of capacity and health that are not read are named', () => {
 
 test.each(['{ disable: true }', '{ test: ["NONE"] }'])('the disabled health check %s gets no note', (healthCheck) => {
   expect(imported(compose(`web: { image: app, healthcheck: ${healthCheck} }`)).notes).not.toContain('healthcheck')
+})
+
+describe('a service that is never restarted', () => {
+  const importWith = (web: string, task: string) =>
+    imported(compose(`web: { ports: [80], links: [mq], ${web} }`, `task: { links: [mq], ${task} }`, 'mq:'))
+
+  test.each([
+    ['', 'restart: "no"'],
+    ['', 'restart: no'],
+    ['', 'deploy: { restart_policy: { condition: none } }'],
+    ['', 'restart: "no", image: postgres, command: psql'],
+    ['depends_on: [task]', 'restart: "no"'],
+  ])('is a one-off job, beside {%s} and with {%s}', (web, task) => {
+    const { wiring, notes } = importWith(web, task)
+    expect(wiring).toEqual(['Users > web', 'web > mq'])
+    expect(notes).toContain('task: One-off jobs')
+  })
+
+  test.each([
+    ['', 'ports: [81]'],
+    ['', 'command: celery worker'],
+    ['environment: [TASK_HOST=task]', ''],
+    ['depends_on: [task]', 'image: postgres'],
+    ['depends_on: [task], image: nginx', ''],
+  ])('is kept, beside {%s} and with {%s}', (web, task) => {
+    expect(importWith(web, `restart: "no", ${task}`).kinds).toHaveProperty('task')
+  })
+
+  test('is kept if all the others are like it', () => {
+    const { wiring } = imported(compose('web: { restart: "no", links: [api] }', 'api: { restart: "no" }'))
+    expect(wiring).toEqual(['Users > web', 'web > api'])
+  })
+})
+
+test.each([
+  ['STRIPE_API_BASE', 'https://api.stripe.com', true],
+  ['STRIPE_SECRET_KEY', 's3cr3t', true],
+  ['TAXES', 'https://s3cr3t.example.org/v1', true],
+  ['DATABASE_URL', 'postgres://shop:s3cr3t@db.example.org/shop', true],
+  ['SMTP_HOST', 'mail.example.org', true],
+  ['PEERS', 'db:5432,192.0.2.1:5432', true],
+  ['SEARCH_URL', 'http://search:9200', true],
+  ['STRIPE_API_BASE', 'http://db:12111', false],
+  ['DATABASE_URL', 'postgres://shop:s3cr3t@DB/shop', false],
+  ['DATABASE_URL', 'sqlite:///data/shop.db', false],
+  ['SITE_URL', 'http://localhost:3000', false],
+  ['HOST', '0.0.0.0', false],
+  ['CORS_ORIGINS', 'https://shop.example.org', false],
+  ['CACHE_BACKEND', 'memory', false],
+  ['OPENS_AT', '08:30', false],
+])('%s=%s is listed, without its value, as outside the file: %s', (variable, value, isListed) => {
+  const { notes } = imported(compose(`api: { environment: { ${variable}: "${value}" } }`, 'db:'))
+  expect(notes.includes(`api.${variable}: This setting seems to refer to something outside`)).toBe(isListed)
+  expect(notes).not.toMatch(/s3cr3t|example\.org/)
+})
+
+test('an outside address in a command is listed too', () => {
+  expect(imported(compose('api: { command: "serve --rates https://example.org" }')).notes).toContain('api.command: ')
 })

@@ -29,6 +29,8 @@ export interface ComposeService {
   readonly hasPorts: boolean
   readonly hasHealthCheck: boolean
   readonly isDeployedAsJob: boolean
+  /** True only if the file says so, although that is the default. */
+  readonly isNeverRestarted: boolean
   /** Their names are in lower case. */
   readonly labels: ReadonlyMap<string, string>
   /** The fields that refer to something outside this file. */
@@ -113,6 +115,9 @@ function readService(name: string, layers: readonly Fields[], declaredNetworks: 
     hasPorts: merged('ports').length > 0,
     hasHealthCheck: isEnabled(fields.healthcheck),
     isDeployedAsJob: textOf(deploy.get('mode')).endsWith('-job'),
+    isNeverRestarted: /^(?:no|none|false)$/.test(
+      textOf(fieldsOf(deploy.get('restart_policy')).condition ?? fields.restart),
+    ),
     labels: new Map(labels.map(([label, value]) => [label.toLowerCase(), textOf(value)])),
     externalFields: [
       ...(layers[0]?.extends ? ['extends'] : []),

@@ -12,6 +12,7 @@ import {
   type Sketch,
   skipped,
 } from '../sketch/sketch.ts'
+import { addressedBy, findOutsideSettings, hasUnsetAddress } from './addresses.ts'
 import { kindOfService, productOf, reasonToSkip } from './classifyService.ts'
 import { type ComposeService, readComposeFile } from './composeFile.ts'
 import { isLabelledFor, whyUnreachable } from './reachability.ts'
@@ -47,8 +48,7 @@ export function readCompose(text: string): Sketch | { readonly why: LocalizedTex
 const CONCURRENCY_OPTION = /(?<=^|\s)--(?:workers|threads|concurrency|processes)[ =]\d+/g
 
 function unreadParts(service: ComposeService, all: readonly ComposeService[]): ImportNote[] {
-  const { name, dependencies, externalFields, replicas, hasUnsetImage, unsetVariables, command } = service
-  const hasUnsetAddress = unsetVariables.some((variable) => ADDRESS_VARIABLE.test(variable))
+  const { name, dependencies, externalFields, replicas, hasUnsetImage, command } = service
   return [
     ...dependencies
       .filter((dependency) => !all.some((other) => other.name === dependency))
@@ -58,7 +58,8 @@ function unreadParts(service: ComposeService, all: readonly ComposeService[]): I
     ...(command.match(CONCURRENCY_OPTION) ?? []).map((option) => skipped(`${name} ${option}`, texts.concurrency)),
     ...(service.hasHealthCheck ? [skipped(`${name}.healthcheck`, texts.containerCheck)] : []),
     ...(hasUnsetImage ? [skipped(`${name}.image`, texts.unsetVariable)] : []),
-    ...(hasUnsetAddress ? [skipped(`${name}.environment`, texts.unsetVariable)] : []),
+    ...(hasUnsetAddress(service) ? [skipped(`${name}.environment`, texts.unsetVariable)] : []),
+    ...findOutsideSettings(service, all).map((setting) => skipped(`${name}.${setting}`, texts.outsideAddress)),
   ]
 }
 
@@ -83,32 +84,9 @@ function findUsed(from: ComposeService, services: readonly ComposeService[]): Co
   )
 }
 
-function addressedBy(caller: ComposeService, services: readonly ComposeService[]): ComposeService[] {
-  const hosts = new Set(
-    [...caller.environment, ['', caller.command] as const].flatMap(hostsIn).map((host) => host.toLowerCase()),
-  )
-  return services.filter((service) => service.hosts.some((host) => hosts.has(host)) || isLabelledFor(caller, service))
-}
-
 /** Without a broker, a “worker” can only get its work from those that depend on it. */
 function isQueueWorker(service: ComposeService, all: readonly ComposeService[]): boolean {
   return kindOfService(service) === 'worker' && all.some((other) => BROKERS.includes(kindOfService(other)))
 }
 
 const BROKERS: readonly Kind[] = ['queue', 'cache']
-
-const ADDRESS_VARIABLE =
-  /(?:host|hostname|server|addr|address|url|uri|endpoint|broker|node|upstream|backend|seed|point)(?:e?s)?$/i
-/** These variables list who may call the service. */
-const CALLERS_VARIABLE = /cors|origins?$|allowed|trusted|no_proxy|virtual_host/i
-/** A host in a URL or a connection string, or before a port. */
-const HOST = /(?:\/\/|\b(?:host|server|data source)=(?:tcp:)?)([\w.-]+)|(?<![\w./-])([\w.-]+):\d{2,5}\b/gi
-
-/** A bare word counts only in a variable that holds an address: `POSTGRES_USER=postgres` names no host. */
-function hostsIn([variable, value]: readonly [string, string]): string[] {
-  if (CALLERS_VARIABLE.test(variable)) return []
-  const withoutCredentials = value.replace(/\/\/[^\s/]*@/g, '//')
-  const addressed = [...withoutCredentials.matchAll(HOST)].map(([, inUrl, beforePort]) => inUrl ?? beforePort ?? '')
-  const bare = value.split(/[\s,;"']+/).map((word) => word.replace(/:$/, ''))
-  return ADDRESS_VARIABLE.test(variable) ? [...addressed, ...bare] : addressed
-}
