@@ -46,6 +46,7 @@ test('a changed setting is answered beside its row, and restored to the situatio
   const restore = panel.getByRole('button', { name: lab.labels.parameters.reset('') })
   const timeout = panel.getByRole('textbox', { name: 'Vote timeout' })
   const original = await timeout.inputValue()
+  await expect(timeout).toBeInViewport()
   await expect(restore).toHaveCount(0)
   await expect(timeout).toHaveAccessibleDescription(/default: \d/)
 
@@ -55,6 +56,8 @@ test('a changed setting is answered beside its row, and restored to the situatio
     new RegExp(`^With 100\\sms instead of ${original}\\sms, \\d+ requests fail instead of`),
   )
   await expect(answer).toBeInViewport({ ratio: 1 })
+  await lab.seek(15)
+  await expect(page.getByRole('region', { name: 'Status' }).getByRole('heading', { level: 3 })).toHaveText('Stopped')
   await restore.click()
   await expect(timeout).toHaveValue(original)
 

@@ -75,6 +75,22 @@ test('in a task, only the learner’s own faults are repaired', async ({ page })
   await expect(page).not.toHaveURL(/restart\+s1/)
 })
 
+test('below a failed challenge and its hint, the wheel reaches the repair', async ({ page }) => {
+  const lab = await visit(page, '#/write-ahead-log?challenge=torn-record')
+  await lab.pictureParts.getByRole('button', { name: /^Database, / }).press('c')
+  await lab.seek('end')
+  await expect(lab.panel.getByText('Not solved')).toBeInViewport()
+  const repair = lab.card.getByRole('button', { name: 'Restart the database' })
+  await lab.panel.getByRole('button', { name: 'Hint' }).click()
+  await expect(async () => {
+    await page.mouse.wheel(0, 300)
+    await expect(repair).toBeInViewport({ ratio: 1, timeout: 1000 })
+  }).toPass()
+  await expect(page.getByRole('banner')).toBeInViewport({ ratio: 1 })
+  await repair.click()
+  await expect(page).toHaveURL(/restart\+store/)
+})
+
 test.describe('on a phone, in French', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'fr' })
 

@@ -20,12 +20,19 @@ import { RunFields } from './RunFields.tsx'
 import { SettingAnswer } from './SettingAnswer.tsx'
 import { VariantPicker } from './VariantPicker.tsx'
 
+const ROWS_REVEALED = 4
+
 interface Props {
   readonly pattern: Pattern
   readonly run: Run
 }
 
-export function ParametersPanel({ pattern, run }: Props) {
+/** Scrolls as little as it takes to show the first rows, which a long list of actions can push out of view. */
+function reveal(panel: HTMLElement | null): void {
+  panel?.querySelectorAll('[data-kind]')[ROWS_REVEALED - 1]?.scrollIntoView({ block: 'nearest' })
+}
+
+export function ParametersPanel({ pattern, run, isJustOpened }: Props & { readonly isJustOpened?: boolean }) {
   const m = useMessages()
   const text = useText()
   const variant = pattern.variants.find((candidate) => candidate.id === run.variant)
@@ -33,7 +40,7 @@ export function ParametersPanel({ pattern, run }: Props) {
   const safeguards = applicable.filter((parameter) => parameter.safeguard)
   const otherParameters = applicable.filter((parameter) => !parameter.safeguard)
   return (
-    <div className={css.parameters}>
+    <div ref={isJustOpened ? reveal : undefined} className={css.parameters}>
       {!run.design && (
         <section aria-label={m.parameters.variant}>
           {run.exercise === undefined && <VariantPicker pattern={pattern} variant={run.variant} />}

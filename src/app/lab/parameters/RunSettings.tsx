@@ -1,6 +1,6 @@
 // The settings in the Lab tab. It offers the safeguards and the variant, and unfolds into all parameters.
 
-import { Fragment } from 'react'
+import { Fragment, useState } from 'react'
 import type { Pattern } from '../../../pattern-api/definePattern.ts'
 import type { Parameter } from '../../../pattern-api/parameter.ts'
 import { useSession } from '../../../session/store.ts'
@@ -29,6 +29,7 @@ interface Props {
 export function RunSettings({ pattern, run }: Props) {
   const m = useMessages()
   const isOpen = useUiStore((ui) => ui.parametersOpen)
+  const [wasToggled, setToggled] = useState(false)
   // A challenge is solved with faults alone, so it does not invite the learner to change its settings.
   const hasShortcuts = !isOpen && run.challenge === undefined
   return (
@@ -41,12 +42,15 @@ export function RunSettings({ pattern, run }: Props) {
         type="button"
         className={css.toggle}
         aria-expanded={isOpen}
-        onClick={() => choosePanels({ parametersOpen: !isOpen })}
+        onClick={() => {
+          setToggled(true)
+          choosePanels({ parametersOpen: !isOpen })
+        }}
       >
         {m.parameters.all}
         <Icon name={isOpen ? 'chevronUp' : 'chevronDown'} size={14} />
       </button>
-      {isOpen && <ParametersPanel pattern={pattern} run={run} />}
+      {isOpen && <ParametersPanel pattern={pattern} run={run} isJustOpened={wasToggled} />}
     </div>
   )
 }

@@ -43,7 +43,8 @@ export function WhatYouDid({ pattern, run }: Props) {
   // In a short window the list scrolls, and the latest change matters most.
   useWholeRows(list, changes.length)
   if (changes.length === 0) return null
-  const decimals = decimalsFor(changes.flatMap((change) => (change.kind === 'added' ? change.line : [])))
+  // A fault is often timed against one of the run's own lines.
+  const decimals = decimalsFor(run.interventions)
 
   function revert(change: Change): void {
     // The button is about to disappear, and with the last one the whole section.

@@ -62,8 +62,8 @@ export const challenges: readonly Challenge<WalSettings>[] = [
       fr: 'À quel moment le disque ne contient-il qu’une partie de l’enregistrement ?',
     },
     secondHint: {
-      en: 'Crash the database during the fsync, which takes only 10 ms. Slowing the disk down gives you more time.',
-      fr: 'Faites planter la base pendant le fsync, qui ne dure que 10 ms. En ralentissant le disque, vous aurez plus de temps.',
+      en: 'Crash the database near the end of the fsync, to cut the record in its value, then restart it. The fsync takes only 10 ms, but a slow disk gives you more time.',
+      fr: 'Faites planter la base vers la fin du fsync, pour couper l’enregistrement dans sa valeur, puis redémarrez-la. Le fsync ne dure que 10 ms, mais un disque lent vous laisse plus de temps.',
     },
     setup: {
       variant: 'everyWrite',
