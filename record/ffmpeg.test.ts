@@ -8,6 +8,7 @@ import { PNG } from 'pngjs'
 import { expect, test } from 'vitest'
 import { requireMediaPrograms } from '../tests/tools/mediaPrograms.ts'
 import { assembleVideo, saveFrame, startEncoder, VIDEO_FORMATS } from './ffmpeg.ts'
+import { withDraftFolder } from './stopping.ts'
 import { DEFAULT_FPS } from './timing.ts'
 
 /** Each is held for a second. */
@@ -48,6 +49,21 @@ test('both videos hold each still frame, with its colours and chapters', { tags:
   // The index comes before the frames.
   expect(readFileSync(`${paths.to}.mp4`, 'latin1').match(/moov|mdat/g)).toEqual(['moov', 'mdat'])
 })
+
+test.each([[1], [2], [3], [20, 1], [20, 2], [1, 20]].map((holds) => ({ holds })))(
+  'a video whose pictures are held for $holds frames has no others',
+  { tags: ['long'] },
+  async ({ holds }) => {
+    requireMediaPrograms()
+    await withDraftFolder(async (folder) => {
+      const encoder = startEncoder(join(folder, 'draft'), VIDEO_FORMATS, DEFAULT_FPS)
+      const frames = holds.flatMap((count, index) => Array<Buffer>(count).fill(paintJpeg([100 * index, 0, 0])))
+      for (const jpeg of frames) await encoder.write(jpeg)
+      await encoder.close()
+      expect(Number(probe(join(folder, 'draft.mp4')).streams[0].nb_read_frames)).toBe(frames.length)
+    })
+  },
+)
 
 test('a failed encoder says why', { tags: ['long'] }, async () => {
   requireMediaPrograms()

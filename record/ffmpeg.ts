@@ -82,17 +82,24 @@ export function startEncoder(basePath: string, formats: readonly VideoFormat[], 
   stdin.on('error', () => {}).write(ivfHeader(fps))
   let index = -1
   let last: { readonly jpeg: Buffer; readonly index: number } | undefined
+  /** ffmpeg 9 makes the last frame as long as the gap before it, so a picture that is held is sent again as it ends. */
+  function endPicture(at: number): void {
+    if (last && last.index < at) stdin.write(ivfFrame(last.jpeg, at))
+  }
   return {
     async write(jpeg) {
       index += 1
       if (!stdin.writable) await expectSuccess()
       if (jpeg === last?.jpeg) return
+      endPicture(index - 1)
       last = { jpeg, index }
       const taken = new Promise((resolve) => stdin.write(ivfFrame(jpeg, index), resolve))
       if (stdin.writableLength > MAX_QUEUED_BYTES) await taken
     },
     close() {
-      stdin.end(last && last.index < index ? ivfFrame(last.jpeg, index) : '')
+      endPicture(index - 1)
+      endPicture(index)
+      stdin.end()
       return expectSuccess()
     },
     abort,

@@ -54,7 +54,8 @@ function splitCommand(command: string): string[] {
 }
 
 async function run(program: string, args: readonly string[], input: string) {
-  const child = spawn(program, args)
+  // On Windows, a Python program such as Piper would read its input in the system's code page.
+  const child = spawn(program, args, { env: { ...process.env, PYTHONIOENCODING: 'utf-8' } })
   await once(child, 'spawn').catch(({ code }: NodeJS.ErrnoException) => {
     throw new Error(
       code === 'ENOENT'

@@ -26,6 +26,11 @@ describe('a program', { tags: ['long'] }, () => {
     expect(secondsOf((await speak(relay)) as Sound)).toBeCloseTo(secondsOf((await speak('espeak-ng')) as Sound), 1)
   })
 
+  test('is told that its input is in UTF-8, in case it is written in Python', async () => {
+    const report = runNode('console.error(process.env.PYTHONIOENCODING); process.exit(1)')
+    await expect(speak(report)).rejects.toThrow(/\nutf-8$/)
+  })
+
   test('says a text that looks like an option or a shell command', () =>
     withDraftFolder(async (folder) => {
       const path = join(folder, 'made')
